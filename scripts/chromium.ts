@@ -5,17 +5,7 @@ import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 
-/**
- * The executables to look for, in order. The headless shell is first, because it needs less than half the
- * work per page.
- */
-const commands = [
-  'chromium-headless-shell',
-  'chromium',
-  'chromium-browser',
-  'google-chrome',
-  'google-chrome-stable',
-];
+const FULL_BROWSERS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
 /** Returns the default install paths of Chrome and Chromium on macOS and Windows, which aren't on PATH. */
 export function defaultInstallPaths(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string[] {
@@ -35,7 +25,7 @@ export function defaultInstallPaths(environment: NodeJS.ProcessEnv, platform: No
 }
 
 /**
- * Returns the path of a Chromium. Tries $CHROMIUM, PATH, Playwright's download and installed apps, in order.
+ * Returns the path of a Chromium. That's $CHROMIUM if it's set, and otherwise the best one that's installed.
  * Throws if $CHROMIUM isn't executable, so that nobody tests the wrong browser by accident.
  */
 export function findChromium(environment: NodeJS.ProcessEnv = process.env): string | undefined {
@@ -45,10 +35,14 @@ export function findChromium(environment: NodeJS.ProcessEnv = process.env): stri
     throw new Error(`CHROMIUM names ${named}, which is no program: unset it, or name the browser's own file`);
   }
   const folders = [...(environment.PATH ?? '').split(delimiter), '/usr/bin'];
-  const candidates = folders.flatMap((folder) => commands.map((command) => join(folder, command)));
+  const onPath = (commands: readonly string[]): string[] =>
+    folders.flatMap((folder) => commands.map((command) => join(folder, command)));
   return [
-    ...candidates,
+    // The headless shell needs less than half the work per page.
+    ...onPath(['chromium-headless-shell']),
+    // The lockfile pins Playwright's download, whereas a system's browser can change on any day.
     chromium.executablePath(),
+    ...onPath(FULL_BROWSERS),
     ...defaultInstallPaths(environment, process.platform),
   ].find(isExecutable);
 }

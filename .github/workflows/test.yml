@@ -1,15 +1,21 @@
+# Runs the tests on Linux. publish.yml waits for this whole workflow, so other systems have their own.
 name: Test
 
 on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
+    inputs:
+      os:
+        type: string
+        required: true
 
 permissions:
   contents: read
 
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ inputs.os || 'linux' }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -18,14 +24,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, macos-latest, windows-latest]
+        os: ["${{ inputs.os || 'ubuntu-24.04' }}"]
         command:
           - npm test
           - npm run test:slow -- --shard=1/3
           - npm run test:slow -- --shard=2/3
           - npm run test:slow -- --shard=3/3
     runs-on: ${{ matrix.os }}
-    # Only Linux decides whether the book is published. The time limits are on the steps, because a job's limit
+    # Only a failure on Linux fails a pull request. The time limits are on the steps, because a job's limit
     # cancels the job, and continue-on-error only covers a failure.
     continue-on-error: ${{ !startsWith(matrix.os, 'ubuntu') }}
     defaults:
