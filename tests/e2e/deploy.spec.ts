@@ -131,13 +131,30 @@ test('a step from the HTTP cache offers a reload if all of its scripts and style
 test('if the host keeps old files, a cached step runs, and offers a reload once it loads newer data', async ({
   page,
 }) => {
-  host.cacheable = /\.html$/;
+  // GitHub Pages lets browsers cache every file, including JSON.
+  host.cacheable = /./;
+  const term = page.locator('main a[href*="glossary/#"]:visible').first();
+  const loadJson = async (file: string, act: () => Promise<unknown>): Promise<void> => {
+    const [response] = await Promise.all([page.waitForResponse(host.url + file), act()]);
+    await response.finished();
+  };
+  await loadJson('class/catalog.json', () => page.goto(`${host.url}class/`));
   await writeWork(page);
+  await loadJson('glossary.json', () => term.hover());
+  await page.mouse.move(0, 0);
   await reopenFromCache(page, { keepsOldFiles: true });
   await expectWorkToRun(page);
   await expect(offer(page)).toHaveCount(0);
-  await page.locator('main a[href*="glossary/#"]:visible').first().hover();
-  await expect(offer(page)).toBeInViewport({ timeout: OFFER_MS });
+  await term.hover();
+  await acceptReload(page);
+
+  await test.step('the new scripts don’t get the old release’s JSON from the cache', async () => {
+    await term.hover();
+    await expect(page.getByText(`${SECOND_EDITION}: `)).toBeVisible();
+    await page.goto(`${host.url}class/`);
+    await loadJson('class/catalog.json', () => page.reload());
+    expect(host.requested).toContain('class/catalog.json');
+  });
 });
 
 test('an open search finds a word in the new index, and reports a chunk that’s missing', async ({ page }) => {

@@ -15,10 +15,10 @@ const dist = resolve(import.meta.dirname, '../..', process.env['SITE_FOLDER'] ??
 
 export const STEP = '3-handoff/score/';
 export const EMBED = 'embed/score/v3/';
-/** The text that the second release adds to each page's heading. */
+/** The text that the second release adds to each page's heading, and to each meaning in the glossary. */
 export const SECOND_EDITION = 'second edition';
 
-const PAGES = ['', STEP, EMBED, 'search/', 'offline/', '7-life/first-request/'];
+const PAGES = ['', STEP, EMBED, 'search/', 'offline/', 'class/', '7-life/first-request/'];
 
 const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
 const read = (file: string): string => readFileSync(join(dist, file), 'utf8');
@@ -33,6 +33,9 @@ function listFiles(): string[] {
     ...inFolders,
     'icon.svg',
     'glossary.json',
+    'class/catalog.json',
+    'class/pictures.json',
+    'stories/pod.json',
     'check-release.js',
   ]
     .filter((file) => isFile(join(dist, file)))
@@ -61,6 +64,7 @@ export async function writeReleases(folder: string): Promise<void> {
   );
   const derive = (file: string): string => {
     if (file.endsWith(FIRST_RUN)) return JSON.stringify({ ...firstRun, 'frame.js': frame });
+    if (file === 'glossary.json') return read(file).replaceAll('":"', `":"${SECOND_EDITION}: `);
     if (!file.endsWith('.html')) return rename(read(file));
     return rename(read(file)).replace(oldPolicy, newPolicy).replace('</h1>', `, ${SECOND_EDITION}</h1>`);
   };
@@ -86,6 +90,8 @@ export interface StaticHost {
   cacheable: RegExp | undefined;
   /** Matches the paths that get a 404, even though the release has them. */
   missing: RegExp | undefined;
+  /** The paths that have been requested since the current release was published. */
+  readonly requested: Set<string>;
   /** Publishes the second release. The first one's files are deleted, unless `keepsOldFiles` is set. */
   deploy(options?: { keepsOldFiles: boolean }): void;
   close(): Promise<void>;
@@ -97,6 +103,7 @@ export async function startStaticHost(folder: string): Promise<StaticHost> {
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? '', 'http://localhost').pathname.replace('/book/', '');
     const name = path.replace(/(^|\/)$/, '$1index.html');
+    host.requested.add(name);
     const file = roots.map((root) => join(root, name)).find(isFile);
     if (!file || host.missing?.test(name)) return void response.writeHead(404).end();
     response.writeHead(200, {
@@ -110,9 +117,11 @@ export async function startStaticHost(folder: string): Promise<StaticHost> {
     url: `http://localhost:${(server.address() as AddressInfo).port}/book/`,
     cacheable: undefined,
     missing: undefined,
+    requested: new Set(),
     deploy(options) {
       roots = [join(folder, 'second'), ...(options?.keepsOldFiles ? roots : [])];
       host.missing = undefined;
+      host.requested.clear();
     },
     async close() {
       server.closeAllConnections();

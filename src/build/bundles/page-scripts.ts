@@ -16,6 +16,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/base/dom/browser-storage.ts',
     'browser/base/dom/close-when-left.ts',
     'browser/base/dom/copy-text.ts',
+    'browser/base/dom/fetch-json.ts',
     'browser/base/dom/first-interaction.ts',
     'browser/base/dom/narrow.ts',
     'browser/base/dom/opening.ts',

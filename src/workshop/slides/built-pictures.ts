@@ -1,5 +1,6 @@
 /** Loads the data for the slides' pictures, which is generated at build time. */
 import { useEffect, useState } from 'preact/hooks';
+import { fetchJson } from '../../browser/base/dom/fetch-json.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
 import type { Scene } from '../../browser/pictures/close-ups/scene.ts';
@@ -23,17 +24,16 @@ export interface BuiltStep {
 const fetchCache = new Map<string, Promise<unknown>>();
 
 /** Fetches a JSON file and caches the result. Failures aren't cached, so the next call tries again. */
-function fetchJson<Content>(path: string): Promise<Content> {
-  const loading =
-    fetchCache.get(path) ?? fetch(new URL(path, bookFolder)).then((response) => response.json());
+function fetchOnce<Content>(path: string): Promise<Content> {
+  const loading = fetchCache.get(path) ?? fetchJson(new URL(path, bookFolder));
   fetchCache.set(path, loading);
   loading.catch(() => fetchCache.delete(path));
   return loading as Promise<Content>;
 }
 
-const loadPictures = (): Promise<BuiltPictures> => fetchJson('class/pictures.json');
+const loadPictures = (): Promise<BuiltPictures> => fetchOnce('class/pictures.json');
 
-export const loadStory = (): Promise<Story> => fetchJson('stories/pod.json');
+export const loadStory = (): Promise<Story> => fetchOnce('stories/pod.json');
 
 export async function loadStep(id: string): Promise<BuiltStep & { readonly closeUp: CloseUp }> {
   const [closeUp, { steps }] = await Promise.all([loadCloseUp(id), loadPictures()]);

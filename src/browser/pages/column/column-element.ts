@@ -3,6 +3,7 @@
  * map over the close-up. On other pages, it's always open. The player is only mounted while the map is open.
  */
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { storeOf } from '../../state/run/store-of.ts';
@@ -95,14 +96,15 @@ export class ColumnElement extends HTMLElement {
    */
   async #fetchOpening(root: string): Promise<InitialRun> {
     const { position } = this.dataset;
-    const fetchTrace = async (name: string) => (await fetch(`${root}traces/${name}.json`)).json();
+    const fetchTrace = <Trace = Omit<InitialRun, 'position'>>(name: string): Promise<Trace> =>
+      fetchJson(`${root}traces/${name}.json`);
     if (this.dataset['opensWith'] === 'sample') {
       const run = await fetchTrace('playground');
       return { ...run, position: run.events.length };
     }
     const [{ untraced }, events] = await Promise.all([
       fetchTrace('headline-beginning'),
-      position ? fetchTrace('headline') : [],
+      position ? fetchTrace<InitialRun['events']>('headline') : [],
     ]);
     return { events, untraced, position: Number(position ?? 0) };
   }

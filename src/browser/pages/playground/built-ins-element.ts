@@ -5,6 +5,7 @@
 
 import type { TypesByFile } from '../../../runtime/link/without-types.ts';
 import type { Program } from '../../../runtime/protocol.ts';
+import { fetchJson } from '../../base/dom/fetch-json.ts';
 
 export class BuiltInsElement extends HTMLElement {
   connectedCallback(): void {
@@ -17,12 +18,12 @@ export class BuiltInsElement extends HTMLElement {
     const status = this.querySelector('[aria-live]') as HTMLElement;
     status.textContent = `Loading ${name}…`;
     try {
-      const [{ openCard }, response] = await Promise.all([
+      const [{ openCard }, { types, ...program }] = await Promise.all([
         import('../../widgets/cell/custom-card.tsx'),
-        fetch(new URL(`${name}.json`, new URL(this.dataset['url'] ?? '', document.baseURI))),
+        fetchJson<Program & { types: TypesByFile }>(
+          new URL(`${name}.json`, new URL(this.dataset['url'] ?? '', document.baseURI)),
+        ),
       ]);
-      if (!response.ok) throw new Error(`${response.status} for ${name}.json`);
-      const { types, ...program } = (await response.json()) as Program & { types: TypesByFile };
       const file = Object.keys(program.files).find((path) => path.startsWith('src/engine/')) ?? '';
       status.textContent = '';
       openCard({

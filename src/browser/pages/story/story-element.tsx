@@ -7,6 +7,7 @@ import { computed, effect } from '@preact/signals';
 import { type ComponentChild, render } from 'preact';
 import type { Story } from '../../../explain/story/story.ts';
 import { announce } from '../../base/dom/announce.ts';
+import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Dialogs, runFiles } from './dialogs.tsx';
@@ -148,9 +149,9 @@ export class StoryElement extends HTMLElement {
 
   async #fetchStory(name: string): Promise<Story> {
     const folder = new URL(this.dataset['storyUrl'] ?? '', document.baseURI);
-    const response = await fetch(new URL(`${name}.json`, folder)).catch(() => undefined);
-    if (!response?.ok) throw new Error("Couldn't load that example. Check your connection and try again.");
-    return response.json();
+    const story = await fetchJson<Story>(new URL(`${name}.json`, folder)).catch(() => undefined);
+    if (!story) throw new Error("Couldn't load that example. Check your connection and try again.");
+    return story;
   }
 }
 

@@ -3,6 +3,7 @@
  * the prebuilt headline run (`kubectl run nginx`).
  */
 import type { Listing } from '../../../engine/wire/capture/listing.ts';
+import { fetchJson } from '../../base/dom/fetch-json.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
 /**
@@ -14,7 +15,7 @@ const HEADLINE = `${import.meta.env.DEV ? '' : '..'}/traces/headline-bytes.json`
 export async function findListing(store: PageStore, connection?: number): Promise<Listing> {
   const answer = await store.ask({ from: 0, to: 0, wire: { connection } });
   if (answer?.listing) return answer.listing;
-  const [run, get] = (await (await fetch(new URL(HEADLINE, import.meta.url))).json()) as [Listing, Listing];
+  const [run, get] = await fetchJson<[Listing, Listing]>(new URL(HEADLINE, import.meta.url));
   const reason = answer ? 'Your run has no bytes to show. ' : '';
   return {
     ...(connection === get.connection ? get : run),

@@ -1,6 +1,7 @@
 /** The entry of Monaco's own bundle (src/build/bundles/build-monaco.ts). Each part brings its style sheets. */
 import './monaco-cancellations.ts';
 import type { Files } from '../../../runtime/card-text.ts';
+import { fetchJson } from '../../base/dom/fetch-json.ts';
 import type { DiffModule, EditorModule } from './editor.ts';
 
 /** The URL of the engine's type declarations, which src/build/integrations/programs.ts generates. */
@@ -36,7 +37,7 @@ export const loadDiff = (): Promise<DiffModule> => unlessFailed(() => import('./
 const unlessFailed = <Part>(load: () => Promise<Part>): Promise<Part> =>
   failedImport ?? load().catch((error) => (failedImport = Promise.reject(error)));
 
-const fetchEngineTypes = async (): Promise<Files> => (await fetch(new URL(TYPES, import.meta.url))).json();
+const fetchEngineTypes = (): Promise<Files> => fetchJson(new URL(TYPES, import.meta.url));
 
 async function importEditor(): Promise<typeof import('./monaco.ts')> {
   const module = await import('./monaco.ts');

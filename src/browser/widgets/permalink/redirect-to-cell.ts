@@ -1,3 +1,4 @@
+import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { addIndexHtml } from '../../base/dom/page-address.ts';
 
 /**
@@ -8,7 +9,7 @@ export async function redirectToCell(file: string, hash = location.hash): Promis
   const list = document.querySelector<HTMLElement>('[data-cells-url]')?.dataset['cellsUrl'];
   if (!list) return false;
   const address = new URL(list, document.baseURI);
-  const paths = (await (await fetch(address)).json()) as Readonly<Record<string, string>>;
+  const paths = await fetchJson<Readonly<Record<string, string>>>(address);
   const path = Object.hasOwn(paths, file) ? paths[file] : undefined;
   if (path === undefined) return false;
   const target = addIndexHtml(new URL(path + hash, address));

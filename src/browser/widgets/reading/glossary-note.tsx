@@ -3,6 +3,7 @@ import './glossary-note.css';
 import { type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { mount } from '../../base/dom/mount.ts';
 
 const NOTE_ID = 'glossary-note';
@@ -20,7 +21,7 @@ export type ShowDefinition = (word: HTMLAnchorElement, isTapped: boolean) => voi
 
 /** Fetches the glossary and mounts the tooltip. Returns a function that shows the tooltip for a word. */
 export async function mountGlossaryNote({ href }: HTMLAnchorElement): Promise<ShowDefinition> {
-  const meanings = (await (await fetch(new URL('../glossary.json', href))).json()) as Record<string, string>;
+  const meanings = await fetchJson<Record<string, string>>(new URL('../glossary.json', href));
   const shown = signal<Explained | undefined>(undefined);
   mount(<Note shown={shown} />, (host) => document.body.append(host));
   return (word, isTapped) => {

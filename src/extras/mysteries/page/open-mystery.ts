@@ -1,5 +1,6 @@
 /** Finds the mystery that an address names: in the book, in the instructor's folder, or in the address itself. */
 
+import { fetchJson } from '../../../browser/base/dom/fetch-json.ts';
 import { shortHash } from '../../../browser/base/dom/short-hash.ts';
 import { hasStoragePerPage } from '../../../browser/base/dom/storage-per-page.ts';
 import { LinkError } from '../../../browser/widgets/permalink/packing.ts';
@@ -39,8 +40,8 @@ export async function openMystery(name: string, { ids, list }: MysteryCatalog): 
   }
   const key = progressKey(name);
   if (ids.includes(name)) {
-    const response = await fetch(new URL(`files/${name}.json`, list));
-    return { mystery: (await response.json()) as Mystery, origin: 'book', key };
+    const mystery = await fetchJson<Mystery>(new URL(`files/${name}.json`, list));
+    return { mystery, origin: 'book', key };
   }
   const text = name !== '' && isServedByClassServer() ? await fetchInstructorMystery(name) : undefined;
   if (text === undefined) throw new LinkError('There’s no mystery at this address.');
