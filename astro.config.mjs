@@ -48,6 +48,11 @@ const entryFileNames = ({ name }) => `_astro/${plainName(name)}.[hash].js`;
 const assetFileNames = ({ names: [name] }) =>
   `_astro/${plainName(name?.replace(/\.\w+$/, ''))}.[hash][extname]`;
 
+if ((process.env.PUBLIC_WEBCONTAINERS || 'on') !== 'on')
+  throw new Error(
+    'Set PUBLIC_WEBCONTAINERS to "on", or leave it empty. docs/deploy.md explains the setting.',
+  );
+
 const site = projectUrls.site && new URL(projectUrls.site);
 const isText = (address) => !/\/(?:embed|source|search|your-work)\//.test(address);
 

@@ -40,6 +40,7 @@ jobs:
         env:
           ONE_POD_SITE: ${{ steps.pages.outputs.base_url }}/
           ONE_POD_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
+          PUBLIC_WEBCONTAINERS: ${{ vars.PUBLIC_WEBCONTAINERS }}
           PUBLIC_WEBCONTAINER_KEY: ${{ vars.PUBLIC_WEBCONTAINER_KEY }}
       - uses: actions/upload-pages-artifact@v5
         with:

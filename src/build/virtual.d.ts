@@ -27,6 +27,7 @@ declare module 'sucrase/dist/parser/tokenizer/types.js' {
 
 interface ImportMetaEnv {
   readonly PUBLIC_WEBCONTAINER_KEY?: string;
+  readonly PUBLIC_WEBCONTAINERS?: string;
   readonly PUBLIC_DEFAULT_RUNTIME?: string;
 }
 

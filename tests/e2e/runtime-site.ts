@@ -47,7 +47,10 @@ export async function startRuntimeSite(engine: TestedEngine): Promise<RuntimeSit
   const folder = await folders[engine]();
   const script = await bundleScript(join(import.meta.dirname, 'runtime-page.ts'), {
     format: 'esm',
-    define: { 'import.meta.env.PUBLIC_WEBCONTAINER_KEY': 'undefined' },
+    define: {
+      'import.meta.env.PUBLIC_WEBCONTAINER_KEY': 'undefined',
+      'import.meta.env.PUBLIC_WEBCONTAINERS': 'undefined',
+    },
   });
   const standIn = await serveStandIn();
   const plain = await servePage({ script, folder });

@@ -41,7 +41,7 @@ export function describeLikelyCause({
       ? 'Brave’s Shields may be blocking it. Click the Shields icon in the address bar, allow third-party cookies, then reload the page.'
       : `Your browser${connected ? '' : ' or your network'} may be blocking StackBlitz. Allow third-party cookies for this page, then reload it.`;
   const keyIsFine = connected || (isLocal(origin) && !hasKey);
-  return keyIsFine ? blocked : `${blocked} ${keyAdvice(origin)}`;
+  return keyIsFine ? blocked : `${blocked} ${keyAdvice(origin, hasKey)}`;
 }
 
 /** Explains an error from StackBlitz's client or its frame to the reader. */
@@ -51,7 +51,7 @@ export function describeContainerError(message: string, facts: BootFacts): strin
   if (/service ?worker|cookie|storage|insecure|denied permission/i.test(message))
     return describeLikelyCause({ ...facts, connected: true, warning: undefined });
   if (/\bkey\b|client_id|unauthorized|forbidden|not allowed|licen[sc]e/i.test(message))
-    return `StackBlitz refused this site: ${quoted(message)} ${keyAdvice(facts.origin)}`;
+    return `StackBlitz refused this site: ${quoted(message)} ${keyAdvice(facts.origin, facts.hasKey)}`;
   return `StackBlitz says: ${quoted(message)}`;
 }
 
@@ -74,8 +74,10 @@ async function sendsHeaders(): Promise<boolean> {
   return ['opener', 'embedder'].every((kind) => headers.has(`cross-origin-${kind}-policy`));
 }
 
-const keyAdvice = (origin: string): string =>
-  `If this is your site, check that your StackBlitz key allows ${origin}.`;
+const keyAdvice = (origin: string, hasKey: boolean): string =>
+  hasKey
+    ? `If this is your site, check that your StackBlitz key allows ${origin}.`
+    : `If this is your site, it may need a StackBlitz key for ${origin}.`;
 
 const quoted = (message: string): string => `“${message.trim().replace(/[.!?]?$/, (end) => end || '.')}”`;
 

@@ -4,7 +4,7 @@
  */
 import type { CellRuntime } from '../../../runtime/protocol.ts';
 import { PACK_ATTRIBUTE, START_MARK } from '../../../runtime/site-marks.ts';
-import { offersWebContainer, webContainerKey } from '../../../runtime/webcontainer/webcontainer-key.ts';
+import { hasPublisherOptedIn, offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 
 export type RuntimeChoice = CellRuntime['kind'] | 'automatic';
@@ -41,6 +41,6 @@ const mayStartUnasked = (): boolean =>
 export const shouldTryWebContainer = (): boolean =>
   globalThis.crossOriginIsolated &&
   'userAgentData' in navigator &&
-  (Boolean(webContainerKey) || document.cookie.includes(START_MARK)) &&
+  (hasPublisherOptedIn || document.cookie.includes(START_MARK)) &&
   mayStartUnasked() &&
   !hasFailedLately();

@@ -8,6 +8,7 @@ afterEach(() => {
 
 const desktop = {
   key: 'a-key' as string | undefined,
+  webContainers: '',
   siteDefault: undefined as string | undefined,
   saved: undefined as string | undefined,
   failedHoursAgo: 25,
@@ -25,6 +26,7 @@ type Visit = Partial<typeof desktop>;
 function importForVisit(visit: Visit) {
   const { key, siteDefault, saved, protocol, cookie, userAgent, onLine, ...facts } = { ...desktop, ...visit };
   vi.stubEnv('PUBLIC_WEBCONTAINER_KEY', key);
+  vi.stubEnv('PUBLIC_WEBCONTAINERS', facts.webContainers);
   vi.stubEnv('PUBLIC_DEFAULT_RUNTIME', siteDefault);
   const failedAt = String(Date.now() - facts.failedHoursAgo * 3_600_000);
   vi.stubGlobal('localStorage', {
@@ -51,6 +53,7 @@ test.each<[Visit, string]>([
   [{ siteDefault: 'webcontainer', userAgent: 'iPhone Mobile' }, 'sandbox'],
   [{ saved: 'webcontainer', isPack: true, isTablet: true }, 'webcontainer'],
   [{ saved: 'webcontainer', key: '' }, 'sandbox'],
+  [{ key: '', webContainers: 'on' }, 'automatic'],
 ])('with %j, programs run in: %s', async (visit, expected) => {
   expect((await importForVisit(visit)).chosenRuntime()).toBe(expected);
 });
@@ -59,6 +62,11 @@ test.each<[Visit, boolean]>([
   [{}, true],
   [{ key: undefined, cookie: 'one-pod-start=1' }, true],
   [{ key: undefined }, false],
+  [{ key: '' }, false],
+  [{ key: undefined, webContainers: 'on' }, true],
+  [{ key: '', webContainers: 'on' }, true],
+  [{ key: '', webContainers: 'on', isIsolated: false }, false],
+  [{ key: '', webContainers: 'on', isPack: true }, false],
   [{ isPack: true }, false],
   [{ userAgent: 'Android' }, false],
   [{ isTablet: true }, false],

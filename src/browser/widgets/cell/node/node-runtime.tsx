@@ -17,7 +17,7 @@ import {
   pageContainer,
   rejectIfContainerLost,
 } from '../../../../runtime/webcontainer/page-container.ts';
-import { webContainerKey } from '../../../../runtime/webcontainer/webcontainer-key.ts';
+import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
 import { needsConsent } from './card-runtime.ts';
@@ -207,7 +207,7 @@ let cachedImpossibleReason: Promise<string | undefined> | undefined;
 
 /** Returns why a WebContainer is unavailable, as far as that's known without starting one. */
 async function findUnavailableReason(): Promise<string | undefined> {
-  if (webContainerKey === '') return 'This copy of the book was built without WebContainers.';
+  if (!offersWebContainer) return 'This copy of the book was built without WebContainers.';
   if (!navigator.onLine) return offlineMessage;
   const why = await (cachedImpossibleReason ??= findUnsupportedReason());
   return why && withSuggestedFix(why);
