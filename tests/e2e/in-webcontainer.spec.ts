@@ -12,7 +12,7 @@ import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/serv
 import { isSoak } from '../soak.ts';
 import { cell, codeOf, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
-import { expect, readThrough, test, waitForPrefetches } from './fixtures.ts';
+import { expect, holdBack, readThrough, test, waitForPrefetches } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
 import { chooseRuntime, closeAfterPage, menuOf, setWebContainerOrigin } from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
@@ -84,9 +84,10 @@ async function recordAnnouncements(page: Page): Promise<() => Promise<string[]>>
   return () => announcements.jsonValue();
 }
 
-async function expectSameResultInContainer(card: Locator): Promise<void> {
+async function expectSameResultInContainer(card: Locator, allowBoot: () => void): Promise<void> {
   const announced = await recordAnnouncements(card.page());
   await expectRunIn(card, 'Web Worker');
+  allowBoot();
   await expectMenuText(card, 'has passed the test');
   await expect(card).not.toContainText('Comparing with');
   const sentence = await card.locator('.result .sentence').textContent();
@@ -110,8 +111,10 @@ test('step 14: Run switches to the WebContainer, but typing, linked code and fai
   const standIn = await serveStandIn();
   await setWebContainerOrigin(page, standIn.origin);
   const card = await open(page);
+  const allowBoot = await holdBack(page, /\/headless\?/);
   await rewrite(card, favorNode2);
-  await expectSameResultInContainer(card);
+  await expectMenuText(card, 'is starting in the background');
+  await expectSameResultInContainer(card, allowBoot);
 
   const fromContainer = await card.evaluate(({ cell: { store } }: CellElement) =>
     store.realmOf(store.run.peek()?.id)?.ask({ from: 0, to: 0, call: { index: 1 } }),
@@ -211,7 +214,7 @@ test('programs stay in the sandbox if the WebContainer doesn’t respond, or giv
   await closeAfterPage(page, silent, different);
 });
 
-test('no other origin is contacted before Run, or by Run where WebContainers are off, such as in the pack', async ({
+test('no other origin is contacted while reading, or by Run where WebContainers are off, such as in the pack', async ({
   page,
   browser,
 }) => {

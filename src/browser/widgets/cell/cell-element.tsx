@@ -15,6 +15,7 @@ import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import { BesideCard, Card, loadResultView } from './card.tsx';
 import { Cell } from './cell.ts';
 import { readTokensByLine, type TokensByLine } from './code-lines.tsx';
+import { bootOnFirstEdit } from './node/card-runtime.ts';
 import { runCell, warmCell } from './run-cell.ts';
 import { type CellSource, fileNameOf, hasSuggestedChange, isStepProgram, suggestedText } from './source.ts';
 
@@ -117,7 +118,7 @@ export function cellOf(element: CellElement): Cell {
 
 export function createCell(element: Element, source: CellSource): Cell {
   const step = Number(element.closest<HTMLElement>('[data-step]')?.dataset['step'] ?? 0);
-  return new Cell(source, storeOf(element), runCell, { step });
+  return new Cell(source, storeOf(element), runCell, { step, onEdit: bootOnFirstEdit });
 }
 
 const filesIn = (element: Element): HTMLElement[] => [

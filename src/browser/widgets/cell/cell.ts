@@ -29,6 +29,8 @@ interface CellOptions {
   readonly step?: number;
   /** An existing draft to use, for a page that needs the text before the card is created. */
   readonly draft?: Draft;
+  /** Called after each edit that changes the text. Opening saved work or a link isn't an edit. */
+  readonly onEdit?: (cell: Cell) => void;
 }
 
 export class Cell {
@@ -56,13 +58,14 @@ export class Cell {
   readonly settings: ReadonlySignal<readonly LineSpan[]> = computed(
     () => this.extensions.get('controls')?.spansIn(this.text.value, this.tabs.open.value) ?? [],
   );
+  readonly #onEdit: CellOptions['onEdit'];
   #savedWorkPromise: Promise<PageWork | undefined> | undefined;
 
   constructor(
     source: CellSource,
     store: PageStore,
     runner: CellRunner,
-    { step = 0, draft }: CellOptions = {},
+    { step = 0, draft, onEdit }: CellOptions = {},
   ) {
     this.source = source;
     this.store = store;
@@ -70,6 +73,7 @@ export class Cell {
     this.draft =
       draft ??
       new Draft({ ...source, bookTexts: bookTexts(source), isShared: source.unusedFiles !== undefined });
+    this.#onEdit = onEdit;
     this.text = this.draft.text;
     this.origin = this.draft.origin;
     this.tabs = new Tabs(source, this.text);
@@ -141,10 +145,12 @@ export class Cell {
 
   #edit(text: string, reason: RevisionReason, from?: Origin): void {
     if (reason !== 'typed') this.tabs.pickRuleIfNewlyUsed(text);
+    const isChange = text !== this.text.peek();
     this.draft.write(text, reason, from);
     if (this.text.peek() === this.source.original) this.draft.allowRuns();
     this.runs.followsPress = true;
     this.runs.rerunAfterPause();
+    if (isChange) this.#onEdit?.(this);
   }
 
   /**

@@ -6,10 +6,9 @@ import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
-import { shouldTryWebContainer } from '../../state/run/chosen-runtime.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
-import { isLessonCard, needsConsent, runtimeChoiceFor } from './node/card-runtime.ts';
+import { bootInBackground, isLessonCard, needsConsent, runtimeChoiceFor } from './node/card-runtime.ts';
 import type { RunOptions } from './runs.ts';
 import { buildCardProgram, fileNameOf, isStepProgram, suggestedText, yamlExerciseOf } from './source.ts';
 
@@ -68,7 +67,7 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   const choice = options.from ? 'sandbox' : runtimeChoiceFor(cell);
   const isPressed = request.trigger === 'button';
   const isNode = needsNode(request.program.files);
-  // Only Run starts a WebContainer. After that, typing uses it too, because the program may rely on its
+  // Once Run has used the chosen WebContainer, typing uses it too, because the program may rely on its
   // timers or network.
   runtimes.isNodeWanted ||= choice === 'webcontainer' && isPressed;
   const inSandbox = !isNode && !(choice === 'webcontainer' && runtimes.isNodeWanted);
@@ -97,8 +96,7 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   );
   const run = await ended;
   if (run.runtime && isPressed) node?.offerShell(cell);
-  if (proven === 'untried' && shouldTryWebContainer())
-    import('./node/automatic.ts').then(({ tryContainer }) => tryContainer(runtimes)).catch(console.warn);
+  if (proven === 'untried') bootInBackground(cell);
   return run;
 }
 

@@ -16,6 +16,15 @@ import { containerOf, freeUnlessClaimed } from './container.ts';
  */
 const READERS_LOOP = 'loop';
 
+/** Gets a WebContainer ready for the next Run. One that the reader has chosen needs no test. */
+export async function prepareContainer(runtimes: Runtimes): Promise<void> {
+  if (runtimes.kind.peek() !== 'webcontainer') return tryContainer(runtimes);
+  // If the boot fails, Run says why.
+  await containerOf(runtimes)
+    .boot(runtimes.choice)
+    .catch(() => {});
+}
+
 /**
  * Boots and tests a WebContainer, once per page and again after an endless loop. Never rejects: the outcome
  * only appears in the "Runs in" menu.

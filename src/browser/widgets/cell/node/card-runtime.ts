@@ -1,5 +1,5 @@
-/** Which cards may use a WebContainer that the reader hasn't asked for. */
-import type { RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
+/** Decides which cards may use a WebContainer, and when one starts in the background. */
+import { type RuntimeChoice, shouldTryWebContainer } from '../../../state/run/chosen-runtime.ts';
 import type { Cell } from '../cell.ts';
 
 /**
@@ -9,9 +9,11 @@ import type { Cell } from '../cell.ts';
 export const needsConsent = ({ source, text, origin }: Cell): boolean =>
   !origin.value.mayUseNetwork && (source.isFromOutside === true || text.value !== source.original);
 
-/** Whether the card is part of a step's lesson, as opposed to an exercise or a workbench. */
+/** Whether the card is part of a chapter's or a step's lesson, as opposed to an exercise or a workbench. */
 export const isLessonCard = ({ step, source }: Cell): boolean =>
-  step > 0 && !source.check && !/^(?:workbench|small)\//.test(source.key);
+  (step > 0 || source.key.startsWith('chapters/')) &&
+  !source.check &&
+  !/^(?:workbench|small)\//.test(source.key);
 
 /**
  * Returns the runtime chosen for the page, but replaces WebContainer with the sandbox if this card's code
@@ -20,4 +22,18 @@ export const isLessonCard = ({ step, source }: Cell): boolean =>
 export function runtimeChoiceFor(cell: Cell): RuntimeChoice {
   const kind = cell.store.runtimes.kind.value;
   return kind === 'webcontainer' && needsConsent(cell) ? 'sandbox' : kind;
+}
+
+/** Starts the page's WebContainer in the background, if this card's next Run could use it. */
+export function bootInBackground(cell: Cell): void {
+  const { runtimes } = cell.store;
+  const kind = runtimes.kind.peek();
+  const isWanted = kind === 'automatic' ? shouldTryWebContainer() : kind === 'webcontainer';
+  if (isWanted && isLessonCard(cell) && !needsConsent(cell))
+    import('./automatic.ts').then(({ prepareContainer }) => prepareContainer(runtimes)).catch(console.warn);
+}
+
+/** Starts the page's first WebContainer. StackBlitz meters each start, so only Run replaces one that's gone. */
+export function bootOnFirstEdit(cell: Cell): void {
+  if (!cell.store.runtimes.node) bootInBackground(cell);
 }

@@ -2,10 +2,7 @@
 import { FAILURE_KEY, RUNTIME_KEY, type RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
 import type { PageStore } from '../../../state/run/page-store.ts';
 
-/**
- * Switches the page's runtime and saves the choice. A WebContainer only boots on the next run
- * (node-runtime.tsx).
- */
+/** Switches the page's runtime and saves the choice. A WebContainer only boots on the next edit or run. */
 export function chooseRuntime(store: PageStore, kind: RuntimeChoice): void {
   rememberRuntime(kind);
   store.end();

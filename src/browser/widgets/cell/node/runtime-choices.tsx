@@ -117,7 +117,7 @@ function describeNextRun(cell: Cell): string {
   if (typeof automatic === 'object')
     return 'A WebContainer has passed the test, so Run uses it. Typing stays in a Web Worker.';
   return automatic === 'untried' && shouldTryWebContainer()
-    ? 'Run starts a WebContainer in the background.'
+    ? 'Your first edit or Run starts a WebContainer in the background.'
     : '';
 }
 
