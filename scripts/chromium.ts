@@ -34,6 +34,11 @@ export function findChromium(environment: NodeJS.ProcessEnv = process.env): stri
     if (isExecutable(named)) return named;
     throw new Error(`CHROMIUM names ${named}, which is no program: unset it, or name the browser's own file`);
   }
+  return listCandidates(environment).find(isExecutable);
+}
+
+/** Lists the paths where a Chromium may be, best first. */
+export function listCandidates(environment: NodeJS.ProcessEnv): string[] {
   const folders = [...(environment.PATH ?? '').split(delimiter), '/usr/bin'];
   const onPath = (commands: readonly string[]): string[] =>
     folders.flatMap((folder) => commands.map((command) => join(folder, command)));
@@ -44,7 +49,7 @@ export function findChromium(environment: NodeJS.ProcessEnv = process.env): stri
     chromium.executablePath(),
     ...onPath(FULL_BROWSERS),
     ...defaultInstallPaths(environment, process.platform),
-  ].find(isExecutable);
+  ];
 }
 
 /** Finds Chromium, or installs it with Playwright. If that fails and we're root, tries apt-get. */

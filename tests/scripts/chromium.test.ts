@@ -1,22 +1,7 @@
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
-import { defaultInstallPaths, findChromium } from '../../scripts/chromium.ts';
-
-const installed = vi.hoisted(() => new Set<string>());
-vi.mock('@playwright/test', () => ({ chromium: { executablePath: () => 'pinned' } }));
-vi.mock('node:fs', () => ({
-  constants: {},
-  accessSync(path: string) {
-    if (!installed.has(path)) throw new Error('ENOENT');
-  },
-}));
-
-test('findChromium prefers Playwright’s pinned download to the system’s browser', () => {
-  installed.add(join('bin', 'chromium'));
-  expect(findChromium({ PATH: 'bin' })).toBe(join('bin', 'chromium'));
-  installed.add('pinned');
-  expect(findChromium({ PATH: 'bin' })).toBe('pinned');
-});
+import { chromium } from '@playwright/test';
+import { expect, test } from 'vitest';
+import { defaultInstallPaths, listCandidates } from '../../scripts/chromium.ts';
 
 test.each([
   ['darwin', {}, '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome'],
@@ -25,4 +10,9 @@ test.each([
   ['win32', { LOCALAPPDATA: 'D:/Local' }, 'D:/Local/Google/Chrome/Application/chrome.exe'],
 ] as const)('defaultInstallPaths on %s with %j includes %s', (platform, environment, path) => {
   expect(defaultInstallPaths(environment, platform)).toContain(join(path));
+});
+
+test('Playwright’s pinned Chromium is preferred to the system’s browsers', () => {
+  const order = [chromium.executablePath(), join('bin', 'chromium'), join('bin', 'google-chrome')];
+  expect(listCandidates({ PATH: 'bin' }).filter((path) => order.includes(path))).toEqual(order);
 });

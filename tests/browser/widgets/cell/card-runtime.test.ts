@@ -5,13 +5,16 @@ import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK } from '../../../../src/browser/state/saved-work/origin.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
-import { bootOnFirstEdit } from '../../../../src/browser/widgets/cell/node/card-runtime.ts';
 import { containerOf } from '../../../../src/browser/widgets/cell/node/container.ts';
 
-const prepareContainer = vi.hoisted(() => vi.fn());
-vi.mock('../../../../src/browser/widgets/cell/node/automatic.ts', () => ({ prepareContainer }));
-vi.mock('../../../../src/browser/state/run/chosen-runtime.ts', () => ({ shouldTryWebContainer: () => true }));
-afterEach(() => void vi.unstubAllGlobals());
+const AUTOMATIC = '../../../../src/browser/widgets/cell/node/automatic.ts';
+const CHOSEN_RUNTIME = '../../../../src/browser/state/run/chosen-runtime.ts';
+afterEach(() => {
+  vi.doUnmock(AUTOMATIC);
+  vi.doUnmock(CHOSEN_RUNTIME);
+  vi.resetModules();
+  vi.unstubAllGlobals();
+});
 
 const typing = {
   key: 'steps/score.ts',
@@ -37,7 +40,11 @@ test.each<[Partial<typeof typing>, number]>([
   const history = async () => [{ cell: key, began: 0, at: 0, tab: '', reason: 'typed', text: 'saved' }];
   const work = { tab: '', history, saveRevision: history, async lastRun() {}, listen() {} };
   vi.stubGlobal('document', { work, addEventListener() {} });
-  prepareContainer.mockReset().mockImplementation(containerOf);
+  const prepareContainer = vi.fn(containerOf);
+  vi.resetModules();
+  vi.doMock(AUTOMATIC, () => ({ prepareContainer }));
+  vi.doMock(CHOSEN_RUNTIME, () => ({ shouldTryWebContainer: () => true }));
+  const { bootOnFirstEdit } = await import('../../../../src/browser/widgets/cell/node/card-runtime.ts');
   const store = new PageStore(new Runtimes(async () => '', choice));
   const cell = new Cell({ key, original: '' }, store, async () => {}, { step, onEdit: bootOnFirstEdit });
   await cell.loadSavedDraft();
