@@ -1,7 +1,7 @@
 /** Tests the search dialog, the search page, and the tooltips of glossary terms. */
 
 import { openEditor } from './cell-card.ts';
-import { expect, overflow, phone, test } from './fixtures.ts';
+import { expect, firstVisit, holdBack, overflow, phone, test } from './fixtures.ts';
 
 test('the / key opens the search dialog, which finds a step by its name and opens it', async ({ page }) => {
   await page.goto('1-client/');
@@ -27,6 +27,27 @@ test('the / key opens the search dialog, which finds a step by its name and open
     await expect(cell.getByRole('textbox')).toBeFocused();
     await page.keyboard.type('//');
     await expect(page.getByRole('dialog', { name: 'Search' })).toHaveCount(0);
+  });
+});
+
+test.describe(() => {
+  test.use(firstVisit);
+
+  test('if the search’s worker is very late, trying again works once it has arrived', async ({
+    page,
+    consoleErrors,
+  }) => {
+    const release = await holdBack(page, /pagefind-worker\.js/);
+    await page.goto('3-handoff/score/');
+    await page.keyboard.press('/');
+    const dialog = page.getByRole('dialog', { name: 'Search' });
+    await dialog.getByRole('searchbox').fill('Score');
+    await expect(dialog).toContainText('Couldn’t load the search');
+    release();
+    await dialog.getByRole('button', { name: 'Try again' }).click();
+    await expect(dialog.getByRole('link').first()).toContainText('Step 14, Score');
+    // Without its worker, Pagefind tries WebAssembly in the page, which the page's policy forbids.
+    expect(consoleErrors.splice(0).filter((error) => !/WebAssembly|WASM/.test(error))).toEqual([]);
   });
 });
 

@@ -23,7 +23,7 @@ function addDialog(): void {
     target: unknown;
     currentTarget: HTMLDialogElement;
   }): void => {
-    if (target instanceof Element && target.closest('a, button')) currentTarget.close();
+    if (target instanceof Element && target.closest('a, dialog > button')) currentTarget.close();
   };
   mount(
     // biome-ignore lint/a11y/useKeyWithClickEvents: Enter on a link or a button is a click

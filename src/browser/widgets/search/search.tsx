@@ -10,13 +10,21 @@ interface Results {
   readonly found: readonly SearchResult[] | undefined;
 }
 
+const NO_RESULTS: Results = { words: '', found: [] };
+
 export function Search({ firstWords = '' }: { readonly firstWords?: string }): VNode {
   const index = useMemo(() => new SearchIndex(), []);
   const field = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLOListElement>(null);
   const [text, setText] = useState(firstWords);
-  const [results, setResults] = useState<Results>({ words: '', found: [] });
+  const [results, setResults] = useState(NO_RESULTS);
+  const [retries, setRetries] = useState(0);
   const words = text.trim();
+  const retry = (): void => {
+    setResults(NO_RESULTS);
+    setRetries(retries + 1);
+    field.current?.focus();
+  };
 
   useLayoutEffect(() => {
     field.current?.focus();
@@ -29,13 +37,14 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
     return () => {
       isLatest = false;
     };
-  }, [words, index]);
+  }, [words, index, retries]);
 
   /** The arrow keys move between the field and the results. Enter in the field opens the first result. */
   const onKeyDown = (event: KeyboardEvent): void => {
     const links = [...(list.current?.querySelectorAll('a') ?? [])];
     const at = links.indexOf(document.activeElement as HTMLAnchorElement);
-    if (event.key === 'Enter' && at === -1) links[0]?.click();
+    if (event.key === 'Enter' && !results.found) retry();
+    else if (event.key === 'Enter' && at === -1) links[0]?.click();
     else if (event.key === 'ArrowDown') links[at + 1]?.focus();
     else if (event.key === 'ArrowUp') (links[at - 1] ?? field.current)?.focus();
     else return;
@@ -61,6 +70,11 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
       <p class="label" aria-live="polite" aria-atomic="true">
         {statusOf(results)}
       </p>
+      {!results.found && (
+        <button type="button" class="plain-button" onClick={retry}>
+          Try again
+        </button>
+      )}
       <ol ref={list} role="list" onKeyDown={onKeyDown}>
         {results.found?.map(({ address, title, page, excerpt }) => (
           <li key={address}>
