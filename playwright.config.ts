@@ -61,7 +61,7 @@ export default defineConfig({
         '--disable-quic',
         '--disable-sync',
         // The tests' own servers are at localhost, and a page reaches no other.
-        '--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE localhost , EXCLUDE 127.0.0.1',
+        '--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE localhost , EXCLUDE localhost. , EXCLUDE 127.0.0.1',
         '--no-first-run',
         ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
       ],

@@ -70,6 +70,12 @@ export const referencePages = [
   'licenses/',
 ] as const;
 
+/**
+ * Returns a local server's address with the host name `localhost.`, which the book treats as a public host.
+ * Chromium still allows service workers there without HTTPS.
+ */
+export const asPublicHost = (url: string): string => url.replace('//localhost:', '//localhost.:');
+
 export const desktop = { width: 1280, height: 900 };
 export const phone = { width: 360, height: 780 };
 export const smallest = { width: 320, height: 640 };
