@@ -14,7 +14,7 @@ import {
 import { asClassEdition } from '../../src/workshop/server/class-edition.ts';
 import { writeReleasedWorker } from '../browser/widgets/offline/write-released-worker.ts';
 import { cell, codeOf, pageOf, pasteProgram } from './cell-card.ts';
-import { expect, test } from './fixtures.ts';
+import { asPublicHost, expect, test } from './fixtures.ts';
 import { closeAfterPage } from './runtime-menu.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
@@ -152,6 +152,35 @@ test('updating the first release’s offline copy waits for the reader, and keep
   await page.goto(`${server.url}${post}`);
   await expect(page.getByRole('heading', { level: 1 })).toContainText(', second edition');
   await expect.poll(() => codeOf(cell(page, 'steps/post.ts'))).toContain(typed);
+});
+
+test('on a public host, the isolation worker saves the book when asked, updates it, and outlives its removal', async ({
+  page,
+}) => {
+  await saveOnly('offline', 'about');
+  const site = asPublicHost(server.url);
+  await page.goto(`${site}lab/`);
+  await page.getByRole('button', { name: 'Add the headers with a service worker' }).click();
+  await expect(page.getByRole('button', { name: 'Start the Lab' })).toBeVisible();
+  await page.goto(`${site}offline/`);
+  const panel = page.locator('one-pod-offline');
+  const save = panel.getByRole('button', { name: /^Save the book \(\d\.\d MB\)$/ });
+  await save.click();
+  await expect(footer(page)).toHaveText(/^Saved for offline/);
+
+  const file = join(folder, 'offline/index.html');
+  writeFileSync(file, readFileSync(file, 'utf8').replace('</h1>', ', second edition</h1>'));
+  await writeWorker(folder);
+  await page.reload();
+  await expect(page.getByRole('heading', { level: 1 })).not.toContainText('second edition');
+  await panel.getByRole('button', { name: 'Open the new version' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('second edition');
+
+  await panel.getByRole('button', { name: 'Remove the saved book' }).click();
+  await expect(save).toBeVisible();
+  await page.reload();
+  await expect(save).toBeVisible();
+  expect(await page.evaluate(async () => [crossOriginIsolated, await caches.keys()])).toEqual([true, []]);
 });
 
 test('the book from a class server automatically replaces the first release’s offline copy', async ({

@@ -1,11 +1,11 @@
-/** After a first visit, the whole book is saved, and works without its server. */
+/** On a public host, the whole book is only saved when the reader asks. It then works without its server. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
+import { type Middleware, serve } from '../../src/cli/site/site-server.ts';
 import { cell, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { createCopyTests } from './copy-journey.ts';
-import { collectErrors, expect } from './fixtures.ts';
+import { asPublicHost, collectErrors, expect, readThrough, waitForPrefetches } from './fixtures.ts';
 import { openPage, test } from './own-pages.ts';
 
 const BYTES_MAX = 10_500_000;
@@ -13,14 +13,35 @@ const BYTES_MAX = 10_500_000;
 // Saving takes over a thousand requests, so the tests share one saved book.
 test.describe.configure({ mode: 'default' });
 
-let server: RunningServer;
+let site: string;
+/** The requests that reached the server before the reader asked to save the book, including any worker's. */
+let requestsBeforeSaving: string[];
 let page: Page;
 test.beforeAll(async ({ browser }) => {
   const address = { port: 0, host: 'localhost', base: '/team/book/', strictPort: true };
-  server = await serve({ ...address, folder: 'dist', isolation: false });
+  const requests: string[] = [];
+  const answer: Middleware['answer'] = async (_request, _response, path) => {
+    requests.push(path);
+    return false;
+  };
+  const server = await serve({ ...address, folder: 'dist', isolation: false, middleware: { answer } });
+  site = asPublicHost(server.url);
   page = await openPage(browser, { serviceWorkers: 'allow', editor: 'device' });
-  await page.goto(server.url + pageOf('steps/post.ts'));
+  await page.goto(`${site}3-handoff/`);
   await page.mouse.wheel(0, 100);
+  await readThrough(page);
+  const card = page.locator('one-pod-cell').first();
+  await openEditor(card);
+  await page.keyboard.press('End');
+  await page.keyboard.type(' ');
+  await run(card);
+  await waitForPrefetches(page);
+  await expect(page.locator('[data-offline]')).toHaveText('Not saved for offline');
+  requestsBeforeSaving = [...requests];
+  await card.getByRole('button', { name: /^Reset/ }).click();
+
+  await page.locator('.contents-menu summary').click();
+  await page.getByRole('button', { name: /^Save the book for offline \(\d+\.\d MB\)$/ }).click();
   await expect(page.locator('[data-offline]')).toHaveText(/^Saved for offline, \d+\.\d MB$/, {
     timeout: 150_000,
   });
@@ -33,9 +54,14 @@ test('the offline copy is at most 10.5 MB, compressed', () => {
   expect(Number(bytes)).toBeLessThanOrEqual(BYTES_MAX);
 });
 
+test('reading a chapter and editing its cell takes at most 150 requests', () => {
+  expect(requestsBeforeSaving).toContain('3-handoff/');
+  expect(requestsBeforeSaving.length, requestsBeforeSaving.join('\n')).toBeLessThanOrEqual(150);
+});
+
 test('offline, a step opens without its trailing slash, and can be run and edited', async () => {
   const errors = collectErrors(page);
-  await page.goto(`${server.url}${pageOf('steps/score.ts').replace(/\/$/, '')}`);
+  await page.goto(`${site}${pageOf('steps/score.ts').replace(/\/$/, '')}`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
   const card = cell(page, 'steps/score.ts');
   await run(card);
@@ -45,12 +71,12 @@ test('offline, a step opens without its trailing slash, and can be run and edite
   await test.step('its rule can be ticked on another step', async () => {
     await card.getByRole('button', { name: 'Make this change' }).click();
     await expect(outputOf(card)).toContainText('node-2 has the highest total');
-    await page.goto(server.url + pageOf('steps/mutating-admission.ts'));
+    await page.goto(site + pageOf('steps/mutating-admission.ts'));
     await page.getByRole('checkbox', { name: 'score (step 14)' }).check();
     await expect(outputOf(cell(page, 'steps/mutating-admission.ts'))).toContainText('node-2 runs');
   });
   await test.step('a built-in plugin runs', async () => {
-    await page.goto(`${server.url}source/scheduler/plugins/node-resources-fit.ts/`);
+    await page.goto(`${site}source/scheduler/plugins/node-resources-fit.ts/`);
     await run(page.locator('one-pod-cell'));
     await expect(statusOf(page.locator('one-pod-cell'))).toHaveText('Ran');
   });
@@ -58,7 +84,7 @@ test('offline, a step opens without its trailing slash, and can be run and edite
 });
 
 test('offline, the title page’s story updates for a different kubectl command', async () => {
-  await page.goto(server.url);
+  await page.goto(site);
   await page.getByRole('button', { name: 'Try another command' }).click();
   await page.getByRole('button', { name: 'A Deployment of 3' }).click();
   await expect(page.locator('#scene-store')).toContainText('deployment.apps/nginx created');
@@ -70,7 +96,7 @@ test('offline, the title page’s story updates for a different kubectl command'
 test.describe(() => {
   test.beforeAll(() => chooseEditor(page, 'codemirror'));
   const checks = createCopyTests(
-    () => ({ page, root: server.url }),
+    () => ({ page, root: site }),
     [
       'an exercise',
       'a workbench',
@@ -85,12 +111,12 @@ test.describe(() => {
 });
 
 test('offline, a page that isn’t saved shows a notice', async () => {
-  await page.goto(`${server.url}source/cluster/cluster.ts/`);
+  await page.goto(`${site}source/cluster/cluster.ts/`);
   await expect(page.getByText('this page isn’t saved')).toBeVisible();
 });
 
 test('the reader can remove the offline copy', async () => {
-  await page.goto(`${server.url}offline/`);
+  await page.goto(`${site}offline/`);
   // Send 'save' just before the click, as the page's footer might. The removal must win that race.
   await page.getByRole('button', { name: 'Remove the saved book' }).evaluate(async (button: HTMLElement) => {
     navigator.serviceWorker.controller?.postMessage('save');

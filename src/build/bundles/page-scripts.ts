@@ -25,6 +25,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/base/dom/has-class.ts',
     'browser/state/saved-work/other-port.ts',
     'browser/state/saved-work/used-solutions.ts',
+    'browser/widgets/offline/public-host.ts',
     'engine/sim/memoized.ts',
     'runtime/card-text.ts',
     'runtime/format-time.ts',

@@ -24,8 +24,8 @@ const leftOut = [
   /^runtime\/\w+\/(?:engine-.*|parser|past)\.js$/,
   /^source\/|^from-file\/|^one-pod\.(?:zip|tgz)$/,
   /^_headers$|^_redirects$|^404\.html$|^cards\/|^embed\/|^\./,
-  // These two have to come from the server's current release.
-  /^service-worker\.|^check-release\./,
+  // These have to come from the server's current release.
+  /^service-worker\.|^check-release\.|^offline-size\./,
 ];
 const isLeftOut = (file: string): boolean =>
   leftOut.some((pattern) => pattern.test(file)) || !/\.\w+$/.test(file);
@@ -122,5 +122,7 @@ export async function writeWorker(folder: string): Promise<{ count: number; byte
       .replace('__FALLBACK_FILES__', () => JSON.stringify(fallbackFiles))
       .replace('__BYTES__', String(bytes)),
   );
+  // The size has a file of its own, because putting it in the pages would change all of them in every release.
+  writeFileSync(join(folder, 'offline-size.json'), JSON.stringify({ bytes }));
   return { count: names.length, bytes };
 }

@@ -3,27 +3,29 @@ import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import {
   describeOfflineState,
-  type OfflineState,
+  fetchSizeNote,
+  offlineState,
   openNewEdition,
   removeOffline,
+  resumeSaving,
   saveForOffline,
 } from '../../widgets/offline/offline.ts';
 
 export function showOfflinePanel(element: HTMLElement): void {
   element.replaceChildren();
   render(<OfflinePanel />, element);
+  void resumeSaving();
 }
 
 function OfflinePanel(): VNode {
-  const [state, setState] = useState<OfflineState>();
-  useEffect(() => void saveForOffline(setState), []);
+  const state = offlineState.value;
   const kind = state?.kind;
+  const [sizeNote, setSizeNote] = useState('');
+  useEffect(() => {
+    if (kind === 'off') void fetchSizeNote().then(setSizeNote);
+  }, [kind]);
   const missing = (state?.kind === 'saved' && state.missing) || [];
   const hasNewVersion = kind === 'new edition' || kind === 'others open';
-  const remove = async (): Promise<void> => {
-    await removeOffline();
-    setState({ kind: 'off' });
-  };
   return (
     <>
       <p data-part="status" aria-live="polite" aria-atomic="true">
@@ -41,12 +43,12 @@ function OfflinePanel(): VNode {
       )}
       <p class="buttons">
         {(kind === 'off' || kind === 'broken off') && (
-          <button type="button" class="main-button" onClick={() => saveForOffline(setState, { asked: true })}>
-            Save the book
+          <button type="button" class="main-button" onClick={saveForOffline}>
+            Save the book{sizeNote}
           </button>
         )}
         {missing.length > 0 && (
-          <button type="button" class="main-button" onClick={() => saveForOffline(setState, { again: true })}>
+          <button type="button" class="main-button" onClick={saveForOffline}>
             Try again
           </button>
         )}
@@ -56,7 +58,7 @@ function OfflinePanel(): VNode {
           </button>
         )}
         {(hasNewVersion || kind === 'saved') && (
-          <button type="button" class="plain-button" onClick={remove}>
+          <button type="button" class="plain-button" onClick={removeOffline}>
             Remove the saved book
           </button>
         )}

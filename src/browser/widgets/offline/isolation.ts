@@ -59,6 +59,7 @@ async function interruptSaving(): Promise<void> {
 }
 
 export async function stopIsolating(): Promise<void> {
+  await interruptSaving();
   await (await findIsolationRegistration())?.unregister();
 }
 

@@ -1,4 +1,4 @@
-/** Starts saving the book after the first interaction, and shows the progress in the footer's link. */
+/** Resumes saving the book after the first interaction, and shows the offline copy's state in the footer's link. */
 import { firstInteraction } from '../../base/dom/first-interaction.ts';
 
 const link = document.querySelector<HTMLAnchorElement>('[data-offline]');
@@ -6,9 +6,10 @@ const link = document.querySelector<HTMLAnchorElement>('[data-offline]');
 void firstInteraction().then(async () => {
   // Skip the Lab page, which may need the site's only service worker for its cross-origin isolation headers.
   if (document.querySelector('one-pod-lab')) return;
-  const { saveForOffline, describeOfflineState } = await import('./offline.ts');
+  const { offlineState, resumeSaving, describeOfflineState } = await import('./offline.ts');
   let removeOffer = (): void => {};
-  await saveForOffline(async (state) => {
+  offlineState.subscribe(async (state) => {
+    if (!state) return;
     if (link) link.textContent = describeOfflineState(state);
     if (state.kind !== 'new edition' && state.kind !== 'others open') return;
     // No banner on the page about reading offline, which has its own update button.
@@ -17,4 +18,5 @@ void firstInteraction().then(async () => {
     removeOffer();
     removeOffer = offerNewEdition(describeOfflineState(state));
   });
+  await resumeSaving();
 });

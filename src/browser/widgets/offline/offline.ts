@@ -1,7 +1,11 @@
 /**
- * Saves the book for reading offline. The service worker (worker.js) starts after the reader's first interaction, unless
- * they've removed the saved book. Without service workers, as on plain HTTP, the rest of the book still works.
+ * Saves the book for reading offline, with a service worker (worker.js). On a public host, saving only starts when
+ * the reader asks. Without service workers, as on plain HTTP, the rest of the book still works.
  */
+import { type ReadonlySignal, signal } from '@preact/signals';
+import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { fetchJson } from '../../base/dom/fetch-json.ts';
+import { isPublicHost } from './public-host.ts';
 
 export type OfflineState =
   /** The book can't be saved here. `why` is a message for the reader. */
@@ -22,6 +26,8 @@ export type OfflineState =
 /** The service worker's URL, one level above the folder of bundled scripts. */
 export const SERVICE_WORKER = new URL(/* @vite-ignore */ '../service-worker.js', import.meta.url);
 
+const ROOT = new URL('./', SERVICE_WORKER).href;
+const CACHE_NAME = `one-pod ${ROOT}`;
 const OPT_OUT_KEY = 'one-pod.offline-off';
 /**
  * The interval between keep-alive messages. Firefox ends a service worker 60 s after its last event, even if
@@ -29,37 +35,61 @@ const OPT_OUT_KEY = 'one-pod.offline-off';
  */
 const KEEP_GOING_MS = 20_000;
 
-export const hasOptedOutOfOffline = (): boolean => {
-  try {
-    return localStorage.getItem(OPT_OUT_KEY) !== null;
-  } catch {
-    return true; // Without storage, we couldn't remember that the reader removed it.
-  }
-};
+const currentState = signal<OfflineState | undefined>(undefined);
+/** The state of the offline copy. It's undefined until `resumeSaving` has found out. */
+export const offlineState: ReadonlySignal<OfflineState | undefined> = currentState;
 
-const addsIsolation = (worker?: ServiceWorker | null): boolean =>
-  worker?.scriptURL.endsWith('?isolated') ?? false;
+function show(state: OfflineState): void {
+  currentState.value = state;
+}
+
+const hasOptedOutOfOffline = (): boolean => localStorage.getItem(OPT_OUT_KEY) !== null;
+
+/** Finds the worker that the reader installed to add the cross-origin isolation headers (isolation.ts). */
+const findIsolationWorker = (registration?: ServiceWorkerRegistration): ServiceWorker | null | undefined =>
+  [registration?.installing, registration?.waiting, registration?.active].find((worker) =>
+    worker?.scriptURL.endsWith('?isolated'),
+  );
+
+/** Whether this browser has saved any of the book's files. worker.js stores them under `kept/`. */
+async function hasSavedFiles(): Promise<boolean> {
+  if (!(await caches.has(CACHE_NAME))) return false;
+  const keys = await (await caches.open(CACHE_NAME)).keys();
+  return keys.some(({ url }) => url.startsWith(`${ROOT}kept/`));
+}
+
+let hasResumed = false;
 
 /**
- * Starts saving the book, and calls `show` with each new state. If the reader has removed the saved book,
- * it's only saved again with `asked`. `again` retries the files that the server refused or altered.
+ * Completes or updates the saved book, once per page. If there's none, this starts to save one, unless the host is
+ * public or the reader has removed their copy.
  */
-export async function saveForOffline(
-  show: (state: OfflineState) => void,
-  { asked = false, again = false } = {},
-): Promise<void> {
-  if (!('serviceWorker' in navigator) || location.protocol === 'file:' || import.meta.env.DEV)
-    return show({ kind: 'impossible', why: describeWhyImpossible() });
-  if (asked) localStorage.removeItem(OPT_OUT_KEY);
-  if (hasOptedOutOfOffline()) return show({ kind: 'off' });
+export async function resumeSaving(): Promise<void> {
+  if (hasResumed) return;
+  hasResumed = true;
+  const why = findWhyImpossible();
+  if (why) return show({ kind: 'impossible', why });
+  const isWanted = !hasOptedOutOfOffline() && (!isPublicHost() || (await hasSavedFiles().catch(() => false)));
+  if (isWanted) await startWorker('save');
+  else currentState.value ??= { kind: 'off' };
+}
+
+/** Saves the book because the reader has asked. This also retries the files that the server refused or altered. */
+export async function saveForOffline(): Promise<void> {
+  localStorage.removeItem(OPT_OUT_KEY);
+  show({ kind: 'saving', saved: 0, all: 1 });
+  await startWorker('try again');
+}
+
+/** Registers the service worker, sends it `request`, and keeps `offlineState` up to date. */
+async function startWorker(request: 'save' | 'try again'): Promise<void> {
   // Saving the book fills the connection for a while, so a step's own program loads first.
   const program = document.querySelector<HTMLElement>('one-pod-close-up')?.dataset['program'];
   if (program) await document.store?.runtimes.warmParts(program);
   const { serviceWorker } = navigator;
   const existing = await serviceWorker.getRegistration(SERVICE_WORKER);
-  // Don't replace a worker that the reader installed to add cross-origin isolation headers.
-  if ([existing?.installing, existing?.waiting, existing?.active].some(addsIsolation))
-    return show({ kind: 'off' });
+  // A site has only one worker, so the one that adds the isolation headers also saves the book.
+  const script = findIsolationWorker(existing)?.scriptURL ?? SERVICE_WORKER.href;
   let isSaving = true;
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineState>) => {
     isSaving = data.kind === 'saving';
@@ -68,12 +98,12 @@ export async function saveForOffline(
   });
   serviceWorker.startMessages();
   try {
-    const registration = await serviceWorker.register(SERVICE_WORKER, { updateViaCache: 'none' });
+    const registration = await serviceWorker.register(script, { updateViaCache: 'none' });
     if (hasOptedOutOfOffline()) return await removeOffline(); // The reader has just removed it, perhaps on another page.
     const follow = (worker: ServiceWorker | null): void => {
-      if (addsIsolation(worker)) return; // It isn't a new version of the book.
+      if (worker?.scriptURL !== script) return; // Adding the isolation headers isn't a new version of the book.
       let isInstalling = true;
-      worker?.addEventListener('statechange', () => {
+      worker.addEventListener('statechange', () => {
         if (worker.state === 'redundant' && isInstalling && !hasOptedOutOfOffline())
           show({ kind: 'broken off' });
         if (worker.state === 'installed' && registration.active) show({ kind: 'new edition' });
@@ -87,7 +117,7 @@ export async function saveForOffline(
     }, KEEP_GOING_MS);
     registration.addEventListener('updatefound', () => follow(registration.installing));
     if (registration.waiting) show({ kind: 'new edition' });
-    else registration.active?.postMessage(again ? 'try again' : 'save');
+    else registration.active?.postMessage(request);
   } catch {
     // An active worker may have saved only part of the book, so let it report its state.
     if (existing?.active) existing.active.postMessage('save');
@@ -109,10 +139,10 @@ export async function removeOffline(): Promise<void> {
   if (registration) {
     const { installing, waiting, active } = registration;
     await Promise.all([installing, waiting, active].map(stopSaving));
-    await registration.unregister();
+    if (!findIsolationWorker(registration)) await registration.unregister();
   }
-  const root = new URL('./', SERVICE_WORKER).href;
-  await caches.delete(`one-pod ${root}`);
+  await caches.delete(CACHE_NAME);
+  show({ kind: 'off' });
 }
 
 const ANSWER_MS_MAX = 1_000;
@@ -141,7 +171,7 @@ export function describeOfflineState(state: OfflineState): string {
     case 'saved':
       if (state.missing?.length)
         return `Saved for offline, except ${state.missing.length} ${state.missing.length === 1 ? 'file' : 'files'}`;
-      return `Saved for offline, ${(state.bytes / 1e6).toFixed(1)} MB`;
+      return `Saved for offline, ${formatMegabytes(state.bytes)}`;
     case 'new edition':
       return 'A new version of the book is ready';
     case 'others open':
@@ -151,9 +181,19 @@ export function describeOfflineState(state: OfflineState): string {
   }
 }
 
-const describeWhyImpossible = (): string =>
-  location.protocol === 'file:'
-    ? 'You opened the book from a file, so it already works offline.'
-    : isSecureContext
-      ? 'Your browser doesn’t allow service workers here. It may be a private window.'
-      : 'Browsers only save a site from HTTPS or localhost.';
+const formatMegabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
+
+/** Returns the download's size for a button's label, such as ` (10.2 MB)`, or '' without a connection. */
+export const fetchSizeNote = (): Promise<string> =>
+  fetchJson<{ bytes: number }>(`${ROOT}offline-size.json`).then(
+    ({ bytes }) => ` (${formatMegabytes(bytes)})`,
+    () => '',
+  );
+
+function findWhyImpossible(): string | undefined {
+  if (location.protocol === 'file:') return 'You opened the book from a file, so it already works offline.';
+  if (!isSecureContext) return 'Browsers only save a site from HTTPS or localhost.';
+  // Without storage, we couldn't remember that the reader has removed the book.
+  if ('serviceWorker' in navigator && browserStorage() && !import.meta.env.DEV) return undefined;
+  return 'Your browser doesn’t allow service workers here. It may be a private window.';
+}

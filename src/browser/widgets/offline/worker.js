@@ -1,5 +1,5 @@
 /**
- * The book's service worker. It saves the book, so that it opens without a network. If the Lab asks for it (`?isolated`),
+ * The book's service worker. It saves the book, so that it opens without a network. If a reader asks for it (`?isolated`),
  * it also adds the headers for cross-origin isolation, for hosts that can't send them.
  *
  * Files are saved under their hashes (docs/decisions/061). A reader's saved book and open pages may be from an older
@@ -34,8 +34,7 @@ const PAUSES = [15 * 60_000, 24 * 3_600_000];
 
 self.addEventListener('install', (event) => {
   if (hasClass && self.registration.active) event.waitUntil(replaceAtOnce());
-  // The Lab is waiting for its headers, so its worker starts at once, without saving anything.
-  else if (isolates) event.waitUntil(skipWaitingWithRetry());
+  else if (isolates) event.waitUntil(installWithIsolation());
   // An update has to be complete before it replaces a saved book.
   else if (self.registration.active) event.waitUntil(save());
   // A worker answers no requests until it's installed, so the first one only waits for the fallback page.
@@ -328,6 +327,17 @@ async function replaceAtOnce() {
   await deleteStaleEntries();
   outdated = await openPages();
   await skipWaitingWithRetry();
+}
+
+/**
+ * Installs the worker that adds the isolation headers. It takes over at once, because a page may be waiting for
+ * them, unless it's an update of a saved book.
+ */
+async function installWithIsolation() {
+  const isUpdate = self.registration.active?.scriptURL === self.location.href;
+  const keys = await (await caches.open(cacheName)).keys();
+  if (isUpdate && keys.some(({ url }) => url.startsWith(keyOf('')))) await save();
+  else await skipWaitingWithRetry();
 }
 
 async function skipWaitingWithRetry() {

@@ -37,11 +37,20 @@ async function isOutdated(): Promise<boolean> {
 
 async function reload(): Promise<void> {
   const worker = navigator.serviceWorker?.controller;
-  // Only pages that can be saved have a version. The worker would serve the saved page again, so remove the
-  // worker. Its cache stays, and the next page installs the new worker, which only downloads what has changed.
-  if (worker && !worker.scriptURL.endsWith('?isolated') && document.querySelector('meta[name="version"]'))
-    await (await navigator.serviceWorker.getRegistration())?.unregister();
+  // Only pages that can be saved have a version.
+  const version = document.querySelector<HTMLMetaElement>('meta[name="version"]')?.content;
+  if (worker && version) await bypassSavedPage(worker, version);
   location.reload();
+}
+
+/** Keeps the service worker from serving the saved version of this page again. */
+async function bypassSavedPage({ scriptURL }: ServiceWorker, version: string): Promise<void> {
+  const root = new URL('./', scriptURL).href;
+  // The reader still needs this worker's isolation headers, so only remove the page.
+  if (scriptURL.endsWith('?isolated'))
+    await (await caches.open(`one-pod ${root}`)).delete(`${root}kept/${version}`);
+  // The worker's cache stays. The next page installs the new worker, which only downloads what has changed.
+  else await (await navigator.serviceWorker.getRegistration())?.unregister();
 }
 
 function createButton(label: string, press: () => void): HTMLButtonElement {

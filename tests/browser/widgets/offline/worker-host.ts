@@ -56,7 +56,9 @@ export class WorkerHost {
   hasSkippedWaiting = false;
   /** The URLs that the worker has navigated tabs to. */
   readonly navigated: string[] = [];
-  #hasWorker = false;
+  /** The address that the next worker is registered with, relative to the book. */
+  script = 'service-worker.js';
+  #active: { readonly scriptURL: string } | undefined;
   readonly #root: string;
   readonly #saved = new Map<string, Response>();
   #files: Readonly<Record<string, string>> = {};
@@ -84,9 +86,9 @@ export class WorkerHost {
     await this.#send('install', {});
     if (staysWaiting) this.#listeners = older;
     else await this.#send('activate', {});
-    // On a first visit, the page asks the worker to save the rest of the book.
-    if (!this.#hasWorker) await this.message('save');
-    this.#hasWorker = true;
+    // A page that registers the first worker to save the book then asks it for the remaining files.
+    if (!this.#active && !this.script.endsWith('?isolated')) await this.message('save');
+    this.#active = { scriptURL: this.#root + this.script };
   }
 
   /** Sends the worker a message from a page, and returns the worker's last reply. */
@@ -137,7 +139,7 @@ export class WorkerHost {
       keys: async () => [...saved.keys()].map((url) => ({ url })),
     };
     const self = {
-      location: new URL('service-worker.js', this.#root),
+      location: new URL(this.script, this.#root),
       clients: {
         matchAll: async () =>
           [{ id: 'this tab', url: this.#root }, ...this.otherTabs.map((url) => ({ id: url, url }))].map(
@@ -149,7 +151,7 @@ export class WorkerHost {
           ),
         claim: async () => {},
       },
-      registration: { active: this.#hasWorker, unregister: async () => void (this.isRegistered = false) },
+      registration: { active: this.#active, unregister: async () => void (this.isRegistered = false) },
       skipWaiting: async () => void (this.hasSkippedWaiting = true),
       addEventListener: (type: string, listener: (event: WorkerEvent) => void) =>
         this.#listeners.set(type, listener),

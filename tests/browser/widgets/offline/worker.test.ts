@@ -309,3 +309,17 @@ test('neither a first visit to a class server nor an ordinary update reloads any
   await browser.install(book);
   expect([browser.hasSkippedWaiting, browser.navigated]).toEqual([false, []]);
 });
+
+test('the isolation worker downloads nothing until it’s asked, and then keeps the saved book up to date', async () => {
+  browser.script = 'service-worker.js?isolated';
+  const installRelease = async (title: string) =>
+    browser.install(await built({ 'index.html': htmlPage(title) }));
+  await installRelease('First');
+  await installRelease('Second');
+  expect(browser.asked).toEqual([]);
+  expect(await browser.message('save')).toEqual(saved);
+  await installRelease('Third');
+  browser.host = offline;
+  expect(await titleAt(browser, '')).toBe('Third');
+  expect((await browser.open(''))?.headers.get('cross-origin-opener-policy')).toBe('same-origin');
+});
