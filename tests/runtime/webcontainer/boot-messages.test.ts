@@ -14,7 +14,7 @@ const facts: BootFacts = {
   online: true,
   browser: 'other',
 };
-const key = 'If this is your site, check that your StackBlitz key allows https://book.example.';
+const key = 'If this is your site, it may need a StackBlitz key for https://book.example.';
 
 test.each<[string, Partial<BootFacts>, string]>([
   ['no network', { online: false }, 'You’re offline'],
@@ -22,7 +22,12 @@ test.each<[string, Partial<BootFacts>, string]>([
   ['an iPhone', { browser: 'iOS' }, 'don’t have enough memory'],
   ['Brave', { browser: 'Brave' }, 'Brave’s Shields may be blocking it.'],
   ['any other browser', {}, 'Allow third-party cookies for this page'],
-  ['a key that may be refused', {}, key],
+  ['a key that may be missing', {}, key],
+  [
+    'a key that may be refused',
+    { hasKey: true },
+    'check that your StackBlitz key allows https://book.example.',
+  ],
 ])('the message for a slow boot names the likely cause: %s', (_case, change, expected) => {
   expect(describeLikelyCause({ ...facts, ...change })).toContain(expected);
 });

@@ -6,6 +6,7 @@ import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK } from '../../../../src/browser/state/saved-work/origin.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { containerOf } from '../../../../src/browser/widgets/cell/node/container.ts';
+import { CHAPTERS_KEY } from '../../../../src/explain/chapters/chapters.ts';
 
 const AUTOMATIC = '../../../../src/browser/widgets/cell/node/automatic.ts';
 const CHOSEN_RUNTIME = '../../../../src/browser/state/run/chosen-runtime.ts';
@@ -26,6 +27,7 @@ const typing = {
 
 test.each<[Partial<typeof typing>, number]>([
   [{}, 1],
+  [{ key: CHAPTERS_KEY, step: 0 }, 1],
   [{ key: 'chapters/scheduler.ts', step: 0 }, 1],
   [{ choice: 'webcontainer' }, 1],
   [{ choice: 'sandbox' }, 0],
