@@ -1,9 +1,14 @@
 /** Checks that the presenter resumes from what earlier releases saved in the middle of an edited agenda. */
+import { readFileSync } from 'node:fs';
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { agendaKey, SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
+import { bytesOf, type SavedImage } from '../../src/browser/state/saved-work/image-data.ts';
+import { loadImages } from '../../src/browser/state/saved-work/images.ts';
 import { bookCatalog } from '../../src/build/book/catalog.ts';
+import { readAgendaZip } from '../../src/workshop/agenda/agenda-zip.ts';
+import { listRowWarnings } from '../../src/workshop/agenda/warnings.ts';
 import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts';
 import { loadEditedAgendas, loadShowState, saveShowState } from '../../src/workshop/presenter/saved-state.ts';
 import { elapsedMs, secondsLeft } from '../../src/workshop/presenter/schedule.ts';
@@ -153,5 +158,35 @@ describe('an agenda with its own slides and questions, from release d914606e', {
     // The instructor reworded this question after the vote had begun.
     show.goTo({ row: 4, part: 0 });
     expect(momentOf(show)).toMatchObject({ id: 'custom/166kx8k' });
+  });
+});
+
+describe('an agenda with a PNG and an SVG, from release 97a88263', () => {
+  const workFile = readFixture('97a88263/agenda-work.json');
+  const saved: { revisions: { text: string }[]; images: SavedImage[] } = JSON.parse(workFile);
+
+  test('the work file restores the slide with both images', { tags: ['slow'] }, async () => {
+    expect(await openFile(workFile)).toEqual([]);
+    const images = await loadImages();
+    expect(images).toEqual(saved.images);
+    const show = await openShow();
+    expect(show.agenda.rows).toMatchObject([
+      { kind: 'join' },
+      { markdown: '![Logo](logo.png)\n\n# Our cluster\n\n![Two nodes](übersicht.svg)' },
+      { task: { id: 'workbench/mutate' } },
+      { kind: 'end' },
+    ]);
+    show.goTo({ row: 1, part: 0 });
+    expect(listRowWarnings(show.row, new Map())).toHaveLength(2);
+    expect(listRowWarnings(show.row, new Map(images.map((image) => [image.name, image])))).toEqual([]);
+  });
+
+  test('the downloaded zip opens with the same text and images', async () => {
+    const zip = readFileSync(new URL('97a88263/agenda.zip', import.meta.url));
+    const { text, files } = await readAgendaZip(new File([zip], 'agenda.zip'));
+    expect(text).toBe(saved.revisions.at(-1)?.text);
+    expect(await Promise.all(files.map(async (file) => [file.name, await file.bytes()]))).toEqual(
+      saved.images.map((image) => [image.name, bytesOf(image)]),
+    );
   });
 });

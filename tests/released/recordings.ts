@@ -53,12 +53,12 @@ export const readFixtureRows = <Row>(file: string): Row[] =>
     .split('\n')
     .map((line) => JSON.parse(line) as Row);
 
-const readRelease = (name: string, embedVersion: EmbedVersion): Release => ({
+const readRelease = (name: string, embedVersion: EmbedVersion, { hasEmbeds = true } = {}): Release => ({
   name,
   workFile: readFixture(`${name}/work.json`),
   links: readFixtureRows(`${name}/links.jsonl`),
   embedVersion,
-  embeds: readFixtureRows(`${name}/embeds.jsonl`),
+  embeds: hasEmbeds ? readFixtureRows(`${name}/embeds.jsonl`) : [],
 });
 
 const first = readRelease('43a60b4a', 2);
@@ -84,6 +84,8 @@ export const allReleases: readonly Release[] = [
   // Covers steps 7, 14, 17 and 19 and this release's new programs, followed by edited webhooks and plugins
   // for steps 7 and 14 and their workbenches.
   readRelease('3dcb6a8f', 3),
+  // Covers the warm-ups of steps 7 to 9 and 22. chapters.test.ts checks this release's chapters.
+  readRelease('97a88263', 3, { hasEmbeds: false }),
 ];
 
 /** The title page's webhook and plugin, after a reader has edited both. */
