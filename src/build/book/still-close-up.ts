@@ -10,7 +10,7 @@ import { bookRunName } from '../../browser/base/words/run-names.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { Controls, Frame } from '../../browser/pictures/close-ups/frame.tsx';
-import { readPodMoments } from '../../browser/pictures/close-ups/pod-moments.ts';
+import { readEndMoment, readPodMoments } from '../../browser/pictures/close-ups/pod-moments.ts';
 import { buildScene, type Scene, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
 import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { buildEmbedProgram, type EmbedVersion } from '../../browser/pictures/close-ups/share/embed-link.ts';
@@ -88,7 +88,8 @@ export async function prerenderCloseUp(step: string, embed?: EmbedVersion): Prom
 
 function buildSceneWithMoments(closeUp: CloseUp, run: Run): Scene {
   const scene = buildScene(closeUp, run);
-  return { ...scene, moments: readPodMoments(closeUp, scene, run) };
+  const moments = readPodMoments(closeUp, scene, run);
+  return { ...scene, moments, endMoment: readEndMoment(run, moments[0]?.pod) };
 }
 
 /** Renders the controls that a step's card shows in a narrow window. */

@@ -5,6 +5,7 @@
 
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
+import type { Clock } from '../clock/clock.ts';
 import { BUSY_DAY, VIEW_SEPARATOR } from './close-up.ts';
 import type { CloseUpState } from './close-up-state.ts';
 import { Frame } from './frame.tsx';
@@ -26,6 +27,8 @@ export interface LiveCloseUp {
   top?(actions: FrameActions): ComponentChildren;
   /** Returns content that replaces everything below the top row, or undefined for the usual picture. */
   body?(): ComponentChildren;
+  /** Called when the reader moves the picture's time, with Play or the timeline. */
+  onTimeMoved?(): void;
   /** A scene from another step's program. If set, it plays instead of the scene in `state`. */
   readonly borrowedScene?: ReadonlySignal<Scene | undefined>;
 }
@@ -37,6 +40,7 @@ export function mountLiveCloseUp(figure: HTMLElement, live: LiveCloseUp): Playba
     computed(() => live.borrowedScene?.value ?? live.state.value.scene.value),
   );
   const { clock } = playback;
+  const readersClock = withMoveListener(clock, () => live.onTimeMoved?.());
   const hasFocus = live.hasFocus ?? trackPictureFocus(figure);
   const actions = createFrameActions(live, playback);
   const Live = (): VNode => {
@@ -45,7 +49,7 @@ export function mountLiveCloseUp(figure: HTMLElement, live: LiveCloseUp): Playba
       <Frame
         closeUp={closeUp}
         scene={playback.scene.value}
-        clock={clock}
+        clock={readersClock}
         top={live.top?.(actions)}
         body={live.body?.()}
         usedSettings={live.usedSettings?.value}
@@ -68,6 +72,17 @@ export function mountLiveCloseUp(figure: HTMLElement, live: LiveCloseUp): Playba
   // Print the animation's last frame, because it makes sense without the others.
   addEventListener('beforeprint', () => clock.seek(clock.end.peek()));
   return playback;
+}
+
+/** Returns a view of a clock that calls `onMove` whenever the time is moved through that view. */
+function withMoveListener(clock: Clock, onMove: () => void): Clock {
+  const notifying =
+    <Args extends unknown[]>(move: (...args: Args) => void) =>
+    (...args: Args): void => {
+      move(...args);
+      onMove();
+    };
+  return { ...clock, play: notifying(clock.play), goTo: notifying(clock.goTo), seek: notifying(clock.seek) };
 }
 
 export function createFrameActions(

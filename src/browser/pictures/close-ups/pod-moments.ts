@@ -2,10 +2,15 @@
  * Says where the Pod is at each stop of a picture. The build does this for the book's own runs, so a page
  * only loads this file once the reader has made a run of their own.
  */
+import type { Micros, Pod } from '#engine';
+import { columnsOf } from '../../../explain/questions/pod-columns.ts';
 import { choosePod, listPodManifests } from '../../../explain/questions/pod-manifests.ts';
 import { locatePod, type PodWhereabouts, type UnstoredStage } from '../../../explain/questions/pod-moment.ts';
+import { isReady } from '../../../explain/questions/pod-state.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
+import { writesOf } from '../../../explain/questions/versions.ts';
+import { formatCount } from '../../base/words/format-count.ts';
 import type { PodMoment } from '../../state/run/run.ts';
 import { BUSY_DAY, type CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
@@ -24,11 +29,7 @@ export function readPodMoments(closeUp: CloseUp, scene: Scene, run: Run): PodMom
   if (!pod) return [];
   const momentAt = ({ id: position, when }: StopEvent): PodMoment => {
     if (closeUp.hasManyPods) return { position, isStored: true };
-    const whereabouts = locatePod(run, pod, position);
-    const status = `${nameOf(pod)} ${describeWhereabouts(whereabouts)}`;
-    const isStored = whereabouts.stage === 'stored';
-    const node = isStored && whereabouts.node;
-    return { pod, position, status, isStored, ...(node && { node }), ...(when && { when }) };
+    return { ...readMoment(run, pod, position), ...(when && { when }) };
   };
   let event: StopEvent = { id: run.events.length };
   if (facts === undefined) return [momentAt(event)];
@@ -37,6 +38,31 @@ export function readPodMoments(closeUp: CloseUp, scene: Scene, run: Run): PodMom
     if (!isMissed) event = events[name] ?? event;
     return momentAt(event);
   });
+}
+
+/** Says how a Pod has ended up at `position`. A picture of several Pods has no `pod`, and gets no status. */
+export function readEndMoment(run: Run, pod: string | undefined, position = run.events.length): PodMoment {
+  if (!pod) return { position, isStored: true };
+  const moment = readMoment(run, pod, position);
+  const write = moment.isStored && writesOf(run, pod).findLast(({ id }) => id <= position);
+  const caveat = write && describeCaveat(write.data.value as Pod, write.at);
+  return caveat ? { ...moment, status: `${nameOf(pod)} is Running, but ${caveat}` } : moment;
+}
+
+/** Names what's wrong with a Pod whose STATUS is Running, as kubectl's READY and RESTARTS columns show it. */
+function describeCaveat(pod: Pod, at: Micros): string | undefined {
+  if (columnsOf(pod, at).status !== 'Running') return undefined;
+  const restarts = (pod.status.containerStatuses ?? []).reduce((sum, each) => sum + each.restartCount, 0);
+  if (restarts > 0) return `has had ${formatCount(restarts, 'restart')}`;
+  return isReady(pod) ? undefined : 'isn’t ready';
+}
+
+function readMoment(run: Run, pod: string, position: number): PodMoment {
+  const whereabouts = locatePod(run, pod, position);
+  const status = `${nameOf(pod)} ${describeWhereabouts(whereabouts)}`;
+  const isStored = whereabouts.stage === 'stored';
+  const node = isStored && whereabouts.node;
+  return { pod, position, status, isStored, ...(node && { node }) };
 }
 
 const unstoredPhrases: Readonly<Record<UnstoredStage, string>> = {

@@ -23,6 +23,8 @@ export interface ShownRun {
      * picture wasn't showing.
      */
     readonly by: 'hand' | 'command' | 'distant command';
+    /** Whether the reader was at the card when they sent it a command. */
+    readonly isAtCard?: boolean;
   };
   readonly isProjected: boolean;
 }
@@ -68,10 +70,14 @@ export function reduce(shown: ShownRun, action: ShownRunAction): ShownRun {
       return controlledPart(shown) === 'card' ? reduce(shown, { type: 'used', part: 'card' }) : shown;
     case 'answered': {
       const isDistant = action.part !== shownPart(shown) || used?.by === 'distant command';
-      return { ...shown, used: { part: action.part, by: isDistant ? 'distant command' : 'command' } };
+      const isAtCard = action.part === 'card' && sectionOf(shown) === 'card';
+      return {
+        ...shown,
+        used: { part: action.part, by: isDistant ? 'distant command' : 'command', isAtCard },
+      };
     }
     case 'returned':
-      return used?.by === 'hand' ? shown : { reading, isProjected };
+      return used?.by === 'hand' || used?.isAtCard ? shown : { reading, isProjected };
     case 'projected':
       return { reading: action.part ?? reading, isProjected: action.part !== undefined };
   }
@@ -81,7 +87,7 @@ export const shownPart = ({ reading, used }: ShownRun): PagePart => used?.part ?
 
 /** Returns whether the reader is above the card, at it, or below it. */
 export function sectionOf({ reading, used }: ShownRun): 'lesson' | 'card' | 'ending' {
-  if (reading === 'card' || (used?.part === 'card' && used.by === 'hand')) return 'card';
+  if (reading === 'card' || used?.isAtCard || (used?.part === 'card' && used.by === 'hand')) return 'card';
   return reading === '#ending' ? 'ending' : 'lesson';
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { type Signal, signal } from '@preact/signals';
-import type { TraceEvent } from '#engine';
+import type { Micros, TraceEvent } from '#engine';
 import {
   type CellRuntime,
   type CommandResult,
@@ -164,6 +164,14 @@ export class LiveRun {
     if (millis < CATCH_UP_MS_MIN) return;
     this.caughtUpAt = Date.now();
     await this.command({ kind: 'sleep', span: `${millis}ms` });
+  }
+
+  /** Lets the cluster run until `time` on its own clock, unless that time has passed. */
+  async runUntil(time: Micros): Promise<void> {
+    // Only a command's result has the cluster's time.
+    const { endedAt = time } =
+      this.state.peek().typed.at(-1) ?? (await this.command({ kind: 'sleep', span: '0s' }));
+    if (endedAt < time) await this.command({ kind: 'sleep', span: `${time - endedAt}us` });
   }
 
   /** Returns the segments of command history that replay this run up to the event at `position`. */

@@ -3,7 +3,7 @@
  * file decides which cluster a terminal command goes to, and at which moment of its run.
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { Completions } from '#engine';
+import type { Completions, Micros } from '#engine';
 import type { Run } from '../../../explain/questions/run.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
@@ -15,7 +15,7 @@ import {
 import { type BookRun, BookRunCache } from './book-run.ts';
 import type { RunCommand } from './live-run.ts';
 import { PastClusters, type PastMoment } from './past-clusters.ts';
-import { firstError, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
+import { firstError, type OutcomeMoment, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
 import { RunStore } from './run-store.ts';
 import type { Runtimes } from './runtimes.ts';
 import type { ClusterStorage } from './saved-cluster.ts';
@@ -30,6 +30,8 @@ export interface ClusterSource {
    * Whether `open` should replace this run with `firstRun`, because the picture now shows a different run.
    */
   isOutdated?(run: PageRun): boolean;
+  /** Resolves to the cluster's time that the verdict on this run describes, or to undefined if it gets none. */
+  waitForVerdict?(run: PageRun): Promise<Micros | undefined>;
 }
 
 const EMPTY_CLUSTER: ClusterSource = {
@@ -47,6 +49,7 @@ export class PageStore extends RunStore {
   readonly #pictureRuns = new BookRunCache();
   readonly #past: PastClusters;
   readonly #hasJumpedToEnd = signal(false);
+  readonly #isCardAtPicture = signal(false);
   readonly #isClusterChanged = signal(false);
   /** The shell variables that were set at an earlier moment, where no cluster remembers them. */
   #pastVariables: CommandResult['env'];
@@ -60,13 +63,24 @@ export class PageStore extends RunStore {
   readonly isMapOpen = signal(false);
   /** The moment that a step's picture shows. Undefined if its run has no Pod. */
   readonly pictureMoment = signal<PictureMoment | undefined>(undefined);
+  /** Set while a step's picture shows its card's run. */
+  readonly outcomeMoment = signal<OutcomeMoment | undefined>(undefined);
+  /** Whether the Pod's status and the terminal follow the picture, as opposed to showing how the run ends up. */
+  readonly followsPicture: ReadonlySignal<boolean> = computed(() => {
+    const section = this.pictureMoment.value?.section;
+    return section === 'card'
+      ? this.#isCardAtPicture.value
+      : section === 'lesson' && !this.#hasJumpedToEnd.value;
+  });
+  /** The moment that the Pod's status describes. */
+  readonly statusMoment: ReadonlySignal<PictureMoment | undefined> = computed(
+    () => (!this.followsPicture.value && this.outcomeMoment.value) || this.pictureMoment.value,
+  );
   /** Whether commands have changed the terminal's cluster, which may still be waiting to be restored. */
   readonly isClusterChanged: ReadonlySignal<boolean> = this.#isClusterChanged;
   /** Whether the next command answers at `pictureMoment`. */
   readonly isAtPicture: ReadonlySignal<boolean> = computed(
-    () =>
-      this.pictureMoment.value?.section === 'lesson' &&
-      !(this.isMapOpen.value || this.#hasJumpedToEnd.value || this.#isClusterChanged.value),
+    () => this.followsPicture.value && !this.isMapOpen.value && !this.#isClusterChanged.value,
   );
   /** Whether restoring the cluster after a reload failed. The terminal reports that, and resets this flag. */
   readonly hasLostCluster = signal(false);
@@ -82,6 +96,7 @@ export class PageStore extends RunStore {
     const saved = storage?.read();
     this.#isClusterChanged.value = saved !== undefined && !saved.isUnchanged;
     runtimes.rememberTypes(NEW_CLUSTER, '');
+    computed(() => this.pictureMoment.value?.section).subscribe(() => (this.#isCardAtPicture.value = false));
   }
 
   /** Sets where `open` gets the page's cluster. The default is an empty cluster. */
@@ -91,6 +106,7 @@ export class PageStore extends RunStore {
 
   override start(request: RunRequest): Promise<PageRun> {
     this.#forgetCluster();
+    this.#isCardAtPicture.value = false;
     return super.start(request);
   }
 
@@ -123,12 +139,18 @@ export class PageStore extends RunStore {
     this.#isClusterChanged.value = false;
   }
 
-  /** Makes commands in a lesson answer at the end of the picture's run. */
+  /** Makes commands answer at the end of the picture's run. */
   jumpToEnd(): void {
-    this.#hasJumpedToEnd.value = true;
+    if (this.pictureMoment.peek()?.section === 'card') this.#isCardAtPicture.value = false;
+    else this.#hasJumpedToEnd.value = true;
   }
 
-  /** Makes commands in a lesson answer at the picture's moment again, and discards their changes. */
+  /** Makes the Pod's status and the terminal follow the picture at a card, until the reader runs or leaves it. */
+  followPictureAtCard(): void {
+    this.#isCardAtPicture.value = true;
+  }
+
+  /** Makes commands answer at the picture's moment again, and discards their changes. */
   returnToPicture(): void {
     this.#past.resumeLogin(this.#answer.peek()?.login);
     batch(() => {
@@ -140,9 +162,9 @@ export class PageStore extends RunStore {
     });
   }
 
-  /** Returns the trace of the picture's run. If the build drew the picture, its program runs in the background. */
+  /** Returns the trace behind the Pod's status. If the build drew the picture, its program runs in the background. */
   async loadPictureRun(): Promise<Run | undefined> {
-    return this.pictureMoment.peek()?.run ?? this.#runInBackground(await this.#source.firstRun());
+    return this.statusMoment.peek()?.run ?? this.#runInBackground(await this.#source.firstRun());
   }
 
   #runInBackground({ program }: RunRequest): Promise<BookRun | undefined> {
@@ -176,9 +198,9 @@ export class PageStore extends RunStore {
     // Wait for the run that a control has started, because it moves the picture's moment.
     await this.waitForRun();
     const picture = this.isAtPicture.peek() && this.pictureMoment.peek();
-    const result = await (picture
+    const result = await (picture && picture.section === 'lesson'
       ? this.#commandAtPicture(picture, request, pace)
-      : this.#commandInRun(request, pace));
+      : this.#commandInRun(request, pace, picture || undefined));
     if (result.env && (env || picture || this.moment.peek())) this.#pastVariables = { ...env, ...result.env };
     this.#answer.value = result;
     return result;
@@ -210,31 +232,56 @@ export class PageStore extends RunStore {
     return this.#repeatNow(request, result, pace);
   }
 
-  async #commandInRun(request: RunCommand, pace?: Pace): Promise<CommandResult> {
+  /** Runs a command on the page's run. `picture` is the moment of that run to which the reader has moved a card's picture. */
+  async #commandInRun(request: RunCommand, pace?: Pace, picture?: PictureMoment): Promise<CommandResult> {
     await this.open();
+    if (!picture) await this.#runUntilVerdict();
     const position = this.run.peek()?.events.length ?? 0;
-    const result = (await this.#commandInPast(request, pace)) ?? (await this.#commandNow(request, pace));
+    const result =
+      (await this.#commandInPast(request, pace, picture)) ?? (await this.#commandNow(request, pace));
     const shouldRetry = result.exitCode !== exitCodes.ok && (await this.recover(position));
-    return shouldRetry ? this.#commandInRun(request, pace) : result;
+    return shouldRetry ? this.#commandInRun(request, pace, picture) : result;
   }
 
   /**
-   * Runs a command at an earlier moment, or on the book's unedited run. Returns undefined if the map
+   * Brings a card's cluster to the moment that its verdict describes. The verdict came from another cluster,
+   * but runs are deterministic, so the same things happen in this one.
+   */
+  async #runUntilVerdict(): Promise<void> {
+    const live = this.shownLive.peek();
+    const isElsewhere = this.isMapOpen.peek() || this.followsPicture.peek() || this.side.peek() === 'without';
+    if (!live || isElsewhere) return;
+    const time = await this.#source.waitForVerdict?.(live.state.peek());
+    await this.waitForRun();
+    if (this.shownLive.peek() !== live) return this.#runUntilVerdict();
+    if (time !== undefined) await live.runUntil(time);
+  }
+
+  /**
+   * Runs a command at an earlier moment, or on the book's unedited run. Returns undefined if the page
    * shows neither.
    */
-  async #commandInPast(request: RunCommand, pace?: Pace): Promise<CommandResult | undefined> {
-    if (request.kind !== 'kubectl') return undefined;
-    const moment = this.moment.peek();
+  async #commandInPast(
+    request: RunCommand,
+    pace?: Pace,
+    picture?: PictureMoment,
+  ): Promise<CommandResult | undefined> {
+    if (request.kind !== 'kubectl' && !picture) return undefined;
+    const moment = picture
+      ? { position: picture.position, time: 'the picture’s moment' }
+      : this.moment.peek();
     const without = this.side.peek() === 'without' ? this.without.peek() : undefined;
     const live = this.shownLive.peek();
     if (!live) return undefined;
     const { program, cell, clusters, runtime = this.runtimes.sandbox } = live.state.peek();
     // Only the sandbox can repeat a run up to a moment.
     const canRepeat = runtime.kind === 'sandbox';
-    const readAt = (realm: RunningProgram, past: PastMoment): Promise<CommandResult> =>
-      canRepeat
+    const readAt = async (realm: RunningProgram, past: PastMoment): Promise<CommandResult> => {
+      if (request.kind !== 'kubectl') return { ...refusal(CANT_GO_BACK), forks: true };
+      return canRepeat
         ? this.#past.command(realm, past, request, pace)
         : realm.command({ ...request, at: past.position }, pace);
+    };
     if (without && cell?.original) {
       const position = moment?.position ?? without.events.length;
       const replay = { clusters, stretches: [{ commands: [], position }] };
@@ -247,7 +294,10 @@ export class PageStore extends RunStore {
     const replay = { fork: live.replay.fork, clusters, stretches: live.segmentsUpTo(position) };
     const result = await readAt(live.realm, { program, position, replay });
     if (!result.forks || !canRepeat) return result;
-    return (await this.fork(moment)) ? this.#repeatNow(request, result, pace) : refusal(CANT_GO_BACK);
+    // Don't fork before the Pod is stored, because the program might never get to create it.
+    if (picture?.isStored !== false && !(await this.fork(moment))) return refusal(CANT_GO_BACK);
+    if (picture) this.#isClusterChanged.value = true;
+    return this.#repeatNow(request, result, pace);
   }
 
   /** Repeats a command on the page's run, after its first attempt has shown that it changes the cluster. */

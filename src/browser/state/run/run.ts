@@ -106,16 +106,22 @@ export interface PodMoment {
   /** A sentence such as "nginx is Pending, assigned to node-1". */
   readonly status?: string;
   readonly isStored: boolean;
-  /** Set if the stop looks back or ahead from its step. */
-  readonly when?: 'Earlier' | 'Later';
+  /** A label for a moment outside the step, such as "Earlier" or "After 2 minutes". */
+  readonly when?: string;
 }
 
 /** The moment that a step's picture shows right now. */
 export interface PictureMoment extends PodMoment {
   /** The number of the step whose picture this is. */
   readonly step: number;
-  /** Where the reader is on the page. The terminal only follows the picture in the lesson, above the card. */
+  /** Where the reader is on the page. The lesson is the text above the card. */
   readonly section: 'lesson' | 'card' | 'ending';
   /** The picture's run, unless the build drew the picture. */
   readonly run?: Run | undefined;
+}
+
+/** How the run of a step's card ends up: at its verdict's moment, or else at the end of its program. */
+export interface OutcomeMoment extends PictureMoment {
+  /** How long after the program's end the verdict was reached. Undefined if there's no verdict. */
+  readonly minutes?: number | undefined;
 }

@@ -119,7 +119,7 @@ export function ResultView({
         {!isOld &&
           result.run === undefined &&
           !cell.runs.running.value &&
-          `From your last visit.${cell.source.driver ? '' : ' Run it again to see it in the picture.'}`}
+          `From your last visit.${cell.source.driver || cell.store.run.value?.cell?.code === result.code ? '' : ' Run it again to see it in the picture.'}`}
       </p>
       <p class="sentence">
         {sentence.map((part) => {

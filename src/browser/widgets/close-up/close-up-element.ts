@@ -33,6 +33,7 @@ export class CloseUpElement extends HTMLElement {
     storeOf(this).setClusterSource({
       firstRun: async () => this.#runs?.firstRun() ?? buildBookRunRequest((await this.#cell()).source),
       isOutdated: (run) => this.#runs?.isOutdated(run) ?? false,
+      waitForVerdict: async (run) => this.#runs?.waitForVerdict(run),
     });
     this.#shareFirstMoment();
     this.#start().catch((error) => {

@@ -35,7 +35,7 @@ export function shareMoment(store: PageStore, runs: StepRuns, playback: Playback
       step: laterStep ?? step,
       run: sourceOf(scene.value)?.run,
       // The card's run may end before the later step. With 'lesson', commands use the picture's run.
-      section: laterStep ? 'lesson' : runs.section.value,
+      section: runs.laterPicture.value?.isChosen ? 'lesson' : runs.section.value,
     };
   });
 }

@@ -4,7 +4,9 @@
  * In other sections, the controls edit a temporary copy.
  */
 
-import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { batch, computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { Micros } from '#engine';
+import type { PodLife } from '../../../explain/questions/pod-life.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
@@ -53,6 +55,8 @@ export interface LaterPicture {
   readonly scene: Scene;
   /** The program that produced the scene. It runs for longer than the card's. */
   readonly program: Program;
+  /** Whether the reader selected the step. The page does so by itself if its own step has nothing to draw. */
+  readonly isChosen: boolean;
   /** What the edit changes in that step. Undefined for the original run. */
   readonly caption: string | undefined;
   /** The changed lines that the drawing doesn't show. */
@@ -91,6 +95,8 @@ export class StepRuns implements ClusterSource {
   readonly state: ReadonlySignal<CloseUpState> = computed(() => this.copy.value?.state ?? this.card);
   /** The later step's picture that covers this step's own, while the reader is at the card. */
   readonly laterPicture: Signal<LaterPicture | undefined> = signal(undefined);
+  /** The Pod's life that the verdict on the card's last run describes. Undefined if that run gets no verdict. */
+  readonly judgedLife: Signal<PodLife | 'checking' | undefined> = signal(undefined);
   readonly earlierEdit: Signal<EarlierEdit | undefined> = signal(undefined);
   /** `earlierEdit`, in the sections that would otherwise show the book's run. */
   readonly offeredEdit: ReadonlySignal<EarlierEdit | undefined> = computed(() => {
@@ -188,6 +194,10 @@ export class StepRuns implements ClusterSource {
     const isChanged = this.#cell.store.isClusterChanged.peek() || run.stretches.length > 0;
     if (!isChanged && run.title === CONTINUED_TITLE) return run.program !== this.#continuedProgram;
     if (!isChanged && this.offeredEdit.peek()?.scene.peek()) return true;
+    // Another card's cluster, such as an exercise's, has neither the verdict's moment nor the picture's.
+    const needsCardsRun =
+      this.section.peek() === 'card' && (this.judgedLife.peek() || this.#cell.store.isAtPicture.peek());
+    if (!isChanged && needsCardsRun && !this.#partOf(run)) return true;
     const cluster = { part: this.#partOf(run), isChanged, isReaders: run.trigger !== 'page' };
     return (
       this.#cell.origin.peek().kind !== 'submission' &&
@@ -195,10 +205,23 @@ export class StepRuns implements ClusterSource {
     );
   }
 
+  async waitForVerdict(run: PageRun): Promise<Micros | undefined> {
+    if (this.#partOf(run) !== 'card') return undefined;
+    const { judgedLife } = this;
+    return new Promise((resolve) =>
+      effect(function () {
+        if (judgedLife.value === 'checking') return;
+        resolve(judgedLife.value?.run.outcome.at);
+        this.dispose();
+      }),
+    );
+  }
+
   /** The program behind the picture, if it shows an edit from one step in the drawing of another. */
   get #continuedProgram(): Program | undefined {
-    const edit = this.offeredEdit.peek();
-    return edit?.scene.peek() ? edit.program : this.laterPicture.peek()?.program;
+    const [edit, later] = [this.offeredEdit.peek(), this.laterPicture.peek()];
+    if (edit?.scene.peek()) return edit.program;
+    return later?.isChosen ? later.program : undefined;
   }
 
   #partOf({ cell }: Partial<PageRun> = {}): shownRun.PagePart | undefined {

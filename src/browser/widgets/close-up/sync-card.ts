@@ -14,7 +14,14 @@ import type { StepRuns } from './step-runs.ts';
 export function syncCardWithPicture(stepCell: Cell, runs: StepRuns, playback: Playback): void {
   const { card } = runs;
   const { closeUp, scene } = card;
-  if (!stepCell.runs.result.peek()?.run) stepCell.playback.setCalls(scene.peek().calls ?? [], card.original);
+  // Until the card has run, list the calls of the book's run, or of the cluster that a reload has restored.
+  effect(() => {
+    if (!stepCell.runs.result.peek()?.run)
+      stepCell.playback.setCalls(
+        scene.value.calls ?? [],
+        card.hasRun.value ? card.program.peek() : card.original,
+      );
+  });
 
   computed(() => stepCell.runs.result.value?.run).subscribe(
     (run) => run && run === stepCell.store.run.peek()?.id && runs.state.peek() === card && playback.finish(),

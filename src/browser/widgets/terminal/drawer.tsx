@@ -22,19 +22,12 @@ interface Props {
   readonly view: Signal<DrawerView>;
   readonly moment?: PictureMoment | undefined;
   /** Whether commands answer at `moment`. If they don't, their output may differ from the Pod's status. */
-  readonly isAtPicture?: boolean;
+  readonly isAtMoment?: boolean;
   readonly podDocument?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
-export function Drawer({
-  place,
-  view,
-  moment,
-  isAtPicture,
-  podDocument,
-  children,
-}: Props): ComponentChildren {
+export function Drawer({ place, view, moment, isAtMoment, podDocument, children }: Props): ComponentChildren {
   const isOpen = view.value !== undefined;
   const showsPod = view.value === 'pod';
   const status = useRef<HTMLButtonElement>(null);
@@ -115,7 +108,7 @@ export function Drawer({
           ref={status}
           onClick={() => (view.value = showsPod ? undefined : 'pod')}
         >
-          {view.value === 'terminal' && !isAtPicture ? 'In the picture: ' : renderTimeLabel(moment)}
+          {view.value === 'terminal' && !isAtMoment ? 'In the picture: ' : renderTimeLabel(moment)}
           <b>{moment.status}</b>
         </button>
       )}

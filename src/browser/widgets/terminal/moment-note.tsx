@@ -44,10 +44,14 @@ function describeMoment(store: PageStore): Note | undefined {
       action: { label: 'Jump to the end', press: () => store.jumpToEnd() },
     };
   const section = store.isMapOpen.value ? undefined : store.pictureMoment.value?.section;
+  const minutes = store.outcomeMoment.value?.minutes;
+  const end = minutes
+    ? `${minutes} minutes after the end of the program`
+    : `at the end of the ${section === 'card' ? 'program' : 'run'}`;
   const text = store.isClusterChanged.value
     ? 'Commands go to the cluster that you’ve changed.'
-    : `Commands answer at the end of the ${section === 'card' ? 'program' : 'run'}.`;
-  if (section === 'lesson')
+    : `Commands answer ${end}.`;
+  if (section === 'lesson' || (section && store.followsPicture.value))
     return { text, action: { label: 'Back to the picture', press: () => store.returnToPicture() } };
   return section && { text };
 }

@@ -1,4 +1,4 @@
-/** Shows the Pod's YAML at the picture's moment, in the terminal's drawer. This module loads on demand. */
+/** Shows the Pod's YAML at the moment of its status, in the terminal's drawer. This module loads on demand. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import {
@@ -19,13 +19,13 @@ interface Props {
 }
 
 export function PodView({ store }: Props): ComponentChildren {
-  const moment = store.pictureMoment.value;
+  const moment = store.statusMoment.value;
   const [podDocument, setPodDocument] = useState<PodDocument | 'loading' | 'failed'>('loading');
   useEffect(() => {
     if (!moment?.pod) return;
     const { pod, position } = moment;
     void store.loadPictureRun().then((run) => {
-      if (moment === store.pictureMoment.peek())
+      if (moment === store.statusMoment.peek())
         setPodDocument(run ? readPodDocument(run, pod, position) : 'failed');
     });
   }, [moment]);
@@ -54,7 +54,8 @@ function Document({ lines, file, name, step }: DocumentProps): ComponentChildren
     const newest = Math.max(...shown.map((line) => (line.step === step ? line.version : -1)));
     const row = list?.children[shown.findIndex(({ version }) => version === newest)];
     if (list && row instanceof HTMLElement) list.scrollTop = row.offsetTop - list.clientHeight / 3;
-  }, [shown]);
+    // Compare by value, because a running cluster keeps delivering the same lines.
+  }, [JSON.stringify(shown), step]);
   return (
     <>
       <div class="pod-header" ref={header}>

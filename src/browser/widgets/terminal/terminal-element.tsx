@@ -28,14 +28,14 @@ export class TerminalElement extends HTMLElement {
 
   connectedCallback(): void {
     const options = this.#options;
-    const { pictureMoment, isAtPicture, isMapOpen } = storeOf(this);
+    const { statusMoment, outcomeMoment, isAtPicture, isMapOpen } = storeOf(this);
     if (options.startsOpen && !narrow.matches) this.#view.value = 'terminal';
     const Frame = (): ComponentChildren => (
       <Drawer
         place={options.place}
         view={this.#view}
-        moment={isMapOpen.value ? undefined : pictureMoment.value}
-        isAtPicture={isAtPicture.value}
+        moment={isMapOpen.value ? undefined : statusMoment.value}
+        isAtMoment={isAtPicture.value || statusMoment.value === outcomeMoment.value}
         podDocument={this.#podDocument.value}
       >
         {this.#body.value}

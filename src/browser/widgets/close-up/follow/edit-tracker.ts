@@ -1,6 +1,7 @@
 /** Checks which later steps each run of an edited card affects, and holds the step that's selected. */
 import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { hasErrors, hasFailedRule } from '../../../../explain/questions/half-typed.ts';
+import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import type { CloseUpState } from '../../../pictures/close-ups/close-up-state.ts';
 import type { AffectedStep } from '../../../state/change/later-steps/edit-summary.ts';
 import type { EditFollower, FollowedEdit } from '../../../state/run/edit-follower.ts';
@@ -43,6 +44,14 @@ export class EditTracker {
   readonly isStale: ReadonlySignal<boolean> = computed(
     () => this.isChecking.value || this.#checked.value?.run.cell?.code !== this.#cell.text.value,
   );
+  /** The Pod's life in the last run, once that run has been checked. */
+  readonly judgedLife: ReadonlySignal<PodLife | 'checking' | undefined> = computed(() => {
+    if (!this.isChecking.value) return this.edit.value?.edited.life;
+    // A run isn't checked once its code has changed, so nothing may wait for its verdict.
+    return this.#run.value?.cell?.code === this.#cell.text.value ? 'checking' : undefined;
+  });
+  /** Whether `selected` is the reader's choice. */
+  readonly hasChosenStep: ReadonlySignal<boolean> = computed(() => this.#selectedStep.value !== undefined);
   /** The selected step, as long as the edit affects it. Undefined means this page's own step. */
   readonly selected: ReadonlySignal<AffectedStep | undefined> = computed(() => {
     const { earlier = [], later = [] } = this.edit.value ?? {};

@@ -39,6 +39,7 @@ export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns)
   const urlOf = (step: number): string => new URL(rootUrl + pathOf(step), location.href).href;
   const follower = new EditFollower(createSandbox({ load: store.runtimes.load }));
   const tracker = new EditTracker(cell, runs.card, follower);
+  tracker.judgedLife.subscribe((life) => (runs.judgedLife.value = life));
   const showsOriginal = runs.card.showsOriginal;
   const isAtCard = computed(
     () => runs.part.value === 'card' && !runs.isProjected.value && !runs.card.label.value?.isElsewhere,
@@ -123,6 +124,7 @@ function trackSelectedPicture(
       closeUp,
       program,
       caption,
+      isChosen: tracker.hasChosenStep.value,
       excerpt: showsOriginal.value ? undefined : entry.excerpt,
       scene: buildFocusedScene(closeUp, life.run, life.key, focus),
     };
