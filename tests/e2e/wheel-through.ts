@@ -2,6 +2,7 @@
 
 /**
  * Scrolls through a step one wheel notch at a time, and reports each paragraph whose stop the picture skips.
+ * It also reports if the last what-if loses its picture while its whole answer is visible.
  * Run it in the page, with reduced motion. It dispatches scroll events itself, because waiting for frames
  * would take seconds.
  */
@@ -23,12 +24,22 @@ export async function wheelThrough(): Promise<string[]> {
   const cues = [...document.querySelectorAll<HTMLElement>('.lesson [data-cue]')];
   const missed = new Set(cues.filter((cue) => cue.checkVisibility()));
   if (missed.size === 0) faults.push('No paragraph has a mark.');
+  const whatIf = [...document.querySelectorAll('.lesson > .what-if')].at(-1);
+  const headerBottom = document.querySelector('.bar')?.getBoundingClientRect().bottom ?? 0;
+  let hasShownWhatIf = false;
   const end = document.getElementById('try-it')?.getBoundingClientRect().top ?? 0;
-  for (let top = NOTCH; top < end && missed.size > 0; top += NOTCH) {
+  for (let top = NOTCH; top < end + NOTCH; top += NOTCH) {
     await scroll(top);
     const cue = document.querySelector<HTMLElement>('[data-followed]');
     if (cue && cue.dataset['cue'] === clock()?.ariaValueText) missed.delete(cue);
+    const name = document.querySelector('.close-up-name p')?.textContent;
+    const answerTop = whatIf?.querySelector('.told')?.getBoundingClientRect().top ?? 0;
+    if (name === whatIf?.ariaLabel) hasShownWhatIf = true;
+    else if (hasShownWhatIf && answerTop >= headerBottom)
+      faults.push(`The last answer is next to “${name}”.`);
   }
+  if (whatIf && !hasShownWhatIf) faults.push('It misses the last what-if.');
+  if (!document.querySelector('.close-up-name[data-run=book]')) faults.push('The card has a what-if.');
   await scroll(0);
   return [...faults, ...[...missed].map((cue) => `It misses “${cue.dataset['cue']}”.`)];
 }

@@ -10,6 +10,15 @@ import { type PagePart, whatIfPart } from '../../pictures/close-ups/shown-run.ts
  */
 const LAST_CUE_MIN = 150;
 
+/**
+ * A what-if's section ends at the next what-if, heading or outside cue. It starts at its answer, or at its
+ * button once that's been pressed.
+ */
+const SECTION_STARTS = '.lesson :is(h2, .what-if.asked, .what-if .told, [data-cue]:not(.what-if *) + *)';
+
+/** About one line of text, in px. */
+const LINE_HEIGHT = 30;
+
 export const queryAll = (selector: string, within: ParentNode = document): HTMLElement[] => [
   ...within.querySelectorAll<HTMLElement>(selector),
 ];
@@ -24,14 +33,39 @@ export const queryVisible = (selector: string): HTMLElement[] =>
 
 export function partAt(line: number, card: Element): PagePart {
   if (topOf(document.getElementById('try-it')) <= line) return bottomOf(card) > line ? 'card' : '#ending';
-  // A what-if's section ends at the next what-if, heading or outside cue. It starts at its answer, or at
-  // its button once that's been pressed.
-  const whatIf = queryVisible(
-    '.lesson :is(h2, .what-if.asked, .what-if .told, [data-cue]:not(.what-if *) + *)',
-  )
+  const whatIf = queryVisible(SECTION_STARTS)
     .findLast((element) => topOf(element) <= line)
     ?.closest<HTMLElement>('.what-if');
   return whatIf ? whatIfPart(queryAll('.what-if').indexOf(whatIf)) : '#opening';
+}
+
+export interface VisibleAnswer {
+  /** Where the what-if's section ends, in px from the top of the screen. */
+  readonly end: number;
+  readonly isWhole: boolean;
+  /** Whether the next paragraph moves the picture. */
+  readonly isBeforeCue: boolean;
+}
+
+/**
+ * Finds a what-if that `line` has passed, but whose answer the reader may still be reading.
+ * @param covered how many px at the top of the screen are hidden by the header or a pinned picture
+ */
+export function findVisibleAnswer(line: number, covered: number): VisibleAnswer | undefined {
+  const starts = queryVisible(SECTION_STARTS);
+  const passed = starts.filter((start) => topOf(start) <= line);
+  const index = passed.findLastIndex((start) => start.closest('.lesson > .what-if'));
+  const [answer, next] = [passed[index], passed[index + 1]];
+  if (!answer || !next) return undefined;
+  const [top, bottom] = [topOf(answer), bottomOf(next.previousElementSibling)];
+  const isWhole = top > covered - LINE_HEIGHT;
+  const isBeforeCue = passed.slice(index + 1).some((start) => !start.matches('h2'));
+  const isLast = answer === starts.findLast((start) => start.matches('.lesson > .what-if .told'));
+  // A paragraph with a cue needs its own picture while it's on the screen, so it can't wait as long as a heading.
+  const isVisible = isBeforeCue
+    ? isLast && isWhole
+    : bottom - covered > Math.min((bottom - top) / 3, 3 * LINE_HEIGHT);
+  return isVisible ? { end: topOf(next), isWhole, isBeforeCue } : undefined;
 }
 
 /** The first paragraph of a what-if's answer. */

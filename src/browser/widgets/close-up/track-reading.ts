@@ -5,7 +5,7 @@
 
 import { middleOfText } from './middle-of-text.ts';
 import { ReadingLine } from './reading-line.ts';
-import { queryVisible, topOf } from './reading-position.ts';
+import { findVisibleAnswer, queryVisible, topOf } from './reading-position.ts';
 
 export interface ReadingTracker {
   /** The line's distance from the top of the screen, in px. */
@@ -16,13 +16,25 @@ export interface ReadingTracker {
 /** How far into a paragraph the line starts, in px, so that a small accidental scroll doesn't move it out. */
 const INSIDE = 12;
 
-export function trackReading(): ReadingTracker {
+export function trackReading(isCardInUse: () => boolean): ReadingTracker {
   const readingLine = new ReadingLine();
   let last = { line: 0, scrolled: scrollY };
   let isPaging = false;
   addEventListener('keydown', ({ key }) => (isPaging = key === 'PageDown' || key === ' '));
   for (const type of ['wheel', 'pointerdown', 'click', 'input'])
     addEventListener(type, () => (isPaging = false), { passive: true, capture: true });
+
+  /** Keeps the line in a what-if while its answer is on the screen, so that the picture doesn't contradict it. */
+  const holdInAnswer = (line: number, moved: number): number => {
+    const answer = !isCardInUse() && !isJump(moved) && findVisibleAnswer(line, coveredHeight());
+    if (!answer) return line;
+    const wasInside = last.line - moved < answer.end;
+    const isReturning = moved < 0 && answer.isWhole && !answer.isBeforeCue;
+    if (!wasInside && !isReturning) return line;
+    // Drift back from here afterward, because a leap to the middle would skip the next cue.
+    if (answer.isBeforeCue) readingLine.startAt(answer.end - INSIDE, scrollY);
+    return answer.end - INSIDE;
+  };
 
   return {
     line() {
@@ -33,9 +45,10 @@ export function trackReading(): ReadingTracker {
       // move the line back in the text.
       if (isPaging && moved > 0 && isInText)
         readingLine.startAt(Math.max(Math.min(topParagraph() + INSIDE, middle), last.line - moved), scrollY);
-      else if (Math.abs(moved) > innerHeight / 2 || (isPaging && moved > 0)) readingLine.reset();
+      else if (isJump(moved) || (isPaging && moved > 0)) readingLine.reset();
       const firstCue = topOf(queryVisible('.lesson :is([data-cue] + *, .what-if.open .told)')[0]);
-      last = { line: readingLine.update({ scrolled: scrollY, middle, firstCue }), scrolled: scrollY };
+      const line = readingLine.update({ scrolled: scrollY, middle, firstCue });
+      last = { line: holdInAnswer(line, moved), scrolled: scrollY };
       return last.line;
     },
     startAt(paragraph) {
@@ -45,9 +58,14 @@ export function trackReading(): ReadingTracker {
   };
 }
 
+const isJump = (moved: number): boolean => Math.abs(moved) > innerHeight / 2;
+
+const coveredHeight = (): number =>
+  Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop);
+
 /** The top of the first paragraph that neither the header nor a pinned picture covers. */
 function topParagraph(): number {
-  const covered = Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop);
+  const covered = coveredHeight();
   return topOf(
     queryVisible(':is(.lesson, .told) > :is(p, h2)').find((each) => topOf(each) + INSIDE >= covered),
   );
