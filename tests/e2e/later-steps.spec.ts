@@ -7,7 +7,7 @@ import type { Locator, Page } from '@playwright/test';
 import { cell, codeOf, pageOf, rewrite, run } from './cell-card.ts';
 import { closeUpOf, liveCloseUp, scrollToMiddle, sideOf, timeSliderOf } from './close-up-controls.ts';
 import { expect, findAxeViolations, test } from './fixtures.ts';
-import { kubectl, lastAnswer } from './terminal.ts';
+import { jumpToEnd, kubectl, lastAnswer } from './terminal.ts';
 
 const WEBHOOK = 'steps/mutating-admission.ts';
 const SCORE = 'steps/score.ts';
@@ -139,6 +139,44 @@ test('later steps show an earlier step’s edit until it’s dismissed or reset'
     await cell(other, SCORE).getByRole('button', { name: 'Reset' }).click();
     await expect(noticeOf(page)).toBeHidden();
   });
+});
+
+test('the verdict, the Pod’s status and the terminal agree at a card, also on the next visit', async ({
+  page,
+}) => {
+  const CRASHED = /CrashLoopBackOff|Error/;
+  await page.goto(pageOf(WEBHOOK));
+  const [card, closeUp, status] = [cell(page, WEBHOOK), await closeUpOf(page), page.locator('.pod-status')];
+  await expect(status).toHaveText('At the end: nginx is Running on node-1');
+  const readOnly = 'spec.containers[0].securityContext = { readOnlyRootFilesystem: true };';
+  await rewrite(card, (text) => text.replace('metadata.labels =', `${readOnly} $&`));
+  await run(card);
+  await kubectl(page, 'get pods');
+  await expect(lastAnswer(page)).toContainText(CRASHED);
+  await expect(status).toContainText(CRASHED);
+
+  await test.step('both follow the picture once the reader moves its time', async () => {
+    await timeSliderOf(closeUp).press('End');
+    await expect(status).toContainText('not stored yet');
+    await kubectl(page, 'get pods');
+    await expect(lastAnswer(page)).toContainText('No resources found');
+    await jumpToEnd(page);
+    await expect(status).toContainText(CRASHED);
+  });
+
+  for (const line of ['get pod nginx -o name', 'label pod nginx shift=late'])
+    await test.step(`the verdict and its row come back after “${line}” and a reload`, async () => {
+      await kubectl(page, line);
+      await expect(lastAnswer(page)).toContainText('pod/nginx');
+      await page.reload();
+      await closeUpOf(page);
+      await expect(closeUp).toContainText('Read-only file system');
+      await expect(rowOf(page)).toBeVisible();
+      await expect(status).toContainText(CRASHED);
+      await expect(card).not.toContainText('Run it again');
+    });
+  await kubectl(page, 'get pods --show-labels');
+  await expect(lastAnswer(page)).toContainText('shift=late');
 });
 
 test.describe('on a phone', () => {

@@ -8,11 +8,13 @@ import { describePodFailure } from '../../../src/browser/state/change/failure-se
 import type { FollowedEdit } from '../../../src/browser/state/run/edit-follower.ts';
 import { objectsAt } from '../../../src/engine/history/history.ts';
 import { watchPod } from '../../../src/explain/admission/startup/watch-pod.ts';
+import { columnsOf } from '../../../src/explain/questions/pod-columns.ts';
 import type { Run } from '../../../src/explain/questions/run.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
 import type { Cause } from '../../../src/explain/why/causes/cause.ts';
 import { findPodFailure } from '../../../src/explain/why/causes/diagnose-run.ts';
 import { followEdit, inWebhook, type TextEdit } from '../../browser/state/change/follow-edit.ts';
+import { openCard } from '../../browser/widgets/close-up/open-card.ts';
 import { pastedInput } from '../story/manifests.ts';
 import { explain } from './objects.ts';
 
@@ -174,12 +176,26 @@ function readCardSentence(run: Run): string {
 const askWhy = ({ edited: { life } }: FollowedEdit): Promise<Cause> =>
   explain([...objectsAt(life.run, life.run.events.length).values()], life.last);
 
+/** Expects `kubectl get pods` and the Pod's status at step 7's card to show the broken Pod of the verdict. */
+async function expectTerminalToAgree(change: TextEdit, { edited: { life } }: FollowedEdit): Promise<void> {
+  const card = await openCard(7, change);
+  card.runs.judgedLife.value = life;
+  const before = card.status();
+  const [, ready, status = '', restarts] = (await card.type('get pods --no-headers')).split(/ +/);
+  expect({ ready, status }).toEqual(columnsOf(life.last as Pod, life.run.outcome.at));
+  expect([ready, status, restarts]).not.toEqual(['1/1', 'Running', '0']);
+  expect(before).toContain(status === 'Running' ? 'Running, but' : status);
+  expect(card.status()).toBe(before);
+}
+
 for (const [index, [title, kind, words, broken]] of brokenPods.entries())
   test(`each place names the same cause for ${title}`, { tags: index < 3 ? [] : ['slow'] }, async () => {
     const spec = { ...broken.spec, containers: [{ name: 'nginx', image: 'nginx', ...broken.container }] };
     const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'nginx', namespace: 'default' }, spec };
-    const edit = await follow(7, inWebhook(`Object.assign(spec, ${JSON.stringify(spec)});`));
+    const change = inWebhook(`Object.assign(spec, ${JSON.stringify(spec)});`);
+    const edit = await follow(7, change);
     expect(edit.verdict).toMatch(words);
+    await expectTerminalToAgree(change, edit);
     expect(readCardSentence(edit.edited.life.run)).toMatch(broken.isStall ? /^$/ : words);
     expect((await askWhy(edit)).kind).toBe(kind);
     // Otherwise, the story would assume that the missing objects and images exist.

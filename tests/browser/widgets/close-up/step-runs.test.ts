@@ -2,7 +2,8 @@
  * Tests that each part of a step's page (opening, what-if, card, ending) has its own run. Outside the card,
  * controls edit a temporary copy of the program.
  */
-import { expect, test, vi } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
+import * as interaction from '../../../../src/browser/base/dom/first-interaction.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { readSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { type PagePart, whatIfPart } from '../../../../src/browser/pictures/close-ups/shown-run.ts';
@@ -11,14 +12,15 @@ import { Cell, type CellRunner } from '../../../../src/browser/widgets/cell/cell
 import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
 import { nameOfRun } from '../../../../src/browser/widgets/close-up/run-name.ts';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
+import * as warming from '../../../../src/browser/widgets/close-up/warm-program.ts';
 import { programOf } from '../../pictures/close-ups/play.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 
 // Stub preloading, because Node.js has no web worker and no idle callback.
-vi.mock('../../../../src/browser/widgets/close-up/warm-program.ts', () => ({ warmProgram: async () => {} }));
-vi.mock('../../../../src/browser/base/dom/first-interaction.ts', () => ({
-  idle: () => new Promise(() => {}),
-}));
+// Test files share their modules, so `vi.mock` would miss any that an earlier file has loaded.
+vi.spyOn(warming, 'warmProgram').mockResolvedValue();
+vi.spyOn(interaction, 'idle').mockReturnValue(new Promise(() => {}));
+afterAll(() => vi.restoreAllMocks());
 
 const scrollTo = (runs: StepRuns, to: PagePart): void =>
   runs.dispatch({ type: 'scrolled', to, distance: 300, isUsedBelow: false });

@@ -1,0 +1,42 @@
+/** Opens a step's card in Node.js, with its picture's clock, the Pod's status and the terminal. */
+import { computed } from '@preact/signals';
+import { createPlayback } from '../../../../src/browser/pictures/close-ups/playback.ts';
+import type { PagePart } from '../../../../src/browser/pictures/close-ups/shown-run.ts';
+import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
+import { shareMoment } from '../../../../src/browser/widgets/close-up/share-moment.ts';
+import { shareOutcome } from '../../../../src/browser/widgets/close-up/share-outcome.ts';
+import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
+import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
+import { editCard, stepAt, type TextEdit } from '../../state/change/follow-edit.ts';
+import { nodeStore } from '../../state/run/node-sandbox.ts';
+
+/** Runs the edited card. To give the run a verdict, set `runs.judgedLife`. */
+export async function openCard(step: number, ...edits: readonly TextEdit[]) {
+  const { store } = nodeStore();
+  const closeUp = await closeUpOf(stepAt(step).name);
+  const cell = new Cell({ key: closeUp.program, original: editCard(step) }, store, async () => {});
+  await store.start({ ...buildBookRunRequest(cell.source, editCard(step, ...edits)), trigger: 'button' });
+  const runs = new StepRuns(closeUp, cell, { subjects: [] }, []);
+  store.setClusterSource(runs);
+  const scrollTo = (to: PagePart): void =>
+    runs.dispatch({ type: 'scrolled', to, distance: 300, isUsedBelow: false });
+  runs.dispatch({ type: 'used', part: 'card' });
+  const playback = createPlayback(
+    closeUp,
+    computed(() => runs.state.value.scene.value),
+    {
+      nextFrame: () => () => {},
+      prefersReducedMotion: () => true,
+    },
+  );
+  playback.finish();
+  shareMoment(store, runs, playback, step);
+  shareOutcome(store, runs);
+  await new Promise((resolve) => store.outcomeMoment.subscribe((moment) => moment && resolve(moment)));
+  const type = async (line: string): Promise<string> => {
+    const { stdout, stderr } = await store.command({ kind: 'kubectl', line });
+    return stdout + stderr;
+  };
+  return { store, runs, scrollTo, type, status: () => store.statusMoment.value?.status };
+}
