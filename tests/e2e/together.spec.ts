@@ -1,6 +1,7 @@
 /** Tests the checkboxes that run the reader's rules from other steps on a card. */
 import { devices } from '@playwright/test';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
+import { liveCloseUp } from './close-up-controls.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
 
@@ -54,7 +55,10 @@ test('a webhook and a score run together, with the keyboard and from a link on a
     await expect(linked.getByRole('checkbox', BOX)).toBeChecked();
     expect(await codeOf(linked)).toBe(await codeOf(card));
     await expect(outputOf(linked)).not.toContainText('node-2');
+    await liveCloseUp(phone);
+    await expect(linked.locator('.calls')).toBeHidden();
     await run(linked);
+    await expect(linked.locator('.calls')).toBeVisible();
     await expect(outputOf(linked)).toContainText('node-2 has the highest total');
     await linked.getByRole('checkbox', BOX).tap();
     await expect(linked.getByRole('tab')).toHaveText(['plugin.ts', 'score.ts']);

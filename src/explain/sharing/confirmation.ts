@@ -46,3 +46,14 @@ export function findFilesToConfirm({ way, files, known }: ShareRequest): FileToC
   if (yamlLines <= YAML_LINES_MAX && !all.some(({ objects }) => objects > 0)) return withPasswords;
   return all.filter((file) => file.objects + file.yamlLines + file.passwords.length > 0);
 }
+
+/** Returns the names of the changed files that are shared along with those that need confirmation. */
+export const listOtherChangedFiles = (
+  { files, known }: ShareRequest,
+  confirmed: readonly FileToConfirm[],
+): string[] =>
+  Object.entries(files)
+    .filter(
+      ([name, text]) => text !== '' && !known.includes(text) && !confirmed.some((file) => file.name === name),
+    )
+    .map(([name]) => name);

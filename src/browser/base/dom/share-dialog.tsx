@@ -2,7 +2,12 @@
  * The dialog that asks before a reader's files are shared. It lists the files, and says who can read them.
  */
 import { render, type VNode } from 'preact';
-import type { FileToConfirm, ShareMethod, ShareRequest } from '../../../explain/sharing/confirmation.ts';
+import {
+  type FileToConfirm,
+  listOtherChangedFiles,
+  type ShareMethod,
+  type ShareRequest,
+} from '../../../explain/sharing/confirmation.ts';
 import { formatCount } from '../words/format-count.ts';
 import './share-dialog.css';
 
@@ -28,6 +33,7 @@ export function showShareDialog(
   dialog.className = 'way-out';
   dialog.setAttribute('aria-labelledby', 'way-out');
   const [question, readers, button] = LABELS[parcel.way];
+  const others = new Intl.ListFormat('en').format(listOtherChangedFiles(parcel, files));
   return new Promise((resolve) => {
     // Resolve in the click handler, not in the `close` event: Safari only writes to the clipboard during a
     // click.
@@ -55,6 +61,7 @@ export function showShareDialog(
               isLeftOut={leftOut.includes(file.name)}
             />
           ))}
+          {others && <p>Also included: {others}.</p>}
         </section>
         <footer>
           <button type="button" class="main-button" onClick={agree}>

@@ -127,6 +127,11 @@ export class Draft {
     return undoableReasons.find((reason) => reason === this.#history.value.at(-1)?.reason);
   }
 
+  /** Whether the last change was made on this page since it loaded. */
+  get wasChangedOnThisVisit(): boolean {
+    return this.isOpen && this.#history.value.at(-1)?.tab === this.#work.value?.tab;
+  }
+
   /**
    * The text that Undo restores. If the reader loaded several solutions or starter programs in a row, it's
    * the text from before the first.

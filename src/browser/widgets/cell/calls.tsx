@@ -51,7 +51,9 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const { calledRun, openedCall, showsCall } = cell.playback;
   const failedRun = calledRun.value?.calls && calledRun.value;
   const calls = failedRun?.calls ?? cell.playback.calls.value;
-  if (calls.length === 0) return null;
+  const isOld = (failedRun?.code ?? cell.playback.callsCode.value) !== cell.text.value;
+  // Code that waits for Run, such as a link's, hasn't made any calls yet.
+  if (calls.length === 0 || (isOld && cell.origin.value.waitsForRun)) return null;
   const groups = groupIdenticalCalls(calls);
   const playing = failedRun || showsCall.value ? undefined : cell.playback.playingCall.value;
   const isLit = (group: readonly ReaderCall[]): boolean => group.some(({ id }) => id === playing);
@@ -86,7 +88,6 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
     const part = await cell.load('the call', () => import('./call/open-call.tsx'));
     part?.openCall(cell, call.result === 'failed' ? undefined : call, button);
   };
-  const isOld = (failedRun?.code ?? cell.playback.callsCode.value) !== cell.text.value;
   const hasFailedSince =
     isOld &&
     (cell.runs.didNotStart.value || cell.runs.result.value?.outputs.some(({ kind }) => kind === 'error'));

@@ -12,7 +12,7 @@ import { FileTabs } from './file-tabs.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
 import { PrintedCode } from './printed-code.tsx';
-import { resetActionOf } from './reset.ts';
+import { offersUndo, resetActionOf, undo } from './reset.ts';
 import { linesInView } from './source.ts';
 import { useLazyModule } from './use-lazy-module.ts';
 
@@ -133,6 +133,7 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
           Run
         </button>
         <Reset cell={cell} />
+        {offersUndo(cell) && <Undo cell={cell} />}
         <button
           type="button"
           aria-expanded={hasTools.value}
@@ -185,6 +186,19 @@ function FoldButton({ cell }: Pick<Props, 'cell'>): VNode | null {
     >
       {isUnfolded.value ? `Hide ${folded} lines` : `${folded} more lines`}
       {source.rest && !hasEditedEnd && `: ${source.rest}`}
+    </button>
+  );
+}
+
+function Undo({ cell }: Pick<Props, 'cell'>): VNode {
+  const press = (button: HTMLElement): void => {
+    // Move the focus away, because this button is about to disappear.
+    button.parentElement?.querySelector<HTMLElement>('.run')?.focus();
+    void undo(cell);
+  };
+  return (
+    <button type="button" onClick={({ currentTarget }) => press(currentTarget)}>
+      Undo
     </button>
   );
 }

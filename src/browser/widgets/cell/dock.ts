@@ -113,7 +113,9 @@ class Dock {
     const parts = this.#parts.map((part) => [part, part.getBoundingClientRect().height] as const);
     const whole = parts.slice(1).reduce((sum, [, height]) => sum + height, 0);
     const room = Math.min(this.#shownMax, edge - this.#highestTop(cursorBottom) - buttons.offsetHeight);
-    const dockTop = edge - buttons.offsetHeight - (room < SHOWN_MIN ? 0 : Math.min(whole, room));
+    const dockTop = this.#avoidCalls(
+      edge - buttons.offsetHeight - (room < SHOWN_MIN ? 0 : Math.min(whole, room)),
+    );
     let inset = document.documentElement.clientHeight - dockTop;
     for (const [part, height] of parts) stick(part, (inset -= height));
     buttons.toggleAttribute('data-raised', dockTop < undockedTop - 1);
@@ -132,6 +134,12 @@ class Dock {
     const { bottom } = (this.card.querySelector('.text') as Element).getBoundingClientRect();
     if (bottom - cursorBottom > 2 * CURSOR_MARGIN) return cursorBottom + CURSOR_MARGIN;
     return cursorBottom > bottom ? this.#undockedTop : bottom;
+  }
+
+  /** Moves a y position that would cut through the list of calls to the top of that list. */
+  #avoidCalls(y: number): number {
+    const calls = this.card.querySelector('.card > .calls > ul')?.getBoundingClientRect();
+    return calls && y > calls.top && y < calls.bottom - 1 ? calls.top : y;
   }
 
   get #parts(): HTMLElement[] {

@@ -16,7 +16,12 @@ import { decodeLink } from '../../../../src/browser/widgets/permalink/link.ts';
 import { readCard } from '../../../../src/build/book/card-files.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
 import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
-import type { FileToConfirm, ShareMethod } from '../../../../src/explain/sharing/confirmation.ts';
+import {
+  type FileToConfirm,
+  findFilesToConfirm,
+  listOtherChangedFiles,
+  type ShareMethod,
+} from '../../../../src/explain/sharing/confirmation.ts';
 import { MysteryEditor } from '../../../../src/extras/mysteries/page/own-mystery.ts';
 import { defaultSetup } from '../../../../src/extras/rehearsal/core/report.ts';
 import { rehearsalExamples } from '../../../../src/extras/rehearsal/page/examples.ts';
@@ -255,4 +260,10 @@ describe('the share dialog for a card with objects.yaml', () => {
       code: text,
     });
   });
+});
+
+test('listOtherChangedFiles names the changed files that need no confirmation', () => {
+  const files = { 'a.yaml': toYaml(object('Namespace', {})), 'b.ts': '// Mine.', 'c.ts': '// The book’s.' };
+  const request = { way: 'link', files, known: [files['c.ts']] } as const;
+  expect(listOtherChangedFiles(request, findFilesToConfirm(request))).toEqual(['b.ts']);
 });

@@ -6,7 +6,7 @@ import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
-import { undo } from '../../../../src/browser/widgets/cell/reset.ts';
+import { offersUndo, resetActionOf, undo } from '../../../../src/browser/widgets/cell/reset.ts';
 import { RuleBox } from '../../../../src/browser/widgets/cell/together/rule-box.ts';
 import {
   isSameRule,
@@ -158,6 +158,28 @@ describe('the webhook’s checkbox on step 14', () => {
 
   test('isn’t listed if only step 7’s program is edited', async () => {
     expect((await open({ text: `// Mine.\n${book(webhook)}` })).box.isListed).toBe(false);
+  });
+
+  test('names an edited program as left behind, but not one that only has ticks', async () => {
+    const { box } = await open({ text: tick(webhook, ofTeam('db'), score, book(score)) });
+    expect(box.filesLeftBehind).toEqual([]);
+    box.sourceDraft.write(`// Mine.\n${ofTeam('db')}`, 'typed');
+    expect(box.filesLeftBehind).toEqual(['mutating-admission.ts']);
+  });
+
+  test('leaves Reset in place after an update, and offers Undo until the next visit', async () => {
+    const { cell, box } = await open();
+    await box.toggle();
+    box.sourceDraft.write(ofTeam('shop'), 'typed');
+    await box.update();
+    expect([resetActionOf(cell)?.label, offersUndo(cell)]).toEqual(['Reset', true]);
+    const later = new Cell(cell.source, cell.store, async () => {});
+    await later.draft.load({
+      tab: 'later',
+      history: async () => [...cell.draft.history.value],
+      saveRevision: async () => {},
+    });
+    expect([resetActionOf(later)?.label, offersUndo(later)]).toEqual(['Reset', false]);
   });
 
   test('offers an update when the original changes, but not when the copy does', async () => {

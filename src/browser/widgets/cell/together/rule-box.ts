@@ -7,7 +7,8 @@ import { Draft } from '../../../state/saved-work/draft.ts';
 import type { Origin } from '../../../state/saved-work/origin.ts';
 import type { RevisionReason } from '../../../state/saved-work/revision.ts';
 import type { Cell } from '../cell.ts';
-import { isSameRule, readRuleFiles, tickRule, untickRule } from './tick-rule.ts';
+import { tabsOf } from '../source.ts';
+import { isSameRule, readRuleFiles, tickRule, untickAll, untickRule } from './tick-rule.ts';
 
 export class RuleBox {
   readonly rule: StepRule;
@@ -37,6 +38,15 @@ export class RuleBox {
 
   get isListed(): boolean {
     return this.isTicked.value || this.#edited.value !== undefined;
+  }
+
+  /** The other files that the reader has edited on the rule's own card, such as its program. They aren't copied. */
+  get filesLeftBehind(): string[] {
+    const { key, file } = this.rule;
+    const text = untickAll(key, this.sourceDraft.text.value);
+    const [source, copied] = [{ key, original: this.#original }, readRuleFiles(text, file)];
+    const [now, before] = [tabsOf(source, text), tabsOf(source, this.#original)];
+    return Object.keys(now).filter((name) => !(name in copied) && now[name] !== before[name]);
   }
 
   /** Why the box is disabled, if it is. */

@@ -34,6 +34,7 @@ function RuleBoxes({
 }): VNode | null {
   const listed = boxes.filter(({ isListed }) => isListed);
   if (listed.length === 0 || cell.origin.value.kind === 'submission') return null;
+  const ticked = listed.filter(({ isTicked }) => isTicked.value);
   return (
     <fieldset class="rule-boxes">
       <legend>Run with your</legend>
@@ -41,10 +42,17 @@ function RuleBoxes({
         <Checkbox key={box.rule.kind} box={box} />
       ))}
       <p aria-live="polite" aria-atomic="true">
-        {listed.some(({ isTicked }) => isTicked.value) && NOT_JUDGED}
+        {ticked.length > 0 && [...ticked.flatMap(describeLeftBehind), NOT_JUDGED].join(' ')}
       </p>
     </fieldset>
   );
+}
+
+function describeLeftBehind({ rule, filesLeftBehind }: RuleBox): string[] {
+  const files = new Intl.ListFormat('en').format(filesLeftBehind);
+  return files
+    ? [`Only the ${rule.kind} is copied. Your changes to ${files} stay in step ${rule.step}.`]
+    : [];
 }
 
 function Checkbox({ box }: { readonly box: RuleBox }): VNode {
