@@ -79,7 +79,7 @@ export class Runtime {
     else {
       const address = `${this.#range}.${++this.#lastAddress}`;
       this.#sandboxes.set(pod.metadata.uid, { pod, address });
-      this.#record('sandbox', pod, `sandbox for ${nameOf(pod)}`);
+      this.#record('sandbox', pod, `sandbox for ${podNameOf(pod)}`);
     }
   }
 
@@ -109,7 +109,7 @@ export class Runtime {
     else {
       const restarts = old ? old.restarts + 1 : 0;
       sandbox.container = { pod, state: 'created', restarts };
-      this.#record('create', pod, `container for ${nameOf(pod)}`);
+      this.#record('create', pod, `container for ${podNameOf(pod)}`);
     }
   }
 
@@ -118,7 +118,7 @@ export class Runtime {
     const container = this.#find('startContainer', pod)?.container;
     if (container?.state === 'created') {
       container.state = 'running';
-      this.#record('start', pod, `starts ${nameOf(pod)}`);
+      this.#record('start', pod, `starts ${podNameOf(pod)}`);
     } else if (container?.state === 'running') this.#refuse('start', pod, 'is already running');
     else this.#refuse('start', pod, 'needs a new container');
   }
@@ -128,14 +128,14 @@ export class Runtime {
     const container = this.#find('stopContainer', pod)?.container;
     if (container?.state !== 'running') return;
     container.state = 'exited';
-    this.#record('exit', pod, `${nameOf(pod)} exits`);
+    this.#record('exit', pod, `${podNameOf(pod)} exits`);
   }
 
   /** Removes the Pod's container and its sandbox. */
   removePod(pod: Pod): void {
     if (!this.#find('removePod', pod)) return;
     this.#sandboxes.delete(pod.metadata.uid);
-    this.#record('remove', pod, `removes ${nameOf(pod)}`);
+    this.#record('remove', pod, `removes ${podNameOf(pod)}`);
   }
 
   /** The driver calls this before each command. */
@@ -150,20 +150,20 @@ export class Runtime {
 
   #refuse(action: Action, pod: Pod, problem: string): void {
     const attempt = `${action} ${this.#node} ${pod.metadata.uid}`;
-    const refusal = `${nameOf(pod)} ${problem}`;
+    const refusal = `${podNameOf(pod)} ${problem}`;
     if (this.#journal.isNews(attempt, refusal)) this.#record(action, pod, refusal, refusal);
   }
 
   #record(action: Action, pod: Pod, words: string, refusal?: string): void {
     const sandboxes = [...this.#sandboxes.values()].map(({ pod, address, container }) => ({
-      pod: nameOf(pod),
+      pod: podNameOf(pod),
       address,
       ...(container && { container: container.state }),
       restarts: container?.restarts ?? 0,
     }));
     this.#journal.record('runtime', words, {
       type: 'runtime',
-      pod: nameOf(pod),
+      pod: podNameOf(pod),
       node: this.#node,
       action,
       ...(refusal && { refusal }),
@@ -177,4 +177,4 @@ export class Runtime {
   }
 }
 
-const nameOf = (pod: Pod): string => pod.metadata.name;
+const podNameOf = (pod: Pod): string => pod.metadata.name;

@@ -17,8 +17,9 @@ function ownFiles(own?: string): RegExp {
 /** Safari's frames name the function, but not its file. */
 const OWN_FUNCTION =
   /^(mutate|validate|update|schedule|reconcile)@/;
+/** Callers of the driver. A watch's callback has no name. */
 const CHAPTER_FUNCTION =
-  /^(run|score|placePods|sync|cleanUp|keepRunning|report)@/;
+  /^(run|start|placePods|sync|cleanUp|keepRunning|report|)@/;
 
 /** A bug that JavaScript itself doesn't complain about. */
 export class Mistake extends Error {
@@ -40,7 +41,9 @@ function ownFrameOf(
     frames.find(
       (frame) =>
         OWN_FUNCTION.test(frame) ||
-        (own === CHAPTERS && CHAPTER_FUNCTION.test(frame)),
+        (own === CHAPTERS &&
+          error instanceof Mistake &&
+          CHAPTER_FUNCTION.test(frame)),
     )
   );
 }
