@@ -18,6 +18,7 @@ export async function report(kubelet: Kubelet): Promise<void> {
     // This only writes if the status has changed.
     if (state !== 'created')
       await api.updateStatus(pod, {
+        // Kubernetes keeps this phase between restarts.
         phase: 'Running',
         reason: state === 'exited' ? 'Error' : undefined,
         podIP: runtime.addressOf(pod),

@@ -44,7 +44,7 @@ export function noteOn({ line, printed, failed, entries }: Typed, cluster: Compa
   if (/^ +"?(restarts|reason)"?: |^IP: +\d/m.test(text))
     return {
       words:
-        "Our status is simplified. A real Pod has each container's state and restarts in `containerStatuses`.",
+        "Our status is simplified. A real Pod has each container's state and restarts in `containerStatuses`, where `describe` looks for them. Use `kubectl get pods` to see ours.",
     };
   return undefined;
 }

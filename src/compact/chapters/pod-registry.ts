@@ -78,8 +78,9 @@ export class PodRegistry extends NotingRegistry {
     const { journal } = this.#owner;
     const pod = this.#callHook('mutate', sent);
     const changes = changesBetween(sent, pod);
+    const hasMoreContainers = pod.spec.containers?.length > sent.spec.containers?.length;
     if (changes)
-      journal.record('API server', describeChanges(changes), {
+      journal.record('API server', hasMoreContainers ? 'adds a container' : describeChanges(changes), {
         type: 'mutated',
         pod: String(pod.metadata.name ?? sent.metadata.name),
         by: senderOf(journal.network.sender),

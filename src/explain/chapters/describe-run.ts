@@ -44,7 +44,7 @@ export function describeEditedRun(
   const names = new Set([...book.events, ...now.events].map(subjectOf));
   const changes = [...names].flatMap((name) => {
     const change = describePodChange(readPodFacts(now, name), readPodFacts(book, name));
-    return change ? `${name} ${change}` : [];
+    return change ? { name, change } : [];
   });
   const cause = `With your ${edited.length === 1 ? `\`${edited[0]}\`` : 'edits'}`;
   if (changes.length === 0) {
@@ -54,7 +54,11 @@ export function describeEditedRun(
   }
   const more = changes.length > PODS_MAX ? ' The log has more changes.' : '';
   const ending = log.fileCount === 5 ? ` ${describeEnding(log)}` : more;
-  return `${cause}, ${changes.slice(0, PODS_MAX).join(', and ')}.${ending}`;
+  const clauses = changes.slice(0, PODS_MAX).map(({ name, change }, at) => {
+    if (change !== changes[at - 1]?.change) return `${name} ${change}`;
+    return `so ${change.startsWith('is ') ? 'is' : 'does'} ${name}`;
+  });
+  return `${cause}, ${clauses.join(', and ')}.${ending}`;
 }
 
 /** Names the file in which nginx stops, if it gets further with the book's files. */
@@ -91,24 +95,31 @@ function describeEarlyStop(
 }
 
 const CONTAINER_CHANGES = {
-  none: 'gets no container',
+  none: 'lacks a container',
   created: 'has a container that hasn’t started',
   running: 'is running',
-  exited: 'has exited',
+  exited: 'is dead',
 } as const;
 
 const statusOf = ({ status }: KubeObject): string => status?.reason ?? status?.phase ?? 'nothing';
 const labelsOf = ({ metadata }: KubeObject): string[] =>
   Object.entries(metadata.labels ?? {}).map(([key, value]) => `\`${key}=${value}\``);
-const withoutVersion = (pod: KubeObject): string =>
-  JSON.stringify({ ...pod, metadata: { ...pod.metadata, resourceVersion: '' }, status: {} });
+/** Returns the JSON of each field in a Pod's spec and metadata by its path, without the server's counters. */
+function fieldsOf({ spec = {}, metadata }: KubeObject): Map<string, string> {
+  const parts = Object.entries({ spec, metadata: { ...metadata, resourceVersion: '', uid: '', labels: {} } });
+  return new Map(
+    parts.flatMap(([part, fields]) =>
+      Object.entries(fields).map(([key, value]) => [`${part}.${key}`, JSON.stringify(value)] as const),
+    ),
+  );
+}
 
 /** Describes the most important difference in one Pod, such as "goes to node-2". */
 function describePodChange(now: PodFacts, book: PodFacts): string | undefined {
   if (!now.stored && now.rejection && !book.rejection) return 'is rejected';
-  if (!now.stored !== !book.stored) return now.stored ? 'is stored' : 'isn’t in the database';
-  if (now.node !== book.node) return now.node ? `goes to ${now.node}` : 'gets no node';
-  if (book.sandbox && !now.sandbox) return now.stored ? 'has nothing on its node' : 'leaves nothing behind';
+  if (!now.stored !== !book.stored) return now.stored ? 'is stored' : 'is missing from the database';
+  if (now.node !== book.node) return now.node ? `goes to ${now.node}` : 'stays without a node';
+  if (book.sandbox && !now.sandbox) return now.stored ? 'is missing from its node' : 'is gone from its node';
   if (now.sandbox?.container !== book.sandbox?.container)
     return now.sandbox?.restarts
       ? 'gets a new container'
@@ -121,9 +132,9 @@ function describePodChange(now: PodFacts, book: PodFacts): string | undefined {
   if (gained.length > 0) return `gets ${gained.join(' and ')}`;
   const lost = had.filter((label) => !has.includes(label));
   if (lost.length > 0) return `lacks ${lost.join(' and ')}`;
-  return withoutVersion(now.stored) === withoutVersion(book.stored)
-    ? undefined
-    : 'is stored with other fields';
+  const [fields, old] = [fieldsOf(now.stored), fieldsOf(book.stored)];
+  const path = [...fields.keys(), ...old.keys()].find((each) => fields.get(each) !== old.get(each));
+  return path && (old.has(path) ? `differs in \`${path}\`` : `gets \`${path}\``);
 }
 
 /** Says what differs between two runs in which all Pods end up the same. */

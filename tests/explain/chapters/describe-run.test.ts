@@ -22,6 +22,13 @@ test.each([
 
 test.each<[number, ChapterFile, string, string, string]>([
   [3, 'admission.ts', ...TEAM_DATA, 'With your `admission.ts`, nginx gets `team=data`.'],
+  [
+    3,
+    'run.ts',
+    'image }]',
+    "image }, { name: 'side', image }]",
+    'differs in `spec.containers`, and so does redis.',
+  ],
   [3, 'scheduler.ts', '10 *', '20 *', 'the scores differ, but no Pod moves'],
   [5, 'scheduler.ts', '10 *', '-10 *', 'nginx answers from node-2.'],
   [5, 'run.ts', 'await api.send', '// await api.send', 'nginx stops in `run.ts`'],

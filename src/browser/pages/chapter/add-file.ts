@@ -31,5 +31,8 @@ export function connectAddButton(
     { passive: true },
   );
   button.addEventListener('click', () => set(!isAdded.peek()));
-  isAdded.subscribe((is) => button.firstElementChild?.replaceChildren(is ? 'Take out' : 'Add'));
+  isAdded.subscribe((is) => {
+    button.firstElementChild?.replaceChildren(is ? 'Take out' : 'Add');
+    button.parentElement?.toggleAttribute('data-waiting', !is);
+  });
 }

@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { ChapterFile, ClusterChapter } from '../../../explain/chapters/chapters.ts';
 import { momentAfter, rowsOf } from '../../../explain/chapters/cluster-at.ts';
 import { describeEditedRun, describeEnding } from '../../../explain/chapters/describe-run.ts';
-import { TextWithCode } from '../../base/code/text-with-code.tsx';
+import { unbroken } from '../../base/dom/unbroken.tsx';
 import { useSize } from '../../base/dom/use-size.ts';
 import { ChapterWorld } from '../../pictures/world/chapter/chapter-world.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';
@@ -25,17 +25,15 @@ interface Props {
 }
 
 /** Returns the picture's caption, in which backticks mark code. */
-export function describeRun({ log, before, edited, error, isOld, isStarting }: ShownRun): string {
-  if (isStarting) return 'Starting your cluster…';
+export function describeRun({ log, original, edited, error, isOld, isStarting }: ShownRun): string {
+  if (isStarting) return 'Running your cluster…';
   if (error) {
-    const place =
-      error.file && error.line
-        ? `\`${fileNameOf(error.file)}\` has an error in line ${error.line}.`
-        : error.message;
-    return isOld ? `${place} This picture is from an earlier run.` : `${place} ${describeEnding(log)}`;
+    // The card has the message and its line.
+    const cause = error.file ? `\`${fileNameOf(error.file)}\` has an error.` : error.message;
+    return `${cause} ${isOld ? 'This picture is from an earlier run.' : describeEnding(log)}`;
   }
   if (isOld) return 'This code hasn’t run yet.';
-  return before ? describeEditedRun(log, before, edited) : describeEnding(log);
+  return original ? describeEditedRun(log, original, edited) : describeEnding(log);
 }
 
 export function ChapterPicture(props: Props): VNode {
@@ -58,11 +56,15 @@ export function ChapterPicture(props: Props): VNode {
         <Stage {...props} />
       </div>
       <p class="close-up-caption" data-failed={run.error && ''}>
-        {command ? <code>$ {command.line}</code> : <TextWithCode of={describeRun(run)} />}
+        {command ? <code>$ {command.line}</code> : <Caption text={describeRun(run)} />}
       </p>
     </>
   );
 }
+
+/** Draws the code in a caption, and keeps a name such as node-2 on one line. */
+const Caption = ({ text }: { readonly text: string }): ComponentChildren =>
+  text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : unbroken(part)));
 
 /** Only this component reads the clock, so nothing else renders on each frame. */
 function Stage({ chapter, run: { log, edited }, playback, onOpenFile }: Props): VNode {

@@ -17,8 +17,9 @@ export interface BuiltLogs {
   readonly without: ChapterLog;
 }
 
-/** `before` is the run of the same commands on the book's files. */
 export interface ShownRun extends ShownLog<ChapterLog> {
+  /** The run of the same commands on the book's files, if this one is edited. */
+  readonly original?: ChapterLog | undefined;
   /** The files in this run that differ from the book's. */
   readonly edited: readonly ChapterFile[];
 }
@@ -58,7 +59,7 @@ export class ChapterRuns {
       const showsOwn = this.hasSides.value ? this.showsEdited.value : this.isAdded.value;
       if (!showsOwn) return { ...original, edited: [] };
       const isComparable = this.hasSides.value && linesOf(original.log) === linesOf(own.log);
-      return { ...own, before: isComparable ? original.log : undefined, edited: edited.value };
+      return { ...own, original: isComparable ? original.log : undefined, edited: edited.value };
     });
   }
 
@@ -70,7 +71,7 @@ export class ChapterRuns {
     let latest = cell.source.original;
     const run = async (text: string): Promise<ShownLog<ChapterLog>> => {
       if (text === cell.source.original) return { log: built };
-      if (shown.peek().log === built) shown.value = { log: built, isStarting: true };
+      if (shown.peek().log === built) shown.value = { log: built, isStarting: true, isOld: true };
       const whole = buildCardProgram(cell.source, text);
       const program = kind === 'without' ? withoutChapterFile(whole, chapter) : whole;
       const { log, error } = await runInBackground(cell.store.runtimes.sandbox, program);

@@ -7,6 +7,7 @@ import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
+import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.tsx';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
@@ -18,7 +19,7 @@ import { ChapterCard } from './chapter-card.ts';
 import { ChapterPicture } from './chapter-picture.tsx';
 import { ChapterPlayback } from './chapter-playback.ts';
 import { ChapterResult } from './chapter-result.tsx';
-import { type BuiltLogs, ChapterRuns } from './chapter-runs.ts';
+import { type BuiltLogs, ChapterRuns, type ShownRun } from './chapter-runs.ts';
 import { ChapterTerminal } from './chapter-terminal.tsx';
 
 /** What the build puts into the card's `data-chapter`. */
@@ -27,6 +28,8 @@ export interface BuiltChapter extends BuiltLogs {
   /** A sentence for each of the chapter's tasks, shown once a run has done it. */
   readonly outcomes: readonly string[];
 }
+
+const SLOW_RUN_MS = 400;
 
 const part = <Part extends HTMLElement>(selector: string): Part => document.querySelector(selector) as Part;
 
@@ -60,6 +63,11 @@ export function connectChapter(): void {
     showCode();
   };
 
+  /** Returns the shown run. It's marked as outdated if the next one takes a while, as on a slow connection. */
+  const useShownRun = (): ShownRun => {
+    const isSlow = useDelayedFlag(cell.runs.running.value !== undefined, SLOW_RUN_MS);
+    return isSlow ? { ...runs.shown.value, isOld: true, isStarting: true } : runs.shown.value;
+  };
   const Result = (): VNode => <ChapterResult cell={cell} run={runs.own.value} outcome={outcome.value} />;
   cell.extensions.add({
     view: (colors) => (
@@ -73,7 +81,7 @@ export function connectChapter(): void {
   });
   customElements.define('one-pod-cell', CellElement);
   const Picture = (): VNode => (
-    <ChapterPicture chapter={chapter} run={runs.shown.value} playback={playback} onOpenFile={openFile}>
+    <ChapterPicture chapter={chapter} run={useShownRun()} playback={playback} onOpenFile={openFile}>
       {runs.hasSides.value && (
         <SideSwitch
           showsEdited={runs.showsEdited.value}
@@ -92,7 +100,7 @@ export function connectChapter(): void {
   const Terminal = (): VNode => (
     <ChapterTerminal
       chapter={chapter}
-      run={runs.shown.value}
+      run={useShownRun()}
       playback={playback}
       onCommands={cell.origin.value.waitsForRun ? undefined : changeCommands}
     />
