@@ -17,9 +17,21 @@ export interface InstalledRule {
   readonly name: string;
 }
 
+export interface ListedFile {
+  readonly name: string;
+  readonly mode: number;
+  readonly uid: number;
+  readonly gid: number;
+}
+
+interface MountContents {
+  readonly lines?: readonly string[];
+  readonly listing?: readonly ListedFile[];
+}
+
 export interface Observations {
   /** The lines of each hosts file, and a listing of each projected volume, by their path on the node. */
-  readonly files: Readonly<Record<string, readonly string[]>>;
+  readonly files: Readonly<Record<string, MountContents>>;
   /** The program's hooks and scheduler plugins. The trace only has those that a Pod reached. */
   readonly rules: readonly InstalledRule[];
   readonly usesRandom: boolean;
@@ -33,7 +45,7 @@ export const observe = (cluster: Cluster, usage: ProgramUsage, pod?: string): Ob
 });
 
 function readMountedFiles({ trace }: Cluster, pod: string | undefined): Observations['files'] {
-  const files: Record<string, string[]> = {};
+  const files: Record<string, MountContents> = {};
   for (const { kind, actor, data } of trace.events) {
     if (kind !== 'cri.called' || data.method !== 'CreateContainer') continue;
     const { config, sandboxConfig } = data.request as CriRequest<'CreateContainer'>;
@@ -42,17 +54,22 @@ function readMountedFiles({ trace }: Cluster, pod: string | undefined): Observat
     for (const { hostPath } of config.mounts) {
       const isHosts = hostPath.endsWith('/etc-hosts');
       const node = nodeAt(disk, isHosts ? hostPath : `${hostPath}/..data`);
-      if (node) files[hostPath] = isHosts && node.kind === 'file' ? node.text.split('\n') : listFolder(node);
+      if (node)
+        files[hostPath] =
+          isHosts && node.kind === 'file' ? { lines: node.text.split('\n') } : { listing: listFolder(node) };
     }
   }
   return files;
 }
 
 /** Lists a folder's files without their contents, which may be secret, and differ in each token. */
-const listFolder = (folder: FileNode): string[] =>
-  [...(folder.kind === 'directory' ? folder.entries : [])].map(
-    ([name, { mode, uid, gid }]) => `${name} (mode ${mode.toString(8)}, owner ${uid}:${gid})`,
-  );
+const listFolder = (folder: FileNode): ListedFile[] =>
+  [...(folder.kind === 'directory' ? folder.entries : [])].map(([name, { mode, uid, gid }]) => ({
+    name,
+    mode,
+    uid,
+    gid,
+  }));
 
 function listRules({ admission, scheduler }: ClusterOptions): InstalledRule[] {
   const hooks = [...(admission?.mutating ?? []), ...(admission?.validating ?? [])];

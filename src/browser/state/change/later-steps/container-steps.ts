@@ -5,7 +5,14 @@ import { ofKind } from '../../../../explain/questions/run.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { truncateLine } from '../output-changes.ts';
 import { lowerFirst } from '../sentence.ts';
-import { byContainer, except, type StepComparison, type StepDifference } from './difference.ts';
+import {
+  byContainer,
+  except,
+  type ItemMatcher,
+  type StepComparison,
+  type StepDifference,
+} from './difference.ts';
+import { mountAt } from './product-changes.ts';
 
 /** The texts for an image that the kubelet doesn't even try to pull, by the kubelet's reason. */
 const imageFailures: Readonly<Record<string, Pick<StepDifference, 'title' | 'detail'>>> = {
@@ -15,6 +22,11 @@ const imageFailures: Readonly<Record<string, Pick<StepDifference, 'title' | 'det
 
 const hasDownloaded = ({ pulls }: ContainerLife): boolean =>
   pulls.some(({ events }) => ofKind(events, 'layer.unpacked').length > 0);
+
+const isImageVolume: ItemMatcher = ({ kind, value }) =>
+  kind === 'mount' && /containerd.*\/volumes\//.test(value.source);
+
+const isNewVariable: ItemMatcher = ({ field, isAdded }) => isAdded && field === 'process.env';
 
 export const imageOf = ({ spec }: ContainerLife): string => (spec.image ?? '').replace(/:latest$/, '');
 
@@ -44,7 +56,7 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
       title: `A different image is ${pastTense}`,
       summary: `${node} ${verb} the image ${image} instead of ${imageOf(original)}.`,
       // An image brings its own command, folder and volumes.
-      covers: [/^. process\.(args|cwd)|^. mounts: .*containerd.*\/volumes\//],
+      covers: ['process.args', 'process.cwd', isImageVolume],
       outlined: ['name'],
     };
   const isDownloaded = hasDownloaded(edited);
@@ -93,23 +105,24 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
       title: 'Its command is replaced',
       summary: `The container gets ${isFromImage ? 'its image’s' : 'the'} command line “${truncateLine(commandLineOf(edited))}”.`,
       detail: variablesSentence,
-      covers: [/^. process\.args/, '+ process.env'],
+      covers: ['process.args', isNewVariable],
       outlined: variablesSentence ? ['command', 'extras'] : ['command'],
     };
   if (variablesSentence)
     return {
       title: `The container gets ${variables.length > 1 ? `${variables.length} variables` : variables[0]}`,
       summary: variablesSentence,
-      covers: ['+ process.env'],
+      covers: [isNewVariable],
       outlined: ['extras'],
     };
   const [added] = except(mountsOf(edited), mountsOf(original));
   const [removed] = except(mountsOf(original), mountsOf(edited));
-  if (added ?? removed)
+  const path = added ?? removed;
+  if (path)
     return {
       title: `The container ${added ? 'gets' : 'loses'} a volume`,
-      summary: `The container ${added ? 'gets a' : 'has no'} volume at ${added ?? removed}.`,
-      covers: [`mounts: ${added ?? removed} `, ` ${added ?? removed}: `],
+      summary: `The container ${added ? 'gets a' : 'has no'} volume at ${path}.`,
+      covers: [mountAt(path), path],
       outlined: ['extras'],
     };
   const folder = edited.oci?.process.cwd;

@@ -3,6 +3,13 @@
 import type { ContainerLife, PodLife } from '../../../../explain/questions/pod-life.ts';
 import { causeIn } from '../../../../explain/questions/pod-state.ts';
 import { clipMessage } from '../sentence.ts';
+import type { ProductItem } from './products.ts';
+
+/** An item that only the edited Pod's products have, or only the original's. */
+export type ChangedItem = ProductItem & { readonly isAdded: boolean };
+
+/** A predicate, or a field such as `process.user`, which also matches the fields below it. */
+export type ItemMatcher = string | ((item: ChangedItem) => boolean);
 
 /** Says where a step's picture shows a difference. */
 export interface PictureFocus {
@@ -24,8 +31,8 @@ export interface StepDifference extends PictureFocus {
   readonly detail?: string | undefined;
   /** Whether the Pod fails in this step. */
   readonly isFailure?: boolean;
-  /** Matches the changed lines that these texts account for, such as `+ process.cwd: /tmp` (see products.ts). */
-  readonly covers?: readonly (RegExp | string)[];
+  /** Matches the changed items that these texts account for (see product-changes.ts). */
+  readonly covers?: readonly ItemMatcher[];
   /** The other lines that differ in what the step produced. They're shown below its picture. */
   readonly excerpt?: readonly string[];
   /** Whether one of the reader's rules made this difference. Its button is never folded away. */

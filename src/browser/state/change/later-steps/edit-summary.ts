@@ -16,7 +16,7 @@ import { compareRestarts, compareStatus } from './health-steps.ts';
 import { compareNetwork, compareSandbox, compareSync } from './node-steps.ts';
 import { describeAssumptions, describeUncalledRules, describeUnseenChanges } from './notes.ts';
 import { compareProcesses } from './process-step.ts';
-import { listProductChanges, withProductChanges } from './products.ts';
+import { listProductChanges, withProductChanges } from './product-changes.ts';
 import { compareBinding, compareFiltering, compareScoring } from './scheduler-steps.ts';
 import { describeVerdict } from './verdict.ts';
 

@@ -8,6 +8,7 @@ import { listFailures } from '../../../../explain/why/causes/diagnose-run.ts';
 import { capitalized, formatList } from '../../../../explain/words.ts';
 import { spellCount } from '../../../base/words/format-count.ts';
 import { except, quoteError, type StepComparison, type StepDifference } from './difference.ts';
+import { mountAt, SANDBOX_NAMESPACES } from './product-changes.ts';
 import { sandboxConfigOf } from './products.ts';
 
 const volumesOf = ({ events }: PodLife): string[] =>
@@ -97,13 +98,23 @@ const sandboxMembersOf = ({ containers }: PodLife): string[] =>
   containers.filter(({ isInit, starts }) => !isInit && starts.length > 0).map(({ spec }) => spec.name);
 
 const sharingOptions = [
-  ['hostPID', 'It sees the node’s processes', 'can see all of the node’s processes', /Options\.pid/],
-  ['hostIPC', 'It shares the node’s IPC', 'can use the node’s shared memory', /Options\.ipc|\/dev\/shm/],
+  [
+    'hostPID',
+    'It sees the node’s processes',
+    'can see all of the node’s processes',
+    [`${SANDBOX_NAMESPACES}.pid`],
+  ],
+  [
+    'hostIPC',
+    'It shares the node’s IPC',
+    'can use the node’s shared memory',
+    [`${SANDBOX_NAMESPACES}.ipc`, mountAt('/dev/shm')],
+  ],
   [
     'shareProcessNamespace',
     'Processes are shared',
     'has one list of processes for all of its containers',
-    /Options\.pid/,
+    [`${SANDBOX_NAMESPACES}.pid`],
   ],
 ] as const;
 
@@ -136,10 +147,9 @@ export const compareSandbox: StepComparison = (edited, original) => {
       outlined: ['hostname row'],
       position: findPositionBeforeExit(edited),
     };
-  const [, title, effect, lines] =
+  const [, title, effect, covers] =
     sharingOptions.find(([field]) => last?.spec[field] && !original.last?.spec[field]) ?? [];
-  if (title && lines)
-    return { title, summary: `${name} ${effect}.`, outlined: ['namespaces'], covers: [lines] };
+  if (title && covers) return { title, summary: `${name} ${effect}.`, outlined: ['namespaces'], covers };
   return compareNameServers(edited, original);
 };
 
@@ -160,7 +170,7 @@ const compareNameServers: StepComparison = (edited, original) => {
     title: 'It gets a different DNS server',
     summary: `${edited.name} looks up names at ${servers} instead of ${before}.`,
     outlined: ['namespaces'],
-    covers: [/resolv\.conf: nameserver/],
+    covers: [({ kind, value }) => kind === 'resolver' && value.keyword === 'nameserver'],
   };
 };
 
@@ -180,7 +190,7 @@ function compareHostPorts(edited: PodLife, original: PodLife): StepDifference | 
     port && {
       title: `It gets a port on ${node}`,
       summary: `${node} forwards its port ${port.hostPort} to ${name}’s port ${port.containerPort}.`,
-      covers: [new RegExp(`"hostPort":${port.hostPort}\\b`)],
+      covers: [({ kind, value }) => kind === 'port' && value.hostPort === port.hostPort],
       outlined: ['address'],
     }
   );
@@ -207,9 +217,10 @@ export const compareNetwork: StepComparison = (edited, original) => {
       outlined: ['network'],
       // The node's network comes with the node's DNS settings and hosts file.
       covers: [
-        /Options\.network|portMappings/,
-        ...(last.spec.dnsConfig ? [] : ['/etc/resolv.conf: ']),
-        ...(last.spec.hostAliases ? [] : ['/etc/hosts: ']),
+        `${SANDBOX_NAMESPACES}.network`,
+        'sandbox.portMappings',
+        ...(last.spec.dnsConfig ? [] : ['/etc/resolv.conf']),
+        ...(last.spec.hostAliases ? [] : ['/etc/hosts']),
       ],
     };
   return {

@@ -4,7 +4,8 @@ import type { ContainerLife } from '../../../../explain/questions/pod-life.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { formatCount } from '../../../base/words/format-count.ts';
 import { lowerFirst } from '../sentence.ts';
-import { byContainer, except, type StepComparison } from './difference.ts';
+import { byContainer, except, type ItemMatcher, type StepComparison } from './difference.ts';
+import { CGROUP_FIELDS, mountAt, SANDBOX_NAMESPACES, SANDBOX_SECURITY } from './product-changes.ts';
 
 /** An exit within this many microseconds counts as part of the start. Step 22 reports later exits. */
 const AT_ONCE_US = 1_000_000;
@@ -15,13 +16,29 @@ interface ProcessChange {
   readonly predicate: string;
   /** The `Part` of step 21's drawing that shows the change. */
   readonly part: string;
-  /** Matches the changed lines that this accounts for (see products.ts). */
-  readonly covers?: RegExp;
+  /** Matches the changed items that this accounts for (see product-changes.ts). */
+  readonly covers?: readonly ItemMatcher[];
 }
 
-const CGROUP_LINES = /linux\.(resources|cgroup)|oomScoreAdj/;
+const namespaceOfType =
+  (type: string): ItemMatcher =>
+  ({ kind, value }) =>
+    kind === 'namespace' && value.type === type;
+
+/** Matches the files in a volume, whose owner and mode follow the Pod's user and group. */
+const isVolumeFile: ItemMatcher = ({ kind }) => kind === 'file';
+
+const RESOURCE_ITEMS = [...CGROUP_FIELDS, 'process.oomScoreAdj'];
 /** What `privileged: true` changes besides the capabilities. */
-const PRIVILEGED_LINES = /privileged|devices|(masked|readonly)Paths|mounts: \/sys|"cgroup"/;
+const PRIVILEGED_ITEMS = [
+  `${SANDBOX_SECURITY}.privileged`,
+  'linux.devices',
+  'linux.resources.devices',
+  'linux.maskedPaths',
+  'linux.readonlyPaths',
+  mountAt('/sys', '/sys/fs/cgroup'),
+  namespaceOfType('cgroup'),
+];
 
 type ProcessComparison = (edited: OciSpec, original: OciSpec) => ProcessChange | undefined;
 
@@ -41,14 +58,14 @@ const compareResources: ProcessComparison = (edited, original) => {
       title: 'Linux enforces the limits',
       predicate: `may use at most ${limits}`,
       part: 'cgroup',
-      covers: CGROUP_LINES,
+      covers: RESOURCE_ITEMS,
     };
   if ((edited.linux.resources.cpu.shares ?? 0) <= (original.linux.resources.cpu.shares ?? 0))
     return undefined;
   return {
     title: 'It gets a larger CPU share',
     predicate: `${limits ? '' : 'has no limit, but '}gets a larger share of the CPU when the node is busy`,
-    covers: CGROUP_LINES,
+    covers: RESOURCE_ITEMS,
     part: 'cgroup',
   };
 };
@@ -56,11 +73,16 @@ const compareResources: ProcessComparison = (edited, original) => {
 const compareUsers: ProcessComparison = ({ process: { user } }, { process: { user: before } }) => {
   if (user.uid === before.uid) return undefined;
   const predicate = `starts as user ${user.uid}`;
-  return { title: `It ${predicate}`, predicate, part: 'privileges', covers: /user\.uid|runAsUser|, owner / };
+  return {
+    title: `It ${predicate}`,
+    predicate,
+    part: 'privileges',
+    covers: ['process.user.uid', `${SANDBOX_SECURITY}.runAsUser`, isVolumeFile],
+  };
 };
 
 const comparePrivileges: ProcessComparison = ({ process }, { process: before }) => {
-  const [part, covers] = ['privileges', /process\.capabilities/];
+  const [part, covers] = ['privileges', ['process.capabilities']];
   const [capabilities = [], originalCapabilities = []] = [
     process.capabilities.bounding,
     before.capabilities.bounding,
@@ -100,7 +122,13 @@ const compareGroups: ProcessComparison = ({ process: { user } }, { process: { us
     title: 'It joins another group',
     predicate,
     part: 'privileges',
-    covers: /user\.(gid|additional)|securityContext\.\w+Group|, owner /,
+    covers: [
+      'process.user.gid',
+      'process.user.additionalGids',
+      `${SANDBOX_SECURITY}.runAsGroup`,
+      `${SANDBOX_SECURITY}.supplementalGroups`,
+      isVolumeFile,
+    ],
   };
 };
 
@@ -117,32 +145,37 @@ const processComparisons: readonly ProcessComparison[] = [
     title: 'Its files are read-only',
     predicate: 'can’t write to its image’s files',
     part: 'root',
-    covers: /root\.readonly|mounts: \/etc\/(hostname|resolv)/,
+    covers: ['root.readonly', mountAt('/etc/hostname', '/etc/resolv.conf')],
   }),
   compareResources,
   compareGroups,
   whenTurnedOn(({ linux }) => linux.namespaces.some(({ type }) => type === 'user'), {
     title: 'It has its own user IDs',
     predicate: 'has user IDs of its own, so its root isn’t the node’s root',
-    covers: /idMappings|usernsOptions|"user"/,
+    covers: [
+      'linux.uidMappings',
+      'linux.gidMappings',
+      `${SANDBOX_NAMESPACES}.usernsOptions`,
+      namespaceOfType('user'),
+    ],
     part: 'privileges',
   }),
   whenTurnedOn(({ linux }) => !linux.namespaces.some(({ type, path }) => type === 'pid' && !path), {
     title: 'It sees other processes',
     predicate: 'can see processes outside its container',
-    covers: /"pid"/,
+    covers: [namespaceOfType('pid')],
     part: 'namespaces',
   }),
   whenTurnedOn(({ linux }) => linux.seccomp, {
     title: 'Its system calls are filtered',
     predicate: 'may only make the system calls that a filter allows',
-    covers: /seccomp/,
+    covers: ['linux.seccomp', `${SANDBOX_SECURITY}.seccomp`],
     part: 'privileges',
   }),
   whenTurnedOn(({ process }) => process.noNewPrivileges, {
     title: 'It can’t gain privileges',
     predicate: 'can’t gain privileges after it has started',
-    covers: /noNewPrivileges/,
+    covers: ['process.noNewPrivileges'],
     part: 'privileges',
   }),
 ];
@@ -173,7 +206,7 @@ export const compareProcesses: StepComparison = byContainer((edited, original, {
   if (edited.spec.lifecycle?.postStart && !original?.spec.lifecycle?.postStart && edited.exits.length === 0)
     changes.push({ title: 'Its postStart hook runs', predicate: 'runs its postStart hook', part: 'process' });
   const covers = changes.flatMap(({ covers }) => covers ?? []);
-  if (edited.spec.securityContext?.privileged) covers.push(PRIVILEGED_LINES);
+  if (edited.spec.securityContext?.privileged) covers.push(...PRIVILEGED_ITEMS);
   const [first, ...others] = changes;
   const outlined = changes.map(({ part }) => part);
   const detail =
