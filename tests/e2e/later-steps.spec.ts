@@ -36,7 +36,7 @@ test('the row of affected steps previews an edit in their pictures, and updates 
   const clockPlace = await timeSliderOf(closeUp).boundingBox();
   await card.getByRole('button', { name: 'Make this change' }).click();
   await expect(row.getByRole('button')).toHaveText([/^Here/, /^Step 8/, /^Step 13/, /^Step 21/]);
-  await expect(closeUp).toContainText('nginx still runs on node-1.');
+  await expect(closeUp).toContainText('nginx still runs on node-1. It answers on port 80.');
   expect((await timeSliderOf(closeUp).boundingBox())?.y).toBe(clockPlace?.y);
   await expect(page.getByRole('button', { name: 'Reset' })).toHaveCount(1);
 

@@ -3,6 +3,7 @@ import type { OciSpec, Pod, TraceEvent } from '#engine';
 import type { CriRequest } from '../../engine/api/types/cri-v1.ts';
 import type { Observations } from '../admission/startup/observe.ts';
 import type { TimedOutcome } from '../admission/startup/outcome.ts';
+import type { Reply } from '../admission/startup/request-pod.ts';
 import type { StartFailure } from '../admission/startup/start-failure.ts';
 import { type CriCall, criCallsFor, pullsOf, specOf } from './containers.ts';
 import { createNameShortener } from './generated-names.ts';
@@ -21,6 +22,8 @@ import { decidingCycleOf, type SchedulingCycle } from './scheduling.ts';
 export interface ContinuedRun extends Run {
   readonly outcome: TimedOutcome;
   readonly observed?: Observations | undefined;
+  /** How the Pod's nginx containers replied to a request that was sent after the last event. */
+  readonly replies?: readonly Reply[] | undefined;
 }
 
 export interface PodLife<Source extends Run = ContinuedRun> {

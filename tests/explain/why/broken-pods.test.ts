@@ -218,7 +218,7 @@ test('the verdict, the card and `why` blame a Filter plugin that throws', async 
 
 test.each([
   ['Fail', 'nginx is rejected, because yours.example.com failed.'],
-  ['Ignore', 'nginx runs on node-1, but yours.example.com failed and was ignored.'],
+  ['Ignore', 'nginx runs on node-1, but yours.example.com failed and was ignored. It answers on port 80.'],
 ])('the verdict on a webhook that throws follows failurePolicy: %s', async (policy, verdict) => {
   const withPolicy: TextEdit = ["reinvocationPolicy: 'Never'", `failurePolicy: '${policy}'`];
   expect((await follow(7, inWebhook('spec.no.such = 1;'), withPolicy)).verdict).toBe(verdict);

@@ -20,6 +20,7 @@ import {
 } from './output-changes.ts';
 import { type ComparableRun, readOutputLines } from './output-lines.ts';
 import { outputText } from './output-text.ts';
+import { describeDecision } from './policy-reads.ts';
 import { type PodFacts, type RunFacts, readRunFacts } from './run-facts.ts';
 import { lowerFirst, type SentencePair, type SentencePart } from './sentence.ts';
 
@@ -273,6 +274,28 @@ const compareCommandLines: DifferenceFinder = ({ before, after }) => {
   return undefined;
 };
 
+/** Whether an etcd key belongs to an admission policy or its binding. Those are the edit, and not its effect. */
+const isPolicyKey = (key: string): boolean => /^\/registry\/(validating|mutating)admissionpolic/.test(key);
+
+/** Says what an edited policy saw, and what it decided. */
+const comparePolicies: DifferenceFinder = ({ before, after, lines }) => {
+  if (lines.some(({ change }) => change)) return undefined;
+  const edited = [...after.objects]
+    .filter(
+      ([key, { value }]) =>
+        isPolicyKey(key) && findFieldChanges(before.objects.get(key)?.value, value).length > 0,
+    )
+    .map(([key]) => key.split('/').at(-1));
+  if (edited.length === 0) return undefined;
+  const matched = after.evaluations.filter(({ data }) => data.result !== 'not matched');
+  const last = matched.findLast(({ data }) => edited.includes(data.policy)) ?? matched.at(-1);
+  if (!last) return { parts: [{ mark: 'no policy checks' }, ' any request'] };
+  return {
+    parts: [`the policy ${last.data.policy} `, { mark: describeDecision(last.data, 'the request') }],
+    after: last.id,
+  };
+};
+
 /** Finds an object in etcd that was added, deleted or changed. */
 const compareObjects: DifferenceFinder = ({ before, after, lines }) => {
   // A stored field often just repeats the edit, so prefer a changed output line. A figure has no line to
@@ -284,7 +307,7 @@ const compareObjects: DifferenceFinder = ({ before, after, lines }) => {
     typeof part === 'string' ? shorten(part) : { mark: shorten(part.mark) };
   for (const [key, { value, position, isDeleted }] of after.objects) {
     const other = before.objects.get(key);
-    if (!other && isDeleted) continue;
+    if ((!other && isDeleted) || isPolicyKey(key)) continue;
     if (!other || (other.isDeleted && !isDeleted))
       return { parts: ['etcd also stores ', { mark: describeEtcdKey(key) }], after: position };
     if (isDeleted && !other.isDeleted)
@@ -394,6 +417,7 @@ const comparisons: readonly DifferenceFinder[] = [
   compareCommandLines,
   compareObjects,
   compareScores,
+  comparePolicies,
   compareStartTimes,
   compareOutput,
   compareUserGroups,

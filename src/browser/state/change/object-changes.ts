@@ -2,10 +2,11 @@
  * Finds and describes the fields that differ between two stored objects, ignoring those that vary in every
  * run.
  */
+import { indexByMergeKey } from './list-items.ts';
 import type { SentencePart } from './sentence.ts';
 
 export interface FieldChange {
-  /** The field's path, such as `metadata.labels.team`. */
+  /** The field's path, such as `metadata.labels.team` or `spec.containers[0].env[REGION]`. */
   readonly path: string;
   readonly before?: unknown;
   readonly after?: unknown;
@@ -22,18 +23,37 @@ export function findFieldChanges(before: unknown, after: unknown, path = ''): re
     const inside = findFieldChanges(Array.isArray(after) ? [] : {}, after, path);
     return inside.length > 1 && !path.startsWith('metadata') ? [{ path, after }] : inside;
   }
+  if (Array.isArray(before) && Array.isArray(after)) return findListChanges(before, after, path);
   if (isObjectOrArray(before) && isObjectOrArray(after)) {
     const keys = new Set([...Object.keys(before), ...Object.keys(after)]);
     return [...keys].flatMap((key) =>
-      findFieldChanges(
-        before[key],
-        after[key],
-        Array.isArray(before) ? `${path}[${key}]` : path ? `${path}.${key}` : key,
-      ),
+      findFieldChanges(before[key], after[key], path ? `${path}.${key}` : key),
     );
   }
   if (withoutIds(before) === withoutIds(after)) return [];
   return [{ path, ...(before !== undefined && { before }), ...(after !== undefined && { after }) }];
+}
+
+/** Compares two lists' items by their merge keys. A list's only item is called `[0]`, and may be renamed. */
+function findListChanges(
+  before: readonly unknown[],
+  after: readonly unknown[],
+  path: string,
+): readonly FieldChange[] {
+  if (before.length <= 1 && after.length <= 1) return findFieldChanges(before[0], after[0], `${path}[0]`);
+  const index = (list: readonly unknown[]): Map<string, unknown> =>
+    new Map(
+      [...indexByMergeKey(path.split('.').at(-1) ?? '', list)].map(([key, item]) => [
+        key.replace(/(?<=^kube-api-access-)\w{5}/, '…'),
+        item,
+      ]),
+    );
+  const [old, now] = [index(before), index(after)];
+  const changes = [...new Set([...now.keys(), ...old.keys()])].flatMap((key) =>
+    findFieldChanges(old.get(key), now.get(key), `${path}[${key.trimEnd()}]`),
+  );
+  const isReordered = changes.length === 0 && `${[...old.keys()]}` !== `${[...now.keys()]}`;
+  return isReordered ? [{ path, before, after }] : changes;
 }
 
 const withoutIds = (value: unknown): string =>
@@ -42,9 +62,9 @@ const withoutIds = (value: unknown): string =>
 const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
 
-/** Ranks a change by interest: labels first, then `spec` and `data`. A set field beats a removed one. */
+/** Ranks a change by interest: `spec` and `data` first, then labels. A set field beats a removed one. */
 export const importanceOf = ({ path, after }: FieldChange): number =>
-  (/^metadata\.labels/.test(path) ? 4 : /^(spec|data)\b/.test(path) ? 2 : 0) + (after === undefined ? 0 : 1);
+  (/^(spec|data)\b/.test(path) ? 4 : /^metadata\.labels/.test(path) ? 2 : 0) + (after === undefined ? 0 : 1);
 
 export function describeFieldChange(
   { path, before, after }: FieldChange,

@@ -2,6 +2,7 @@
 import type { TraceEvent } from '#engine';
 import { deepEqual } from '../../../engine/api/object.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
+import { indexByMergeKey } from './list-items.ts';
 
 export interface PodChange {
   readonly verb: 'added' | 'removed' | 'dropped' | 'stopped dropping' | 'set' | 'changed';
@@ -12,15 +13,42 @@ export interface PodChange {
   /** The name of the container, label or field, such as `log`, `team` or `image`. */
   readonly name: string;
   readonly value?: string;
+  /** The path from the object or from the container, such as `['resources', 'limits', 'cpu']`. */
+  readonly path: readonly string[];
 }
 
 /** The change that step 7's unedited webhook makes. It's listed after the reader's own changes. */
 export const BOOK_CHANGE = 'added the label team=web';
 
-export const sortReaderChangesFirst = (changes: readonly PodChange[]): PodChange[] =>
-  changes.toSorted(
-    (a, b) => Number(describeChange(a) === BOOK_CHANGE) - Number(describeChange(b) === BOOK_CHANGE),
-  );
+/** The fields that tend to decide where and whether a Pod runs, most decisive first. */
+const decisiveFields = [
+  'containers',
+  'nodeName',
+  'schedulerName',
+  'schedulingGates',
+  'nodeSelector',
+  'affinity',
+  'image',
+  'command',
+  'args',
+  'securityContext',
+  'livenessProbe',
+  'startupProbe',
+  'readinessProbe',
+  'volumes',
+  'resources',
+];
+
+/** Sorts changes by how likely they are to matter in later steps. Labels and annotations come last. */
+export function sortByImportance(changes: readonly PodChange[]): PodChange[] {
+  const rankOf = (change: PodChange): number => {
+    const others = decisiveFields.length;
+    if (change.path.includes('metadata')) return others + (describeChange(change) === BOOK_CHANGE ? 2 : 1);
+    const rank = decisiveFields.findIndex((field) => change.path.includes(field));
+    return rank < 0 ? others : rank;
+  };
+  return changes.toSorted((a, b) => rankOf(a) - rankOf(b));
+}
 
 /** What one entry of each list or map is called. */
 const nouns = new Map([
@@ -50,10 +78,10 @@ const groups = ['', 'metadata', 'spec', 'template', 'resources', 'securityContex
  */
 export function changesIn(events: readonly TraceEvent[]): PodChange[] {
   const changes = ofKind(events, 'admission.mutated').flatMap(({ data }): PodChange[] => {
-    const differences = compare(data.before, data.object, '');
+    const differences = compare(data.before, data.object);
     return differences.length > 0
       ? differences
-      : [{ verb: 'changed', noun: '', name: data.patch[0]?.path ?? '' }];
+      : [{ verb: 'changed', noun: '', name: data.patch[0]?.path ?? '', path: [] }];
   });
   const rank = ({ noun }: PodChange): number => (noun === nouns.get('containers') ? 0 : 1);
   return [...new Map(changes.map((each) => [describeChange(each), each])).values()].sort(
@@ -63,28 +91,34 @@ export function changesIn(events: readonly TraceEvent[]): PodChange[] {
 
 /** Lists the mutations in these events that are still in `stored`, the object's final version. */
 export function findLastingChanges(events: readonly TraceEvent[], stored: unknown): PodChange[] {
-  const remaining = ofKind(events, 'admission.mutated').flatMap(({ data }) =>
-    compare(data.before, stored, ''),
-  );
+  const remaining = ofKind(events, 'admission.mutated').flatMap(({ data }) => compare(data.before, stored));
   return changesIn(events).filter(
     ({ verb, noun, name }) =>
       verb === 'changed' || remaining.some((each) => each.noun === noun && each.name === name),
   );
 }
 
-function compare(before: unknown, after: unknown, field: string): PodChange[] {
-  const [old, now] = [entriesOf(before), entriesOf(after)];
+function compare(before: unknown, after: unknown, parents: readonly string[] = []): PodChange[] {
+  const field = parents.at(-1) ?? '';
+  const [old, now] = [entriesOf(field, before), entriesOf(field, after)];
   const noun = nouns.get(field) ?? '';
   return [...new Set([...now.keys(), ...old.keys()])].flatMap((key): PodChange[] => {
     const [from, to, name] = [old.get(key), now.get(key), key.trimEnd()];
+    const path = [...parents, name];
     if (name === 'managedFields' || deepEqual(from, to)) return [];
     if (field === 'securityContext' && name === 'capabilities')
-      return compareCapabilities(from ?? {}, to ?? {});
-    if (!noun && (nouns.has(name) || groups.includes(name))) return compare(from, to, name);
-    if (from && to && /^(?:initC|c)ontainers$/.test(field)) return compare(from, to, '');
-    if (to === undefined) return [{ verb: 'removed', noun, name }];
-    if (typeof to === 'object') return [{ verb: from ? 'changed' : 'added', noun, name }];
-    return [{ verb: noun && from === undefined ? 'added' : 'set', noun, name, value: String(to) }];
+      return compareCapabilities(from ?? {}, to ?? {}, path);
+    if (!noun && (nouns.has(name) || groups.includes(name))) return compare(from, to, path);
+    if (from && to && /^(?:initC|c)ontainers$/.test(field)) return compare(from, to);
+    // A mount is matched by its path, but called by its volume's shorter name.
+    const subject = {
+      noun,
+      path,
+      name: (noun === 'mount' && ((from ?? to) as { name?: string } | null)?.name) || name,
+    };
+    if (to === undefined) return [{ verb: 'removed', ...subject }];
+    if (typeof to === 'object') return [{ verb: from ? 'changed' : 'added', ...subject }];
+    return [{ verb: noun && from === undefined ? 'added' : 'set', ...subject, value: String(to) }];
   });
 }
 
@@ -94,7 +128,11 @@ interface Capabilities {
 }
 
 /** Describes capabilities by their effect, because adding an item to `drop` takes a capability away. */
-function compareCapabilities(before: Capabilities, after: Capabilities): PodChange[] {
+function compareCapabilities(
+  before: Capabilities,
+  after: Capabilities,
+  path: PodChange['path'],
+): PodChange[] {
   const listMissing = (
     verb: PodChange['verb'],
     names?: readonly string[],
@@ -103,7 +141,9 @@ function compareCapabilities(before: Capabilities, after: Capabilities): PodChan
     (names ?? [])
       .filter((name) => !others?.includes(name) && !others?.includes('ALL'))
       .map((name) =>
-        name === 'ALL' ? { verb, noun: '', name: 'all capabilities' } : { verb, noun: 'capability', name },
+        name === 'ALL'
+          ? { verb, noun: '', name: 'all capabilities', path }
+          : { verb, noun: 'capability', name, path },
       );
   const changes = [
     ...listMissing('stopped dropping', before.drop, after.drop),
@@ -111,23 +151,11 @@ function compareCapabilities(before: Capabilities, after: Capabilities): PodChan
     ...listMissing('added', after.add, before.add),
     ...listMissing('removed', before.add, after.add),
   ];
-  return changes.length > 0 ? changes : [{ verb: 'changed', noun: '', name: 'capabilities' }];
+  return changes.length > 0 ? changes : [{ verb: 'changed', noun: '', name: 'capabilities', path }];
 }
 
-/**
- * Returns an object's entries, or a list's items keyed by name. Duplicate names get trailing spaces to make
- * them unique.
- */
-function entriesOf(value: unknown): Map<string, unknown> {
-  if (!Array.isArray(value)) return new Map(Object.entries(value ?? {}));
-  const entries = new Map<string, unknown>();
-  for (const item of value) {
-    let key = String(item?.name ?? item?.key ?? item?.operator ?? '""');
-    while (entries.has(key)) key += ' ';
-    entries.set(key, item);
-  }
-  return entries;
-}
+const entriesOf = (field: string, value: unknown): Map<string, unknown> =>
+  Array.isArray(value) ? indexByMergeKey(field, value) : new Map(Object.entries(value ?? {}));
 
 /** Describes a change, such as "added the label team=web" or "set image to redis". */
 export function describeChange({ verb, noun, name, value }: PodChange): string {

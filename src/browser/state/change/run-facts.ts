@@ -72,6 +72,7 @@ export interface RunFacts {
    */
   readonly created: ReadonlyMap<string, number>;
   readonly requests: readonly RequestFacts[];
+  readonly evaluations: readonly TraceEvent<'policy.evaluated'>[];
   readonly failedCommands: readonly FailedCommand[];
   /** Each container as containerd last created it, by its Pod and its name. */
   readonly containers: ReadonlyMap<string, TraceEvent<'container.state'>['data']>;
@@ -167,6 +168,7 @@ export function readRunFacts(events: readonly TraceEvent[]): RunFacts {
     pods: withStableKeys(pods, shorten),
     created,
     requests,
+    evaluations: ofKind(events, 'policy.evaluated'),
     failedCommands: failedCommandsIn(events).map(({ name, error }) => ({ name, error: shorten(error) })),
     containers: new Map(
       ofKind(events, 'container.state')

@@ -52,6 +52,8 @@ export async function runContinued(
   live.kill();
   const view = outputs.findLast((output) => output.kind === 'view')?.view;
   if (status !== 'done' || kept > 0 || view?.kind !== 'object') return undefined;
-  const { outcome, observed } = view.value as Partial<ContinuedRun>;
-  return outcome && { events, untraced, outcome, observed };
+  const { outcome, observed, replies, eventCount } = view.value as Partial<ContinuedRun> & {
+    eventCount?: number;
+  };
+  return outcome && { events: events.slice(0, eventCount), untraced, outcome, observed, replies };
 }

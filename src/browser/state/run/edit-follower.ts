@@ -5,6 +5,7 @@
 
 import { type ContinuedRun, type PodLife, readPodLife } from '../../../explain/questions/pod-life.ts';
 import type { Run } from '../../../explain/questions/run.ts';
+import { type StepRule, stepRules } from '../../../explain/step-rules.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
 import { compareLives, type EditSummary } from '../change/later-steps/edit-summary.ts';
@@ -68,7 +69,9 @@ export class EditFollower {
     if (!pod || signal?.aborted) return undefined;
 
     const program = withContinuation(edit.program, { pod });
-    const run = await runContinued(program, this.#sandbox, signal);
+    // Only this replay sends the request. The page also runs `program`, and shows its output and trace.
+    const withRequest = withContinuation(edit.program, { pod, endsWithRequest: true });
+    const run = await runContinued(withRequest, this.#sandbox, signal);
     if (!run || signal?.aborted || !startsWith(run, edit.run)) return undefined;
 
     const originalProgram = withContinuation(edit.original, { minutes: run.outcome.minutes });
@@ -77,7 +80,7 @@ export class EditFollower {
     const edited = readPodLife(run, pod);
     const original = readPodLife(originalRun, findCounterpart(originalRun, pod));
     return {
-      ...compareLives(edited, original, edit.step),
+      ...compareLives(edited, original, edit.step, listEditedRules(edit)),
       edited: { program, life: edited },
       original: { program: originalProgram, life: original },
     };
@@ -89,6 +92,16 @@ export class EditFollower {
     this.#originals.set(key, run);
     return run;
   }
+}
+
+/** Lists the kinds of rules whose file the reader has edited on this card, or copied to it. */
+function listEditedRules({ step, program, original }: Edit): StepRule['kind'][] {
+  const edited = Object.keys(program.files)
+    .filter((path) => program.files[path] !== original.files[path])
+    .map((path) => path.split('/').at(-1));
+  return stepRules
+    .filter((rule) => edited.includes(rule.step === step ? rule.file : rule.copy))
+    .map(({ kind }) => kind);
 }
 
 /** Whether a replay repeats a run. It may not, for example if the program reads the real clock. */

@@ -2,9 +2,12 @@
 import { type Cluster, display, type Pod } from '#engine';
 import { observe, type ProgramUsage } from './observe.ts';
 import { judgeStartup, type TimedOutcome, WATCH_MINUTES } from './outcome.ts';
+import { requestPod } from './request-pod.ts';
 
 /** How long to continue: until it's clear whether a Pod such as `default/nginx` works, or a fixed time. */
-export type ContinueUntil = { readonly pod: string } | { readonly minutes: number };
+export type ContinueUntil =
+  | { readonly pod: string; readonly endsWithRequest?: boolean }
+  | { readonly minutes: number };
 
 /** Continues a cluster, and displays the outcome for the page to read. */
 export async function showOutcome(
@@ -14,7 +17,11 @@ export async function showOutcome(
   show: (value: object) => void = display,
 ): Promise<void> {
   const outcome = await continueCluster(cluster, until);
-  show({ outcome, observed: observe(cluster, usage, 'pod' in until ? until.pod : undefined) });
+  const observed = observe(cluster, usage, 'pod' in until ? until.pod : undefined);
+  // The page drops all later events, so that no picture shows our request.
+  const eventCount = cluster.trace.events.length;
+  const replies = 'pod' in until && until.endsWithRequest ? await requestPod(cluster, until.pod) : [];
+  show({ outcome, observed, replies, eventCount });
 }
 
 async function continueCluster(cluster: Cluster, until: ContinueUntil): Promise<TimedOutcome> {

@@ -5,7 +5,7 @@ import { compareLives, pickUnfolded } from '../../../../src/browser/state/change
 import type { FollowedEdit } from '../../../../src/browser/state/run/edit-follower.ts';
 import { drawStep, followEdit, inWebhook, suggestedEditsOf, type TextEdit } from './follow-edit.ts';
 
-const STILL_RUNS = 'nginx still runs on node-1.';
+const STILL_RUNS = 'nginx still runs on node-1. It answers on port 80.';
 const NO_IMAGE = 'can’t start: its node can’t get the image';
 const LIMITS = "nginx.resources = { limits: { cpu: '1500m', memory: '64Mi' } }";
 const SIDECAR = "spec.containers.push({ name: 'cache', image: 'redis' })";
@@ -46,7 +46,11 @@ describe('adding a line to step 7’s webhook lists the later steps whose result
     [SIDECAR, [STILL_RUNS, '17: Two containers share the sandbox', '19: A second image is pulled']],
     [
       NODE_NAME,
-      ['nginx now runs on node-3.', '13-15: The scheduler is skipped', '18: It gets an address on node-3'],
+      [
+        'nginx now runs on node-3. It answers on port 80.',
+        '13-15: The scheduler is skipped',
+        '18: It gets an address on node-3',
+      ],
     ],
     ['spec.hostNetwork = true', [STILL_RUNS, '18: It uses the node’s address']],
     [
@@ -73,7 +77,10 @@ describe('adding a line to step 7’s webhook lists the later steps whose result
   ])('%s', async (line, row) => expectRow(await follow(7, inWebhook(line)), row));
 
   test.each([
-    ["metadata.name = 'web'", ['web runs on node-1.', '17: It gets a different hostname']],
+    [
+      "metadata.name = 'web'",
+      ['web runs on node-1. It answers on port 80.', '17: It gets a different hostname'],
+    ],
     [
       "nginx.name = 'Bad'",
       [
@@ -171,7 +178,7 @@ describe('adding a line to step 7’s webhook lists the later steps whose result
     ],
     [
       'nginx.livenessProbe = { httpGet: { port: 81 }, initialDelaySeconds: 3600 }',
-      ['nginx runs for the 2 minutes that we watched.'],
+      ['nginx runs for the 2 minutes that we watched. It answers on port 80.'],
     ],
     [
       "spec.containers.push({ name: 'log', image: 'ngnix' })",
@@ -184,7 +191,11 @@ test.each<[number, TextEdit, string[]]>([
   [
     14,
     ["'none'", "'node-2'"],
-    ['nginx now runs on node-2.', '15: It’s bound to node-2', '18: It gets an address on node-2'],
+    [
+      'nginx now runs on node-2. It answers on port 80.',
+      '15: It’s bound to node-2',
+      '18: It gets an address on node-2',
+    ],
   ],
   [
     1,
@@ -255,7 +266,7 @@ test('followEdit says so if the Pod doesn’t get past the edited step', async (
   expect(await follow(9, ...suggestedEditsOf(9))).toMatchObject({
     verdict: 'nginx is rejected by no-privileged: No nginx here.',
     later: [],
-    notes: ['It doesn’t get past this step.'],
+    notes: ['Your policy sees image “nginx”, and rejects the Pod.', 'It doesn’t get past this step.'],
   });
 });
 

@@ -38,11 +38,11 @@ const labelAndScore: Record<number, TextEdit[]> = {
   14: [['node.name === favorite', 'node.labels.disk === pod.metadata.labels.disk']],
 };
 const ON_NODE_2 = ['15: It’s bound to node-2', '18: It gets an address on node-2'];
-const NEVER_ASKED = 'node-1 wins. Your plugin was never asked about node-2, which step 13 ruled out.';
+const NEVER_ASKED = 'node-1 wins. Your score was never asked about node-2, which step 13 ruled out.';
 
 test('a webhook’s limits rule out the score’s favorite', async () => {
   const { verdict, row, picture } = await runTogether(14, { 7: suggestedEditsOf(7), 14: favorNode2 });
-  expect(verdict).toBe('nginx still runs on node-1.');
+  expect(verdict).toBe('nginx still runs on node-1. It answers on port 80.');
   expect(row).toEqual([
     '7: Your webhook adds limits',
     '8: The limits become requests',
@@ -62,7 +62,7 @@ test('step 14 lists the webhook whose label the score reads', async () => {
 
 test('step 7 lists the score that reads the webhook’s label', async () => {
   const page = await runTogether(7, labelAndScore);
-  expect(page.verdict).toBe('nginx now runs on node-2.');
+  expect(page.verdict).toBe('nginx now runs on node-2. It answers on port 80.');
   expect(page.row).toEqual(['Here: Your webhook adds a label', '14: node-2 is chosen', ...ON_NODE_2]);
   expect((await drawStep(page, 14)).caption).toContain('thanks to your plugin');
 });
@@ -96,7 +96,10 @@ test('harmless rules are called under their own names, and only listed if they c
     'score YourScore',
   ]);
   expect(row).toEqual(['7: Your webhook adds a label', 'Here: This step']);
-  expect(notes).toEqual(['We saw no difference in the later steps.']);
+  expect(notes).toEqual([
+    'We saw no difference in the later steps.',
+    expect.stringMatching(/^Your score treats these nodes alike/),
+  ]);
 });
 
 test('with all four warm-ups, the page names the rules that were never called', async () => {
@@ -116,7 +119,7 @@ test('with all four warm-ups, the page names the rules that were never called', 
 
 test('a node selector on step 7 finds the label that step 13 draws', async () => {
   const page = await runTogether(7, { 7: [inWebhook("spec.nodeSelector = { disk: 'ssd' }")] });
-  expect(page.verdict).toBe('nginx now runs on node-2.');
+  expect(page.verdict).toBe('nginx now runs on node-2. It answers on port 80.');
   expect((await drawStep(page, 13)).html).toMatch(/data-node="node-2".*>ssd<.*data-node="node-3"/);
 });
 
@@ -142,4 +145,19 @@ test.each([
   const { verdict, notes } = await runTogether(step, { 7: [inWebhook(line)] });
   expect(verdict).toMatch(expected);
   expect(notes.join()).toContain('never called');
+});
+
+test('a policy that allows the Pod credits the webhook’s label', async () => {
+  const { row, notes } = await runTogether(9, {
+    7: [inWebhook("nginx.env = [{ name: 'A' }]; metadata.labels = { tier: 'db' }")],
+    9: [['!object.spec', "'tier' in object.metadata.labels || object.spec"]],
+  });
+  expect(row).toEqual([
+    '7: Your webhook adds a label',
+    'Here: Your policy allows it',
+    '20: The container gets A',
+  ]);
+  expect(notes).toEqual([
+    'Your policy sees the label tier=db, and allows the Pod. It sees that because of your webhook.',
+  ]);
 });

@@ -1,8 +1,10 @@
 // @module-tag slow
 /** Tests that the row, the caption and the picture are true for edits that the book doesn't suggest. */
 import { expect, test } from 'vitest';
+import { summarizeChange } from '../../../../src/browser/state/change/change-summary.ts';
 import { host } from '../../../../src/engine/sim/host.ts';
 import { simulateRandom } from '../../../../src/engine/sim/simulated-random.ts';
+import { runText } from '../../pictures/close-ups/play.ts';
 import {
   drawStep,
   editCard,
@@ -122,3 +124,55 @@ test('a policy’s warning is reported and drawn in step 11', async () => {
   expect(page.later[0]?.detail).toBe('It says: No nginx here.');
   expect((await drawStep(page, 11)).outlined).toEqual(['warning']);
 });
+
+test.each([
+  ["spec.nodeName = 'node-1'", 'sets nodeName'],
+  ["spec.nodeSelector = { disk: 'ssd' }", 'adds a node selector'],
+  ["spec.nodeSelector = { disk: 'ssd' }; spec.hostname = 'A_'", 'sets hostname'],
+  ["spec.nodeName = 'node-1'; nginx.livenessProbe = { httpGet: { port: 81 } }", 'sets livenessProbe'],
+  ['nginx.securityContext = { runAsGroup: 5, readOnlyRootFilesystem: true }', 'sets readOnlyRootFilesystem'],
+  ["nginx.envFrom = [{ secretRef: { name: 'none' } }]", 'sets envFrom'],
+  ["spec.tolerations.unshift({ key: 'a', operator: 'Exists' })", 'adds a limit'],
+])('the row names the webhook’s change that has the largest effect: %s', async (line, title) => {
+  const others =
+    "metadata.labels.a = 'b'; nginx.env = [{ name: 'A' }]; nginx.resources = { limits: { cpu: '500m' } };";
+  expect((await edit(7, inWebhook(others + line))).hereTitle).toBe(`Your webhook ${title}`);
+});
+
+test('a sidecar in front of nginx isn’t compared with nginx', async () => {
+  const { later } = await edit(8, [
+    '  containers:',
+    '  containers:\n  - { name: a, image: "nginx", command: [sleep, 1d] }',
+  ]);
+  expect(later.map(({ step }) => step)).toEqual([17]);
+});
+
+test('step 7 draws a rejection in round 2 at the plugin that rejects', async () => {
+  const page = await edit(7, inWebhook("spec.priorityClassName = 'system-cluster-critical'"));
+  expect(page.verdict).toBe('nginx is rejected by Priority.');
+  expect((await drawStep(page, 7)).html).toContain('round 2: rejected');
+});
+
+test('the row and the card say what an edited policy saw, and what it decided', async () => {
+  const text = editCard(9, ['has(c.securityContext) &&', "c.image.endsWith(':latest') &&"]);
+  expect((await readPage(9, text)).notes[0]).toBe(
+    'Your policy sees image “nginx”, and allows the Pod. That image has no tag, so node-1 runs nginx:latest.',
+  );
+  const [before, after] = [await runText(editCard(9)), await runText(text)];
+  expect(summarizeChange({ ...before, outputs: [] }, { ...after, outputs: [] }).parts).toContainEqual({
+    mark: 'sees image “nginx”, and allows the request',
+  });
+});
+
+test.each<[number, TextEdit, boolean]>([
+  [13, ["node.labels['disk'] === 'broken'", 'node.pods.length > 0'], true],
+  [14, ['node.name === favorite ? 100 : 0', 'node.requested.milliCpu'], true],
+  [14, ["'none'", "'node-2'"], false],
+  [14, ['weight: 1', 'weight: 2'], false],
+])(
+  'step %i only mentions its empty nodes if an edited plugin treats them alike: %s',
+  async (step, change, isMentioned) => {
+    const { notes } = await edit(step, change);
+    expect(/no Pods yet.* workbench/.test(notes.join())).toBe(isMentioned);
+  },
+);

@@ -1,15 +1,23 @@
-/** Compares what the API server did with the Pod in an edited run and in the original (steps 5 to 11). */
+/** Compares what the API server did with the Pod in an edited run and in the original (steps 5 to 8, 10 and 11). */
 import type { Pod, TraceEvent } from '#engine';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { type GateName, gatesOf } from '../../../../explain/questions/requests.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { describeApiError } from '../../../base/words/describe-api-error.ts';
-import { changesIn, describeChange, type PodChange, sortReaderChangesFirst } from '../pod-changes.ts';
+import { changesIn, describeChange, type PodChange, sortByImportance } from '../pod-changes.ts';
 import { clipMessage } from '../sentence.ts';
-import { except, quoteError, type StepComparison, type StepDifference } from './difference.ts';
+import { sortByEffect } from './causes.ts';
+import {
+  type AffectedStep,
+  except,
+  mainContainerOf,
+  quoteError,
+  type StepComparison,
+  type StepDifference,
+} from './difference.ts';
 
-function describeRejection(
+export function describeRejection(
   { request, name, first }: PodLife,
   gate: GateName,
   title: string,
@@ -65,25 +73,29 @@ export const compareAuthorization: StepComparison = (edited, original) => {
 const mutatorsOf = ({ request }: PodLife): string[] =>
   ofKind(request, 'admission.mutated').map(({ data }) => data.hook ?? data.plugin);
 
-const hookEditsOf = ({ request }: PodLife): TraceEvent<'admission.mutated'>[] =>
+export const hookEditsOf = ({ request }: PodLife): TraceEvent<'admission.mutated'>[] =>
   ofKind(request, 'admission.mutated').filter(({ data }) => data.hook);
 
 /** Names a change in a few words, such as "adds limits" or "sets image". */
 function formatChangeTitle({ verb, noun, name }: PodChange, changes: readonly PodChange[]): string {
   if (!noun && (verb === 'added' || verb === 'set')) return `sets ${name}`;
+  if (verb === 'dropped') return `drops ${name}`;
   const action = verb === 'added' ? 'adds' : verb === 'removed' ? 'removes' : 'changes';
   if (!noun || noun === 'capability') return `${action} ${name}`;
-  const isOne = changes.filter((each) => each.noun === noun).length === 1;
+  const isOne = changes.filter((each) => each.noun === noun && each.verb === verb).length === 1;
   return `${action} ${isOne ? `${/^[ai]/.test(noun) ? 'an' : 'a'} ${noun}` : `${noun}s`}`;
 }
 
 /** Reports what the reader's webhooks and policies do to the Pod, unless they do that in the original, too. */
-const compareHooks: StepComparison = (edited, original) => {
+function compareHooks(
+  edited: PodLife,
+  original: PodLife,
+  effects: readonly AffectedStep[],
+): StepDifference | undefined {
   const edits = hookEditsOf(edited);
   const before = changesIn(hookEditsOf(original)).map(describeChange);
-  const changes = sortReaderChangesFirst(changesIn(edits)).filter(
-    (each) => !before.includes(describeChange(each)),
-  );
+  const added = sortByImportance(changesIn(edits)).filter((each) => !before.includes(describeChange(each)));
+  const changes = sortByEffect(added, effects, edited, original);
   if (changes[0]) {
     const who = edits.every(({ data }) => data.binding) ? 'Your policy' : 'Your webhook';
     return {
@@ -104,12 +116,17 @@ const compareHooks: StepComparison = (edited, original) => {
       isFromRule: true,
     }
   );
-};
+}
 
-export const compareMutation: StepComparison = (edited, original) => {
+/** @param effects the differences in later steps, which decide which of a webhook's changes is named first */
+export function compareMutation(
+  edited: PodLife,
+  original: PodLife,
+  effects: readonly AffectedStep[] = [],
+): StepDifference | undefined {
   if (ofKind(edited.request, 'object.validated').length === 0)
     return describeRejection(edited, 'mutation', 'The Pod is rejected');
-  const fromHooks = compareHooks(edited, original);
+  const fromHooks = compareHooks(edited, original, effects);
   if (fromHooks) return fromHooks;
   const [added] = except(mutatorsOf(edited), mutatorsOf(original));
   const [idle] = except(mutatorsOf(original), mutatorsOf(edited));
@@ -120,7 +137,7 @@ export const compareMutation: StepComparison = (edited, original) => {
     summary: `${mutator} ${added ? 'also' : 'no longer'} edits ${edited.name} before it’s stored.`,
     outlined: [mutator],
   };
-};
+}
 
 /**
  * Lists the resource requests that defaulting copied from limits, such as `cpu: 1500m`. Includes the
@@ -137,17 +154,20 @@ function listCopiedLimits({ request }: PodLife): string[] {
   );
 }
 
-/** Returns the first container's pull policy, if it's a default. That default depends on the image's tag. */
-function defaultPullPolicyOf({ request }: PodLife): string | undefined {
+/** Returns a container's pull policy, if it's a default. That default depends on the image's tag. */
+function defaultPullPolicyOf({ request }: PodLife, container: string | undefined): string | undefined {
   const { before, object } = ofKind(request, 'object.defaulted')[0]?.data ?? {};
   const [sent, defaulted] = [before, object].map(
-    (pod) => (pod as Pod | undefined)?.spec?.containers?.[0]?.imagePullPolicy,
+    (pod) =>
+      (pod as Pod | undefined)?.spec?.containers?.find(({ name }) => name === container)?.imagePullPolicy,
   );
   return sent ? undefined : defaulted;
 }
 
 const comparePullPolicies: StepComparison = (edited, original) => {
-  const [policy, before] = [defaultPullPolicyOf(edited), defaultPullPolicyOf(original)];
+  const [policy, before] = [edited, original].map((life) =>
+    defaultPullPolicyOf(life, mainContainerOf(life, original)?.spec.name),
+  );
   if (!policy || !before || policy === before) return undefined;
   return {
     title: 'It gets a different default',
@@ -166,36 +186,6 @@ export const compareDefaults: StepComparison = (edited, original) => {
     summary: `The API server copies ${isOne ? 'the limit into the missing request' : 'the limits into the missing requests'} (${formatList(copied)}).`,
     detail: 'A request reserves room on a node.',
     outlined: ['requests'],
-  };
-};
-
-/** Whether a request that passed validation was then stopped by admission, and not by a failure of etcd. */
-const isStoppedByPolicy = ({ request }: PodLife): boolean =>
-  (ofKind(request, 'response.sent')[0]?.data.status ?? 500) < 500 ||
-  ofKind(request, 'admission.failed').length > 0;
-
-/** What a policy does if it objects to a Pod, but lets it through. */
-const lenientActions: Readonly<Record<string, string>> = {
-  warned: 'warns',
-  audited: 'audits',
-  ignored: 'fails',
-};
-
-export const comparePolicies: StepComparison = (edited, original) => {
-  const rejection =
-    isStoppedByPolicy(edited) && describeRejection(edited, 'policy', 'A rule rejects the Pod');
-  if (rejection) return rejection;
-  const [objection, before] = [edited, original].map(
-    ({ request }) =>
-      ofKind(request, 'policy.evaluated').find(({ data }) => lenientActions[data.result])?.data,
-  );
-  if (!objection || objection.result === before?.result) return undefined;
-  const title = `Your policy ${lenientActions[objection.result]}`;
-  return {
-    title,
-    summary: `${title}, but lets ${edited.name} through.`,
-    outlined: [objection.policy],
-    isFromRule: true,
   };
 };
 

@@ -28,45 +28,50 @@ const isImageVolume: ItemMatcher = ({ kind, value }) =>
 
 const isNewVariable: ItemMatcher = ({ field, isAdded }) => isAdded && field === 'process.env';
 
-export const imageOf = ({ spec }: ContainerLife): string => (spec.image ?? '').replace(/:latest$/, '');
+/** Returns an image's name without the parts that are defaults, so that `docker.io/library/nginx` is `nginx`. */
+export const imageOf = ({ spec }: ContainerLife): string =>
+  (spec.image ?? '').replace(/^(docker\.io\/)?(library\/)?|:latest$/g, '');
 
-export const compareImages: StepComparison = byContainer((edited, original, { node, containers }) => {
-  const { label, pulls, created, failure } = edited;
-  const image = imageOf(edited);
-  if (failure?.reason.includes('Image'))
+export const compareImages: StepComparison = byContainer(
+  (edited, original, { node, containers }, originalLife) => {
+    const { label, pulls, created, failure } = edited;
+    const image = imageOf(edited);
+    if (failure?.reason.includes('Image'))
+      return {
+        ...(imageFailures[failure.reason] ?? { title: 'The pull fails' }),
+        summary: `${node} can’t download the image ${image}.`,
+        isFailure: true,
+        outlined: ['error'],
+      };
+    if (pulls.length === 0 && !created) return undefined;
+    const verb = hasDownloaded(edited) ? 'downloads' : 'uses';
+    const pastTense = hasDownloaded(edited) ? 'pulled' : 'used';
+    if (!original) {
+      const firstUser = [...originalLife.containers, ...containers].find((each) => imageOf(each) === image);
+      if (firstUser !== edited) return undefined;
+      return {
+        title: `A second image is ${pastTense}`,
+        summary: `${node} also ${verb} the image ${image}, for ${lowerFirst(label)}.`,
+        outlined: ['name'],
+      };
+    }
+    if (image !== imageOf(original))
+      return {
+        title: `A different image is ${pastTense}`,
+        summary: `${node} ${verb} the image ${image} instead of ${imageOf(original)}.`,
+        // An image brings its own command, folder and volumes.
+        covers: ['process.args', 'process.cwd', isImageVolume],
+        outlined: ['name'],
+      };
+    const isDownloaded = hasDownloaded(edited);
+    if (isDownloaded === hasDownloaded(original)) return undefined;
     return {
-      ...(imageFailures[failure.reason] ?? { title: 'The pull fails' }),
-      summary: `${node} can’t download the image ${image}.`,
-      isFailure: true,
-      outlined: ['error'],
+      title: isDownloaded ? 'The image is downloaded' : 'Nothing is downloaded',
+      summary: `${node} ${isDownloaded ? 'has to download' : 'already has'} the image ${image}.`,
+      outlined: ['image'],
     };
-  if (pulls.length === 0 && !created) return undefined;
-  const verb = hasDownloaded(edited) ? 'downloads' : 'uses';
-  const pastTense = hasDownloaded(edited) ? 'pulled' : 'used';
-  if (!original) {
-    if (containers.find((each) => imageOf(each) === image) !== edited) return undefined;
-    return {
-      title: `A second image is ${pastTense}`,
-      summary: `${node} also ${verb} the image ${image}, for ${lowerFirst(label)}.`,
-      outlined: ['name'],
-    };
-  }
-  if (image !== imageOf(original))
-    return {
-      title: `A different image is ${pastTense}`,
-      summary: `${node} ${verb} the image ${image} instead of ${imageOf(original)}.`,
-      // An image brings its own command, folder and volumes.
-      covers: ['process.args', 'process.cwd', isImageVolume],
-      outlined: ['name'],
-    };
-  const isDownloaded = hasDownloaded(edited);
-  if (isDownloaded === hasDownloaded(original)) return undefined;
-  return {
-    title: isDownloaded ? 'The image is downloaded' : 'Nothing is downloaded',
-    summary: `${node} ${isDownloaded ? 'has to download' : 'already has'} the image ${image}.`,
-    outlined: ['image'],
-  };
-});
+  },
+);
 
 const commandLineOf = ({ created }: ContainerLife): string =>
   created?.data.args?.map((word) => (/\s/.test(word) ? `'${word}'` : word)).join(' ') ?? '';

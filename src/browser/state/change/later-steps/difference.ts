@@ -29,6 +29,8 @@ export interface StepDifference extends PictureFocus {
   readonly summary: string;
   /** A second sentence, with the original's result, or a reason that the trace shows. */
   readonly detail?: string | undefined;
+  /** The text below the row if this is the edited step, whose picture doesn't show `summary`. */
+  readonly note?: string | undefined;
   /** Whether the Pod fails in this step. */
   readonly isFailure?: boolean;
   /** Matches the changed items that these texts account for (see product-changes.ts). */
@@ -43,6 +45,11 @@ export interface StepDifference extends PictureFocus {
   readonly isEcho?: boolean;
 }
 
+export interface AffectedStep extends StepDifference {
+  readonly step: number;
+  readonly lastStep: number;
+}
+
 /**
  * Compares one step in both runs. Returns undefined if it went the same way, or if the edited Pod never
  * reached it.
@@ -54,6 +61,7 @@ export type ContainerComparison = (
   edited: ContainerLife,
   original: ContainerLife | undefined,
   life: PodLife,
+  originalLife: PodLife,
 ) => StepDifference | undefined;
 
 /** Pairs each container with the original one of the same name, or else by position if all were renamed. */
@@ -70,12 +78,16 @@ export function pairContainers(
   ]);
 }
 
+/** Returns the container that corresponds to the original's first one, even if the edit put another before it. */
+export const mainContainerOf = ({ containers }: PodLife, original: PodLife): ContainerLife | undefined =>
+  containers.find(({ spec }) => spec.name === original.containers[0]?.spec.name) ?? containers[0];
+
 /** Compares each container, and returns the first failure, or else the first difference. */
 export const byContainer =
   (compare: ContainerComparison): StepComparison =>
   (edited, original) => {
     const differences = pairContainers(edited, original).flatMap(([container, before]) => {
-      const difference = compare(container, before, edited);
+      const difference = compare(container, before, edited, original);
       return difference ? { ...difference, container: container.spec.name } : [];
     });
     return differences.find(({ isFailure }) => isFailure) ?? differences[0];

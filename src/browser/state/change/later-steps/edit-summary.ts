@@ -1,29 +1,33 @@
 /** Says how an edited program's Pod ends up, and which steps go differently than in the original run. */
 
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
+import type { StepRule } from '../../../../explain/step-rules.ts';
 import {
   compareAuthentication,
   compareAuthorization,
   compareDefaults,
   compareMutation,
-  comparePolicies,
   compareResponses,
   compareStorage,
 } from './api-server-steps.ts';
 import { compareConfigs, compareImages } from './container-steps.ts';
-import type { StepComparison, StepDifference } from './difference.ts';
+import type { AffectedStep, StepComparison, StepDifference } from './difference.ts';
 import { compareRestarts, compareStatus } from './health-steps.ts';
 import { compareNetwork, compareSandbox, compareSync } from './node-steps.ts';
-import { describeAssumptions, describeUncalledRules, describeUnseenChanges } from './notes.ts';
+import {
+  describeAssumptions,
+  describeEmptyNodes,
+  describeUncalledRules,
+  describeUnseenChanges,
+} from './notes.ts';
+import { comparePolicies } from './policy-step.ts';
 import { compareProcesses } from './process-step.ts';
 import { listProductChanges, withProductChanges } from './product-changes.ts';
+import { listReplyNotes } from './reply.ts';
 import { compareBinding, compareFiltering, compareScoring } from './scheduler-steps.ts';
 import { describeVerdict } from './verdict.ts';
 
-export interface AffectedStep extends StepDifference {
-  readonly step: number;
-  readonly lastStep: number;
-}
+export type { AffectedStep };
 
 export interface EditSummary {
   /** How the Pod ends up, such as "nginx still runs on node-1." */
@@ -34,7 +38,7 @@ export interface EditSummary {
   readonly hereTitle: string;
   readonly earlier: readonly AffectedStep[];
   readonly later: readonly AffectedStep[];
-  /** Sentences about what the steps' buttons don't show. The row makes a link of each "step 25" in them. */
+  /** Sentences about what the steps' buttons don't show. The row links "step 25" or "Score workbench" in them. */
   readonly notes: readonly string[];
 }
 
@@ -60,7 +64,12 @@ const comparisons: readonly (readonly [step: number, compare: StepComparison])[]
   [23, compareStatus],
 ];
 
-export function compareLives(edited: PodLife, original: PodLife, editedStep: number): EditSummary {
+export function compareLives(
+  edited: PodLife,
+  original: PodLife,
+  editedStep: number,
+  editedRules: readonly StepRule['kind'][] = [],
+): EditSummary {
   const all = listAffectedSteps(edited, original);
   const failed = all.find(({ isFailure }) => isFailure);
   const later = all
@@ -82,15 +91,19 @@ export function compareLives(edited: PodLife, original: PodLife, editedStep: num
     earlier,
     later: later.filter(({ isEcho }) => !isEcho || later.length === 1),
     notes: [
+      ...listReplyNotes(edited, original),
+      ...(here?.note ? [here.note] : []),
       // The edited step's own picture doesn't show these lines.
       ...(here?.excerpt ? [`${here.summary} ${here.detail ?? ''}`.trim()] : []),
       ...(later.length + unseen.length === 0 ? [describeNoLaterSteps(edited, editedStep, failed)] : unseen),
       ...describeUncalledRules(edited, original),
+      ...describeEmptyNodes(edited, editedRules),
       ...describeAssumptions(edited, original),
     ],
   };
 }
 
+const MUTATION_STEP = 7;
 const SCORE_STEP = 14;
 
 const hasStarted = ({ containers }: PodLife): boolean => containers.some(({ starts }) => starts.length > 0);
@@ -122,7 +135,7 @@ function listAffectedSteps(edited: PodLife, original: PodLife): AffectedStep[] {
     original,
     [...reached.values()].filter((each) => each !== undefined),
   );
-  return [...reached].flatMap(([step, specific]) => {
+  const affected = [...reached].flatMap(([step, specific]) => {
     const difference = withProductChanges(
       specific,
       changes.filter((change) => change.step === step),
@@ -130,6 +143,11 @@ function listAffectedSteps(edited: PodLife, original: PodLife): AffectedStep[] {
     );
     return difference ? { step, lastStep: step, ...difference } : [];
   });
+  // Describe the webhook's changes again, now that their effects are known.
+  const effects = affected.filter(({ step }) => step > MUTATION_STEP);
+  return affected.map((each) =>
+    each.step === MUTATION_STEP ? { ...each, ...compareMutation(edited, original, effects) } : each,
+  );
 }
 
 /** How many buttons for other steps are usually shown before the reader asks for more. */

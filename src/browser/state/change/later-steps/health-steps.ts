@@ -4,7 +4,14 @@ import type { ContainerLife, PodLife } from '../../../../explain/questions/pod-l
 import { conditionOf, containerStatusesOf, isReady } from '../../../../explain/questions/pod-state.ts';
 import { spellCount } from '../../../base/words/format-count.ts';
 import { clipMessage } from '../sentence.ts';
-import { byContainer, quoteError, type StepComparison, type StepDifference } from './difference.ts';
+import {
+  byContainer,
+  mainContainerOf,
+  quoteError,
+  type StepComparison,
+  type StepDifference,
+} from './difference.ts';
+import { describeBadReply, replyOf } from './reply.ts';
 import { measureStartup, NOTICEABLE_SECONDS } from './verdict.ts';
 
 export const compareRestarts: StepComparison = byContainer((edited, original, life) => {
@@ -90,7 +97,7 @@ function secondsUntilReady(life: PodLife): number {
 
 export const compareStatus: StepComparison = (edited, original) => {
   const { name, last, containers, isDeleted, run } = edited;
-  if (isDeleted || !containers[0]?.starts.length) return undefined;
+  if (isDeleted || !mainContainerOf(edited, original)?.starts.length) return undefined;
   const outlined = ['status'];
   const isSteady = containers.every(
     ({ isInit, starts, exits }) => isInit || (starts.length > 0 && exits.length === 0),
@@ -107,6 +114,16 @@ export const compareStatus: StepComparison = (edited, original) => {
       outlined,
     };
   }
+  const problem = isReady(last) && describeBadReply(replyOf(edited, original));
+  if (problem && run.outcome.failures.length === 0)
+    return {
+      title: 'It still counts as ready',
+      summary: `${name} counts as ready, although it ${problem}.`,
+      detail: mainContainerOf(edited, original)?.spec.readinessProbe
+        ? 'Its readiness probe doesn’t notice.'
+        : 'It has no readiness probe that could notice.',
+      outlined,
+    };
   const seconds = secondsUntilReady(edited);
   if (isSteady && seconds - secondsUntilReady(original) >= NOTICEABLE_SECONDS)
     return {

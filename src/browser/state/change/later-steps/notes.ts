@@ -1,50 +1,17 @@
 /** Says what a comparison of two runs couldn't see, such as a field that only matters after step 23. */
-import type { KubeObject } from '#engine';
+import type { KubeObject, Pod } from '#engine';
 import type { InstalledRule } from '../../../../explain/admission/startup/observe.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
-import { filtersPassed } from '../../../../explain/questions/scheduling.ts';
+import { filtersPassed, type SchedulingCycle } from '../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../explain/questions/versions.ts';
 import { capitalized, formatList } from '../../../../explain/words.ts';
 import { findFieldChanges } from '../object-changes.ts';
 import { imageOf } from './container-steps.ts';
 import { except, pairContainers } from './difference.ts';
+import { stepsOfField, stepsOfKind } from './field-steps.ts';
 
 const LAST_COMPARED_STEP = 23;
-
-/**
- * The steps where a Pod's fields can take effect. A difference in any of them accounts for the field. The
- * first one teaches it.
- */
-const stepsByFields: Readonly<Record<string, readonly number[]>> = {
-  'nodeName nodeSelector affinity tolerations topologySpreadConstraints schedulerName schedulingGates': [
-    13, 14,
-  ],
-  'volumes initContainers automountServiceAccountToken': [16, 17, 20],
-  'containers hostname hostnameOverride setHostnameAsFQDN dnsPolicy dnsConfig': [17],
-  'hostPID hostIPC shareProcessNamespace': [17],
-  hostNetwork: [18],
-  'image imagePullPolicy imagePullSecrets': [19, 8],
-  'command args workingDir env envFrom enableServiceLinks volumeMounts volumeDevices': [20],
-  'hostAliases subdomain terminationMessagePath stdin stdinOnce tty serviceAccountName': [20],
-  'resources overhead securityContext hostUsers': [21, 8, 13, 17],
-  'restartPolicy restartPolicyRules activeDeadlineSeconds postStart': [22, 21],
-  'livenessProbe readinessProbe startupProbe readinessGates': [22, 23],
-  ports: [24, 18],
-  'preStop terminationGracePeriodSeconds finalizers': [25],
-  tolerationSeconds: [28, 13],
-};
-
-/** The steps that teach the objects around a Pod. */
-const stepsByKinds: Readonly<Record<string, readonly number[]>> = {
-  'Service Ingress NetworkPolicy': [24],
-  'ReplicaSet ReplicationController Job': [26],
-  'Deployment StatefulSet DaemonSet': [27],
-  PodDisruptionBudget: [28],
-};
-
-const stepsOf = (table: typeof stepsByFields, name: string): readonly number[] =>
-  Object.entries(table).find(([names]) => names.split(' ').includes(name))?.[1] ?? [];
 
 /** Describes the changes to the stored objects that none of the `affected` steps accounts for. */
 export function describeUnseenChanges(
@@ -53,12 +20,12 @@ export function describeUnseenChanges(
   affected: readonly number[],
 ): string[] {
   const fields = listChangedFields(edited, original).filter(
-    (field) => !stepsOf(stepsByFields, field).some((step) => affected.includes(step)),
+    (field) => !stepsOfField(field).some((step) => affected.includes(step)),
   );
   const objectsBefore = listObjects(original);
   const beyond = [
     ...[...listObjects(edited)].filter(([name]) => !objectsBefore.has(name)),
-    ...fields.map((field) => [field, stepsOf(stepsByFields, field)[0] ?? 0] as const),
+    ...fields.map((field) => [field, stepsOfField(field)[0] ?? 0] as const),
   ].filter(([, step]) => step > LAST_COMPARED_STEP);
   const idle = except(
     fields,
@@ -104,7 +71,7 @@ function listObjects({ run }: PodLife): Map<string, number> {
   const objects = new Map<string, number>();
   for (const { data } of ofKind(run.events, 'etcd.put')) {
     const { kind = '', metadata } = data.value as KubeObject;
-    const [step] = stepsOf(stepsByKinds, kind);
+    const [step] = stepsOfKind(kind);
     if (step && !metadata.ownerReferences) objects.set(`the ${kind} ${metadata.name}`, step);
   }
   return objects;
@@ -125,6 +92,41 @@ export function describeAssumptions(edited: PodLife, original: PodLife): string[
       ? ['Math.random follows the seed, so each run is the same. Try another seed under Tools.']
       : []),
   ];
+}
+
+/** Points out that the nodes have no Pods, if one of the reader's edited plugins treats them all alike. */
+export function describeEmptyNodes(
+  { run, cycle }: PodLife,
+  editedRules: readonly InstalledRule['kind'][],
+): string[] {
+  if (!cycle || objectsOf<Pod>(run, 'Pod', cycle.started.id).some(({ spec }) => spec.nodeName)) return [];
+  const kinds = editedRules.filter((kind) =>
+    run.observed?.rules.some((rule) => rule.kind === kind && treatsNodesAlike(rule, cycle)),
+  );
+  if (!kinds[0]) return [];
+  const rules = capitalized(formatList(kinds.map((kind) => `your ${kind}`)));
+  return [
+    `${rules} ${kinds.length > 1 ? 'treat' : 'treats'} these nodes alike. They have no Pods yet, so node.pods is empty and node.requested is 0. Try busy nodes on the ${capitalized(kinds[0])} workbench.`,
+  ];
+}
+
+/** Whether a scheduler plugin was asked about several nodes, and gave them all the same result. */
+function treatsNodesAlike({ kind, name }: InstalledRule, cycle: SchedulingCycle): boolean {
+  const results: readonly unknown[] =
+    kind === 'score'
+      ? (cycle.scored?.data.plugins.find(({ plugin }) => plugin === name)?.normalized ?? [])
+      : listFilterResults(name, cycle);
+  return results.length > 1 && new Set(results).size === 1;
+}
+
+/** Says for each node that reached a Filter plugin whether it passed. */
+function listFilterResults(plugin: string, cycle: SchedulingCycle): boolean[] {
+  const { plugins = [], skipped = [] } = cycle.filtered?.data ?? {};
+  const position = skipped.includes(plugin) ? -1 : plugins.indexOf(plugin);
+  if (position < 0) return [];
+  return [...filtersPassed(cycle).values()]
+    .filter((passed) => passed >= position)
+    .map((passed) => passed > position);
 }
 
 /** Names the reader's rules that were never called for the Pod, unless that's so in the original, too. */
@@ -160,7 +162,5 @@ function mayHaveBeenCalled({ kind, name }: InstalledRule, { request, cycle }: Po
   if (kind === 'score') return cycle.scored?.data.plugins.some(({ plugin }) => plugin === name) ?? false;
   // The filters' calls for a node that preemption has nominated aren't traced either.
   if (!cycle.filtered) return cycle.selected !== undefined;
-  const { plugins, skipped } = cycle.filtered.data;
-  const position = skipped.includes(name) ? -1 : plugins.indexOf(name);
-  return position >= 0 && [...filtersPassed(cycle).values()].some((passed) => passed >= position);
+  return listFilterResults(name, cycle).length > 0;
 }

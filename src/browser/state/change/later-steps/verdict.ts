@@ -1,4 +1,4 @@
-/** Says in one sentence how an edited program's Pod ends up, and names the cause or the cost. */
+/** Says how an edited program's Pod ends up and whether it answers, and names the cause or the cost. */
 import type { Pod } from '#engine';
 import { findPodHistory } from '../../../../explain/questions/pod-history.ts';
 import { hasMadeUpImage, type PodLife } from '../../../../explain/questions/pod-life.ts';
@@ -9,12 +9,21 @@ import { listDiagnoses } from '../../../../explain/why/causes/diagnose.ts';
 import { listFailures } from '../../../../explain/why/causes/diagnose-run.ts';
 import { describeApiError } from '../../../base/words/describe-api-error.ts';
 import { describePodFailure } from '../failure-sentence.ts';
+import { mainContainerOf } from './difference.ts';
+import { describeBadReply, replyOf } from './reply.ts';
 
 /** The smallest delay that's reported. The kubelet only checks on its containers once a second. */
 export const NOTICEABLE_SECONDS = 3;
 
-export const describeVerdict = (edited: PodLife, original: PodLife): string =>
-  describeFailure(edited) ?? describeEnding(edited, original);
+export function describeVerdict(edited: PodLife, original: PodLife): string {
+  const failure = describeFailure(edited);
+  if (failure) return failure;
+  const reply = isReady(edited.last) ? replyOf(edited, original) : undefined;
+  const problem = describeBadReply(reply);
+  if (problem) return `${edited.name} ${problem}.`;
+  const ending = describeEnding(edited, original);
+  return reply?.kind === 'answered' ? `${ending} It answers on port ${reply.port}.` : ending;
+}
 
 function describeFailure({ run, key, name, request, containers, isDeleted }: PodLife): string | undefined {
   const history = findPodHistory(run, key);
@@ -23,7 +32,10 @@ function describeFailure({ run, key, name, request, containers, isDeleted }: Pod
     if (status < 400) return `${name} isn’t stored${status ? ': the request is only a dry run' : ''}.`;
     const error = describeApiError(status, message, { verb: 'create', resource: 'pods' });
     const [, rule, reason] = /^(?:The API server|(\S+)) rejects the Pod(.*)/.exec(error) ?? [];
-    return `${name} is rejected${rule ? ` by ${rule}` : ''}${reason ?? `. ${error}`}.`;
+    // If the reason is too long to quote, at least name the plugin.
+    const rejecter = ofKind(request, 'admission.validated').find(({ data }) => !data.allowed)?.data;
+    const author = rule ?? (reason === '' ? (rejecter?.hook ?? rejecter?.plugin) : undefined);
+    return `${name} is rejected${author ? ` by ${author}` : ''}${reason ?? `. ${error}`}.`;
   }
   const [failure] = listFailures(run, history);
   const failed = containers.find(({ spec }) => spec.name === failure?.container);
@@ -78,8 +90,7 @@ function describeCost(edited: PodLife, original: PodLife): string | undefined {
 function describeEnding(edited: PodLife, original: PodLife): string {
   const { name, key, node, last, isDeleted, containers, run } = edited;
   const { hasSucceeded, late, minutes } = run.outcome;
-  const main =
-    containers.find(({ spec }) => spec.name === original.containers[0]?.spec.name) ?? containers[0];
+  const main = mainContainerOf(edited, original);
   if (isDeleted) return `${name} is deleted.`;
   if (hasSucceeded) return `${name} finishes on ${node}.`;
   if (!main || !isReady(last)) return `${name} isn’t ready after ${minutes} minutes.`;

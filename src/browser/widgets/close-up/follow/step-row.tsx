@@ -1,6 +1,7 @@
 /** The buttons for this step and each other step that an edit affects: a row, or a list on a phone. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { type Workbench, workbenches, workbenchPath } from '../../../../explain/workbenches.ts';
 import { WholeWords } from '../../../pictures/output/whole-words.tsx';
 import {
   type AffectedStep,
@@ -18,6 +19,16 @@ interface Props {
 
 const formatStepRange = ({ step, lastStep }: AffectedStep): string =>
   step === lastStep ? `Step ${step}` : `Steps ${step} to ${lastStep}`;
+
+/** Returns the address for a link such as "Score workbench". A step's own link brings the reader's plugin along. */
+function workbenchUrlOf(text: string): string {
+  const workbench = workbenches.find(({ label }) => text.startsWith(label)) as Workbench;
+  const { rootUrl = '' } = document.querySelector<HTMLElement>('one-pod-close-up')?.dataset ?? {};
+  return (
+    document.querySelector<HTMLAnchorElement>(`#workbench-${workbench.name}`)?.href ??
+    rootUrl + workbenchPath(workbench)
+  );
+}
 
 /** Says how the Pod ends up and what the row shows, for screen readers. */
 export function describeEdit({ verdict, earlier, later, notes }: EditSummary): string {
@@ -55,13 +66,16 @@ export function StepRow({ tracker, isHidden, urlOf }: Props): ComponentChildren 
     );
   const linkedNotes = notes
     .join(' ')
-    .split(/\bstep (\d+)/)
+    .split(/\b(step \d+|(?:Filter|Score) workbench)/)
     .map((text, index) =>
       index % 2 === 0 ? (
         text
       ) : (
-        <a key={index} href={urlOf(Number(text))}>
-          step {text}
+        <a
+          key={index}
+          href={text.startsWith('step') ? urlOf(Number(text.split(' ')[1])) : workbenchUrlOf(text)}
+        >
+          {text}
         </a>
       ),
     );

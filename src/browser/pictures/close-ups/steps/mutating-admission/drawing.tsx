@@ -31,6 +31,8 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const x = track(time, way, 0, ARRIVAL_FRACTION);
   const repeater = mutators[secondRoundMutatorIndex(facts)];
   const refused = mutators.findIndex(hasBlockedPod);
+  const secondRoundResult =
+    refused >= 0 ? repeater?.outcome : repeater && describeMutation(repeater, 1)?.word;
   const end = hasSecondRound ? count + 1 : FIRST_MUTATOR_STOP + refused;
   const rejected = eased(
     rejection !== undefined ? arrival(time, end) : invalid ? progress('Done') : 0,
@@ -56,7 +58,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       />
       {stationStops.map((stop) => {
         const mutator = mutators[stop - FIRST_MUTATOR_STOP];
-        const isRefusing = mutator && hasBlockedPod(mutator) && arrival(time, stop) > ARRIVAL_FRACTION;
+        const isRefusing = mutator && hasBlockedPod(mutator) && arrival(time, end) > ARRIVAL_FRACTION;
         const tone = isRefusing ? 'bad' : mutator ? toneOf(mutator) : 'quiet';
         return (
           <g key={stop}>
@@ -91,7 +93,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         hasArrow
       />
       <At spot={[(again + xOf(count)) / 2, WAY - 11]} opacity={eased(progress('Round 2'), 0.6, 0.9)}>
-        <Text tone="reader">{`round 2: ${(repeater && describeMutation(repeater, 1)?.word) ?? 'nothing'}`}</Text>
+        <Text tone="reader">{`round 2: ${secondRoundResult ?? 'nothing'}`}</Text>
       </At>
       <At spot={[x, WAY + 13]} scale={0.56}>
         <Document bars={POD_BARS} />

@@ -26,14 +26,13 @@ const titleOf = (mutator: Mutator, facts: Facts): string =>
   isOnlyWebhook(mutator, facts) ? 'Your webhook' : mutator.name;
 
 /**
- * Returns the index of the first mutator that changes the Pod when admission runs again (round 2), or else 0.
- * The drawing shows round 2 at that mutator.
+ * Returns the index of the mutator at which the drawing shows round 2, when admission runs again: the one that
+ * stops the Pod, or else the first that changes it, or else 0.
  */
-export const secondRoundMutatorIndex = ({ mutators }: Facts): number =>
-  Math.max(
-    0,
-    mutators.findIndex(({ written }) => written[1] > 0),
-  );
+export function secondRoundMutatorIndex({ mutators }: Facts): number {
+  const mutator = mutators.find(hasBlockedPod) ?? mutators.find(({ written }) => written[1] > 0);
+  return mutator ? mutators.indexOf(mutator) : 0;
+}
 
 export function stops(facts: Facts): Stop[] {
   const { mutators, lines, sender, hasSecondRound, rejection } = facts;

@@ -82,12 +82,12 @@ function describeResult(facts: Facts): ComponentChildren {
   const nodes = formatNamesOrCount(unasked, 'node');
   return effect?.kind === 'equal' && tied.length === 0 ? (
     <>
-      <Name tone="good">{winner}</Name> wins. <Name tone="reader">Your plugin</Name> was never asked about{' '}
+      <Name tone="good">{winner}</Name> wins. <Name tone="reader">Your score</Name> was never asked about{' '}
       {nodes}, which step 13 ruled out.
     </>
   ) : (
     <>
-      {describeWinner(facts)} Your plugin was never asked about {nodes}.
+      {describeWinner(facts)} Your score was never asked about {nodes}.
     </>
   );
 }

@@ -14,6 +14,7 @@ import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { Box, Sheet, Tower, UpcomingSheet } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, POD_BARS, SERVER_ROOF } from '../../kit/components.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, pointAlong, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { WatchPipe } from '../../kit/watch-pipe.tsx';
@@ -112,11 +113,13 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
               <At spot={[xOf(index), SHEETS]} opacity={between(share, 0.7, 0.8)}>
                 <Text y={-10}>{formatAge(version, facts)}</Text>
                 <At scale={0.6 + 0.4 * pop(between(share, 0.7, 1))}>
-                  <StoredVersion
-                    versions={versions.slice(0, index + 1)}
-                    version={version}
-                    width={sheetWidth}
-                  />
+                  <Part name={index === versions.length - 1 ? 'status' : undefined}>
+                    <StoredVersion
+                      versions={versions.slice(0, index + 1)}
+                      version={version}
+                      width={sheetWidth}
+                    />
+                  </Part>
                 </At>
               </At>
               <At

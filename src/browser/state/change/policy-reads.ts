@@ -1,0 +1,39 @@
+/** Says what an admission policy saw in an object, and what it decided. */
+import type { TraceEvent } from '#engine';
+import type { FieldRead } from '../../../engine/apiserver/trace-events.ts';
+import { formatList } from '../../../explain/words.ts';
+import { truncateLine } from './output-changes.ts';
+
+export type PolicyEvaluation = TraceEvent<'policy.evaluated'>['data'];
+
+/** Names a field and its value, such as "the label tier=db", "image “nginx”" or "no securityContext". */
+export function formatRead({ path, value }: FieldRead): string {
+  const [parent, name] = path.slice(-2);
+  if (parent === 'labels' || parent === 'annotations') {
+    const entry = `${parent.slice(0, -1)} ${name}`;
+    return value === undefined ? `no ${entry}` : `the ${entry}=${truncateLine(value)}`;
+  }
+  const field = parent === 'limits' || parent === 'requests' ? `${parent}.${name}` : `${name}`;
+  if (value === undefined) return `no ${field}`;
+  return value.includes('{…}') ? `the ${field}` : `${field} “${truncateLine(value)}”`;
+}
+
+/** Lists what a policy read. The last read comes first, because it usually decided the result. */
+export const formatReads = ({ reads = [] }: PolicyEvaluation): string =>
+  formatList([...new Set(reads.map(formatRead).reverse())], 'and', 2);
+
+const decisions: Readonly<Record<PolicyEvaluation['result'], string>> = {
+  'not matched': 'doesn’t match',
+  allowed: 'allows',
+  audited: 'audits',
+  warned: 'warns about',
+  denied: 'rejects',
+  failed: 'fails for',
+  ignored: 'fails for',
+};
+
+/** Returns the words after a policy's name, such as "sees image “nginx”, and allows the Pod". */
+export function describeDecision(evaluation: PolicyEvaluation, object: string): string {
+  const seen = formatReads(evaluation);
+  return `${seen && `sees ${seen}, and `}${decisions[evaluation.result]} ${object}`;
+}
