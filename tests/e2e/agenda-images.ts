@@ -37,7 +37,7 @@ export async function checkAgendaImages(page: Page, addressOf: (path: string) =>
     await choose('Add an image', name, content);
     await expect(status).toContainText(message);
   }
-  expect(await download()).toEqual([expect.stringMatching(/\.yaml$/), Buffer.from(AGENDA)]);
+  expect(await download()).toEqual(['mine.yaml', Buffer.from(AGENDA)]);
 
   await editor.evaluate((element, svg) => {
     const clipboardData = new DataTransfer();

@@ -1,16 +1,24 @@
 /** Writes and reads the zip of an agenda with images, which has one YAML file and each image under its name. */
-import { strFromU8, strToU8, type UnzipFileInfo, unzipSync, zipSync } from 'fflate';
+import { strToU8, type UnzipFileInfo, unzipSync, zipSync } from 'fflate';
 import { bytesOf, type SavedImage } from '../../browser/state/saved-work/image-data.ts';
 import { listImageNames, normalizeImageName } from '../../browser/state/saved-work/image-names.ts';
 import { decodeTextFile, maxInputBytes } from '../../explain/yaml-file/file-text.ts';
 import { agendaFormat } from './format.ts';
 import { AGENDA_IMAGES_MB_MAX, describeLargeImage, IMAGE_FILE_BYTES_MAX, isImageName } from './image-file.ts';
+import { listDecodings } from './zip-names.ts';
 
 const IMAGES_BYTES_MAX = AGENDA_IMAGES_MB_MAX * 1e6;
 /** Leaves room for the agenda's text and the zip's index. */
 const ZIP_BYTES_MAX = IMAGES_BYTES_MAX + 1e6;
 const ZIP_ENTRIES_MAX = 10_000;
 const LIMIT = `An agenda’s images can have ${AGENDA_IMAGES_MB_MAX} MB together.`;
+
+export interface AgendaFiles {
+  readonly text: string;
+  readonly files: readonly File[];
+  /** A message for the instructor about a problem that doesn't keep the agenda from opening. */
+  readonly warning?: string | undefined;
+}
 
 export const isYamlName = (name: string): boolean => /\.ya?ml$/i.test(name);
 
@@ -33,7 +41,7 @@ export function writeAgendaZip(fileName: string, text: string, images: readonly 
  * Unpacks the agenda and the images that it uses, from any folder of the zip. Throws an error with a message
  * for the instructor if the zip is too large or damaged, or doesn't have exactly one agenda.
  */
-export async function readAgendaZip(file: File): Promise<{ text: string; files: File[] }> {
+export async function readAgendaZip(file: File): Promise<AgendaFiles> {
   if (file.size > ZIP_BYTES_MAX) throw new Error(`${file.name} is too large. ${LIMIT}`);
   const zip = new Uint8Array(await file.arrayBuffer());
   const unzip = (filter: (entry: UnzipFileInfo) => boolean): [path: string, bytes: Uint8Array][] => {
@@ -62,22 +70,31 @@ export async function readAgendaZip(file: File): Promise<{ text: string; files: 
   if (typeof text !== 'string') throw new Error(`${agenda.name} wasn’t opened. ${text.error}`);
 
   const names = listImageNames(text);
-  const images = visible.filter(({ name }) => isImageName(name) && names.has(imageNameAt(name)));
+  const imageNameAt = (path: string): string =>
+    listDecodings(path)
+      .map(normalizeImageName)
+      .find((name) => names.has(name)) ?? '';
+  const images = visible.filter(({ name }) => isImageName(name) && imageNameAt(name));
   const large = images.find((entry) => sizeOf(entry) > IMAGE_FILE_BYTES_MAX);
   if (large) throw new Error(describeLargeImage(imageNameAt(large.name)));
   if (sum(images.map(sizeOf)) > IMAGES_BYTES_MAX) throw new Error(`${file.name} is too large. ${LIMIT}`);
+  const found = images.map(({ name }) => imageNameAt(name));
+  const missing = [...names].find(
+    (name) => isImageName(name) && /\P{ASCII}/u.test(name) && !found.includes(name),
+  );
+  const hasUnreadName = visible.some(
+    ({ name }) => isImageName(name) && !imageNameAt(name) && listDecodings(name).length > 1,
+  );
   return {
     text,
+    warning:
+      missing && hasUnreadName
+        ? `Couldn’t find ${missing}, probably because the names in ${file.name} aren’t in UTF-8. Unzip it, and drop its files here.`
+        : undefined,
     files: unpack(images).map(
       ([path, bytes]) => new File([bytes as Uint8Array<ArrayBuffer>], imageNameAt(path)),
     ),
   };
-}
-
-/** Returns the image name for a path in a zip. macOS writes UTF-8 paths, but marks them as Latin-1. */
-function imageNameAt(path: string): string {
-  const asUtf8 = /[\u0100-\uffff]/.test(path) ? path : strFromU8(strToU8(path, true));
-  return normalizeImageName(asUtf8.includes('\ufffd') ? path : asUtf8);
 }
 
 const sizeOf = ({ size, originalSize }: UnzipFileInfo): number => Math.max(size, originalSize);

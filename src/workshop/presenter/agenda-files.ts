@@ -13,7 +13,14 @@ import {
 import { importImages, savedImages, saveImages } from '../../browser/state/saved-work/images.ts';
 import { smallestEdit } from '../../browser/widgets/editor/smallest-edit.ts';
 import { readPickedFile } from '../../explain/yaml-file/file-text.ts';
-import { checkTotalSize, isYamlName, readAgendaZip, writeAgendaZip } from '../agenda/agenda-zip.ts';
+import {
+  type AgendaFiles,
+  checkTotalSize,
+  isYamlName,
+  readAgendaZip,
+  writeAgendaZip,
+} from '../agenda/agenda-zip.ts';
+import { chooseFileStem } from '../agenda/file-stem.ts';
 import { agendaFormat } from '../agenda/format.ts';
 import { isImageName, readImageFile } from '../agenda/image-file.ts';
 import { formatImage, insertImages } from '../agenda/insert-images.ts';
@@ -22,10 +29,12 @@ import type { EditableAgenda } from './editable-agenda.ts';
 const listUsedImages = (text: string): SavedImage[] =>
   [...listImageNames(text)].flatMap((name) => savedImages.peek().get(name) ?? []);
 
-export function downloadAgenda({ draft, file }: EditableAgenda): string {
-  const [text, name] = [draft.text.peek(), `${file.id}.yaml`];
+export function downloadAgenda({ draft, file, parsed }: EditableAgenda): string {
+  const text = draft.text.peek();
+  const stem = chooseFileStem(file, text, parsed.peek()?.agenda.title);
+  const name = `${stem}.yaml`;
   const images = listUsedImages(text);
-  if (images.length > 0) downloadAs(writeAgendaZip(name, text, images), `${file.id}.zip`);
+  if (images.length > 0) downloadAs(writeAgendaZip(name, text, images), `${stem}.zip`);
   else downloadAs(new Blob([text], { type: 'text/yaml' }), name);
   return '';
 }
@@ -49,10 +58,7 @@ export async function openFiles(
   return addImages(own, editor, files);
 }
 
-async function openAgenda(
-  own: EditableAgenda,
-  { text, files }: { readonly text: string; readonly files: readonly File[] },
-): Promise<string> {
+async function openAgenda(own: EditableAgenda, { text, files, warning = '' }: AgendaFiles): Promise<string> {
   const names = listImageNames(text);
   const images = await readImages(
     files.filter(({ name }) => isImageName(name) && names.has(normalizeImageName(name))),
@@ -61,7 +67,7 @@ async function openAgenda(
   if (clash) throw new Error(`Two different images are named ${clash.name}. Rename one of them.`);
   checkTotalSize(images);
   own.draft.write(renameImages(text, await importImages(images)), 'restored');
-  return '';
+  return warning;
 }
 
 /** Saves images, and adds their Markdown at the cursor. An image that the agenda was missing needs no new line. */

@@ -8,6 +8,7 @@ import { type SavedImage, SVG_TYPE } from '../../browser/state/saved-work/image-
 import { imageNameOf } from '../../browser/state/saved-work/image-names.ts';
 import { savedImages } from '../../browser/state/saved-work/images.ts';
 import { decodeEntities, type MarkdownToken, parseMarkdown, plainTextOf } from '../agenda/markdown.ts';
+import { lightUrlOf } from './light-image.ts';
 
 /** Markup that's nested deeper than this is shown as it was typed. */
 const DEPTH_MAX = 20;
@@ -98,9 +99,16 @@ function drawToken(token: MarkdownToken, options: Options, depth: number): Compo
 const findImage = (token: MarkdownToken): SavedImage | undefined =>
   token.type === 'image' ? savedImages.value.get(imageNameOf(token.href) ?? '') : undefined;
 
-function drawImage({ url, width, height }: SavedImage, description: string): VNode {
+function drawImage(image: SavedImage, description: string): VNode {
+  const { url, width, height } = image;
   const pixels = url.startsWith(`data:${SVG_TYPE}`) ? undefined : width;
-  return <img src={url} alt={description} style={{ '--ratio': width / height, '--pixels': pixels }} />;
+  return (
+    <img
+      src={lightUrlOf(image)}
+      alt={description}
+      style={{ '--ratio': width / height, '--pixels': pixels }}
+    />
+  );
 }
 
 function drawTable({ header, rows }: Tokens.Table, draw: DrawChildren): VNode {

@@ -55,3 +55,20 @@ test.each<[string, () => BlobPart, string]>([
 ])('readAgendaZip rejects a zip that %s', async (_, zip, message) => {
   await expect(read(zip())).rejects.toThrow(message);
 });
+
+/** Builds a zip without the UTF-8 flag, in which an image's name has one byte for each character of `bytes`. */
+function zipWithRawName(text: string, bytes: string): Uint8Array<ArrayBuffer> {
+  const placeholder = 'X'.repeat(bytes.length);
+  const zip = Buffer.from(zipOf({ 'a.yaml': strToU8(text), [placeholder]: strToU8('b') }));
+  return Buffer.from(zip.toString('latin1').replaceAll(placeholder, bytes), 'latin1');
+}
+
+test('a zip from Windows opens, with its names in code page 437', async () => {
+  expect(await read(zipWithRawName(TEXT, 'Gr\x94\xe1e.png'))).toEqual([TEXT, 'größe.png: b']);
+});
+
+test('a zip with names in another code page opens, and says why an image is missing', async () => {
+  const zip = zipWithRawName('slide: "![A](узел.png)"', '\xe3\xa7\xa5\xab.png');
+  const { files, warning } = await readAgendaZip(new File([zip], 'mine.zip'));
+  expect([files, warning]).toEqual([[], expect.stringMatching(/узел\.png.*aren’t in UTF-8/)]);
+});

@@ -26,7 +26,7 @@ export function toDataUrl(type: string, bytes: Uint8Array): string {
   return `data:${type};base64,${btoa(binary)}`;
 }
 
-const decodeDataUrl = (url: string): string => atob(url.slice(url.indexOf(',') + 1));
+export const decodeDataUrl = (url: string): string => atob(url.slice(url.indexOf(',') + 1));
 
 export function bytesOf({ url }: SavedImage): Uint8Array<ArrayBuffer> {
   const binary = decodeDataUrl(url);
