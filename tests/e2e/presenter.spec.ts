@@ -88,6 +88,8 @@ async function openTask(title: string): Promise<void> {
   await expect(bar).toContainText(title);
   await bar.getByRole('link', { name: 'Open' }).click();
   await ada.waitForURL(/workbench/);
+  await expect(bar).toContainText(title);
+  await expect(bar.getByRole('link', { name: 'Open' })).toBeHidden();
 }
 
 test('Page Down on the presenter’s page moves a class through the whole default agenda', async () => {
@@ -185,6 +187,9 @@ test('Page Down on the presenter’s page moves a class through the whole defaul
     await rewrite(card, (text) => `oops(("\n${text}`);
     await press('Enter the contest');
     await expect(card).toContainText('Not entered.');
+    const bills = ada.getByRole('region', { name: 'Your bills' });
+    await expect(bills.getByRole('heading')).toHaveText('Your plugin needs all three bills');
+    await expect(bills.locator('button b')).toHaveText(['No bill', 'No bill', 'No bill']);
     await pageDownTo('Run a practice ranking');
     await expect(slide().getByRole('row', { name: /Ada/ })).toContainText(isSoak ? '$59.00' : '$33.70');
   });

@@ -1,6 +1,7 @@
 /**
  * Checks that the code in the workshop's hints works when pasted. finale.test.ts runs the contest's hints.
  */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../src/browser/pictures/close-ups/load-close-up.ts';
@@ -22,7 +23,7 @@ test.for([
     const closeUp = (await loadCloseUpOf(`workbench/${name}.ts`)) as CloseUp;
     const verdicts = [];
     let text = readCardText(closeUp.program);
-    for (const hint of readWorkshopHints(name).filter(({ code }) => code)) {
+    for (const hint of readWorkshopHints(name).filter(({ text }) => /paste this/i.test(text))) {
       text = pasteHint(text, file, hint);
       const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
       verdicts.push(computeGoalVerdict(name, closeUp, run).verdict);
@@ -40,8 +41,10 @@ test('only the contest’s first two hints have code', () => {
   ]);
 });
 
-test('the webhook’s first hint has no code, and names a comment in the starting file', () => {
+test('the webhook’s first hint repeats the agenda’s example, and names a comment in the starting file', () => {
   const [first] = readWorkshopHints('mutate');
-  expect(first).toEqual({ text: expect.stringContaining('`Your code goes here`') });
+  expect(first?.text).toContain('`Your code goes here`');
+  const agenda = readFileSync('content/workshop/agendas/hands-on.yaml', 'utf8');
+  expect(agenda.replace(/^ {6}/gm, '')).toContain(`js\n${first?.code}\n`);
   expect(readCardText('workbench/mutate.ts')).toContain('// Your code goes here');
 });

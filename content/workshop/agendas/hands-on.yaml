@@ -25,7 +25,7 @@ rows:
   - show: join
     minutes: 3
 
-  - ask: You type `kubectl run nginx --image nginx`, and press Enter. What happens next?
+  - ask: You type the `kubectl run` command, and press Enter. What happens next?
     choices:
       - kubectl connects to a node, and starts nginx there.
       - The API server picks a node, and tells it to start nginx.
@@ -95,7 +95,8 @@ rows:
     minutes: 13
     notes: >-
       First press C, and point at the comment `Your code goes here`.
-      Walk around, and show a hint every three minutes. Look out for
+      Show the first hint at once, because it repeats the example.
+      Walk around, and show another every four minutes. Look out for
       forgotten init containers, and for the quotes in `'128Mi'`.
     handout: |
       | In your code | What it is |

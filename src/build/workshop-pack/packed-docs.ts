@@ -7,7 +7,8 @@ export const packedPages = ['class', 'class-reference', 'mysteries', 'kubectl', 
   (name) => `docs/${name}.md`,
 );
 const EXAMPLES = 'content/mysteries';
-const localLinks = /\[([^\]]*)\]\((?![a-z]+:)([^)#\s]+)[^)]*\)/g;
+/** Matches code too, so that an example such as `![Logo](logo.png)` isn't mistaken for a link. */
+const codeOrLocalLinks = /(`+)[\s\S]*?\1|!?\[([^\]]*)\]\((?![a-z]+:)([^)#\s]+)[^)]*\)/g;
 
 /**
  * Returns the text of the docs and example mysteries, by path. A link to a file that isn't in the zip becomes
@@ -19,8 +20,10 @@ export function packedDocs(root: string): Record<string, string> {
   const textOf = (path: string): string => {
     const text = readText(join(root, path));
     if (!packedPages.includes(path)) return text;
-    return text.replace(localLinks, (link, linkText: string, target: string) =>
-      isPacked(posix.join('docs', target)) ? link : linkText,
+    return text.replace(
+      codeOrLocalLinks,
+      (match, backticks: string | undefined, linkText: string, target: string) =>
+        backticks || isPacked(posix.join('docs', target)) ? match : linkText,
     );
   };
   return Object.fromEntries(paths.map((path) => [path, textOf(path)]));

@@ -71,6 +71,9 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   const isOnePlugin = practiceBills.every((each) => each?.text === practiceBills[0]?.text);
   const sum =
     isOnePlugin && bills.length === contestClusters.length && formatDollars(totalOf(sumOfBills(bills)));
+  const isSkipped = !cell.origin.value.waitsForRun && practice.hasFailed.value;
+  const lacksBill =
+    !sum && (isSkipped || practiceBills.some((each) => each?.text === text && 'error' in each.result));
   const isFinal = cell.runs.result.value !== undefined && practiceBills.every((each) => each?.text === text);
   useAnnouncement(isFinal && sum !== false && (() => `Your three bills add up to ${sum}.`));
   const { original } = cell.source;
@@ -79,10 +82,14 @@ function OwnBills({ cell, practice, others }: Props): VNode {
     void cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');
   return (
     <section class="class-bills" aria-label="Your bills">
-      <h2>
-        Your three bills add up to{' '}
-        <b data-old={practiceBills.map(isOld).find((old) => old === '')}>{sum || '…'}</b>
-      </h2>
+      {lacksBill ? (
+        <h2>Your plugin needs all three bills</h2>
+      ) : (
+        <h2>
+          Your three bills add up to{' '}
+          <b data-old={practiceBills.map(isOld).find((old) => old === '')}>{sum || '…'}</b>
+        </h2>
+      )}
       <p>
         The lowest sum wins.
         {hasBooksCluster &&
@@ -96,7 +103,8 @@ function OwnBills({ cell, practice, others }: Props): VNode {
             aria-pressed={index === viewed}
             onClick={() => showCluster(index)}
           >
-            {title} <b data-old={isOld(practiceBills[index])}>{formatAmount(practiceBills[index])}</b>
+            {title}{' '}
+            <b data-old={isOld(practiceBills[index])}>{formatAmount(practiceBills[index], isSkipped)}</b>
           </button>
         ))}
         <details>
@@ -108,12 +116,10 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   );
 }
 
-const formatAmount = (practiceBill: PracticeBill | undefined): string =>
-  !practiceBill
-    ? '…'
-    : 'error' in practiceBill.result
-      ? 'No bill'
-      : formatDollars(totalOf(practiceBill.result.bill));
+function formatAmount(practiceBill: PracticeBill | undefined, isSkipped: boolean): string {
+  if (practiceBill && 'bill' in practiceBill.result) return formatDollars(totalOf(practiceBill.result.bill));
+  return practiceBill || isSkipped ? 'No bill' : '…';
+}
 
 function describePracticeBill(practiceBill: PracticeBill | undefined): string {
   if (!practiceBill) return 'What’s on a bill';

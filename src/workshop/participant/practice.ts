@@ -32,8 +32,10 @@ export interface PracticeOptions {
 }
 
 export class Practice {
-  /** The latest bill for each cluster. An outdated bill stays until its replacement is ready. */
+  /** The latest bill for each cluster. An outdated bill stays while its replacement is computed. */
   readonly bills: Signal<readonly (PracticeBill | undefined)[]> = signal([]);
+  /** Whether the card's last run failed, so that the missing bills won't be computed. */
+  readonly hasFailed: Signal<boolean> = signal(false);
   readonly #options: PracticeOptions;
   #stop = new AbortController();
   #updating = Promise.resolve();
@@ -58,7 +60,11 @@ export class Practice {
       this.#set(viewed, text, cardResult);
     // After a failure, skip the other clusters. They'd probably fail too, and an endless loop takes seconds
     // on each.
-    if (cardResult && findFailure(cardResult)) return this.#updating;
+    this.hasFailed.value = Boolean(cardResult && findFailure(cardResult));
+    if (this.hasFailed.peek()) {
+      this.bills.value = this.bills.peek().map((bill) => (bill?.text === text ? bill : undefined));
+      return this.#updating;
+    }
     const runOthers = async (): Promise<void> => {
       for (const [index, cluster] of clusters.entries()) {
         if (stop.aborted || this.bills.peek()[index]?.text === text) continue;

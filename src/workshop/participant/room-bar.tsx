@@ -3,10 +3,12 @@
  * navigates automatically.
  */
 import type { ComponentChildren, VNode } from 'preact';
+import { useEffect, useReducer } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import type { Attendance } from '../client/attendance.ts';
 import { bookUrl } from '../client/class-api.ts';
-import type { RowLink, Seat } from '../protocol/room.ts';
+import type { Seat } from '../protocol/room.ts';
+import { isLinkOpen } from './is-link-open.ts';
 
 interface Props {
   readonly name: string;
@@ -18,13 +20,18 @@ interface Props {
 export function RoomBar({ name, attendance, onShow }: Props): VNode {
   const [seat, isLost] = [attendance.seat.value, attendance.isDisconnected.value];
   const { moment, link, question, hints } = seat ?? {};
+  const [, redraw] = useReducer<number, Event>((count) => count + 1, 0);
+  useEffect(() => {
+    addEventListener('hashchange', redraw);
+    return () => removeEventListener('hashchange', redraw);
+  }, []);
   return (
     <section class="class-bar" aria-label="Your class" data-lost={isLost || undefined}>
       <p aria-live="polite" aria-atomic="true">
         {isLost ? 'Can’t reach the instructor’s computer. Trying again…' : seat && renderStatus(seat)}
       </p>
       <span>{name}</span>
-      {link && !isCurrentPage(link) && <a href={bookUrl(link.path)}>Open</a>}
+      {link && !isLinkOpen(new URL(bookUrl(link.path)), location) && <a href={bookUrl(link.path)}>Open</a>}
       {hints && (
         <button type="button" class="hints-button" onClick={onShow}>
           Hints ({hints.length})
@@ -38,9 +45,6 @@ export function RoomBar({ name, attendance, onShow }: Props): VNode {
     </section>
   );
 }
-
-/** Whether a link points to the current page. False if it has a fragment, because it's then still useful. */
-const isCurrentPage = ({ path }: RowLink): boolean => bookUrl(path) === location.origin + location.pathname;
 
 function renderStatus({ moment, link, question, vote, hints }: Seat): ComponentChildren {
   if (moment.kind === 'finale')

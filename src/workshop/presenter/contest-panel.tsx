@@ -87,6 +87,8 @@ function RankingStatus({ instructor, state, isFinale }: ContestProps): VNode {
     <>
       <p aria-live="polite" aria-atomic="true">
         {ranking.error.value || `Ran ${finished.length} of ${total}.`}
+        {ranking.running.value &&
+          (ranking.round ? ' Running the plugins…' : ' Running the default scheduler first…')}
         {!isUnfinished &&
           newer.length > 0 &&
           ` The room has sent ${formatCount(newer.length, 'newer plugin')}.`}

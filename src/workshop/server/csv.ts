@@ -151,7 +151,7 @@ const needsEscape = RegExp(
 );
 
 /** Inserts apostrophes, so that a spreadsheet doesn't read the text as a formula, a number or a boolean. */
-const escapeText = (text: string): string => text.replace(needsEscape, "'");
+export const escapeText = (text: string): string => text.replace(needsEscape, "'");
 
 const quoteField = (text: string): string =>
   /[",;\t\r\n']/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;

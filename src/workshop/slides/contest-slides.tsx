@@ -36,6 +36,18 @@ export function LastCallSlide(props: SlideProps): VNode {
 
 export function RankingSlide(props: SlideProps & { readonly isFinale: boolean }): VNode {
   const { room, isFinale } = props;
+  if (room && !room.board && room.plugins > 0)
+    return (
+      <SlideFrame of={props} look="task">
+        <p class="slide-topic">The lowest bill wins</p>
+        <p class="slide-lead">The default scheduler goes first…</p>
+        <p>
+          {isFinale ? 'The finale' : 'A practice ranking'} simulates 30 days on each of the three clusters.
+          Your plugins are next.
+        </p>
+        <SlideProgress count={0} of={room.plugins} label="have run" />
+      </SlideFrame>
+    );
   if (room)
     return (
       <SlideFrame of={props} look="ranking">

@@ -6,6 +6,7 @@ import { totalMinutes } from '../../../src/workshop/agenda/agenda.ts';
 import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
 import { listPartIds, listSubjects } from '../../../src/workshop/agenda/subjects.ts';
 import { collectNotes } from '../../../src/workshop/presenter/slide-note.ts';
+import { escapeText } from '../../../src/workshop/server/csv.ts';
 
 test('the book’s agendas are valid, and add up to the expected minutes', async () => {
   const totals = await Promise.all(
@@ -89,4 +90,12 @@ test('in the workshop catalog, each step has animation stops, and each task has 
     path: 'workbench/mutate/',
     answer: [{ file: 'webhook.ts' }],
   });
+});
+
+test('the CSV’s guard against formulas leaves the titles of the book’s questions and tasks unchanged', async () => {
+  const { questions, tasks } = await bookCatalog();
+  const rows = (await Promise.all(AGENDA_IDS.map((id) => loadBookAgenda(id)))).flatMap(({ rows }) => rows);
+  const asked = rows.flatMap((row) => (row.kind === 'question' ? row.question : []));
+  const titles = [...questions, ...asked, ...tasks].map(({ title }) => title);
+  expect(titles.filter((title) => escapeText(title) !== title)).toEqual([]);
 });

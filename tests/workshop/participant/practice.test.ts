@@ -102,6 +102,20 @@ test('a failed run shows an error instead of a bill, and the other clusters are 
   expect(await practice.describeVerdict(cardOf(1))).toBe('It gets no bill on memory-runs-out.yaml.');
 });
 
+test('a broken plugin loses the previous plugin’s bills, and gets new ones after a repair', async () => {
+  const { practice } = createPractice();
+  await practice.update(cardOf(0));
+  await practice.update(cardOf(1), { error: 'Oops.' });
+  expect(practice.bills.value.map((bill) => bill?.result)).toEqual([
+    { error: 'Oops.' },
+    undefined,
+    undefined,
+  ]);
+  expect(practice.hasFailed.value).toBe(true);
+  await practice.update(cardOf(0), fakeRun(cardOf(0)));
+  expect([practice.hasFailed.value, practice.hasAllBills(cardOf(0))]).toEqual([false, true]);
+});
+
 test.for([
   { plugin: 'runs on every cluster', isEntered: true },
   { plugin: 'fails on the card’s cluster', cardResult: { error: 'Oops.' }, isEntered: false },
