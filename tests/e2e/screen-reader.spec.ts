@@ -52,6 +52,7 @@ test('a screen reader gets an edit’s result, and nothing for scrolling or typi
   await test.step('an edit announces the winner and the affected steps, and updates the picture’s table', async () => {
     const speech = await recordSpeech(page);
     await card.getByRole('button', { name: 'Make this change' }).press('Enter');
+    await expect.poll(speech).toMatch(/In plugin\.ts, (changed|added) lines? \d/);
     await expect.poll(speech).toMatch(/node-2.* Your change affects other steps\. Step 15: /);
     await expect.poll(speech).toContain('instead of node-1.\u00a0');
     await expect(closeUp.getByRole('row', { name: 'the winner' })).toContainText('node-2');
@@ -100,6 +101,13 @@ test('a screen reader gets an edit’s result, and nothing for scrolling or typi
     await expect(statusOf(card)).toContainText('error');
     expect(await speech()).not.toMatch(/Running|Ran |Stopped/);
     await expect(card.getByRole('alert').locator('.visually-hidden')).toHaveText(/plugin\.ts, line \d+:/);
+  });
+
+  await test.step('repairing the error is announced', async () => {
+    const speech = await recordSpeech(page);
+    await page.keyboard.press('Shift+Home');
+    await page.keyboard.press('Backspace');
+    await expect.poll(speech).toContain('The error is gone.');
   });
 
   await test.step('the terminal announces output in order, has a block for each line, and fits 400% zoom', async () => {

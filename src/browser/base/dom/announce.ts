@@ -41,3 +41,20 @@ export function useAnnouncement(read: (() => string | undefined) | false, run?: 
     return () => clearTimeout(timer);
   });
 }
+
+/**
+ * Announces that an error has gone, because a screen reader says nothing when an alert is removed.
+ * @param isFinal whether the result belongs to the current code
+ */
+export function useRepairAnnouncement(hasError: boolean, isFinal: boolean): void {
+  const hadError = useRef(false);
+  hadError.current ||= hasError;
+  useEffect(() => {
+    if (hasError || !isFinal || !hadError.current) return;
+    const timer = setTimeout(() => {
+      hadError.current = false;
+      announce('The error is gone.');
+    }, DEBOUNCE_MS);
+    return () => clearTimeout(timer);
+  }, [hasError, isFinal]);
+}

@@ -10,6 +10,7 @@ import { CRASH_COMMANDS } from '../../../explain/chapters/tasks.ts';
 import { warmUpEdits } from '../../../explain/chapters/warm-ups.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
+import { announceChange } from '../../widgets/cell/announce-change.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
 import type { CardAction } from '../../widgets/cell/notices.tsx';
@@ -82,6 +83,7 @@ export class ChapterCard {
     if (chapter.file === 'report.ts' && !typed.some((line) => line === CRASH_COMMANDS[0]))
       text = this.withTyped(text, [...typed, ...CRASH_COMMANDS]);
     cell.tabs.pick(name);
+    announceChange(cell.source, cell.text.peek(), text);
     await cell.write(text, 'restored');
     // Only Run approves code from a link, and the other tabs may have some.
     await cell.run({ trigger: 'typing' });

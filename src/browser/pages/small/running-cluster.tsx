@@ -4,6 +4,8 @@ import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Note, StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
+import { useRepairAnnouncement } from '../../base/dom/announce.ts';
+import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
 import { Trays } from '../../pictures/output/trays.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';
@@ -52,6 +54,7 @@ export function RunningCluster({
     if (index === count - 1) scroller.current?.focus({ preventScroll: true });
     allowed?.remove(index);
   };
+  useRepairAnnouncement(error !== undefined, !isOld);
   let headline = before ? describeEdit(before, log) : 'Type a command, or change the code.';
   if (isOld)
     headline = waitsForRun ? 'Read this code, and then run it.' : 'This log is from before your changes.';
@@ -140,6 +143,7 @@ export function ClusterError({ error, isOld, actions }: ErrorProps): VNode {
   const { file, line, column = 1, message, hint = '', longerMs } = error;
   return (
     <div class="bug" role="alert">
+      {file && line && <SpokenPlace file={fileNameOf(file)} line={line} />}
       <b>
         {file && line && (
           <button type="button" onClick={() => actions?.goToLine(line, column, file)}>

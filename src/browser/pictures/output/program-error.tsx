@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { isYaml } from '../../../runtime/card-text.ts';
 import { errorKind, errorSourceLabels } from '../../../runtime/errors/error-kind.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
+import { SpokenPlace } from './spoken-place.tsx';
 import { TraceList } from './trace-list.tsx';
 
 export interface ErrorActions {
@@ -58,11 +59,3 @@ export function ProgramError({
     </div>
   );
 }
-
-/**
- * Repeats an error's place for screen readers. When Orca reads an alert, it skips the button that has the line
- * number, and the ordinary spaces around this text.
- */
-export const SpokenPlace = ({ file, line }: { file: string | undefined; line: number }): VNode => (
-  <span class="visually-hidden">{`\u00a0${file ? `${file}, ` : ''}line ${line}:\u00a0`}</span>
-);

@@ -155,8 +155,9 @@ function readCellSource(element: HTMLElement): CellSource {
 async function makeSuggestedChange(cell: Cell): Promise<void> {
   const { source, text } = cell;
   const withTicks = cell.extensions.get('amendBookText') ?? ((bookText: string) => bookText);
-  const isUnedited = text.peek() === withTicks(source.original);
-  await cell.change(withTicks(suggestedText(source)), isUnedited ? 'typed' : 'solution');
+  const [before, after] = [text.peek(), withTicks(suggestedText(source))];
+  await cell.change(after, before === withTicks(source.original) ? 'typed' : 'solution');
+  void cell.load('the output', loadResultView).then((view) => view?.announceChange(source, before, after));
   await cell.run();
 }
 

@@ -1,11 +1,11 @@
 /** Draws a program's result: a summary sentence, an exercise's checks and picture, and the output. */
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { useAnnouncement } from '../../base/dom/announce.ts';
+import { useAnnouncement, useRepairAnnouncement } from '../../base/dom/announce.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { Output } from '../../pictures/output/output.tsx';
-import { SpokenPlace } from '../../pictures/output/program-error.tsx';
+import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
 import type { Cell } from './cell.ts';
 import { cursorIn } from './cursor.ts';
 import { editedResult } from './explain.ts';
@@ -13,6 +13,7 @@ import type { CardResultData } from './runs.ts';
 import { fileNameOf, firstFileOf, isStepProgram, ruleFileOf } from './source.ts';
 import { useLazyModule } from './use-lazy-module.ts';
 
+export { announceChange } from './announce-change.ts';
 export { TypeProblem } from './type-problem.tsx';
 
 const loadPicture = async () => (await import('./result-picture.tsx')).loadResultPicture();
@@ -55,6 +56,10 @@ export function ResultView({
   const hasLog = cell.source.driver !== undefined;
   const log = useLazyModule(cell, 'the picture', loadLog, hasLog);
   const hasError = outputs.some(({ kind }) => kind === 'error');
+  useRepairAnnouncement(
+    result.outputs.some(({ kind }) => kind === 'error') || !!result.problems?.length,
+    isFinal && cell.status.value?.tone !== 'failed',
+  );
   const advice = result.advice && !showsOriginal && (
     <p class="advice">
       {result.advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}

@@ -8,16 +8,18 @@ interface Props {
   readonly task: number;
   /** For each task, whether it's done. */
   readonly done: readonly boolean[];
+  /** Whether screen readers announce a change. Leave it off while the page loads and restores the progress. */
+  readonly isLive?: boolean;
   readonly choose?: (task: number) => void;
 }
 
 const nameOfTask = (task: number): string => (task === 0 ? 'Warm-up' : `Goal ${task}`);
 
-export function TaskBar({ task, done, choose }: Props): VNode {
+export function TaskBar({ task, done, isLive, choose }: Props): VNode {
   const [next, count] = [(task + 1) % done.length, done.filter(Boolean).length];
   return (
     <div class="task-bar">
-      <p aria-live="polite" aria-atomic="true">
+      <p aria-live={isLive ? 'polite' : 'off'} aria-atomic="true">
         <b data-done={done[task] || undefined}>{nameOfTask(task)}</b>
         {done[task] && <span class="visually-hidden">, done.</span>}
         {count > 0 && ` · ${count} of ${done.length} tasks done`}

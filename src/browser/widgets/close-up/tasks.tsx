@@ -58,6 +58,10 @@ export function showTasks(
     if (hasPlayed.value && met >= 0 && goal.peek() === WARM_UP) goal.value = met;
   });
 
+  const isUsed = signal(false);
+  for (const type of ['focusin', 'click'])
+    document.addEventListener(type, () => (isUsed.value = true), { once: true, capture: true });
+
   function Tasks(): VNode {
     const [index, code] = [goal.value, host.querySelector('.card')];
     const { isAttempt, startOver } = useAttempt(card.original, card.program.value);
@@ -76,7 +80,12 @@ export function showTasks(
     const done = answers.map((_, each) => !!reached.value[each] || (isJudged && !!metGoals.value[each]));
     return (
       <>
-        <TaskBar task={index + 1} done={[isWarmUpDone.value, ...done]} choose={choose} />
+        <TaskBar
+          task={index + 1}
+          done={[isWarmUpDone.value, ...done]}
+          isLive={isUsed.value}
+          choose={choose}
+        />
         {index !== WARM_UP && (
           <GoalRow
             goal={closeUp.goals[index]}

@@ -126,8 +126,8 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
         </span>
       </form>
       <p id="terminal-keys" hidden>
-        Press Tab to complete a word, Shift+Tab to get to the output, and Escape to leave the terminal. Type
-        help for more.
+        To type, your screen reader must be in focus mode. In Orca, press Orca+A to switch. Press Tab to
+        complete a word, Shift+Tab to get to the output, and Escape to leave the terminal. Type help for more.
       </p>
     </>
   );
