@@ -19,6 +19,13 @@ export async function linkProgram(program: SentProgram): Promise<LinkedModule[]>
     : (await loadParser()).link(program, chunkUrl);
 }
 
+/**
+ * The chapters' driver has dozens of modules, which readers can't edit, and which have no top-level state.
+ * Each keeps its URL, so that a reused worker doesn't load them again after every keystroke.
+ */
+const STATELESS_FOLDER = 'content/cells/cluster/compact/';
+const statelessUrls = new Map<string, string>();
+
 export async function createProgramUrls(
   modules: readonly LinkedModule[],
   { fork, rewound }: RunHistory,
@@ -32,7 +39,9 @@ export async function createProgramUrls(
     let url = '';
     for (const module of linked) {
       const js = relink(module, (target) => urls.get(target));
-      url = programFileUrl(`${js}\n//# sourceURL=${CELL_SCHEME}${module.file}`);
+      const script = `${js}\n//# sourceURL=${CELL_SCHEME}${module.file}`;
+      url = statelessUrls.get(script) ?? programFileUrl(script);
+      if (module.file.startsWith(STATELESS_FOLDER)) statelessUrls.set(script, url);
       urls.set(module.file, url);
       files[url] = module.file;
     }
