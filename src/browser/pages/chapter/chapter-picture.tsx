@@ -11,12 +11,13 @@ import { fileNameOf } from '../../widgets/cell/source.ts';
 import type { ChapterPlayback } from './chapter-playback.ts';
 import type { ShownRun } from './chapter-runs.ts';
 
-/** The size of the pictures that the build draws. */
-const STILL_SIZE = { width: 688, height: 340 };
+/** The sizes of the pictures that the build draws. */
+const STILL_SIZES = { wide: { width: 688, height: 340 }, narrow: { width: 380, height: 340 } } as const;
 
 interface Props {
   readonly chapter: ClusterChapter;
   readonly run: ShownRun;
+  readonly stillSize?: keyof typeof STILL_SIZES;
   /** The build leaves out the remaining props. */
   readonly playback?: ChapterPlayback;
   readonly onOpenFile?: (file: ChapterFile) => void;
@@ -67,9 +68,9 @@ const Caption = ({ text }: { readonly text: string }): ComponentChildren =>
   text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : unbroken(part)));
 
 /** Only this component reads the clock, so nothing else renders on each frame. */
-function Stage({ chapter, run: { log, edited }, playback, onOpenFile }: Props): VNode {
+function Stage({ chapter, run: { log, edited }, stillSize = 'wide', playback, onOpenFile }: Props): VNode {
   const stage = useRef<HTMLDivElement>(null);
-  const size = useSize(stage) ?? STILL_SIZE;
+  const size = useSize(stage) ?? STILL_SIZES[stillSize];
   const time = playback?.clock.time.value ?? rowsOf(log).length;
   return (
     <div ref={stage} class="chapter-stage">
