@@ -29,6 +29,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'workbench',
     'links',
     'small',
+    'chapter',
     'lab',
     'service-check',
     'why',
