@@ -1,5 +1,5 @@
 /**
- * Checks that a step's program gives the same result in a WebContainer as in the sandbox, whether the page
+ * Checks that a chapter's or a step's program gives the same result in a WebContainer as in the sandbox, whether the page
  * switches automatically or the reader chooses it.
  */
 import { devices, type Locator, type Page } from '@playwright/test';
@@ -7,10 +7,11 @@ import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
 import { unpackParts } from '../../src/cli/site/unpack-parts.ts';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
 import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { isSoak } from '../soak.ts';
-import { cell, codeOf, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
+import { cell, codeOf, openEditor, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, holdBack, readThrough, test, waitForPrefetches } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
@@ -186,6 +187,54 @@ test('step 7: Run switches to the WebContainer, and the terminal’s cluster sur
   await page.waitForFunction(() => document.store?.runtimes.automatic.peek() === 'failed');
   await kubectl(page, 'get pods --show-labels');
   await expect(page.locator('#terminal')).toContainText('shift=late,team=night');
+  await closeAfterPage(page, standIn);
+});
+
+test('chapter 3: the first edit starts a WebContainer, and the first Run uses it, but never waits for it', async ({
+  page,
+}) => {
+  const standIn = await serveStandIn();
+  await setWebContainerOrigin(page, standIn.origin);
+  await page.goto(`${site.url}3-handoff/`);
+  const [card, log, picture] = [cell(page, CHAPTERS_KEY), page.locator('#log'), page.locator('#picture')];
+  const typeAfter = async (file: string, line: string, text: string): Promise<void> => {
+    await card.getByRole('tab', { name: file }).click();
+    await openEditor(card);
+    await card.locator('.cm-line', { hasText: line }).click();
+    await page.keyboard.press('End');
+    await page.keyboard.insertText(text);
+  };
+  await readThrough(page);
+  await log.locator('input').fill('kubectl run shop --image nginx');
+  await page.keyboard.press('Enter');
+  await expect(log).toContainText('pod/shop created');
+  await expectMenuText(card, 'Your first edit or Run starts a WebContainer');
+
+  await typeAfter('admission.ts', '...pod.metadata', " pod.metadata.labels.home = 'node-2';");
+  await expectMenuText(card, 'has passed the test');
+  await typeAfter('scheduler.ts', 'let points', ' if (node.name === pod.metadata.labels.home) points += 50;');
+  await expect(picture.locator('.close-up-caption')).toContainText(/With your .*node-2/);
+  await expect(log).toContainText('nginx → node-2');
+  await expect(menuOf(card)).toHaveText('Ran in a Web Worker');
+  const readResult = (): Promise<unknown> =>
+    Promise.all([
+      card.evaluate(({ cell }: CellElement) => JSON.stringify(cell.runs.result.peek()?.outputs)),
+      log.textContent(),
+      picture.textContent(),
+    ]);
+  const inWorker = await readResult();
+  await expectRunIn(card, 'WebContainer');
+  await expect.poll(readResult).toEqual(inWorker);
+
+  await test.step('if the service is unreachable, Run answers while the boot is still pending', async () => {
+    await holdBack(page, /\/headless\?/);
+    await page.reload();
+    await expectMenuText(card, 'Your first edit or Run starts a WebContainer');
+    await typeAfter('scheduler.ts', 'let points', ' points++;');
+    await expectRunIn(card, 'Web Worker');
+    await expect(log).toContainText('nginx → node-2');
+    await expectMenuText(card, 'is starting in the background');
+  });
   await closeAfterPage(page, standIn);
 });
 

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { type Middleware, serve } from '../../src/cli/site/site-server.ts';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
 import { cell, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { createCopyTests } from './copy-journey.ts';
@@ -30,7 +31,7 @@ test.beforeAll(async ({ browser }) => {
   await page.goto(`${site}3-handoff/`);
   await page.mouse.wheel(0, 100);
   await readThrough(page);
-  const card = page.locator('one-pod-cell').first();
+  const card = cell(page, CHAPTERS_KEY);
   await openEditor(card);
   await page.keyboard.press('End');
   await page.keyboard.type(' ');
@@ -38,7 +39,6 @@ test.beforeAll(async ({ browser }) => {
   await waitForPrefetches(page);
   await expect(page.locator('[data-offline]')).toHaveText('Not saved for offline');
   requestsBeforeSaving = [...requests];
-  await card.getByRole('button', { name: /^Reset/ }).click();
 
   await page.locator('.contents-menu summary').click();
   await page.getByRole('button', { name: /^Save the book for offline \(\d+\.\d MB\)$/ }).click();

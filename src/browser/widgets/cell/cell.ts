@@ -29,8 +29,8 @@ interface CellOptions {
   readonly step?: number;
   /** An existing draft to use, for a page that needs the text before the card is created. */
   readonly draft?: Draft;
-  /** Called after each edit that changes the text. Opening saved work or a link isn't an edit. */
-  readonly onEdit?: (cell: Cell) => void;
+  /** Called after each edit, with the previous text. Opening saved work or a link isn't an edit. */
+  readonly onEdit?: (cell: Cell, before: string) => void;
 }
 
 export class Cell {
@@ -145,12 +145,12 @@ export class Cell {
 
   #edit(text: string, reason: RevisionReason, from?: Origin): void {
     if (reason !== 'typed') this.tabs.pickRuleIfNewlyUsed(text);
-    const isChange = text !== this.text.peek();
+    const before = this.text.peek();
     this.draft.write(text, reason, from);
     if (this.text.peek() === this.source.original) this.draft.allowRuns();
     this.runs.followsPress = true;
     this.runs.rerunAfterPause();
-    if (isChange) this.#onEdit?.(this);
+    this.#onEdit?.(this, before);
   }
 
   /**

@@ -1,4 +1,6 @@
 /** Decides which cards may use a WebContainer, and when one starts in the background. */
+
+import { withFile } from '../../../../runtime/card-text.ts';
 import { type RuntimeChoice, shouldTryWebContainer } from '../../../state/run/chosen-runtime.ts';
 import type { Cell } from '../cell.ts';
 
@@ -34,6 +36,9 @@ export function bootInBackground(cell: Cell): void {
 }
 
 /** Starts the page's first WebContainer. StackBlitz meters each start, so only Run replaces one that's gone. */
-export function bootOnFirstEdit(cell: Cell): void {
-  if (!cell.store.runtimes.node) bootInBackground(cell);
+export function bootOnFirstEdit(cell: Cell, before: string): void {
+  const { hiddenFile } = cell.source;
+  // A chapter keeps the commands from its prompt in a hidden file. Typing one doesn't change the code.
+  const codeOf = (text: string): string => (hiddenFile ? withFile(text, hiddenFile, '') : text);
+  if (!cell.store.runtimes.node && codeOf(before) !== codeOf(cell.text.peek())) bootInBackground(cell);
 }
