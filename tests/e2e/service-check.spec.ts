@@ -32,7 +32,7 @@ test.describe(() => {
     await setWebContainerOrigin(page, standIn.origin);
     const { report, outcome } = await smokeTest(page, asPublicHost(bare.url));
     expect(report).toContain('added by the service worker');
-    expect(report.match(/^- works: /gm), report).toHaveLength(13);
+    expect(report.match(/^- works: /gm), report).toHaveLength(14);
     expect(report).toMatch(/on the plain path\. The fast path failed: Node\.js exited with code 1/);
     expect(outcome).toBe('passed');
     await closeAfterPage(page, standIn, bare);
@@ -49,7 +49,7 @@ test('a failed check suggests a fix, and the other checks still run', { tag: '@s
   expect(report).toMatch(
     /fails\*\*: A program imports an npm package.*404 Not Found\.\n {2}What to do: Check that/,
   );
-  expect(report.match(/^- works: /gm), report).toHaveLength(12);
+  expect(report.match(/^- works: /gm), report).toHaveLength(13);
   expect(report).toContain('on the fast path');
   expect(outcome).toBe('failed');
   await closeAfterPage(page, standIn);
@@ -62,7 +62,7 @@ test('without the headers or a service worker, the service counts as untried, an
   await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
   const { report, outcome } = await smokeTest(page, bare.url);
   expect(report).toMatch(/two headers that this server doesn’t send.*\n.*the guide “Publish the book”/);
-  expect(report.match(/^- skipped: /gm)).toHaveLength(12);
+  expect(report.match(/^- skipped: /gm)).toHaveLength(13);
   expect(outcome).toBe('untried');
   await page.getByRole('button', { name: 'Copy the result' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(report);

@@ -3,7 +3,13 @@
  * sandbox.
  */
 import { programOfText } from '../card-text.ts';
-import { type CellRuntime, NODE_RUN_TIMEOUT_MS, type Output, type RunOptions } from '../protocol.ts';
+import {
+  type CellRuntime,
+  NODE_RUN_TIMEOUT_MS,
+  type Output,
+  type Program,
+  type RunOptions,
+} from '../protocol.ts';
 
 /**
  * The test program, in three files. Its hook awaits, to check that microtasks finish between tasks, as the
@@ -35,15 +41,18 @@ export async function verifyContainer(container: CellRuntime, sandbox: CellRunti
   await expectSameRun(container, sandbox, PROOF, /Running.*team=web/);
 }
 
-/** Runs a card in both runtimes. Resolves to the number of events, or rejects with the first difference. */
+/**
+ * Runs a program or a card's text in both runtimes. Resolves to the number of events, or rejects with the first
+ * difference.
+ */
 export async function expectSameRun(
   container: CellRuntime,
   sandbox: CellRuntime,
-  card: string,
+  program: Program | string,
   printed: RegExp,
 ): Promise<number> {
-  const actual = await runToEnd(container, card, { isLikeSandbox: true });
-  const expected = await runToEnd(sandbox, card);
+  const actual = await runToEnd(container, program, { isLikeSandbox: true });
+  const expected = await runToEnd(sandbox, program);
   for (const run of [expected, actual]) expectPrinted(run, printed);
   const longer = expected.events.length > actual.events.length ? expected : actual;
   const at = longer.events.findIndex((_event, index) => expected.events[index] !== actual.events[index]);
@@ -61,11 +70,11 @@ interface FinishedRun {
 
 export async function runToEnd(
   runtime: CellRuntime,
-  card: string,
+  program: Program | string,
   options: Partial<RunOptions> = {},
 ): Promise<FinishedRun> {
   const lines: string[] = [];
-  const run = runtime.run(programOfText(card, 'check.ts'), {
+  const run = runtime.run(typeof program === 'string' ? programOfText(program, 'check.ts') : program, {
     timeoutMs: NODE_RUN_TIMEOUT_MS,
     ...options,
     onMessage: (message) => message.type === 'output' && lines.push(textOf(message.output)),

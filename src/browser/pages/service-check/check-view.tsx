@@ -2,6 +2,7 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { createAssetLoader } from '../../../runtime/assets.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 import { fromFileMessage } from '../../../runtime/webcontainer/boot-messages.ts';
 import { webContainerKey } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { copyText } from '../../base/dom/copy-text.ts';
@@ -13,10 +14,11 @@ const marks = { waiting: '○', running: '…', works: '✓', fails: '✗', skip
 
 export function showServiceCheck(element: HTMLElement): void {
   const fromFile = <p>{fromFileMessage} To run the checks, open this page on your published site.</p>;
-  render(location.protocol === 'file:' ? fromFile : <ServiceCheck />, element);
+  const lastChapter: Program = JSON.parse(element.dataset['lastChapter'] ?? '');
+  render(location.protocol === 'file:' ? fromFile : <ServiceCheck lastChapter={lastChapter} />, element);
 }
 
-function ServiceCheck(): VNode {
+function ServiceCheck({ lastChapter }: { readonly lastChapter: Program }): VNode {
   const [stop] = useState(() => new AbortController());
   const [results, setResults] = useState<readonly CheckResult[]>([]);
   const count = (state: CheckResult['state']): number =>
@@ -30,7 +32,12 @@ function ServiceCheck(): VNode {
       ? ['Start over', () => location.reload()]
       : [
           'Run the checks',
-          () => runChecks(createServiceChecks(createAssetLoader(runtimeFolder)), stop.signal, setResults),
+          () =>
+            runChecks(
+              createServiceChecks(createAssetLoader(runtimeFolder), lastChapter),
+              stop.signal,
+              setResults,
+            ),
         ];
   return (
     <>

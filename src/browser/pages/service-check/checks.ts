@@ -5,6 +5,7 @@
 import headline from '../../../../content/cells/prologue/headline.ts?raw';
 import type { LoadAsset } from '../../../runtime/assets.ts';
 import { withFile } from '../../../runtime/card-text.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
 import { withoutImportFolder } from '../../../runtime/scan-code.ts';
 import { findUnsupportedReason } from '../../../runtime/webcontainer/boot-messages.ts';
@@ -44,12 +45,16 @@ const cellFiles = import.meta.glob<string>(
 );
 const REPORT = 'Copy this result into a bug report.';
 
-export function createServiceChecks(load: LoadAsset): readonly ServiceCheckDefinition[] {
+/** @param lastChapter chapter 5's program, with a score that prefers node-2 */
+export function createServiceChecks(
+  load: LoadAsset,
+  lastChapter: Program,
+): readonly ServiceCheckDefinition[] {
   const node = createWebContainer({ load });
   const lab = new LabTerminal(load);
-  const sameAsInSandbox = async (card: string, printed: RegExp): Promise<string> => {
+  const sameAsInSandbox = async (program: Program | string, printed: RegExp): Promise<string> => {
     const sandbox = createSandbox({ load });
-    return `${await expectSameRun(node, sandbox, card, printed).finally(() => sandbox.dispose())} events`;
+    return `${await expectSameRun(node, sandbox, program, printed).finally(() => sandbox.dispose())} events`;
   };
   return [
     {
@@ -94,6 +99,11 @@ export function createServiceChecks(load: LoadAsset): readonly ServiceCheckDefin
         return `${policy} and ${await sameAsInSandbox(buildCardText('score'), /nodes in use/)}`;
       },
       advice: `Build with PUBLIC_DEFAULT_RUNTIME=sandbox, because files or long messages get lost. ${REPORT}`,
+    },
+    {
+      name: 'Chapter 5 runs with an edited score',
+      run: async () => void (await sameAsInSandbox(lastChapter, /nginx → node-2.*Welcome to nginx!/s)),
+      advice: `Build with PUBLIC_DEFAULT_RUNTIME=sandbox, because the chapters may give wrong results. ${REPORT}`,
     },
     {
       name: 'An error names its line',
