@@ -230,7 +230,7 @@ test('chapter 3: the first edit starts a WebContainer, and the first Run uses it
     await holdBack(page, /\/headless\?/);
     await page.reload();
     await expectMenuText(card, 'Your first edit or Run starts a WebContainer');
-    await typeAfter('scheduler.ts', 'let points', ' points++;');
+    await typeAfter('scheduler.ts', 'return points', ' // Edited.');
     await expectRunIn(card, 'Web Worker');
     await expect(log).toContainText('nginx → node-2');
     await expectMenuText(card, 'is starting in the background');
