@@ -21,9 +21,9 @@ export async function bindingCycle(
   state: CycleState,
 ): Promise<void> {
   const { framework, queue, emit, writer, recorder } = context;
-  const failed = async (status: Status): Promise<void> => {
+  const failed = async (status: Status, point?: 'Permit'): Promise<void> => {
     const { handleBindingFailure } = await context.sim.load(() => import('./scheduling-failure.ts'));
-    return handleBindingFailure(context, queued, [pod, node, state], status);
+    return handleBindingFailure(context, queued, [pod, node, state], status, point);
   };
   // region: binding-cycle
   const work = await framework.runPreBindPreFlights(pod, node, state);
@@ -31,7 +31,7 @@ export async function bindingCycle(
   // If binding may take a while, set `nominatedNodeName`, so other components know where the Pod will go.
   if (work || framework.waitingPod(pod.metadata.uid ?? '')) await (await writer()).nominate(pod, node);
   const permit = await framework.waitOnPermit(pod);
-  if (permit) return failed(permit);
+  if (permit) return failed(permit, 'Permit');
   queue.done(pod);
   const preBind = await framework.runPreBind(pod, node, state);
   if (preBind) return failed(preBind);

@@ -142,6 +142,7 @@ export class Scheduler {
         handle: handleOf(schedulerName),
         cache: this.#cache,
         queue: this.#queue,
+        queueChanged: () => this.#queueChanged(),
         writer,
         recorder: new EventRecorder({ sim, client, reportingController: schedulerName, hostname }),
         mayBatch: true,
@@ -416,7 +417,8 @@ export class Scheduler {
       writer,
       recorder: () => context().recorder,
       livePod: (pod) => this.#pods.store.get(objectKey(pod)),
-      waitingPod: (uid) => framework().waitingPod(uid),
+      cancelBinding: (victim) =>
+        this.#contexts.get(schedulerNameOf(victim))?.framework.cancelBinding(victim) ?? false,
       nominatedPods: (nodeName) => this.#queue.nominatedPods(nodeName),
       activate: (pod) => {
         this.#queue.activate([pod]);
@@ -435,13 +437,16 @@ export class Scheduler {
       sleep: (span) => sim.timer(span),
       // Not an arrow function: what-if.ts copies this method to another object, which must become `this`.
       async volumeBinder(bindTimeoutSeconds) {
-        return new ClaimBinder({ ...this, sleep: (span) => sim.sleep(span) }, bindTimeoutSeconds);
+        return new ClaimBinder({ ...this, sleep: (span) => sim.sleep(span) }, bindTimeoutSeconds, (pod) =>
+          framework().cancellationOf(pod),
+        );
       },
       runFilters: (pod, node, state) => framework().runFiltersWithNominatedPods(pod, node, state),
       runAddPod: (pod, added, node, state) => framework().runAddPod(pod, added, node, state),
       runRemovePod: (pod, removed, node, state) => framework().runRemovePod(pod, removed, node, state),
       nominatedPods: (nodeName) => this.#queue.nominatedPods(nodeName),
-      waitingPod: (uid) => framework().waitingPod(uid),
+      waitingPod: (uid) =>
+        [...this.#contexts.values()].map((each) => each.framework.waitingPod(uid)).find(Boolean),
       callExtenders: (pod, candidates) => this.#extenders?.preempt(pod, candidates, context()),
       preempt: (preemptor, victims, nodeName) => preemption.start(preemptor, victims, nodeName),
       isPreempting: (uid) => preemption.isRunning(uid),

@@ -37,6 +37,8 @@ export interface SearchContext {
 /** What a whole scheduling cycle needs, including the binding. */
 export interface SchedulingContext extends SearchContext {
   readonly queue: SchedulingQueue;
+  /** Wakes the scheduling loop and starts its retry timers. Call it after changing the queue from another process. */
+  queueChanged(): void;
   readonly handle: Handle;
   /** Loads the status writer, which most simulations never need. */
   writer(): Promise<StatusWriter>;

@@ -35,19 +35,31 @@ export async function handlePlacementRejection(
   await handleSchedulingFailure(context, queued, singleNodeFailure(status, placement[1]));
 }
 
-/** Handles a failed binding. The room that the Pod had reserved may now help other Pods. */
+/**
+ * Handles a failed binding cycle. The room that the Pod had reserved may now help other Pods.
+ * @param point `Permit` if the Pod was still waiting for a Permit plugin.
+ */
 export async function handleBindingFailure(
   context: SchedulingContext,
   queued: QueuedPodInfo,
   placement: Placement,
   status: Status,
+  point?: 'Permit',
 ): Promise<void> {
   const [pod, node] = placement;
+  const offerRoom = (): void => {
+    const isOther = (other: ReadonlyPod): boolean => other.metadata.uid !== pod.metadata.uid;
+    context.queue.moveAll({ resource: 'AssignedPod', action: 'Delete' }, pod, undefined, isOther);
+    context.queueChanged();
+  };
   await release(context, placement);
-  const mayUseRoom = (other: ReadonlyPod): boolean =>
-    !status.rejected || other.metadata.uid !== pod.metadata.uid;
-  context.queue.moveAll({ resource: 'AssignedPod', action: 'Delete' }, pod, undefined, mayUseRoom);
-  await handleSchedulingFailure(context, queued, singleNodeFailure(status, node));
+  if (!status.rejected) offerRoom();
+  // After Permit, a rejection has no diagnosis, so the Pod waits for its whole back-off, as after an error.
+  const failure: Failure = point === 'Permit' ? singleNodeFailure(status, node) : [status, undefined, ''];
+  await handleSchedulingFailure(context, queued, failure);
+  // A rejected Pod is requeued first. Otherwise, the room that it freed would count as a reason to retry it.
+  if (status.rejected) offerRoom();
+  else context.queueChanged();
 }
 
 /** Runs Unreserve, and removes the assumed Pod from the cache. */
@@ -97,9 +109,9 @@ function singleNodeFailure(status: Status, node: string): Failure {
 
 /** The trace event for a failed cycle. */
 export function cycleFailedEvent(pod: ReadonlyPod, [status, diagnosis]: Failure): EventData['cycle.failed'] {
-  // The trace also names a plugin that failed with an error, although the queue doesn't track that plugin.
+  // The trace also names a plugin that the queue doesn't track, such as one that rejected the Pod in PreBind.
   const named = new Set(diagnosis?.unschedulablePlugins);
-  if (!status.rejected && status.plugin !== '') named.add(status.plugin);
+  if (status.plugin !== '') named.add(status.plugin);
   const plugins = [...named].sort();
   return {
     pod: objectKey(pod),
@@ -135,6 +147,8 @@ export async function handleSchedulingFailure(
   } else queue.done(tried);
   const pod = isStillPending ? live : tried;
   if (nominatedNodeName !== undefined) queue.nominate(pod, nominatedNodeName);
+  // If every Bind plugin skipped the Pod, there's no error to report.
+  if (status.code === 'Skip') return;
   const note = truncateNote(status.message);
   recorder.event(pod, undefined, 'Warning', 'FailedScheduling', 'Scheduling', note);
   await (await writer()).markUnscheduled(pod, reasonOf(status), status.message, nominatedNodeName);

@@ -71,6 +71,8 @@ export class Framework {
   #filters!: readonly FilterStep[];
   readonly #byPoint = new Map<keyof AnyPlugin, readonly AnyPlugin[]>();
   readonly #waiting = new Map<string, PermitWait>();
+  /** The uids of the Pods in PreBind. The value is an error once preemption has canceled the Pod's binding. */
+  readonly #inPreBind = new Map<string, PluginStatus>();
   readonly #snapshot: Snapshot | undefined;
   #order: PluginOrder | undefined;
   #signers: readonly Having<'signPod'>[] | 'none' | undefined;
@@ -568,13 +570,32 @@ export class Framework {
     return skipped.size < plugins.length;
   }
 
+  /** Runs the PreBind plugins. If the binding is canceled meanwhile, it fails once the plugins have returned. */
   async runPreBind(pod: ReadonlyPod, nodeName: string, state: CycleState): Promise<PluginStatus> {
-    for (const plugin of this.#at('preBind')) {
-      if (state.skippedPreBindPlugins.has(plugin.name)) continue;
-      const status = await this.#run(plugin.name, 'preBind', () => plugin.preBind(pod, nodeName, state));
-      if (status) return rejectionOrFailure('PreBind', plugin.name, status);
+    const { uid = '' } = pod.metadata;
+    this.#inPreBind.set(uid, undefined);
+    try {
+      for (const plugin of this.#at('preBind')) {
+        if (state.skippedPreBindPlugins.has(plugin.name)) continue;
+        const status = await this.#run(plugin.name, 'preBind', () => plugin.preBind(pod, nodeName, state));
+        if (status) return rejectionOrFailure('PreBind', plugin.name, status);
+      }
+      return this.cancellationOf(pod);
+    } finally {
+      this.#inPreBind.delete(uid);
     }
-    return undefined;
+  }
+
+  /** Cancels a preempted Pod's binding. Returns false unless the Pod is waiting in Permit or is in PreBind. */
+  cancelBinding({ metadata: { uid = '' } }: ReadonlyPod): boolean {
+    if (!this.#inPreBind.has(uid)) return this.#waiting.get(uid)?.preempt() ?? false;
+    this.#inPreBind.set(uid, Status.error('preempted by DefaultPreemption'));
+    return true;
+  }
+
+  /** Returns an error if the Pod is in PreBind, and its binding has been canceled. */
+  cancellationOf(pod: ReadonlyPod): PluginStatus {
+    return this.#inPreBind.get(pod.metadata.uid ?? '');
   }
 
   /** Runs the Bind plugins until one handles the Pod. The result has that plugin's name, for the trace. */

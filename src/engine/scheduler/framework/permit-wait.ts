@@ -38,8 +38,14 @@ export class PermitWait {
   }
 
   reject(plugin: string, message: string): void {
-    for (const cancel of this.#pending.values()) cancel();
     this.#settle(Status.unschedulable(message).withPlugin(plugin));
+  }
+
+  /** Ends the wait with an error, so the Pod is retried after its back-off. False if the wait is already over. */
+  preempt(): boolean {
+    if (this.#verdict) return false;
+    this.#settle(Status.error('waiting on permit for pod: preempted'));
+    return true;
   }
 
   settled(): Promise<Status | undefined> {
@@ -52,6 +58,7 @@ export class PermitWait {
   }
 
   #settle(status: Status | undefined): void {
+    for (const cancel of this.#pending.values()) cancel();
     this.#verdict ??= { status };
     this.#wake?.();
   }

@@ -4,7 +4,6 @@
 import type { ApiClient } from '../../api/client/client.ts';
 import { objectKey } from '../../api/object.ts';
 import { StatusError } from '../../api/status.ts';
-import type { WaitingPod } from '../../plugin-api/scheduling/framework.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import type { EventRecorder } from '../event-recorder.ts';
@@ -15,7 +14,8 @@ export interface ExecutorOptions {
   readonly client: ApiClient;
   recorder(): EventRecorder;
   writer(): Promise<StatusWriter>;
-  waitingPod(uid: string): WaitingPod | undefined;
+  /** Sends a victim that isn't bound yet back to the queue. Returns false if it's too late for that. */
+  cancelBinding(victim: ReadonlyPod): boolean;
   nominatedPods(nodeName: string): readonly ReadonlyPod[];
 }
 
@@ -46,12 +46,11 @@ export async function preemptAll(attempt: Attempt, victims: readonly ReadonlyPod
   return preempt(attempt, last);
 }
 
-/** Deletes a victim, or requeues it if it's still waiting in Permit. Returns false if that fails. */
+/** Deletes a victim, or requeues it if it's still in Permit or PreBind. Returns false if that fails. */
 async function preempt(attempt: Attempt, victim: ReadonlyPod): Promise<boolean> {
-  const { client, recorder, waitingPod, preemptor, nodeName } = attempt;
-  const waiting = waitingPod(victim.metadata.uid ?? '');
-  if (waiting) waiting.reject('DefaultPreemption', 'preempted');
-  else {
+  const { client, recorder, cancelBinding, preemptor, nodeName } = attempt;
+  const isCanceled = cancelBinding(victim);
+  if (!isCanceled) {
     const writer = await attempt.writer();
     const { namespace, name } = victim.metadata;
     const condition = {
@@ -69,7 +68,7 @@ async function preempt(attempt: Attempt, victim: ReadonlyPod): Promise<boolean> 
       return error.status.code === 404;
     }
   }
-  const where = waiting ? ' (in kube-scheduler memory).' : '';
+  const where = isCanceled ? ' (in kube-scheduler memory).' : '';
   const note = `Preempted by pod ${preemptor.metadata.uid} on node ${nodeName}${where}`;
   recorder().event(victim, preemptor, 'Normal', 'Preempted', 'Preempting', note);
   return true;

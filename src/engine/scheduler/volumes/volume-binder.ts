@@ -45,13 +45,18 @@ const reasonVolumeMissing = 'node(s) unavailable due to one or more pvc(s) bound
 const noProvisioner = 'kubernetes.io/no-provisioner';
 const POLL_MICROS = seconds(1);
 
+/** Returns an error if preemption has canceled the Pod's binding, which ends the wait for its volumes. */
+type CancellationOf = (pod: ReadonlyPod) => Status | undefined;
+
 export class ClaimBinder implements VolumeBinderInterface {
   readonly #handle: Handle;
   readonly #timeoutMicros: number;
+  readonly #cancellationOf: CancellationOf | undefined;
   readonly #volumes = new AssumedObjects<Volume>();
   readonly #claims = new AssumedObjects<Claim>();
 
-  constructor(handle: Handle, bindTimeoutSeconds: number) {
+  constructor(handle: Handle, bindTimeoutSeconds: number, cancellationOf?: CancellationOf) {
+    this.#cancellationOf = cancellationOf;
     this.#handle = handle;
     this.#timeoutMicros = seconds(bindTimeoutSeconds);
   }
@@ -127,7 +132,7 @@ export class ClaimBinder implements VolumeBinderInterface {
     }
     for (let waited = 0; waited < this.#timeoutMicros; waited += POLL_MICROS) {
       await this.#handle.sleep(POLL_MICROS);
-      const state = this.#checkBindings(pod, nodeName, chosen);
+      const state = this.#cancellationOf?.(pod) ?? this.#checkBindings(pod, nodeName, chosen);
       if (state !== 'pending') return state === 'bound' ? undefined : state;
     }
     return bindingError('context deadline exceeded');
