@@ -47,7 +47,7 @@ export async function drain(session: Session): Promise<void> {
       reporting.report(object, 'drained');
     } catch (error) {
       if (!isFailure(error)) throw error;
-      session.stderr += `error: unable to drain node "${name}" due to error: ${error.message}, continuing command...\n`;
+      session.stderr += `error: unable to drain node "${name}" due to error: ${formatError(error)}, continuing command...\n`;
       failed.push({ name, error });
     }
   }
@@ -56,38 +56,39 @@ export async function drain(session: Session): Promise<void> {
   throw new AggregateCommandError(failed.map(({ error }) => error));
 }
 
+/** Formats an error on one line. Like Go, it prints several errors as `[first, second]`. */
+const formatError = (error: Error): string =>
+  error instanceof AggregateCommandError ? `[${error.errors.map(formatError).join(', ')}]` : error.message;
+
 async function drainNode(session: Session, node: string, dryRun: string): Promise<void> {
-  const { flags, environment } = session;
-  const query = {
-    fieldSelector: `spec.nodeName=${node}`,
-    ...omitEmpty({ labelSelector: flags.get('pod-selector') }),
-    limit: flags.get('chunk-size'),
-  };
-  const { items } = await sendGet<KubeList<Pod>>(session, '/api/v1/pods', { query });
-  const pods = await selectPodsToEvict(session, items);
+  const { pods, refusal, warning } = await listPodsToEvict(session, node);
+  if (refusal) throw refusal;
+  if (warning) session.stderr += `Warning: ${warning}\n`;
   if (dryRun === 'client') {
     for (const pod of pods) session.stdout += `evicting pod ${objectKey(pod)} (dry run)\n`;
     return;
   }
-  // kubectl looks up which version of Eviction the server has.
-  if (pods.length > 0 && !flags.on('disable-eviction'))
-    await session.request({ method: 'GET', path: '/api/v1', client: 'discovery', accept: accept.any });
-  const deadline = createWaitDeadline(session, flags.micros('timeout'));
-  const errors: Error[] = [];
-  const evictions = pods.map((pod) =>
-    environment.sim.spawn('kubectl drain', async () => {
-      try {
-        await evict(session, pod, deadline, dryRun === 'server');
-      } catch (error) {
-        if (session.interrupted) return;
-        if (!isFailure(error)) throw error;
-        errors.push(error);
-      }
-    }),
-  );
-  for (const eviction of evictions) await environment.sim.join(eviction);
-  if (session.interrupted) throw new ExitError(INTERRUPTED);
-  if (errors.length > 0) throw aggregate(errors);
+  if (pods.length === 0) return;
+  try {
+    await (session.flags.on('disable-eviction') ? deleteAll : evictAll)(session, pods, dryRun === 'server');
+  } catch (error) {
+    if (isFailure(error) && !session.interrupted) await reportPendingPods(session, node, error);
+    throw error;
+  }
+}
+
+/** Prints the Pods that a failed drain has left on the node. */
+async function reportPendingPods(session: Session, node: string, cause: Error): Promise<void> {
+  try {
+    const { pods, refusal } = await listPodsToEvict(session, node);
+    if (pods.length > 0)
+      session.stderr += `There are pending pods in node "${node}" when an error occurred: ${formatError(cause)}\n`;
+    for (const { metadata } of pods) session.stderr += `pod/${metadata.name}\n`;
+    if (refusal) throw refusal;
+  } catch (error) {
+    if (!isFailure(error)) throw error;
+    session.stderr += `Following errors occurred while getting the list of pods to delete:\n${formatError(error)}`;
+  }
 }
 
 /**
@@ -125,14 +126,26 @@ const obstacles: readonly Obstacle[] = [
   },
 ];
 
-/** The Pods to evict. Throws a CommandError if a Pod blocks the drain. */
-async function selectPodsToEvict(session: Session, pods: readonly Pod[]): Promise<readonly Pod[]> {
+interface PodsToEvict {
+  readonly pods: readonly Pod[];
+  /** The error about the Pods that block the drain, if there are any. */
+  readonly refusal: Error | undefined;
+  readonly warning: string;
+}
+
+async function listPodsToEvict(session: Session, node: string): Promise<PodsToEvict> {
+  const query = {
+    fieldSelector: `spec.nodeName=${node}`,
+    ...omitEmpty({ labelSelector: session.flags.get('pod-selector') }),
+    limit: session.flags.get('chunk-size'),
+  };
+  const { items } = await sendGet<KubeList<Pod>>(session, '/api/v1/pods', { query });
   const refusals = new Map<string, string[]>();
   const warnings = new Map<string, string[]>();
   const note = (notes: Map<string, string[]>, message: string, pod: Pod): void => {
     notes.set(message, [...(notes.get(message) ?? []), objectKey(pod)]);
   };
-  const evictable = pods.filter((pod) => {
+  const pods = items.filter((pod) => {
     if (pod.metadata.annotations?.['kubernetes.io/config.mirror']) return false;
     const matching = hasEnded(pod) ? [] : obstacles.filter((one) => one.is(pod));
     // kubectl stops checking a Pod once it has decided to leave it on the node.
@@ -143,33 +156,60 @@ async function selectPodsToEvict(session: Session, pods: readonly Pod[]): Promis
     if (!refused && last) note(warnings, last.allowed, pod);
     return !refused && !last?.stays;
   });
-  if (refusals.size > 0)
-    throw new CommandError(
-      [...refusals].map(([message, names]) => `cannot delete ${message}: ${names.join(', ')}`).join(', '),
-    );
-  if (warnings.size > 0)
-    session.stderr += `Warning: ${[...warnings].map(([message, names]) => `${message}: ${names.join(', ')}`).join('; ')}\n`;
-  return evictable;
+  const format = (notes: Map<string, string[]>): string[] =>
+    [...notes].map(([message, names]) => `${message}: ${names.join(', ')}`);
+  const refusal = aggregate(format(refusals).map((text) => new CommandError(`cannot delete ${text}`)));
+  return { pods, refusal, warning: format(warnings).join('; ') };
+}
+
+function deleteOptionsOf({ flags }: Session, dry: boolean): object {
+  const grace = flags.int('grace-period');
+  return { ...(grace >= 0 && { gracePeriodSeconds: grace }), ...(dry && { dryRun: ['All'] }) };
+}
+
+/** Deletes the Pods one by one, for `--disable-eviction`. Stops at the first error. */
+async function deleteAll(session: Session, pods: readonly Pod[], dry: boolean): Promise<void> {
+  for (const pod of pods) await ifFound(sendDelete(session, podPath(pod), deleteOptionsOf(session, dry)));
+  const deadline = createWaitDeadline(session, session.flags.micros('timeout'));
+  if (!dry) await waitUntilGone(session, pods, deadline, 'deleted');
+}
+
+/** Evicts all Pods at the same time, and collects the errors. */
+async function evictAll(session: Session, pods: readonly Pod[], dry: boolean): Promise<void> {
+  const { sim } = session.environment;
+  // kubectl looks up which version of Eviction the server has.
+  await session.request({ method: 'GET', path: '/api/v1', client: 'discovery', accept: accept.any });
+  const deadline = createWaitDeadline(session, session.flags.micros('timeout'));
+  const errors: Error[] = [];
+  const evictions = pods.map((pod) =>
+    sim.spawn('kubectl drain', async () => {
+      try {
+        await evict(session, pod, deadline, dry);
+      } catch (error) {
+        if (session.interrupted) return;
+        if (!isFailure(error)) throw error;
+        errors.push(error);
+      }
+    }),
+  );
+  for (const eviction of evictions) await sim.join(eviction);
+  if (session.interrupted) throw new ExitError(INTERRUPTED);
+  if (errors.length > 0) throw aggregate(errors);
 }
 
 async function evict(session: Session, pod: Pod, deadline: WaitDeadline, dry: boolean): Promise<void> {
   const { flags, environment } = session;
   const { name = '', namespace = '' } = pod.metadata;
-  const path = podPath(pod);
-  const grace = flags.int('grace-period');
-  const deleteOptions = { ...(grace >= 0 && { gracePeriodSeconds: grace }), ...(dry && { dryRun: ['All'] }) };
   const eviction = {
     kind: 'Eviction',
     apiVersion: 'policy/v1',
     metadata: { name, namespace },
-    deleteOptions,
+    deleteOptions: deleteOptionsOf(session, dry),
   };
-  const evicts = !flags.on('disable-eviction');
   for (;;) {
-    if (evicts) session.stdout += `evicting pod ${namespace}/${name}${dry ? ' (server dry run)' : ''}\n`;
+    session.stdout += `evicting pod ${namespace}/${name}${dry ? ' (server dry run)' : ''}\n`;
     try {
-      if (evicts) await sendPost(session, `${path}/eviction`, eviction, { accept: accept.any });
-      else await sendDelete(session, path, deleteOptions);
+      await sendPost(session, `${podPath(pod)}/eviction`, eviction, { accept: accept.any });
       break;
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;
@@ -185,22 +225,35 @@ async function evict(session: Session, pod: Pod, deadline: WaitDeadline, dry: bo
       await environment.sim.sleep(RETRY_MICROS);
     }
   }
-  if (dry) return;
-  await untilPodGone(session, pod, deadline);
-  session.stdout += `pod/${name} ${evicts ? 'evicted' : 'deleted'}\n`;
+  if (!dry) await waitUntilGone(session, [pod], deadline, 'evicted');
 }
 
-async function untilPodGone(session: Session, pod: Pod, deadline: WaitDeadline): Promise<void> {
+/** Polls the Pods, and prints a line such as `pod/web evicted` as each one disappears. */
+async function waitUntilGone(
+  session: Session,
+  pods: readonly Pod[],
+  deadline: WaitDeadline,
+  verb: 'evicted' | 'deleted',
+): Promise<void> {
   const { sim } = session.environment;
-  const { name, namespace, uid } = pod.metadata;
+  const pending = new Set(pods);
   for (;;) {
-    const current = await ifFound(sendGet(session, podPath(pod)));
-    if (!current || current.metadata.uid !== uid) return;
-    if (sim.now + POLL_MICROS > deadline.until)
+    for (const pod of pending) {
+      const current = await ifFound(sendGet(session, podPath(pod)));
+      if (current?.metadata.uid === pod.metadata.uid) continue;
+      pending.delete(pod);
+      session.stdout += `pod/${pod.metadata.name} ${verb}\n`;
+    }
+    const [first] = pending;
+    if (!first) return;
+    if (sim.now + POLL_MICROS > deadline.until) {
+      const { name, namespace } = first.metadata;
+      const prefix = `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: `;
       throw deadline.timeoutError(
         `pod ${namespace}/${name} hasn't ended`,
-        `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: context deadline exceeded`,
+        `${verb === 'evicted' ? prefix : ''}context deadline exceeded`,
       );
+    }
     await sim.sleep(POLL_MICROS);
   }
 }
