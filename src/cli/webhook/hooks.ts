@@ -1,10 +1,13 @@
 /** Finds the hooks in a program, and calls them as the book's API server does. */
 import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from '#engine';
 import { deepFreeze } from '../../engine/api/object.ts';
-import { ignoredField } from '../../engine/apiserver/admission/hook-call.ts';
-import { describeIgnoredField } from '../../engine/apiserver/admission/response-advice.ts';
+import { decodeHookResponse, ignoredField } from '../../engine/apiserver/admission/hook-call.ts';
+import {
+  describeIgnoredField,
+  describeUnreadableResponse,
+} from '../../engine/apiserver/admission/response-advice.ts';
 import type { ProgramRun } from '../program.ts';
-import { isObject, isStringList } from '../service/json.ts';
+import { isObject } from '../service/json.ts';
 import { selectExports } from '../service/select-exports.ts';
 import { UserError } from '../user-error.ts';
 
@@ -123,13 +126,15 @@ export async function callHook(
     ...wireRequest,
     userInfo,
   };
-  const response: unknown = await hook.review(deepFreeze(request) as AdmissionRequest<KubeObject>);
-  if (!isResponse(response))
-    throw new UserError(
-      `review returned ${JSON.stringify(response)?.slice(0, 200)}. Return { allowed: true }, or { allowed: false, status: { message: '…' } }. A patch and warnings must be arrays.`,
-    );
+  const answer = await hook.review(deepFreeze(request) as AdmissionRequest<KubeObject>);
+  let response: ReviewResponse;
+  try {
+    response = decodeHookResponse(answer);
+  } catch {
+    throw new UserError(describeUnreadableResponse(answer).slice(0, 400));
+  }
   const { allowed, patch, status, auditAnnotations } = response;
-  const ignored = ignoredField(response);
+  const ignored = ignoredField(answer);
   const warnings = ignored
     ? [...(response.warnings ?? []), `${settings.name}: ${describeIgnoredField(ignored)}`]
     : response.warnings;
@@ -138,10 +143,3 @@ export async function callHook(
   const encoded = Buffer.from(JSON.stringify(patch)).toString('base64');
   return { allowed, patchType: 'JSONPatch', patch: encoded, warnings, auditAnnotations };
 }
-
-const isResponse = (value: unknown): value is ReviewResponse =>
-  isObject(value) &&
-  typeof (value['allowed'] ?? false) === 'boolean' &&
-  Array.isArray(value['patch'] ?? []) &&
-  isObject(value['status'] ?? {}) &&
-  isStringList(value['warnings'] ?? []);

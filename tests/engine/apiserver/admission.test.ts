@@ -363,6 +363,37 @@ describe('hooks', () => {
         'received undecodable patch in webhook response: json: cannot unmarshal object into Go value of type jsonpatch.Patch',
       ),
     ],
+    ...(
+      [
+        [{ status: { message: ['a'] } }, 'array', 'Status.response.status.message of type string'],
+        [{ status: { code: '403' } }, 'string', 'Status.response.status.code of type int32'],
+        [{ status: [] }, 'array', 'AdmissionResponse.response.status of type v1.Status'],
+        [{ warnings: [false] }, 'bool', 'AdmissionResponse.response.warnings of type string'],
+        [
+          { auditAnnotations: { a: 1 } },
+          'number',
+          'AdmissionResponse.response.auditAnnotations of type string',
+        ],
+      ] as const
+    ).map(([response, kind, field]): (typeof failing)[number] => [
+      `returns ${JSON.stringify(response)}`,
+      () => response as never,
+      calling(`failed to call webhook: json: cannot unmarshal ${kind} into Go struct field ${field}`),
+    ]),
+    [
+      'returns `false` as an operation',
+      () => ({ allowed: true, patch: [false] }) as never,
+      calling(
+        'received undecodable patch in webhook response: json: cannot unmarshal bool into Go value of type jsonpatch.Operation',
+      ),
+    ],
+    [
+      'returns a BigInt',
+      () => ({ allowed: true, warnings: [1n] }) as never,
+      calling(
+        'failed to call webhook: an error on the server ("threw a TypeError") has prevented the request from succeeding',
+      ),
+    ],
     [
       'never answers',
       () => new Promise(() => {}),
@@ -388,6 +419,16 @@ describe('hooks', () => {
       expect(ignored.trace.ofKind('admission.failed')[0]?.data.ignored).toBe(true);
     },
   );
+
+  test('a hook’s response is read as JSON, so empty values are skipped and a Date is a string', async () => {
+    const warnings = [undefined, null, '', Number.NaN, 'pin the image', new Date(0)];
+    const review = () => ({ allowed: true, patch: null, status: null, warnings }) as never;
+    const cluster = new Cluster({ admission: { mutating: [{ ...onPods, name: 'a.example.com', review }] } });
+    expect(await cluster.kubectl('run web --image nginx')).toMatchObject({
+      stdout: 'pod/web created\n',
+      stderr: 'Warning: pin the image\nWarning: 1970-01-01T00:00:00.000Z\n',
+    });
+  });
 
   test('a hook that never answers times out after its timeoutSeconds', async () => {
     const hook: MutatingHook = {

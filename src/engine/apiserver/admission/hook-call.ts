@@ -1,11 +1,12 @@
 /** Wraps a custom admission hook as a Webhook. served-webhook.ts calls those that have a server. */
 
 import { jsonKind } from '../../api/go-json/go-decoder.ts';
-import { deepCopy, type KubeObject } from '../../api/object.ts';
+import type { KubeObject } from '../../api/object.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
 import { host } from '../../sim/host.ts';
 import { isLanguageError } from '../../sim/language-errors.ts';
 import type { FieldRead } from '../trace-events.ts';
+import { decodeOperations, decodeResponse } from './decode-response.ts';
 import type {
   AdmissionRequest,
   MutatingHook,
@@ -69,25 +70,29 @@ async function call(
     const url = `https://${hook.name}/?timeout=${timeoutSeconds}s`;
     throw new CallFailed(`failed to call webhook: Post "${url}": context deadline exceeded`);
   }
-  if ('error' in outcome) {
-    const text = thrownText(outcome.error);
-    throw new CallFailed(
-      `failed to call webhook: an error on the server (${JSON.stringify(text)}) has prevented the request from succeeding`,
-      text,
-    );
-  }
-  const error = errorOf(outcome.value);
-  const ignored = error ? undefined : ignoredField(outcome.value as ReviewResponse);
-  if (error || ignored) {
-    const { describeIgnoredField, describeUnreadableResponse } = await sim.load(loadAdvice);
+  if ('error' in outcome) throw serverError(outcome.error);
+  const report = (advice: string): void => {
     host.calls?.blame(hook.name, object);
-    host.readerError(
-      hook.name,
-      new TypeError(ignored ? describeIgnoredField(ignored) : describeUnreadableResponse(outcome.value)),
-    );
+    host.readerError(hook.name, new TypeError(advice));
+  };
+  let response: ReviewResponse;
+  try {
+    response = decodeHookResponse(outcome.value);
+  } catch (error) {
+    report((await sim.load(loadAdvice)).describeUnreadableResponse(outcome.value));
+    throw error instanceof CallFailed ? error : serverError(error);
   }
-  if (error) throw new CallFailed(error);
-  return deepCopy(outcome.value as ReviewResponse);
+  const ignored = ignoredField(outcome.value as ReviewResponse);
+  if (ignored) report((await sim.load(loadAdvice)).describeIgnoredField(ignored));
+  return response;
+}
+
+/** Reads a hook's return value as the JSON that its server would send. Throws if that's unreadable. */
+export function decodeHookResponse(value: unknown): ReviewResponse {
+  // In JSON, `undefined` in a list becomes null, and a Date becomes a string. A cycle or a BigInt throws.
+  const json = JSON.parse(JSON.stringify(value) ?? 'null');
+  const response = decodeResponse(json);
+  return response.allowed ? { ...response, patch: decodeOperations(json.patch) } : response;
 }
 
 const loadAdvice = () => import('./response-advice.ts');
@@ -104,25 +109,13 @@ export const ignoredField = (response: ReviewResponse): string | undefined =>
     (key) => !FIELD.test(key) && (response.allowed || !/^(?:message|reason)$/.test(key)),
   );
 
-/** Describes what's wrong with a hook's response, worded like Go's JSON decoder. */
-function errorOf(value: unknown): string | undefined {
-  if (value === undefined || value === null)
-    return 'received invalid webhook response: webhook response was absent';
-  const unreadable = (what: unknown, field: string, type: string): string =>
-    `failed to call webhook: json: cannot unmarshal ${jsonKind(what)} into Go ${field} of type ${type}`;
-  if (typeof value !== 'object' || Array.isArray(value)) {
-    return unreadable(value, 'struct field AdmissionReview.response', 'v1.AdmissionResponse');
-  }
-  const { allowed, patch, status, warnings } = value as Record<string, unknown>;
-  if (allowed !== undefined && typeof allowed !== 'boolean') {
-    return unreadable(allowed, 'struct field AdmissionResponse.response.allowed', 'bool');
-  }
-  if (typeof (status ?? {}) !== 'object')
-    return unreadable(status, 'struct field AdmissionResponse.response.status', 'v1.Status');
-  if (!Array.isArray(warnings ?? []))
-    return unreadable(warnings, 'struct field AdmissionResponse.response.warnings', '[]string');
-  if (patch === undefined || Array.isArray(patch)) return undefined;
-  return `received undecodable patch in webhook response: json: cannot unmarshal ${jsonKind(patch)} into Go value of type jsonpatch.Patch`;
+/** The failure of a call whose server threw an error, and so answered with a 500. */
+function serverError(error: unknown): CallFailed {
+  const text = thrownText(error);
+  return new CallFailed(
+    `failed to call webhook: an error on the server (${JSON.stringify(text)}) has prevented the request from succeeding`,
+    text,
+  );
 }
 
 function thrownText(error: unknown): string {

@@ -16,6 +16,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { PatchOperation } from '../../api/patch/json-patch.ts';
 import { standInsOf } from '../../sim/stand-ins.ts';
 import { TYPE_META_STRUCT } from '../decoding/wrong-kind.ts';
+import { decodeOperations, decodeResponse, undecodablePatch } from './decode-response.ts';
 import type { ReviewResponse } from './hooks.ts';
 import { CallFailed, TIMEOUT_SECONDS_DEFAULT, type Webhook } from './webhook.ts';
 import type { AdmissionReview, WebhookAnswer, WebhookServer } from './webhook-server.ts';
@@ -111,31 +112,18 @@ export function parseReviewResponse(
   requestVersion: ReviewVersion = V1,
 ): ReviewResponse {
   const review = readAnswer(answer, requestVersion);
-  if (!review.response) return invalid('webhook response was absent');
+  const decoded = decodeResponse(review.response);
   // Go reads null as a field that isn't there.
   const response: Record<string, unknown> = Object.fromEntries(
-    Object.entries(review.response).filter(([, value]) => value !== null),
+    Object.entries(review.response as object).filter(([, value]) => value !== null),
   );
-  const { allowed, patch = '', status, warnings, auditAnnotations } = response;
+  const { patch = '' } = response;
   const isV1 = requestVersion === V1;
   // In v1beta1, the response needn't echo the request's uid, and its patch is always a JSON patch.
   const patchType = isV1 ? response.patchType : patch && 'JSONPatch';
-  const wrongType = (field: string, type: string): never =>
-    fail(
-      `json: cannot unmarshal ${jsonKind(response[field])} into Go struct field AdmissionResponse.response.${field} of type ${type}`,
-    );
-  if (allowed !== undefined && typeof allowed !== 'boolean') wrongType('allowed', 'bool');
-  if (warnings !== undefined && !Array.isArray(warnings)) wrongType('warnings', '[]string');
   if (isV1) checkV1(response, review, uid, mutates);
-  return {
-    allowed: allowed === true,
-    ...(patch !== '' &&
-      mutates &&
-      allowed === true && { patch: decodePatch(String(patch), String(patchType)) }),
-    ...(status !== undefined && { status: status as NonNullable<ReviewResponse['status']> }),
-    ...(Array.isArray(warnings) && { warnings: warnings.map(String) }),
-    ...(auditAnnotations !== undefined && { auditAnnotations: auditAnnotations as Record<string, string> }),
-  };
+  if (patch === '' || !mutates || !decoded.allowed) return decoded;
+  return { ...decoded, patch: decodePatch(String(patch), String(patchType)) };
 }
 
 function checkV1(
@@ -160,22 +148,17 @@ function checkV1(
 
 /** Decodes a response's patch, which is base64-encoded JSON. Throws CallFailed if it's invalid. */
 function decodePatch(base64: string, type: string): readonly PatchOperation[] {
-  const unreadable = (why: string): never => {
-    throw new CallFailed(`received undecodable patch in webhook response: ${why}`);
-  };
-  let patch: unknown;
+  let patch: readonly PatchOperation[];
   try {
     const text = textOrBytes(fromBase64(base64));
     // Use `parseJson` only for its Go-style errors, because it keeps numbers as they were written.
     parseJson(text);
-    patch = JSON.parse(text) ?? [];
+    patch = decodeOperations(JSON.parse(text));
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
-    return unreadable(error.message);
+    throw undecodablePatch(error.message);
   }
-  if (!Array.isArray(patch))
-    return unreadable(`json: cannot unmarshal ${jsonKind(patch)} into Go value of type jsonpatch.Patch`);
   if (patch.length > 0 && type !== 'JSONPatch')
     throw new CallFailed(`unsupported patch type ${goQuote(type)}`);
-  return patch as PatchOperation[];
+  return patch;
 }

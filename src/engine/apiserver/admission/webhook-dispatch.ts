@@ -184,8 +184,8 @@ async function callWebhook(
     context.auditAnnotations[`${hook}/${key}`] = value;
     context.emit('hook.remarked', { hook, message: `${key}: ${value}`, isWarning: false });
   }
-  // Warnings become HTTP headers, which can't contain control characters.
-  for (const message of (response.warnings ?? []).filter((text) => !/\p{Cc}/u.test(text))) {
+  // Warnings become HTTP headers, which can't be empty or contain control characters.
+  for (const message of (response.warnings ?? []).filter((text) => /^\P{Cc}+$/u.test(text))) {
     context.warnings.push(message);
     context.emit('hook.remarked', { hook, message, isWarning: true });
   }
@@ -282,7 +282,7 @@ async function applyPatch(
     before,
     object: changed,
     patch: changes,
-    returned: JSON.parse(JSON.stringify(patch)),
+    returned: deepCopy(patch as PatchOperation[]),
   });
   resource.defaults?.(draft);
   if (deepEqual(draft, changed)) return changed;
