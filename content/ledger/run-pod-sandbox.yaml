@@ -1,4 +1,9 @@
 claims:
+  port-taken:
+    - { cell: steps/run-pod-sandbox.ts, whatIf: Share the node’s network, holds: ['0.0.0.0:80 failed', Address already in use] }
+    - { claim: run-pod-sandbox/host-network }
+  own-ports:
+    - { cell: steps/run-pod-sandbox.ts, whatIf: Give each Pod a network namespace, holds: [10.244.1.2, 10.244.1.3, start worker process] }
   host-network:
     - { source: pkg/kubelet/kuberuntime/util/util.go, function: NetworkNamespaceForPod }
   pause-c:
@@ -43,6 +48,9 @@ claims:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go, function: kubeGenericRuntimeManager.computePodActions }
     - { source: internal/cri/server/sandbox_stop.go, function: criService.stopPodSandbox, project: containerd }
   needs-a-process:
+    - { source: internal/lib/sandbox/sandbox_linux.go, function: Sandbox.NeedsInfra, project: CRI-O }
+    - { source: internal/config/nsmgr/nsmgr_linux.go, function: NamespaceManager.NewPodNamespaces, project: CRI-O }
+    - { source: internal/cri/server/podsandbox/sandbox_run.go, function: Controller.Start, project: containerd }
     - { source: pkg/kubelet/kuberuntime/util/util.go, function: PidNamespaceForPod }
     - { source: build/pause/linux/pause.c, function: sigreap }
     - { claim: run-pod-sandbox/mounted }
@@ -61,8 +69,7 @@ waived:
     - It's called pause
     - When nginx starts
   direction:
+    - Suppose that two nginx Pods
     - To get its process ID
     - On kind, each node
     - The last command lists
-  comparison:
-    - The answer starts with

@@ -17,7 +17,8 @@ export const releases = {
   containerd: 'https://github.com/containerd/containerd/tree/v2.1.9/',
   runc: 'https://github.com/opencontainers/runc/tree/v1.3.6/',
   'CNI plugins': 'https://github.com/containernetworking/plugins/tree/v1.9.1/',
-  // The recordings don't include CoreDNS or the Gateway API, so these are the releases whose source we read.
+  // The recordings don't include the following projects, so these are the releases whose source we read.
+  'CRI-O': 'https://github.com/cri-o/cri-o/tree/v1.34.0/',
   CoreDNS: 'https://github.com/coredns/coredns/tree/v1.14.7/',
   'Gateway API': 'https://github.com/kubernetes-sigs/gateway-api/tree/v1.3.0/',
 } as const;

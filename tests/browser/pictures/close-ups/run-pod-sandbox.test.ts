@@ -13,6 +13,18 @@ test('nginx shares three of pause’s namespaces, unless the Pod asks for someth
   expect(facts.sandbox).toMatchObject({ address: '172.18.0.3' });
 });
 
+test('a second nginx fails on the node’s network, and runs in its own network namespace', async () => {
+  const shared = await play(closeUp, { hasSecondPod: true, hostNetwork: true });
+  expect(shared.caption).toBe('nginx-2 exits, because nginx already has its port.');
+  expect(shared.text).toContain('node-1’s network 172.18.0.3');
+  expect(shared.text).toContain('Address already in use');
+  expect(shared.at('Second').text).not.toContain('Address already in use');
+  const apart = await play(closeUp, { hasSecondPod: true });
+  expect(apart.caption).toContain('Both Pods run');
+  expect(apart.table).toEqual(['Pod | Address', 'nginx | 10.244.1.2', 'nginx-2 | 10.244.1.3']);
+  expect((await play(closeUp, { hasSecondPod: true, victim: 'pause' })).stops).toContain('Again');
+});
+
 test('the sandbox survives when nginx is killed, but is replaced when pause is killed', async () => {
   const restarted = await play(closeUp, { victim: 'nginx' });
   expect(restarted.caption).toBe(

@@ -24,10 +24,12 @@ export const closeUp: CloseUp<Facts> = {
   canBeTall: true,
   description:
     'On the node, the sandbox is a stack of trays, one for each Linux namespace that the Pod shares. A file holds the network’s tray open, and pause holds the others. The containers sit next to pause.',
-  table: ({ sandbox, error }) =>
-    error
-      ? undefined
-      : [['Namespace', 'Belongs to'], ...sandbox.namespaces.map(({ type, owner }) => [type, owners[owner]])],
+  table({ sandbox, error, pair }) {
+    if (error) return undefined;
+    return pair
+      ? [['Pod', 'Address'], ...pair.names.map((name, at) => [name, pair.addresses[at] ?? ''])]
+      : [['Namespace', 'Belongs to'], ...sandbox.namespaces.map(({ type, owner }) => [type, owners[owner]])];
+  },
   Controls: () => (
     <>
       <Choice setting="victim" label="kill" options={victims} />

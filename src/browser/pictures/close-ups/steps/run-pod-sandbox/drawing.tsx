@@ -26,6 +26,7 @@ import { Seat } from '../node/seat.tsx';
 import { Kubelet, NodeStage, Runtime, Trays } from '../node/stage.tsx';
 import { type Facts, hasExited, hasNoProcesses, namespacesOwnedBy, type Sandbox } from './facts.ts';
 import { Holders } from './holders.tsx';
+import { PairDrawing } from './pair-drawing.tsx';
 
 const SNORE = 'M0 0h7l-7 8h7m5-20h10l-10 11h10';
 const tall: NodeCamera = { origin: [8, 200], zoom: 1.3 };
@@ -72,6 +73,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { facts, time, progress, width, height } = props;
   const { backdrop, isDeleted } = facts;
   const camera = pickForSize(props, { tall, wide, narrow });
+  if (facts.pair) return <PairDrawing {...props} pair={facts.pair} camera={camera} />;
   const moment = momentOf(props);
   const { sandbox, network, pause, joined, exited, restarted } = moment;
   const closed = hasNoProcesses(sandbox) ? eased(exited, 0.6, 1) : 0;

@@ -15,6 +15,7 @@ import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
+import { type Pair, readPair } from './pair.ts';
 
 /** Whose namespace the processes are in: the node's, one for the whole Pod, or one each. */
 export type NamespaceOwner = 'node' | 'pod' | 'process';
@@ -48,6 +49,8 @@ export interface Facts {
   readonly sandbox: Sandbox;
   readonly previous?: Sandbox;
   readonly isDeleted: boolean;
+  /** The Pod and a copy of it on the same node. If it's set, the picture compares their networks instead. */
+  readonly pair?: Pair;
   /** The end of containerd's error message, if it never managed to create a sandbox. */
   readonly error?: string;
 }
@@ -73,10 +76,12 @@ export function read(run: Run, pod: string): Facts | undefined {
   const [sandbox, previous] = calls.flatMap((call) => readSandbox(run, pod, call) ?? []).reverse();
   const error = sandbox ? undefined : allCalls.findLast(({ answer }) => answer)?.answer?.error;
   if (!sandbox && !error) return undefined;
+  const pair = sandbox?.isReady && !previous && readPair(run, pod);
   return {
     backdrop: readBackdrop(run, pod),
     sandbox: sandbox ?? NO_SANDBOX,
     isDeleted: wasDeleted(run, pod),
+    ...(pair && { pair }),
     ...(previous && { previous }),
     ...(error && { error: causeIn(error) }),
   };

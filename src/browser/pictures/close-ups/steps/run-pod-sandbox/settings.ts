@@ -33,8 +33,16 @@ const victim: Place = {
   },
 };
 
+const SECOND_POD = `await cluster.create({
+  ...cluster.pod('nginx')!, // The same spec, and the same node
+  metadata: { name: 'nginx-2' },
+});
+await cluster.sleep('8s');
+display(await cluster.kubectl('logs nginx-2 --tail 3'));`;
+
 export const settings: Places = {
   victim,
+  hasSecondPod: lines(SECOND_POD, position),
   restartPolicy: field('pod.yaml', 'spec.restartPolicy', { absent: 'Always' }),
   hostNetwork: field('pod.yaml', 'spec.hostNetwork', { absent: false }),
   shareProcessNamespace: field('pod.yaml', 'spec.shareProcessNamespace', { absent: false }),

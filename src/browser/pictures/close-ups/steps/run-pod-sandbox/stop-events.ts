@@ -3,7 +3,13 @@ import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run
 import { later, type StopEvents } from '../../stop-events.ts';
 import type { Facts } from './facts.ts';
 
-export function findStopEvents(run: Run, pod: string, { sandbox, previous, error }: Facts): StopEvents {
+export function findStopEvents(run: Run, pod: string, { sandbox, previous, error, pair }: Facts): StopEvents {
+  if (pair)
+    return {
+      First: later({ id: pair.starts[0] }),
+      Second: later({ id: pair.starts[1] }),
+      Result: later(run.events.at(-1)),
+    };
   const allCalls = criCallsFor(run, pod, 'RunPodSandbox');
   if (error) return { Request: allCalls[0]?.called, Error: run.events.at(-1) };
   const calls = allCalls.filter(({ answer }) => answer?.response);

@@ -11,8 +11,10 @@ import {
   namespacesOwnedBy,
   type Sandbox,
 } from './facts.ts';
+import type { Pair } from './pair.ts';
 
 export function stops(facts: Facts): Stop[] {
+  if (facts.pair) return pairStops(facts.pair, facts);
   const first = facts.previous ?? facts.sandbox;
   const { containers, namespaces } = first;
   const joiners =
@@ -64,6 +66,25 @@ export function stops(facts: Facts): Stop[] {
       seconds: 1.2,
     },
     ...laterStops(facts),
+  ];
+}
+
+function pairStops(
+  { names: [first, second], addresses, hasCopyFailed, portError }: Pair,
+  facts: Facts,
+): Stop[] {
+  const isShared = !hasOwnNetwork(facts.sandbox);
+  const network = isShared ? `on ${facts.backdrop.node}’s network` : 'in a network namespace of its own';
+  const failure = portError
+    ? `${second} exits, because ${first} already has its port.`
+    : `${second} exits, and ${first} keeps running.`;
+  const success = isShared
+    ? `Both Pods run ${network}.`
+    : 'Both Pods run, each with its own address and its own ports.';
+  return [
+    { name: 'First', caption: `${first} runs ${network}.`, shows: addresses[0] },
+    { name: 'Second', caption: `${second} starts ${network}, too.`, shows: addresses[1], seconds: 1.2 },
+    { name: 'Result', caption: hasCopyFailed ? failure : success, shows: hasCopyFailed, seconds: 1.2 },
   ];
 }
 
