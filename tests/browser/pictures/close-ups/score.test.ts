@@ -12,7 +12,9 @@ test('by default, node-1 wins by 3 points because it has more free resources', a
   expect(at('Taint').text).toMatch(
     /node-2 \(ssd\) 1 CPU (No taint \+100 ){3}300 node-3 \(hdd\) soft taint 0 /,
   );
-  expect(at('Room').text).toMatch(/2 CPUs, 95% free .* 1 CPU, 90% free/);
+  expect(at('Room').text).toMatch(
+    /2 CPUs 95% CPU left 99% memory left .* 1 CPU 90% CPU left 98% memory left/,
+  );
   expect(caption).toBe('node-1 wins by 3 points, because more of its CPU and memory stay free.');
 });
 

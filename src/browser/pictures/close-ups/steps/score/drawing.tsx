@@ -14,16 +14,16 @@ import { buildBricks, buildPlaceholderBricks, sumOf } from './bricks.ts';
 import type { Facts, ScoredNode, ScorePluginFacts } from './facts.ts';
 import { stopNameOf, toneOf } from './stops.tsx';
 
-const FLOOR = HEIGHT - 50;
+const FLOOR = HEIGHT - 82;
 const TOP = 20;
 /** The y of the lowest plugin. The others are stacked above it, in the order of their bricks. */
 const FIRST_PLUGIN_Y = 164;
 /** The maximum height of a stack. The scale only shrinks if a total exceeds `POINTS_THAT_FIT`. */
-const MAX_STACK_HEIGHT = 225;
+const MAX_STACK_HEIGHT = 195;
 const TOWER_SCALE = 0.75;
 const POINTS_THAT_FIT = 500;
 
-const OUTLINE_HEIGHT = 180;
+const OUTLINE_HEIGHT = 156;
 /** The color of text on a brick. Its contrast is over 5:1 on the darkest brick, in both color schemes. */
 const BRICK_TEXT_COLOR = '#020a09';
 
@@ -47,16 +47,13 @@ function formatNodeTitle({ name, disk }: ScoredNode, width: number): string {
   return disk && widthOf(both) < width - 20 ? both : name;
 }
 
-/**
- * Returns a node's note: "soft taint" (PreferNoSchedule), or its CPUs and, with `showsFree`, how much is
- * free.
- */
-function formatNodeNote({ isTainted, cpu, free }: ScoredNode, showsFree: boolean, width: number): string {
-  if (isTainted) return 'soft taint';
-  const size = `${cpu} ${cpu === '1' ? 'CPU' : 'CPUs'}`;
-  if (!showsFree) return size;
-  return width > 110 ? `${size}, ${free}% free` : `${free}% free`;
-}
+/** Returns a node's note: "soft taint" (PreferNoSchedule), or else its CPUs. */
+const formatNodeNote = ({ isTainted, cpu }: ScoredNode): string =>
+  isTainted ? 'soft taint' : `${cpu} ${cpu === '1' ? 'CPU' : 'CPUs'}`;
+
+/** Returns two lines with the shares of a node's CPU and memory that the Pod would leave free. */
+const formatFreeShares = ({ free, freeMemory }: ScoredNode, width: number): string[] =>
+  width > 110 ? [`${free}% CPU left`, `${freeMemory}% memory left`] : [`${free}% CPU`, `${freeMemory}% RAM`];
 
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const { plugins, nodes, winner, failure, moreNodes } = facts;
@@ -73,7 +70,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
     nodeX(Math.max(0, best)),
     FLOOR - sumOf(stacks[best]?.map(({ height }) => height) ?? []),
   ];
-  const tower: Spot = [left / 2, FLOOR + 4];
+  const tower: Spot = [left / 2, HEIGHT - 46];
   const roof: Spot = [tower[0], tower[1] - 66 * TOWER_SCALE];
 
   return (
@@ -115,9 +112,16 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                   width={brickWidth + 8}
                   tone={index === best && won > 0.9 ? 'good' : 'quiet'}
                 >
-                  {formatNodeNote(node, progress('Room') > 0, brickWidth)}
+                  {formatNodeNote(node)}
                 </Machine>
               </Part>
+            </At>
+            <At spot={[nodeX(index), FLOOR + 57]} opacity={eased(progress('Room'), 0, 0.3)}>
+              {formatFreeShares(node, brickWidth).map((line, row) => (
+                <Text key={line} y={16 * row}>
+                  {line}
+                </Text>
+              ))}
             </At>
             <At spot={[nodeX(index), FLOOR]} opacity={1 - eased(time, 0.2, 0.6)}>
               <UpcomingStack node={node} facts={facts} width={brickWidth} />

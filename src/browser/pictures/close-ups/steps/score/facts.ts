@@ -1,10 +1,12 @@
 /** Reads the scheduler's scoring from a trace: each node's points from each plugin, and the winner. */
 import type { Node, Pod } from '#engine';
+import { quantityMillis, quantityValue } from '../../../../../engine/api/quantities.ts';
+import { scoredPodRequests } from '../../../../../engine/plugin-api/scheduling/pod-requests.ts';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { isControlPlaneTaint } from '../../../../../explain/why/messages/refusals.ts';
-import { allocatableCpuOf, cpuRequestOf, podsBefore } from '../scheduling/cpu.ts';
+import { podsBefore } from '../scheduling/cpu.ts';
 import type { DayFacts } from '../scheduling/day/facts.ts';
 import { readScoreEffect, type ScoreEffect } from '../scheduling/effect.ts';
 
@@ -22,6 +24,8 @@ export interface ScoredNode {
   readonly cpu: string;
   /** The percentage of the node's CPU that would stay free with the Pod, as NodeResourcesFit counts it. */
   readonly free: number;
+  /** The percentage of the node's memory that would stay free with the Pod. */
+  readonly freeMemory: number;
   readonly isTainted: boolean;
   /** The value of the node's label `disk`, or '' if it has none. */
   readonly disk: string;
@@ -97,15 +101,14 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
     .map(({ name, index, total }): ScoredNode => {
       const node = objects.find(({ metadata }) => metadata.name === name);
+      const podsOnNode = pods.filter((each) => each === scoredPod || each.spec.nodeName === name);
       return {
         name,
         total,
         points: plugins.map(({ normalized }) => normalized[index] ?? 0),
         cpu: node?.status.allocatable?.['cpu'] ?? '',
-        free: freeCpuPercent(
-          node,
-          pods.filter((each) => each === scoredPod || each.spec.nodeName === name),
-        ),
+        free: freePercent('cpu', node, podsOnNode),
+        freeMemory: freePercent('memory', node, podsOnNode),
         disk: node?.metadata.labels?.disk ?? '',
         isTainted: node?.spec.taints?.some(({ effect }) => effect === 'PreferNoSchedule') ?? false,
       };
@@ -125,12 +128,12 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
   };
 }
 
-/** The CPU request, in millicores, that scoring assumes for a Pod without one. */
-const DEFAULT_MILLICORES = 100;
-
-function freeCpuPercent(node: Node | undefined, pods: readonly Pod[]): number {
-  const requested = pods.reduce((sum, pod) => sum + (cpuRequestOf(pod) || DEFAULT_MILLICORES), 0);
-  return Math.max(0, Math.floor(100 - (100 * requested) / (allocatableCpuOf(node) || 1)));
+function freePercent(resource: 'cpu' | 'memory', node: Node | undefined, pods: readonly Pod[]): number {
+  const requested = pods.reduce((sum, pod) => sum + (scoredPodRequests(pod).get(resource) ?? 0), 0);
+  const allocatable = (resource === 'cpu' ? quantityMillis : quantityValue)(
+    node?.status.allocatable?.[resource] ?? 0,
+  );
+  return Math.max(0, Math.floor(100 - (100 * requested) / (allocatable || 1)));
 }
 
 /**

@@ -11,7 +11,7 @@ import { type Facts, hasOtherRoomStrategy, leadOf, type ScorePluginFacts, type W
 /** A short name for some built-in plugins, and what they reward. */
 const builtInPlugins: Readonly<Record<string, readonly [stop: string, rewards: string]>> = {
   TaintToleration: ['Taint', 'nodes without a soft taint'],
-  NodeResourcesFit: ['Room', 'free CPU and memory'],
+  NodeResourcesFit: ['Room', 'the CPU and memory that the Pod would leave free'],
   NodeResourcesBalancedAllocation: ['Balance', 'even use'],
   NodeAffinity: ['Affinity', 'nodes that the Pod prefers'],
   InterPodAffinity: ['Neighbors', 'the right neighbors'],
