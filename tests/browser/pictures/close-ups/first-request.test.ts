@@ -120,3 +120,15 @@ test('the last caption names the traffic distribution that keeps requests on the
     'One Pod answers the 12 requests. With PreferSameNode, the rules only use nearby Pods.',
   );
 });
+
+test.each([
+  ['app: shop', 'app=shop'],
+  ['team: web', 'no app label'],
+])('a Pod that’s relabeled to %s stays in the picture, outside the Service', async (label, mismatch) => {
+  const { facts, text, at } = await play(closeUp, (card) =>
+    card.replace(/(?<=web-2\n {2}labels: \{)app: web/, label),
+  );
+  expect(facts.backends.map(({ name }) => name)).toEqual(['web-1', 'web-3']);
+  expect(text).toContain(`web-2 ${mismatch}`);
+  expect(at('List').caption).toBe('web-2 is running, but doesn’t match app=web, so it isn’t on the list.');
+});

@@ -28,9 +28,9 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'quiet',
   description:
     'An envelope has the Service’s address on it. Before it leaves the client’s node, the address of a Pod is stuck on instead.',
-  table: ({ backends, requests }) => [
+  table: ({ backends, unselected, requests }) => [
     ['Pod', 'Address', 'Ready', 'In the rules', 'Latest requests'],
-    ...backends.map(({ name, address, isReady, isInRules }) => [
+    ...[...backends, ...unselected].map(({ name, address, isReady, isInRules }) => [
       name,
       address,
       isReady ? 'yes' : 'no',

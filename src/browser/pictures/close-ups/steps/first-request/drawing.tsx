@@ -58,7 +58,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <Upcoming {...parts} />
       <Rules {...parts} />
       <Slice {...parts} />
-      {lanes.map((lane) => (
+      {[...lanes, ...layout.unselected].map((lane) => (
         <Pod key={lane.name} facts={facts} lane={lane} trips={trips} />
       ))}
       {hidden > 0 && <Text x={width - 8} y={327} anchor="end">{`+${hidden}`}</Text>}

@@ -19,6 +19,12 @@ export interface Backend {
   readonly isInRules: boolean;
 }
 
+/** A running Pod that looks like one of the Service's, but doesn't match its selector. */
+export interface UnselectedPod extends Backend {
+  /** What the Pod has instead of the selector's label, such as `app=shop` or `no app label`. */
+  readonly mismatch: string;
+}
+
 export interface ServiceRequest {
   /** The Pod address that the rules rewrote the request's destination to. */
   readonly address?: string | undefined;
@@ -52,6 +58,7 @@ export interface Facts {
   /** A name that CoreDNS didn't know, if no request has reached the Service's address. */
   readonly unknownName?: string | undefined;
   readonly backends: readonly Backend[];
+  readonly unselected: readonly UnselectedPod[];
   /** Whether the selector matches any Pod, even one that has no address yet. */
   readonly hasSelectedPods: boolean;
   /** Whether `publishNotReadyAddresses` lists every Pod as ready. */
@@ -139,6 +146,7 @@ export function read(run: Run, subject: string): Facts | undefined {
       const endpoint = endpoints?.find(({ address }) => address === backend.address);
       return { ...backend, port: endpoint?.port, isInRules: endpoint !== undefined };
     }),
+    unselected: readUnselectedPods(run, service, client),
     hasSelectedPods: objectsOf<Pod>(run, 'Pod').some(
       ({ metadata: { namespace, labels } }) =>
         namespace === service.metadata.namespace &&
@@ -186,6 +194,34 @@ function summarizeRule(rule: ServiceRule): NodeRules {
 export const podsReached = ({ total }: Facts): number => total.pods;
 
 export const failedRequestCount = ({ total }: Facts): number => total.failed;
+
+/** Finds the Pods that the selector misses, although they have one of its keys or a selected Pod's image. */
+function readUnselectedPods(run: Run, service: Service, client: string | undefined): UnselectedPod[] {
+  const selector = Object.entries(service.spec?.selector ?? {});
+  const findWrongKey = ({ metadata }: Pod): string | undefined =>
+    selector.find(([key, value]) => metadata.labels?.[key] !== value)?.[0];
+  const imageOf = ({ spec }: Pod): string | undefined => spec.containers[0]?.image;
+  const pods = objectsOf<Pod>(run, 'Pod').filter(
+    (pod) => pod.metadata.namespace === service.metadata.namespace && keyOf(pod) !== client,
+  );
+  const images = pods.filter((pod) => !findWrongKey(pod)).map(imageOf);
+  // A Pod that has just been relabeled can still be in the EndpointSlice.
+  const listed = readEndpoints(run, service).map(({ name }) => name);
+  return pods.flatMap((pod) => {
+    const { name = '', labels = {} } = pod.metadata;
+    const { phase, podIP = '', conditions = [] } = pod.status;
+    const key = findWrongKey(pod);
+    const isSimilar = images.includes(imageOf(pod)) || selector.some(([each]) => each in labels);
+    if (!key || !isSimilar || phase !== 'Running' || listed.includes(name)) return [];
+    return {
+      name,
+      address: podIP,
+      isReady: conditions.some(({ type, status }) => type === 'Ready' && status === 'True'),
+      isInRules: false,
+      mismatch: key in labels ? `${key}=${labels[key]}` : `no ${key} label`,
+    };
+  });
+}
 
 /** Returns the endpoints in the Service's EndpointSlices, sorted by name. */
 function readEndpoints(run: Run, { metadata }: Service): Omit<Backend, 'isInRules'>[] {

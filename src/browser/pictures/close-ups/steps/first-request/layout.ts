@@ -1,6 +1,6 @@
 /** Where things are in step 24's drawing: the control plane on top, then the client's node, then the Service's Pods. */
 import { type Spot, slot } from '../../kit/place.tsx';
-import type { Backend, Facts } from './facts.ts';
+import type { Backend, Facts, UnselectedPod } from './facts.ts';
 
 const LANES_MAX = 3;
 export const NODE_TOP = 92;
@@ -24,14 +24,19 @@ export interface FirstRequestLayout {
   /** The position at which the rules rewrite a packet's address. */
   readonly desk: Spot;
   readonly lanes: readonly BackendLane[];
+  /** The Pods that the selector misses, as far as the Service's own Pods leave room for them. */
+  readonly unselected: readonly (UnselectedPod & { readonly pod: Spot })[];
 }
 
-export function computeLayout({ backends, requests }: Facts, width: number): FirstRequestLayout {
+export function computeLayout({ backends, unselected, requests }: Facts, width: number): FirstRequestLayout {
   // If the Pods don't all fit, prefer the one that got the first request, then those with failed requests.
   const rank = ({ address }: Backend): number =>
     2 * Number(address === requests[0]?.address) +
     Number(requests.some((request) => request.address === address && !request.isAnswered));
   const best = backends.toSorted((a, b) => rank(b) - rank(a)).slice(0, LANES_MAX);
+  const others = unselected.slice(0, LANES_MAX - best.length);
+  const drawn = [...best, ...others].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const spotOf = (pod: Backend): Spot => [slot(drawn.indexOf(pod), drawn.length, 6, width - 6), 293];
   const desk: Spot = [width / 2, 142];
   const slice: Spot = [width - SLICE_WIDTH - 14, 6];
   return {
@@ -40,11 +45,12 @@ export function computeLayout({ backends, requests }: Facts, width: number): Fir
     client: [width * 0.13, 144],
     proxy: [width * 0.86, 160],
     desk,
+    unselected: others.map((each) => ({ ...each, pod: spotOf(each) })),
     lanes: backends
       .filter((backend) => best.includes(backend))
       .map((backend, index) => {
-        const x = slot(index, best.length, 6, width - 6);
-        const pod: Spot = [x, 293];
+        const pod = spotOf(backend);
+        const [x] = pod;
         return {
           ...backend,
           row: [slice[0] + 52, 36 + 17 * index],

@@ -6,8 +6,8 @@ import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { Ball } from '../../kit/linux.tsx';
 import { At, pointAlong, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import type { Facts, ServiceRequest } from './facts.ts';
-import { type BackendLane, type FirstRequestLayout, NODE_BOTTOM } from './layout.ts';
+import type { Backend, Facts, ServiceRequest } from './facts.ts';
+import { type FirstRequestLayout, NODE_BOTTOM } from './layout.ts';
 
 /** The fraction of the last stop's animation that one request takes. */
 const TRIP_FRACTION = 0.3;
@@ -72,8 +72,8 @@ export function Pod({
   facts,
   lane,
   trips,
-}: Omit<Props, 'layout'> & { lane: BackendLane }): ComponentChildren {
-  const { name, address, isReady, pod } = lane;
+}: Omit<Props, 'layout'> & { lane: Backend & { pod: Spot; mismatch?: string } }): ComponentChildren {
+  const { name, address, isReady, pod, mismatch } = lane;
   const marks = facts.requests.flatMap((request, index) =>
     request.address === address
       ? { isGood: request.isAnswered, shown: between(trips[index] ?? 0, 0.85, 1) }
@@ -89,8 +89,8 @@ export function Pod({
           name={name.length > 6 ? name.slice(-5) : name}
         />
       </At>
-      <Text y={33} tone="runtime">
-        {address}
+      <Text y={33} tone={mismatch ? 'bad' : 'runtime'} width={112}>
+        {mismatch ?? address}
       </Text>
       {marks.map(({ isGood, shown }, index) => (
         <At

@@ -52,11 +52,13 @@ function describeService({ service, requests, unknownName, hasEarlier, hasOtherT
     : `No client has used ${service} yet.`;
 }
 
-function describeList({ backends, selector, hasSelectedPods, ignoresReadiness }: Facts): string {
+function describeList({ backends, unselected, selector, hasSelectedPods, ignoresReadiness }: Facts): string {
   const ready = backends.filter(({ isReady }) => isReady).length;
   if (!selector) return 'The Service has no selector, so no controller looks for its Pods.';
   if (backends.length > 0 && ignoresReadiness)
     return 'A controller lists its Pods as ready, whatever their probes say.';
+  if (backends.length > 0 && ready === backends.length && unselected.length === 1)
+    return `${unselected[0]?.name} is running, but doesn’t match ${selector}, so it isn’t on the list.`;
   if (backends.length > 0) return `A controller lists its Pods: ${ready} of ${backends.length} are ready.`;
   return hasSelectedPods
     ? `Pods match the selector ${selector}, but none of them is on the list.`
