@@ -42,6 +42,8 @@ claims:
   enough:
     - { recording: scheduler/cycle-order.json, holds: [below 100 nodes all are searched, nodes/125] }
     - { source: pkg/scheduler/schedule_one.go, function: Scheduler.numFeasibleNodesToFind }
+  limit-to-request:
+    - { claim: defaulting-and-validation/limit-to-request }
   requests:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
   limits:

@@ -1,4 +1,6 @@
 claims:
+  status-column:
+    - { claim: created/status-column }
   only-the-difference:
     - { ledger: c43 }
     - { ledger: m29 }

@@ -391,6 +391,13 @@ test('a step’s opening, counter and links follow the “short path” only for
   // Released links to the short path start at step 22.
   await page.goto('5-first-breath/pleg/?short-path');
   await expect(count).toHaveText('Short path, 7 of 13');
+  await test.step('the epilogue folds the answers of the skipped steps', async () => {
+    await page.goto('6-epilogue/?short-path');
+    const answers = page.locator('.answers').getByRole('listitem');
+    await expect(answers).toHaveCount(13);
+    await page.getByRole('checkbox', { name: 'Show the 16 steps' }).check();
+    await expect(answers).toHaveCount(29);
+  });
 });
 
 test.describe('without JavaScript', () => {
