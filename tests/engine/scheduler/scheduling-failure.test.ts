@@ -60,6 +60,7 @@ const largePod = (name: string, spec: Partial<Pod['spec']>): Pod => ({
   kind: 'Pod',
   metadata: { name },
   spec: { containers: [{ name, image: 'nginx', resources: { requests: { cpu: '3' } } }], ...spec },
+  status: {},
 });
 
 const UNPROVISIONED = `

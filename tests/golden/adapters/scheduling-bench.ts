@@ -99,6 +99,7 @@ export function schedulingBench(options: BenchOptions): SchedulingBench {
     percentageOfNodesToScore: profile.percentageOfNodesToScore ?? configuration.percentageOfNodesToScore,
     ...(options.opportunisticBatching && { mayBatch: true }),
     nextStartNodeIndex: 0,
+    queueChanged() {},
     livePod: (pod) => pod,
   };
   return {

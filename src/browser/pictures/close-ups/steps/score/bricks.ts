@@ -5,6 +5,8 @@ import type { Facts, ScoredNode } from './facts.ts';
 /** The most bricks per plugin and node. A plugin with a higher weight gets a single combined brick. */
 const MAX_BRICKS = 4;
 const MIN_HEIGHT = 17;
+/** Bricks that would be thinner than this are combined. Slightly thicker ones grow to `MIN_HEIGHT` instead. */
+const COMBINE_BELOW = 15;
 
 interface Brick {
   readonly plugin: number;
@@ -35,7 +37,7 @@ export function buildBricks(
     const share = isReaders ? between(turn * nodes.length, place, place + 1) : turn;
     const each = node.points[plugin] ?? 0;
     if (each === 0) return [];
-    const count = weight > MAX_BRICKS || each * scale < MIN_HEIGHT ? 1 : weight;
+    const count = weight > MAX_BRICKS || each * scale < COMBINE_BELOW ? 1 : weight;
     return Array.from({ length: count }, (_, index) => {
       const start = (0.5 * index) / count;
       return {
