@@ -6,6 +6,7 @@ import type { ClusterChapter } from '../../../explain/chapters/chapters.ts';
 import { rowsOf } from '../../../explain/chapters/cluster-at.ts';
 import { readStoredObject } from '../../../explain/chapters/stored-object.ts';
 import { suggestCommands } from '../../../explain/chapters/tasks.ts';
+import { useAnnouncement } from '../../base/dom/announce.ts';
 import { LogSheet, RowsCanOpen } from '../../pictures/output/store-log.tsx';
 import { Prompt } from '../small/prompt.tsx';
 import { drawNote } from '../small/running-cluster.tsx';
@@ -98,6 +99,9 @@ export function ChapterTerminal({
 
 function StoredPod({ log, moment, onClose }: { log: ChapterLog; moment: number; onClose(): void }): VNode {
   const { title, lines } = readStoredObject(log, moment);
+  const changes = lines.flatMap(({ change, text }) => (change === 'same' ? [] : `${change} ${text.trim()}`));
+  const isWholeObject = changes.length === lines.length;
+  useAnnouncement(() => [`Below the log: ${title}.`, ...(isWholeObject ? [] : changes)].join('\n'), moment);
   const yaml = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     scrollWithin(yaml.current, 'ins:last-of-type');

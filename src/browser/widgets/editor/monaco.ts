@@ -49,6 +49,12 @@ export function createEditor(options: EditorOptions): Editor {
     },
     fixedOverflowWidgets: true,
   });
+  // Monaco trims its textarea to 500 characters on each side of the cursor. That text shifts with each
+  // Backspace, and Orca then reads all of it again. So screen readers get a longer file 7 lines at a time.
+  const updatePageSize = (): void =>
+    editor.updateOptions({ accessibilityPageSize: model.getValueLength() > 500 ? 7 : 500 });
+  updatePageSize();
+  editor.onDidChangeModelContent(updatePageSize);
   const settings = editor.createDecorationsCollection();
 
   const fit = (): void => {

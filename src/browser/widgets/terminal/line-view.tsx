@@ -126,8 +126,9 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
         </span>
       </form>
       <p id="terminal-keys" hidden>
-        To type, your screen reader must be in focus mode. In Orca, press Orca+A to switch. Press Tab to
-        complete a word, Shift+Tab to get to the output, and Escape to leave the terminal. Type help for more.
+        To type, your screen reader must be in focus mode. If Orca is in browse mode, press Orca+A. Press Tab
+        to complete a word, Shift+Tab to get to the output, and Escape to leave the terminal. Type help for
+        more.
       </p>
     </>
   );
