@@ -161,6 +161,18 @@ describe('an agenda with its own slides and questions, from release d914606e', {
   });
 });
 
+test.each([
+  { agenda: 'hands-on', row: 'question custom/1jbpg91', slide: 'votes', shown: { kind: 'votes' } },
+  { agenda: 'a-day', row: 'step run-pod-sandbox', slide: 'guess 0', shown: { kind: 'guess', whatIf: 2 } },
+])(
+  'release 97a88263’s position in “$row” resumes at the same slide',
+  { tags: ['slow'] },
+  async ({ shown, ...position }) => {
+    saveShowState({ ...loadShowState(await bookCatalog()), ...position });
+    expect((await openShow()).slide).toMatchObject(shown);
+  },
+);
+
 describe('an agenda with a PNG and an SVG, from release 97a88263', () => {
   const workFile = readFixture('97a88263/agenda-work.json');
   const saved: { revisions: { text: string }[]; images: SavedImage[] } = JSON.parse(workFile);

@@ -6,6 +6,7 @@ import { mistakeAt } from '../../explain/yaml-file/schema-mistakes.ts';
 import { KIND_FIELDS, type RawAgendaRow } from './format.ts';
 import { findTitle, splitOffCode } from './markdown.ts';
 import { CHOICES_MAX, CHOICES_MIN, CUSTOM_ID_PREFIX, letterOf, toCatalogQuestion } from './questions.ts';
+import { RELEASED_QUESTION_HASHES } from './released-keys.ts';
 import {
   lastSentenceOf,
   listPartIds,
@@ -92,7 +93,8 @@ function resolveCustomQuestion(row: RawAgendaRow): ResolvedRow | FieldMistake {
       `should be a letter from A to ${letterOf(choices.length - 1)}, or the text of a choice.`,
     );
   // The ID is public, so it mustn't depend on the answer.
-  const id = CUSTOM_ID_PREFIX + shortHash(JSON.stringify([ask, choices]));
+  const hash = shortHash(JSON.stringify([ask, choices]));
+  const id = CUSTOM_ID_PREFIX + (RELEASED_QUESTION_HASHES[hash] ?? hash);
   const question = toCatalogQuestion(id, {
     ...splitOffCode(ask),
     choices,

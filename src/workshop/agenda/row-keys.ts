@@ -6,6 +6,7 @@ import { shortHash } from '../../browser/base/dom/short-hash.ts';
 import { commonSubsequence } from '../../engine/trace/common-subsequence.ts';
 import type { AgendaRow } from './agenda.ts';
 import { isCustom } from './questions.ts';
+import { PREPENDED_WHAT_IFS } from './released-keys.ts';
 import type { Slide } from './slides.ts';
 
 /** Names what a row covers. Unlike a key, the name can be the same for several rows. */
@@ -45,7 +46,7 @@ export const listSlideKeys = (slides: readonly Slide[]): string[] => numberRepea
 
 function slideNameOf(slide: Slide): string {
   if ('stop' in slide) return `${slide.kind} ${slide.stop}`;
-  if ('whatIf' in slide) return `${slide.kind} ${slide.whatIf}`;
+  if ('whatIf' in slide) return `${slide.kind} ${slide.whatIf - (PREPENDED_WHAT_IFS[slide.step.id] ?? 0)}`;
   return 'scene' in slide ? `${slide.kind} ${slide.scene.id}` : slide.kind;
 }
 
