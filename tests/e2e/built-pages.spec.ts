@@ -44,14 +44,15 @@ test('the “short path” links lead from the title page through 13 steps to th
   }
 });
 
-test('each phase’s opening has a picture and the Pod’s state before and after, including on /book/', () => {
+test('each chapter with steps has a still picture, including on /book/', () => {
   const openings = pages.filter((path) => path && stepPages.some((step) => step.startsWith(path)));
   const countIn = (path: string): number[] =>
-    [/class="world-still"/g, />Before<\/dt>/g, />After<\/dt>/g].map(
+    [/class="chapter-world"/g, /class="world-still"/g, />Before<\/dt>/g, />After<\/dt>/g].map(
       (part) => textOf(path).match(part)?.length ?? 0,
     );
-  expect(openings.map(countIn)).toEqual(Array(6).fill([1, 1, 1]));
-  expect(countIn('book/')).toEqual([6, 6, 6]);
+  // Each of the five chapters draws the run without its file, and the run with it in two sizes.
+  expect(openings.map(countIn)).toEqual([...Array(5).fill([3, 0, 0, 0]), [0, 1, 1, 1]]);
+  expect(countIn('book/')).toEqual([5, 1, 1, 1]);
 });
 
 test('each step’s ending follows its “Try it” section, including on /book/', () => {

@@ -26,7 +26,7 @@ test.describe.configure({ mode: 'default' });
  * for a chapter, which draws the same world, and for the Playground, which opens with an editor and a terminal.
  */
 const bytesMax = (path: string): number =>
-  ({ '': 85_000, 'playground/': 175_000 })[path] ??
+  ({ '': 85_000, 'playground/': 180_000 })[path] ??
   (clusterChapters.some(({ slug }) => path === `${slug}/`) ? 100_000 : 55_000);
 
 for (const path of [...pages, ...stepPages]) {

@@ -9,7 +9,7 @@ import { createCopyTests } from './copy-journey.ts';
 import { asPublicHost, collectErrors, expect, readThrough, waitForPrefetches } from './fixtures.ts';
 import { openPage, test } from './own-pages.ts';
 
-const BYTES_MAX = 10_500_000;
+const BYTES_MAX = 11_000_000;
 
 // Saving takes over a thousand requests, so the tests share one saved book.
 test.describe.configure({ mode: 'default' });
@@ -49,7 +49,7 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(() => page.context().close());
 
-test('the offline copy is at most 10.5 MB, compressed', () => {
+test('the offline copy is at most 11 MB, compressed', () => {
   const [, bytes] = /^const bytes = (\d+);$/m.exec(readFileSync('dist/service-worker.js', 'utf8')) ?? [];
   expect(Number(bytes)).toBeLessThanOrEqual(BYTES_MAX);
 });
