@@ -1,5 +1,5 @@
 /** The site menu, which the header and the footer show. */
-import { CHAPTERS_MINUTES, formatReadingTime } from './reading-time.ts';
+import { formatReadingTime } from './reading-time.ts';
 import { shortPathStart, shortPathSteps } from './short-path.ts';
 import { bookSteps } from './steps.ts';
 
@@ -14,7 +14,6 @@ export const menu: readonly MenuGroup[] = [
     title: 'Read',
     places: [
       { path: '', name: 'The story' },
-      { path: '1-client/', name: 'The five chapters', note: `About ${CHAPTERS_MINUTES} minutes` },
       { path: '#contents', name: 'The steps', note: `About ${formatReadingTime(bookSteps())}` },
       {
         path: shortPathStart(),
