@@ -96,7 +96,7 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
   await test.step('a phase’s overview leads to its steps', async () => {
     await (await openContents(page)).getByRole('link', { name: 'The scheduler', exact: true }).click();
     await page.waitForURL(/3-handoff\/$/);
-    const steps = page.getByRole('main').getByRole('listitem');
+    const steps = page.locator('.step-list').getByRole('listitem');
     await expect(steps).toHaveCount(5);
     await expect(steps.last()).toContainText('Three questions');
     await expect(steps.first()).toContainText(/\d+ ms/);

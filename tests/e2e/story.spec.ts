@@ -282,11 +282,16 @@ test('on a phone, changing a scene and undoing the change keep the right text in
 test('the title page offers examples, links into the book, and a poster', async ({ page }) => {
   await page.goto('');
 
-  await test.step('the first screen has two buttons and three links, and the examples open by keyboard', async () => {
+  await test.step('the first screen has two buttons and four links, and the examples open by keyboard', async () => {
     const title = scene(page, 'title');
     await expect(title.getByText('a free book')).toBeInViewport();
     await expect(title.getByRole('button')).toHaveText(['Follow it', EXAMPLES]);
-    await expect(title.getByRole('link')).toHaveText(['Read the 29 steps', /scoring/, /admission hook/]);
+    await expect(title.getByRole('link')).toHaveText([
+      /five chapters/,
+      'Read the 29 steps',
+      /scoring/,
+      /admission hook/,
+    ]);
     await button(page, EXAMPLES).press('Enter');
     await expect(title.getByRole('group').getByRole('button')).toHaveCount(6);
     await page.keyboard.press('Tab');
@@ -301,6 +306,7 @@ test('the title page offers examples, links into the book, and a poster', async 
       /dead node.s Pod/,
     ];
     await expect(scene(page, 'onward').getByRole('link')).toHaveText([
+      /^Build a cluster in five chapters/,
       /Read the/,
       /^Take the short path/,
       ...offers,
