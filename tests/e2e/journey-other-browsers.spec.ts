@@ -49,6 +49,13 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.expectText('#scene-send', 'was refused');
     });
 
+    test('chapter 5’s warm-up brings nginx back', inSoak, async () => {
+      await open('5-first-breath/');
+      await reader.press('Make this change');
+      await reader.expectText('.outcome', 'nginx is back');
+      await reader.expectText('#picture .chapter-world', 'Welcome to nginx!');
+    });
+
     test('step 13’s picture follows its text and its what-ifs', inSoak, async () => {
       await open('3-handoff/filter/');
       await reader.expectText('one-pod-close-up[data-ready]');
