@@ -36,7 +36,7 @@ const expectedFaultText: Readonly<Record<string, RegExp>> = {
   'never-up': /The liveness probe ends every container/,
   'no-color': /(couldn't find key|not found).*can’t prepare the container/,
   'no-image': /the pull fails|pull policy of Never/,
-  'no-last-words': /exits with 137|LimitRanger annotation/,
+  'no-last-words': /exits with 137|LimitRanger request/,
   'no-logs': /logs is refused|Authorization error/,
   'timed-out': /the connection is dropped/,
 };
