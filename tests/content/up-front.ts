@@ -1,10 +1,8 @@
 /** Runs a program with the engine's lazy loading turned off, to check that lazy loading changes nothing. */
 import { vi } from 'vitest';
 import type { TraceEvent } from '#engine';
-import { rareFields } from '../../src/engine/apiserver/validation/pods/rare-fields.ts';
 import { deferral } from '../../src/engine/containerd/tasks/deferred-program.ts';
 import { controllers } from '../../src/engine/controllers/registry.ts';
-import { complete } from '../../src/engine/sim/on-demand.ts';
 import { type CellRun, runCell } from './run-cell.ts';
 
 /**
@@ -19,9 +17,8 @@ const seeControllersStart: Readonly<Record<string, string>> = {
     "it prints a replacement's age, and the nodes are checked every 5 s from their controller's start",
 };
 
-/** Runs a program with all field checks loaded, no container's program deferred, and all controllers started. */
+/** Runs a program with no container's program deferred, and with all controllers started. */
 export async function runUpFront(file: string): Promise<CellRun> {
-  await complete(rareFields);
   const spies = [
     vi.spyOn(deferral, 'canDefer').mockReturnValue(false),
     // A new cluster has no metrics-server, so starting it is a real change.

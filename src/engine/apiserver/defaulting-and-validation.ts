@@ -116,17 +116,15 @@ export async function createObject(
   // Validate every field, and collect the warnings.
   const object = deepFreeze(admitted);
   const { validate = validateOnlyMetadata, warnings } = await validationOf(server, resource, object);
-  const errors = await server.sim.complete(() => {
-    const kindErrors = validate(object);
-    return kindErrors.length > 0 ? kindErrors : commonErrors(object);
-  });
+  const kindErrors = validate(object);
+  const errors = kindErrors.length > 0 ? kindErrors : commonErrors(object);
   reportValidation(
     context,
     resource,
     object,
     errors.length > 0 ? await restoreEmptyValues(context, errors) : errors,
   );
-  context.warnings.push(...((await server.sim.complete(() => warnings?.(object))) ?? []));
+  context.warnings.push(...(warnings?.(object) ?? []));
 
   // Run the extra permission check, if any, and then validating admission. Either can reject the object.
   await authorize?.();

@@ -13,7 +13,6 @@
  */
 import type { Arrivals, RecordedArrival } from './arrivals.ts';
 import { host } from './host.ts';
-import { complete } from './on-demand.ts';
 import { Outages } from './outages.ts';
 import { RandomStream } from './random.ts';
 import type { Step } from './step.ts';
@@ -483,11 +482,6 @@ export class Simulation {
         return this.#clock !== undefined;
       });
     });
-  }
-
-  /** Runs `work`. If `work` needs a module that isn't loaded, loads the module and retries. See on-demand.ts. */
-  complete<T>(work: () => T): T | Promise<T> {
-    return complete(work, (importPart) => this.load(importPart));
   }
 
   /** Sets the handler for messages sent with `inject(port, message)`. Each message gets its own process. */

@@ -8,14 +8,7 @@ export const errorSourceLabels: Readonly<Record<ErrorKind, string>> = {
 };
 
 /** The errors that mean that a runtime or the page has failed. */
-const pageErrorNames = [
-  'NodeExited',
-  'NotLoaded',
-  'OutputCut',
-  'BrowserError',
-  'Stopped',
-  'WebContainerError',
-];
+const pageErrorNames = ['NodeExited', 'OutputCut', 'BrowserError', 'Stopped', 'WebContainerError'];
 /** The engine's error classes. */
 const engineErrorNames = ['DeadlineError', 'ProcessError', 'StatusError'];
 

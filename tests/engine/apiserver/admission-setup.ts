@@ -122,7 +122,7 @@ export async function runAdmission(
       const after = deepCopy<Pod>((await chain.admit(attributes, context)) as Pod);
       if (resource.kind === 'Pod' && operation === 'CREATE' && !write.subresource) {
         pods.prepareForCreate?.(after, rfc3339(sim.now), () => {}, after);
-        const causes = (await sim.complete(() => pods.validate?.(after))) ?? [];
+        const causes = pods.validate?.(after) ?? [];
         context.emit('object.validated', { causes });
       }
       await chain.validate(

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import type { ApiRequest } from '../../../src/engine/api/client/client.ts';
 import { StatusError } from '../../../src/engine/api/status.ts';
 import { notAuthorized } from '../../../src/engine/apiserver/auth/not-authorized.ts';
-import { authenticate as authenticateNow } from '../../../src/engine/apiserver/authentication.ts';
+import { authenticate } from '../../../src/engine/apiserver/authentication.ts';
 import { attributesOf } from '../../../src/engine/apiserver/authorization.ts';
 import { classify } from '../../../src/engine/apiserver/request/flow-control.ts';
 import { type RequestInfo, requestInfo } from '../../../src/engine/apiserver/request/request-info.ts';
@@ -39,42 +39,38 @@ const certificate = (commonName: string, ...organizations: string[]) => ({
   certificate: { commonName, organizations },
 });
 const nobody = { id: 1, certificate: undefined };
-const authenticate = async (...args: Parameters<typeof authenticateNow>) =>
-  args[2].sim.complete(() => authenticateNow(...args));
 
-test('an expired certificate, or one from an unknown CA, is rejected instead of treated as anonymous', async () => {
+test('an expired certificate, or one from an unknown CA, is rejected instead of treated as anonymous', () => {
   const { certificate: jane } = certificate('jane');
   const shown = (more: object) =>
     authenticate(get('/'), { id: 1, certificate: { ...jane, ...more } }, server);
-  await expect(shown({ issuer: 'stranger' })).rejects.toThrow('Unauthorized');
-  await expect(shown({ notAfter: '2026-11-22T00:00:00Z' })).rejects.toThrow('Unauthorized');
-  expect(await shown({ issuer: 'kubernetes', notAfter: '2027-11-22T00:00:00Z' })).toMatchObject({
+  expect(() => shown({ issuer: 'stranger' })).toThrow('Unauthorized');
+  expect(() => shown({ notAfter: '2026-11-22T00:00:00Z' })).toThrow('Unauthorized');
+  expect(shown({ issuer: 'kubernetes', notAfter: '2027-11-22T00:00:00Z' })).toMatchObject({
     name: 'jane',
   });
 });
 
-test('a client certificate names its user and groups', async () => {
-  expect(
-    await authenticate(get('/'), certificate('kubernetes-admin', 'system:masters'), server),
-  ).toMatchObject({
+test('a client certificate names its user and groups', () => {
+  expect(authenticate(get('/'), certificate('kubernetes-admin', 'system:masters'), server)).toMatchObject({
     name: 'kubernetes-admin',
     groups: ['system:masters', 'system:authenticated'],
   });
 });
 
-test('a request without supported credentials is anonymous', async () => {
+test('a request without supported credentials is anonymous', () => {
   const anonymous = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
-  expect(await authenticate(get('/'), nobody, server)).toEqual(anonymous);
-  expect(
-    await authenticate({ ...get('/'), headers: { authorization: 'Basic eA==' } }, nobody, server),
-  ).toEqual(anonymous);
+  expect(authenticate(get('/'), nobody, server)).toEqual(anonymous);
+  expect(authenticate({ ...get('/'), headers: { authorization: 'Basic eA==' } }, nobody, server)).toEqual(
+    anonymous,
+  );
 });
 
 test('an unknown bearer token gets 401', async () => {
   const request = { ...get('/'), headers: { authorization: 'Bearer x' } };
   const { sim, server } = testServer();
-  await sim.call('test', async () => {
-    await expect(authenticate(request, nobody, server)).rejects.toThrow(
+  await sim.call('test', () => {
+    expect(() => authenticate(request, nobody, server)).toThrow(
       new StatusError(401, 'Unauthorized', 'Unauthorized'),
     );
   });
@@ -254,10 +250,10 @@ test('an expired service account token is rejected', async () => {
   await sim.call('test', async () => {
     const token = server.tokens.issue(subject, ['https://kubernetes.default.svc.cluster.local'], 600, {})();
     const request = { ...get('/'), headers: { authorization: `Bearer ${token}` } };
-    const { name } = await authenticate(request, nobody, server);
+    const { name } = authenticate(request, nobody, server);
     expect(name).toBe('system:serviceaccount:default:default');
     await sim.sleep('12m');
-    await expect(authenticate(request, nobody, server)).rejects.toThrow('Unauthorized');
+    expect(() => authenticate(request, nobody, server)).toThrow('Unauthorized');
   });
 });
 

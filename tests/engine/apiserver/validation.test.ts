@@ -6,8 +6,6 @@ import { defaultPod } from '../../../src/engine/apiserver/defaults/pod.ts';
 import { pods } from '../../../src/engine/apiserver/resources/pods/pods.ts';
 import { validatePod } from '../../../src/engine/apiserver/validation/pods/pod.ts';
 import { validatePodUpdate } from '../../../src/engine/apiserver/validation/pods/pod-update.ts';
-import { rareFields } from '../../../src/engine/apiserver/validation/pods/rare-fields.ts';
-import { complete } from '../../../src/engine/sim/on-demand.ts';
 
 function podOf(spec: object, metadata: object = {}): Pod {
   const input = {
@@ -21,10 +19,7 @@ function podOf(spec: object, metadata: object = {}): Pod {
   return pod;
 }
 
-await complete(rareFields);
-
-const errorsOf = async (pod: Pod): Promise<string[]> =>
-  (await complete(() => validatePod(pod))).map(({ field, message }) => `${field}: ${message}`);
+const errorsOf = (pod: Pod): string[] => validatePod(pod).map(({ field, message }) => `${field}: ${message}`);
 
 const subdomain =
   "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')";
@@ -35,8 +30,8 @@ const word =
 const value =
   "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
 
-test('a valid Pod has no errors', async () => {
-  expect(await errorsOf(podOf({}))).toEqual([]);
+test('a valid Pod has no errors', () => {
+  expect(errorsOf(podOf({}))).toEqual([]);
 });
 
 test.each<[string, object, string[]]>([
@@ -68,8 +63,8 @@ test.each<[string, object, string[]]>([
       'metadata.finalizers[0]: Invalid value: "hold": name is neither a standard finalizer name nor is it fully qualified',
     ],
   ],
-])('invalid metadata is reported: %s', async (_case, metadata, expected) => {
-  expect(await errorsOf(podOf({}, metadata))).toEqual(expected);
+])('invalid metadata is reported: %s', (_case, metadata, expected) => {
+  expect(errorsOf(podOf({}, metadata))).toEqual(expected);
 });
 
 const c = 'spec.containers[0]';
@@ -161,10 +156,8 @@ test.each<[string, object, string[]]>([
     { livenessProbe: { httpGet: { port: 1 }, tcpSocket: { port: 1 } } },
     [`${c}.livenessProbe.tcpSocket: Forbidden: may not specify more than 1 handler type`],
   ],
-])('an invalid container is reported: %s', async (_case, fields, expected) => {
-  expect(await errorsOf(podOf({ containers: [{ name: 'nginx', image: 'nginx', ...fields }] }))).toEqual(
-    expected,
-  );
+])('an invalid container is reported: %s', (_case, fields, expected) => {
+  expect(errorsOf(podOf({ containers: [{ name: 'nginx', image: 'nginx', ...fields }] }))).toEqual(expected);
 });
 
 test.each<[string, object, string[]]>([
@@ -225,11 +218,11 @@ test.each<[string, object, string[]]>([
     { nodeName: 'n', schedulingGates: [{ name: 'a' }] },
     ['spec.nodeName: Forbidden: cannot be set until all schedulingGates have been cleared'],
   ],
-])('an invalid spec is reported: %s', async (_case, spec, expected) => {
-  expect(await errorsOf(podOf(spec))).toEqual(expected);
+])('an invalid spec is reported: %s', (_case, spec, expected) => {
+  expect(errorsOf(podOf(spec))).toEqual(expected);
 });
 
-test('errors are in Kubernetes’ order, with metadata first and whitespace in images last', async () => {
+test('errors are in Kubernetes’ order, with metadata first and whitespace in images last', () => {
   const pod = podOf(
     {
       volumes: [{ name: '' }],
@@ -240,7 +233,7 @@ test('errors are in Kubernetes’ order, with metadata first and whitespace in i
     },
     { name: 'N' },
   );
-  expect((await complete(() => validatePod(pod))).map(({ field }) => field)).toEqual([
+  expect(validatePod(pod).map(({ field }) => field)).toEqual([
     'metadata.name',
     'spec.volumes[0].name',
     'spec.containers[0].ports[0].containerPort',
@@ -331,9 +324,7 @@ test.each<[string, object, string[]]>([
       'resourceFieldRef.divisor: Invalid value: "limits.cpu": only divisor\'s values 1m and 1 are supported with the cpu resource',
     ],
   ],
-])('an item of a downwardAPI volume is validated: %s', async (_case, file, errors) => {
+])('an item of a downwardAPI volume is validated: %s', (_case, file, errors) => {
   const volumes = [{ name: 'v', downwardAPI: { items: [{ path: 'p', ...file }] } }];
-  expect(await errorsOf(podOf({ volumes }))).toEqual(
-    errors.map((error) => `spec.volumes[0].downwardAPI.${error}`),
-  );
+  expect(errorsOf(podOf({ volumes }))).toEqual(errors.map((error) => `spec.volumes[0].downwardAPI.${error}`));
 });

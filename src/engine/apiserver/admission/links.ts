@@ -1,6 +1,8 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { AdmissionContext, AdmissionPlugin } from '../../plugin-api/admission/admission.ts';
 import { MUTATING_POLICIES, MUTATING_WEBHOOKS, VALIDATING_POLICIES, VALIDATING_WEBHOOKS } from './order.ts';
+import { refusedBy } from './plugin-refusal.ts';
+import { timedOut } from './request-deadline.ts';
 
 export const POLICY_GROUP = 'admissionregistration.k8s.io';
 
@@ -37,12 +39,10 @@ export async function runPlugin(
     const done = readers.has(plugin) ? context.server.sim.runReaderCode(plugin.name, call) : call();
     if (done) await done;
   } catch (error) {
-    const { refusedBy } = await context.server.sim.load(() => import('./plugin-refusal.ts'));
     throw refusedBy(plugin.name, error, context);
   }
   for (const message of warnings.slice(earlier))
     context.emit('hook.remarked', { hook: plugin.name, message, isWarning: true });
   const { sim } = context.server;
-  if (sim.now >= (context.deadline ?? Number.POSITIVE_INFINITY) && readers.has(plugin))
-    throw (await sim.load(() => import('./request-deadline.ts'))).timedOut();
+  if (sim.now >= (context.deadline ?? Number.POSITIVE_INFINITY) && readers.has(plugin)) throw timedOut();
 }

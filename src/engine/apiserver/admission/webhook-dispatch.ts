@@ -251,28 +251,26 @@ async function applyPatch(
   if (patch.some((operation) => operation?.path === '' || operation?.path === '/apiVersion'))
     await sim.load(() => import('../../api/go-types/other-tables.ts'));
   const kind = { ...resource, kind: before.kind };
-  const { draft, changes } = await sim.complete(() => {
-    const base = goCodec.finished(before as KubeObject, kind);
-    const operations = patch as readonly PatchOperation[];
-    const result = operations.reduce<unknown>(
-      (object, operation) => applyOperation(object, operation, hook, context),
-      base,
+  const base = goCodec.finished(before as KubeObject, kind);
+  const operations = patch as readonly PatchOperation[];
+  const result = operations.reduce<unknown>(
+    (object, operation) => applyOperation(object, operation, hook, context),
+    base,
+  );
+  checkKind(result as KubeObject, before, kind);
+  const message = decodeError(result, kind);
+  if (message !== undefined) {
+    const operation = operations.findLast(
+      (_, at) => !decodeError(applyJsonPatch(base, operations.slice(0, at)), kind),
     );
-    checkKind(result as KubeObject, before, kind);
-    const message = decodeError(result, kind);
-    if (message !== undefined) {
-      const operation = operations.findLast(
-        (_, at) => !decodeError(applyJsonPatch(base, operations.slice(0, at)), kind),
-      );
-      if (operation) {
-        const needsQuotes = NOT_A_STRING.test(message);
-        traceUnapplied(hook, message, { operation, object: result, needsQuotes }, context);
-      }
+    if (operation) {
+      const needsQuotes = NOT_A_STRING.test(message);
+      traceUnapplied(hook, message, { operation, object: result, needsQuotes }, context);
     }
-    const patched = goCodec.draft(result, kind);
-    // The changes are copied, because defaults are added to the draft later.
-    return { draft: patched, changes: deepCopy(patchBetween(goCodec.draft(base, kind), patched)) };
-  });
+  }
+  const draft = goCodec.draft(result, kind);
+  // The changes are copied, because defaults are added to the draft later.
+  const changes = deepCopy(patchBetween(goCodec.draft(base, kind), draft));
   if (changes.length === 0) return before;
   if (draft.metadata.namespace !== before.metadata.namespace) throw namespaceMismatch();
   const changed = deepFreeze(deepCopy(draft));

@@ -98,15 +98,15 @@ export async function updateObject(
       if (loadValidation && request.typed && strategy !== resource) validation = {};
       else if (loadValidation) validation = await server.sim.load(() => loadValidation(object));
       const { validateUpdate, warnings } = validation;
-      const errors = await server.sim.complete(() => [
+      const errors = [
         ...validateCommonFields(object.metadata, current.metadata, resource).causes,
         ...(validateUpdate?.(object, old, state.sent) ?? []),
-      ]);
+      ];
       const causes = errors.length > 0 ? await restoreEmptyValues(context, errors, state.sent) : errors;
       reportValidation(context, resource, object, causes);
       const { generation } = object.metadata;
       if (warnings && (resource.goType || !generation || generation !== current.metadata.generation))
-        context.warnings.push(...(await server.sim.complete(() => warnings(object, old))));
+        context.warnings.push(...warnings(object, old));
       strategy.checkValid?.(context, object, old);
       await server.admission.validate({ ...admissionAttributes, object }, context);
       const finalObject = context.codec.finished(object, resource);

@@ -22,7 +22,7 @@ const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 const TOLERATIONS = 'scheduler.alpha.kubernetes.io/tolerations';
 const LOCALHOST = 'localhost/';
 
-export function validateAnnotations(
+export function validatePodAnnotations(
   { metadata, spec }: DeepReadonly<Pod>,
   errors: ErrorList,
   field = 'metadata.annotations',
@@ -67,7 +67,7 @@ export function validateAnnotationsUpdate(
   };
   for (const key of Object.keys(before)) if (now[key] !== before[key]) refuse(key, 'remove or update');
   for (const key of Object.keys(now)) if (before[key] === undefined) refuse(key, 'add');
-  validateAnnotations(pod, errors);
+  validatePodAnnotations(pod, errors);
 }
 
 function isDeletionCost(value: string): boolean {
@@ -93,7 +93,7 @@ function hasContainer(spec: DeepReadonly<PodSpec>, name: string): boolean {
 
 /** Checks that seccomp and AppArmor annotations agree with the fields that replace them. */
 export function validateAnnotationsMatch({ metadata, spec }: DeepReadonly<Pod>, errors: ErrorList): void {
-  const { annotations = {} } = metadata;
+  const annotations = metadata.annotations ?? {};
   const checkMatch = (
     what: 'seccomp' | 'apparmor',
     annotation: string | undefined,

@@ -17,7 +17,7 @@ import { parseYamlCached } from './kubeconfigs.ts';
 import { images } from './manifests.ts';
 
 /** Returns the Pod with its defaults, or an error message. Drops unknown fields, as the real kubelet does. */
-export async function decodeManifest(sim: Simulation, text: string): Promise<Pod | string> {
+export function decodeManifest(sim: Simulation, text: string): Pod | string {
   const describeParseError = (why: string): string =>
     `couldn't parse as pod(${why}), please check config file`;
   let pod: Pod;
@@ -36,7 +36,7 @@ export async function decodeManifest(sim: Simulation, text: string): Promise<Pod
   pod.metadata.namespace ||= 'default';
   pods.defaults?.(pod);
   addProbeHost(sim, pod);
-  const causes = await sim.complete(() => validatePod(pod));
+  const causes = validatePod(pod);
   if (causes.length > 0)
     return `invalid pod: [${causes.map(({ field, message }) => `${field}: ${message}`).join(' ')}]`;
   const referenced = [

@@ -101,7 +101,7 @@ async function run(kubelet: Kubelet, settings: KubeletSettings, layout: ControlP
   // List the running containers first, or the kubelet would start them a second time.
   while (!(await pleg.relist())) await pause('1s');
   kubelet.startSyncLoop();
-  await staticPods.start();
+  staticPods.start();
 
   const error = server && addressError(server, node, layout);
   if (server && !error) return staticPods.mirrorPods.start();

@@ -14,10 +14,7 @@ const SAFE = 'bcdfghjklmnpqrstvwxz2456789';
 const FNV_OFFSET_BASIS = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
-/**
- * Hashes a Pod template with FNV-1a. Call it within `sim.complete`, since it may need code that loads on
- * demand.
- */
+/** Hashes a Pod template with FNV-1a. */
 export function podTemplateHash(template: PodTemplateSpec, collisionCount: number | undefined): string {
   let hash = FNV_OFFSET_BASIS;
   const write = (byte: number): void => {

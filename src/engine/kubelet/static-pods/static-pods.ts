@@ -20,7 +20,7 @@ export interface StaticPodOptions {
   readonly path: string | undefined;
   readonly log: Log;
   /** Decodes a file by the API server's rules, and adds the defaults. Returns the Pod, or what's wrong with it. */
-  decode(text: string): Promise<Pod | string>;
+  decode(text: string): Pod | string;
 }
 
 interface Manifest {
@@ -53,14 +53,14 @@ export class StaticPods implements StaticPodSource {
   }
 
   /** Starts the Pods of the files that are there now, and keeps watching. */
-  async start(): Promise<void> {
+  start(): void {
     const { sim, name } = this.#kubelet;
     if (!this.#options.path) return;
-    await this.#poll();
+    this.#poll();
     sim.spawn(`${name} static pods`, async () => {
       for (await sim.sleep(POLL_INTERVAL); !this.#kubelet.isStopped; await sim.sleep(POLL_INTERVAL)) {
         sim.cause = undefined;
-        await this.#poll();
+        this.#poll();
       }
     });
   }
@@ -72,13 +72,13 @@ export class StaticPods implements StaticPodSource {
     return true;
   }
 
-  async #poll(): Promise<void> {
+  #poll(): void {
     const manifests = new Map<string, Manifest>();
     const repeatsErrors = this.#pollCount++ % POLLS_PER_REREAD === 0;
     for (const [path, text] of this.#readFiles(repeatsErrors)) {
       const known = this.#manifests.get(path);
       const isKnown = known?.text === text && (known.pod || !repeatsErrors);
-      manifests.set(path, isKnown ? known : { text, pod: await this.#parseManifest(path, text) });
+      manifests.set(path, isKnown ? known : { text, pod: this.#parseManifest(path, text) });
     }
     this.#manifests = manifests;
     // Of two files for the same Pod, the later one in the alphabet wins.
@@ -134,9 +134,9 @@ export class StaticPods implements StaticPodSource {
     );
   }
 
-  async #parseManifest(path: string, text: string): Promise<ReadonlyPod | undefined> {
+  #parseManifest(path: string, text: string): ReadonlyPod | undefined {
     const { sim, nodeName } = this.#kubelet;
-    const pod = await this.#options.decode(text);
+    const pod = this.#options.decode(text);
     if (typeof pod === 'string') {
       const err = pod.startsWith('couldn') ? `${path}: ${pod}` : pod;
       this.#options.log('E file.go:186', 'Could not process manifest file', { err, path });

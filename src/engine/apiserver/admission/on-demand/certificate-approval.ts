@@ -7,6 +7,8 @@ import { checkSigner } from './signer-access.ts';
 
 export const CertificateApproval: AdmissionPlugin = {
   name: 'CertificateApproval',
-  handles: (attributes) => concerns(attributes, 'certificatesigningrequests/approval.certificates.k8s.io'),
+  handles: (attributes) =>
+    attributes.operation === 'UPDATE' &&
+    concerns(attributes, 'certificatesigningrequests/approval.certificates.k8s.io'),
   validate: (attributes, context) => checkSigner('approve', attributes, context),
 };

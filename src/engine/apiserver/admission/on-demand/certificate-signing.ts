@@ -10,7 +10,9 @@ const statusOf = (request: unknown): object => (request as CertificateSigningReq
 
 export const CertificateSigning: AdmissionPlugin = {
   name: 'CertificateSigning',
-  handles: (attributes) => concerns(attributes, 'certificatesigningrequests/status.certificates.k8s.io'),
+  handles: (attributes) =>
+    attributes.operation === 'UPDATE' &&
+    concerns(attributes, 'certificatesigningrequests/status.certificates.k8s.io'),
 
   validate(attributes, context) {
     if (!deepEqual(statusOf(attributes.object), statusOf(attributes.oldObject)))

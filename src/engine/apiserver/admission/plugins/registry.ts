@@ -2,8 +2,15 @@
 import type { AdmissionPlugin } from '../../../plugin-api/admission/admission.ts';
 import { withLiveList } from '../limit-range-list.ts';
 import { WholeNodeRestriction } from '../node-restriction.ts';
-import { loadIfConfigured } from '../on-demand/load-if-configured.ts';
-import { loadOnWrite } from '../on-demand/load-on-write.ts';
+import { CertificateApproval } from '../on-demand/certificate-approval.ts';
+import { CertificateSigning } from '../on-demand/certificate-signing.ts';
+import { CertificateSubjectRestriction } from '../on-demand/certificate-subject-restriction.ts';
+import { DefaultIngressClass } from '../on-demand/default-ingress-class.ts';
+import { DefaultStorageClass } from '../on-demand/default-storage-class.ts';
+import { LimitRanger } from '../on-demand/limit-ranger.ts';
+import { PersistentVolumeClaimResize } from '../on-demand/persistent-volume-claim-resize.ts';
+import { ResourceQuota } from '../on-demand/resource-quota.ts';
+import { StorageObjectInUseProtection } from '../on-demand/storage-object-in-use-protection.ts';
 import { DefaultTolerationSeconds } from './default-toleration-seconds.ts';
 import { NamespaceLifecycle } from './namespace-lifecycle.ts';
 import { PodSecurity } from './pod-security.ts';
@@ -16,35 +23,39 @@ import { TaintNodesByCondition } from './taint-nodes-by-condition.ts';
 /** Unlike other mutating plugins, these two never change the object, so they don't need a copy of it. */
 export const onlyReject: readonly AdmissionPlugin[] = [NamespaceLifecycle, WholeNodeRestriction];
 
-const CLAIMS = 'persistentvolumeclaims';
-const signingRequests = (subresource = '') => `certificatesigningrequests${subresource}.certificates.k8s.io`;
-const loadLimitRanger = async () => (await import('../on-demand/limit-ranger.ts')).LimitRanger;
-const loadResourceQuota = async () => (await import('../on-demand/resource-quota.ts')).ResourceQuota;
+/**
+ * Runs a plugin, and shows it in the trace, only in a namespace with objects that configure the plugin. For
+ * example, ResourceQuota is skipped in a namespace without `resourcequotas`.
+ */
+const ifConfigured = (plural: string, plugin: AdmissionPlugin): AdmissionPlugin => ({
+  name: plugin.name,
+  handles: ({ operation, namespace }, { server }) =>
+    (operation === 'CREATE' || operation === 'UPDATE') &&
+    namespace !== '' &&
+    server.list('', plural, namespace).length > 0,
+  admit: (attributes, context) =>
+    plugin.handles(attributes, context) ? plugin.admit?.(attributes, context) : undefined,
+  validate: (attributes, context) =>
+    plugin.handles(attributes, context) ? plugin.validate?.(attributes, context) : undefined,
+});
 
 export const plugins: readonly AdmissionPlugin[] = [
   NamespaceLifecycle,
-  withLiveList(loadIfConfigured('limitranges', 'LimitRanger', loadLimitRanger)),
+  withLiveList(ifConfigured('limitranges', LimitRanger)),
   ServiceAccount,
   WholeNodeRestriction,
   TaintNodesByCondition,
   PodSecurity,
   Priority,
   DefaultTolerationSeconds,
-  loadOnWrite('DefaultStorageClass', 'admit', 'CREATE', CLAIMS),
-  loadOnWrite(
-    'StorageObjectInUseProtection',
-    'admit',
-    'CREATE',
-    CLAIMS,
-    'persistentvolumes',
-    'volumeattributesclasses.storage.k8s.io',
-  ),
-  loadOnWrite('PersistentVolumeClaimResize', 'validate', 'UPDATE', CLAIMS),
-  loadOnWrite('CertificateApproval', 'validate', 'UPDATE', signingRequests('/approval')),
-  loadOnWrite('CertificateSigning', 'validate', 'UPDATE', signingRequests('/status')),
-  loadOnWrite('CertificateSubjectRestriction', 'validate', 'CREATE', signingRequests()),
-  loadOnWrite('DefaultIngressClass', 'admit', 'CREATE', 'ingresses.networking.k8s.io'),
+  DefaultStorageClass,
+  StorageObjectInUseProtection,
+  PersistentVolumeClaimResize,
+  CertificateApproval,
+  CertificateSigning,
+  CertificateSubjectRestriction,
+  DefaultIngressClass,
   RuntimeClass,
   PodTopologyLabels,
-  loadIfConfigured('resourcequotas', 'ResourceQuota', loadResourceQuota),
+  ifConfigured('resourcequotas', ResourceQuota),
 ];

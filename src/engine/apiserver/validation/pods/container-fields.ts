@@ -12,13 +12,13 @@ const RULES_MAX = 20;
 const EXIT_CODES_MAX = 255;
 
 export function validateContainerResources(
-  { resources = {} }: DeepReadonly<Container>,
+  { resources }: DeepReadonly<Container>,
   field: string,
   spec: DeepReadonly<PodSpec>,
   errors: ErrorList,
 ): void {
   const claimNames = new Set(spec.resourceClaims?.map((claim) => claim.name));
-  validateResources(resources, `${field}.resources`, claimNames, errors);
+  validateResources(resources ?? {}, `${field}.resources`, claimNames, errors);
 }
 
 export const validateRestart: Check<Container> = (container, field, errors) => {
@@ -55,9 +55,9 @@ export function validateLifecycleAndProbes(
   spec: DeepReadonly<PodSpec>,
   errors: ErrorList,
 ): void {
-  const { lifecycle, livenessProbe, readinessProbe, startupProbe } = container;
+  const { lifecycle } = container;
   if (lifecycle) validateLifecycle(lifecycle, `${field}.lifecycle`, spec, errors);
-  if (livenessProbe || readinessProbe || startupProbe) validateProbes(container, field, errors);
+  validateProbes(container, field, errors);
 }
 
 const notForEphemeral = [

@@ -3,13 +3,23 @@
  * Source: pkg/apis/core/validation/validation.go `validateContainers`, `validateInitContainers`.
  */
 
-import type { Container, ContainerPort, PodSpec } from '../../../api/generated/core-v1.ts';
+import type { Container, PodSpec } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { dnsLabelErrors } from '../../../api/validation/names.ts';
 import { validateMounts } from '../storage/volume-mounts.ts';
 import type { Volumes } from '../storage/volumes.ts';
-import { hasAnyField, rareFields } from './rare-fields.ts';
+import {
+  validateContainerResources,
+  validateEphemeral,
+  validateLifecycleAndProbes,
+  validateRestart,
+} from './container-fields.ts';
+import { validateHostPorts, validatePorts } from './container-ports.ts';
+import { validateEnvironment } from './environment.ts';
+import { validateInitContainers } from './init-containers.ts';
+import { validateResizePolicy } from './resources.ts';
+import { validateSecurityContext } from './security-context.ts';
 
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 const terminationMessagePolicies = ['File', 'FallbackToLogsOnError'];
@@ -20,21 +30,17 @@ export function validateContainers(spec: DeepReadonly<PodSpec>, volumes: Volumes
   if (containers.length === 0) errors.required('spec.containers');
   containers.forEach((container, i) => {
     const field = `spec.containers[${i}]`;
-    const { lifecycle, livenessProbe, readinessProbe, startupProbe } = container;
     validateCommon(container, field, spec, volumes, errors);
     if (names.has(container.name)) errors.duplicate(`${field}.name`, container.name);
     names.add(container.name);
-    if (lifecycle || livenessProbe || readinessProbe || startupProbe)
-      rareFields().validateLifecycleAndProbes(container, field, spec, errors);
-    if (container.restartPolicy !== undefined || container.restartPolicyRules)
-      rareFields().validateRestart(container, field, errors);
+    validateLifecycleAndProbes(container, field, spec, errors);
+    validateRestart(container, field, errors);
   });
-  if (containers.some(({ ports }) => ports))
-    rareFields().validateHostPorts(containers, (i) => `spec.containers[${i}]`, errors);
+  validateHostPorts(containers, (i) => `spec.containers[${i}]`, errors);
   const validateOther = (container: DeepReadonly<Container>, field: string): void =>
     validateCommon(container, field, spec, volumes, errors);
-  if (spec.initContainers) rareFields().validateInitContainers(spec, names, errors, validateOther);
-  if (spec.ephemeralContainers) rareFields().validateEphemeral(spec, names, errors, validateOther);
+  validateInitContainers(spec, names, errors, validateOther);
+  validateEphemeral(spec, names, errors, validateOther);
 }
 
 // region: container
@@ -46,7 +52,7 @@ function validateCommon(
   errors: ErrorList,
 ): void {
   const { name, image, terminationMessagePolicy, imagePullPolicy = '' } = container;
-  const { ports = [], env, envFrom, resources, resizePolicy, securityContext } = container;
+  const { ports = [], resizePolicy, securityContext } = container;
   if (!name) errors.required(`${field}.name`);
   else errors.allInvalid(`${field}.name`, name, dnsLabelErrors(name));
   if (!image) errors.required(`${field}.image`);
@@ -58,23 +64,13 @@ function validateCommon(
     );
   }
   validatePorts(ports, `${field}.ports`, errors);
-  if (env || envFrom) rareFields().validateEnvironment(container, field, errors);
+  validateEnvironment(container, field, errors);
   validateMounts(container, field, volumes, errors);
   if (!imagePullPolicy) errors.required(`${field}.imagePullPolicy`);
   else if (!pullPolicies.includes(imagePullPolicy))
     errors.notSupported(`${field}.imagePullPolicy`, imagePullPolicy, pullPolicies);
-  if (hasAnyField(resources)) rareFields().validateContainerResources(container, field, spec, errors);
-  if (resizePolicy)
-    rareFields().validateResizePolicy(resizePolicy, `${field}.resizePolicy`, spec.restartPolicy, errors);
-  if (securityContext)
-    rareFields().validateSecurityContext(securityContext, `${field}.securityContext`, spec, errors);
+  validateContainerResources(container, field, spec, errors);
+  if (resizePolicy) validateResizePolicy(resizePolicy, `${field}.resizePolicy`, spec.restartPolicy, errors);
+  if (securityContext) validateSecurityContext(securityContext, `${field}.securityContext`, spec, errors);
 }
 // endregion
-
-const validatePorts = (
-  ports: readonly DeepReadonly<ContainerPort>[],
-  field: string,
-  errors: ErrorList,
-): void => {
-  if (ports.length > 0) rareFields().validatePorts(ports, field, errors);
-};

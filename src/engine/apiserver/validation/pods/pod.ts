@@ -8,12 +8,23 @@ import type { DeepReadonly, ObjectMeta } from '../../../api/object.ts';
 import type { ReasonCause } from '../../../api/status.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { dnsLabelErrors, dnsSubdomainErrors } from '../../../api/validation/names.ts';
+import { validateAnnotationsMatch, validatePodAnnotations } from '../annotations.ts';
 import { validateLabels, validateMetadata } from '../metadata.ts';
 import { validateVolumes } from '../storage/volumes.ts';
+import { validateAffinity } from './affinity.ts';
 import { validateContainers } from './containers.ts';
-import { hasAnyField, rareFields } from './rare-fields.ts';
+import {
+  validateDns,
+  validateGates,
+  validateHostNetwork,
+  validateHostnameOverride,
+  validateHostUsers,
+  validateRemainingFields,
+  validateSpread,
+} from './pod-fields.ts';
+import { validatePodClaims, validatePodResources } from './resources.ts';
+import { validateHostProcess, validatePodSecurityContext } from './security-context.ts';
 import { validateTolerations } from './tolerations.ts';
-import { visitContainers } from './visit-containers.ts';
 
 const restartPolicies = ['Always', 'OnFailure', 'Never'];
 const dnsPolicies = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
@@ -27,7 +38,7 @@ export function validatePod(pod: DeepReadonly<Pod>): ReasonCause[] {
   if (spec.nodeName && spec.schedulingGates?.length) {
     errors.forbidden('spec.nodeName', 'cannot be set until all schedulingGates have been cleared');
   }
-  if (pod.metadata.annotations) rareFields().validateAnnotationsMatch(pod, errors);
+  validateAnnotationsMatch(pod, errors);
   return errors.causes;
 }
 
@@ -35,7 +46,7 @@ export function validatePod(pod: DeepReadonly<Pod>): ReasonCause[] {
 export function validatePodState(pod: DeepReadonly<Pod>): ErrorList {
   const { metadata, spec } = pod;
   const errors = validateMetadata(metadata);
-  if (metadata.annotations) rareFields().validateAnnotations(pod, errors);
+  validatePodAnnotations(pod, errors);
   validatePodSpec(spec, metadata, errors);
   validateImageSpaces(spec, errors);
   return errors;
@@ -48,51 +59,33 @@ export function validatePodSpec(
   errors: ErrorList,
 ): void {
   const podName = metadata.name ?? '';
-  const { resourceClaims, readinessGates, schedulingGates, topologySpreadConstraints } = spec;
+  const { resourceClaims, topologySpreadConstraints } = spec;
   const volumes = validateVolumes(spec.volumes ?? [], podName, errors);
-  if (resourceClaims) rareFields().validatePodClaims(resourceClaims, metadata, errors);
+  if (resourceClaims) validatePodClaims(resourceClaims, metadata, errors);
   validateContainers(spec, volumes, errors);
-  if (spec.resources)
-    rareFields().validatePodResources(spec, new Set(resourceClaims?.map(({ name }) => name)), errors);
-  if (spec.hostNetwork) rareFields().validateHostNetwork(spec, podName, errors);
+  validatePodResources(spec, new Set(resourceClaims?.map(({ name }) => name)), errors);
+  if (spec.hostNetwork) validateHostNetwork(spec, podName, errors);
   if (!restartPolicies.includes(spec.restartPolicy ?? '')) {
     errors.notSupported('spec.restartPolicy', spec.restartPolicy, restartPolicies);
   }
   if (!dnsPolicies.includes(spec.dnsPolicy ?? ''))
     errors.notSupported('spec.dnsPolicy', spec.dnsPolicy, dnsPolicies);
   validateLabels('spec.nodeSelector', spec.nodeSelector, errors);
-  let hasSecuritySettings = hasAnyField(spec.securityContext) || spec.hostPID;
-  visitContainers(spec, ({ securityContext }) => {
-    hasSecuritySettings ||= securityContext !== undefined;
-  });
-  if (hasSecuritySettings) rareFields().validatePodSecurityContext(spec, errors);
-  if (spec.affinity) rareFields().validateAffinity(spec.affinity, errors);
-  if (spec.dnsConfig || spec.dnsPolicy === 'None') rareFields().validateDns(spec, errors);
-  if (readinessGates || schedulingGates) rareFields().validateGates(spec, errors);
-  if (topologySpreadConstraints) rareFields().validateSpread(topologySpreadConstraints, errors);
-  if (hasSecuritySettings) rareFields().validateHostProcess(spec, errors);
-  if (spec.hostUsers === false) rareFields().validateHostUsers(spec, errors);
+  validatePodSecurityContext(spec, errors);
+  if (spec.affinity) validateAffinity(spec.affinity, errors);
+  validateDns(spec, errors);
+  validateGates(spec, errors);
+  if (topologySpreadConstraints) validateSpread(topologySpreadConstraints, errors);
+  validateHostProcess(spec, errors);
+  if (spec.hostUsers === false) validateHostUsers(spec, errors);
   validateNames(spec, errors);
   if (spec.tolerations) validateTolerations(spec.tolerations, 'spec.tolerations', errors);
-  const { preemptionPolicy = 'PreemptLowerPriority' } = spec;
-  const isPlain = preemptionPolicy === 'PreemptLowerPriority' && !spec.containers?.some(({ env }) => env);
-  if (!isPlain || remainingFields.some((name) => spec[name] !== undefined))
-    rareFields().validateRemainingFields(spec, errors);
+  validateRemainingFields(spec, errors);
 }
-
-const remainingFields = [
-  'initContainers',
-  'ephemeralContainers',
-  'hostAliases',
-  'priorityClassName',
-  'runtimeClassName',
-  'overhead',
-  'os',
-] as const;
 
 function validateNames(spec: DeepReadonly<PodSpec>, errors: ErrorList): void {
   const { serviceAccountName, nodeName, activeDeadlineSeconds, hostname, subdomain, hostnameOverride } = spec;
-  if (hostnameOverride !== undefined) rareFields().validateHostnameOverride(spec, errors);
+  if (hostnameOverride !== undefined) validateHostnameOverride(spec, errors);
   if (serviceAccountName) {
     errors.allInvalid('spec.serviceAccountName', serviceAccountName, dnsSubdomainErrors(serviceAccountName));
   }

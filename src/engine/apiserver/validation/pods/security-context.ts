@@ -29,7 +29,8 @@ const ipcSysctl = /^(?:kernel\.(?:sem|shm(?:all|max|mni|_rmid_forced)?|msg(?:max
 const seccompTypes = ['Localhost', 'RuntimeDefault', 'Unconfined'];
 
 export function validatePodSecurityContext(spec: DeepReadonly<PodSpec>, errors: ErrorList): void {
-  const { securityContext: context = {}, hostPID, shareProcessNamespace } = spec;
+  const { hostPID, shareProcessNamespace } = spec;
+  const context = spec.securityContext ?? {};
   const at = 'spec.securityContext';
   for (const key of ['fsGroup', 'runAsUser', 'runAsGroup'] as const) {
     const id = context[key];

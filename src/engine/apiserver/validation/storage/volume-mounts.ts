@@ -3,7 +3,8 @@
 import type { Container, VolumeMount } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
-import { rareFields } from '../pods/rare-fields.ts';
+import { validateMountOptions } from './mount-options.ts';
+import { validateDevices } from './volume-devices.ts';
 import type { Volumes } from './volumes.ts';
 
 export function validateMounts(
@@ -12,19 +13,17 @@ export function validateMounts(
   volumes: Volumes,
   errors: ErrorList,
 ): void {
-  const { volumeMounts = [], volumeDevices = [] } = container;
+  const { volumeMounts = [] } = container;
   const paths = new Set<string>();
   volumeMounts.forEach((mount: DeepReadonly<VolumeMount>, i) => {
     const at = `${field}.volumeMounts[${i}]`;
-    const { name = '', mountPath, subPath, subPathExpr, recursiveReadOnly, mountPropagation } = mount;
+    const { name = '', mountPath } = mount;
     if (!name) errors.required(`${at}.name`);
     if (!volumes.has(name)) errors.notFound(`${at}.name`, name);
     if (!mountPath) errors.required(`${at}.mountPath`);
     if (paths.has(mountPath)) errors.invalid(`${at}.mountPath`, mountPath, 'must be unique');
     paths.add(mountPath);
-    const options = [subPath, subPathExpr, recursiveReadOnly, mountPropagation];
-    if (volumeDevices.length > 0 || options.some((option) => option !== undefined))
-      rareFields().validateMountOptions(mount, i, container, field, errors);
+    validateMountOptions(mount, i, container, field, errors);
   });
-  if (volumeDevices.length > 0) rareFields().validateDevices(container, field, volumes, errors);
+  validateDevices(container, field, volumes, errors);
 }

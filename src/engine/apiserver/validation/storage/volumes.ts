@@ -4,8 +4,7 @@ import type { Volume } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { dnsLabelErrors } from '../../../api/validation/names.ts';
-import { rareFields } from '../pods/rare-fields.ts';
-import { validateProjected } from './projected-volume.ts';
+import { rejectEphemeralClaimRef, validateVolumeSource } from './volume-sources.ts';
 
 /** A Pod's valid volumes by name. Containers can't mount an invalid volume. */
 export type Volumes = ReadonlyMap<string, DeepReadonly<Volume>>;
@@ -20,17 +19,13 @@ export function validateVolumes(
   volumes.forEach((volume, i) => {
     const field = `spec.volumes[${i}]`;
     const before = errors.causes.length;
-    const { name, projected } = volume;
-    // Nearly every Pod has a token volume with just `name` and `projected`. Don't load `rareFields` for it.
-    if (projected && Object.keys(volume).length === 2)
-      validateProjected(projected, `${field}.projected`, errors);
-    else rareFields().validateVolumeSource(volume, field, podName, errors);
+    const { name } = volume;
+    validateVolumeSource(volume, field, podName, errors);
     if (!name) errors.required(`${field}.name`);
     else errors.allInvalid(`${field}.name`, name, dnsLabelErrors(name));
     if (valid.has(name)) errors.duplicate(`${field}.name`, name);
     if (errors.causes.length === before) valid.set(name, volume);
-    if (volume.persistentVolumeClaim)
-      rareFields().rejectEphemeralClaimRef(volume, volumes, podName, field, errors);
+    rejectEphemeralClaimRef(volume, volumes, podName, field, errors);
   });
   return valid;
 }

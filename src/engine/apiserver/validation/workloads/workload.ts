@@ -7,10 +7,10 @@ import type { ReasonCause } from '../../../api/status.ts';
 import type { PodTemplateSpec, ReplicaSet, ReplicationController } from '../../../api/types/apps-v1.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import type { Validation } from '../../resource.ts';
+import { validateAnnotationsMatch, validatePodAnnotations } from '../annotations.ts';
 import { validateAnnotations, validateLabels, validateMetadata } from '../metadata.ts';
 import { validateSelector } from '../pods/affinity.ts';
 import { validatePodSpec } from '../pods/pod.ts';
-import { rareFields } from '../pods/rare-fields.ts';
 import { workloadWarnings as warnings } from '../pods/template-warnings.ts';
 
 export const replicaSet: Validation<ReplicaSet> = {
@@ -110,9 +110,9 @@ export function validateTemplate(template: Template, field: string): ReasonCause
   validateLabels('labels', labels, errors);
   validateAnnotations(annotations, errors, 'annotations');
   const pod = { metadata, spec, status: {} } as DeepReadonly<Pod>;
-  if (annotations) rareFields().validateAnnotations(pod, errors, 'annotations');
+  validatePodAnnotations(pod, errors, 'annotations');
   validatePodSpec(spec, {}, errors);
-  if (annotations) rareFields().validateAnnotationsMatch(pod, errors);
+  validateAnnotationsMatch(pod, errors);
   if (spec.ephemeralContainers?.length)
     errors.forbidden('spec.ephemeralContainers', 'ephemeral containers not allowed in pod template');
   return errors.causes.map((cause) => ({ ...cause, field: `${field}.${cause.field}` }));
