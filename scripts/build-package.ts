@@ -6,7 +6,6 @@ import { noticeOf, packagesOf } from '../src/build/book/third-party-notices.ts';
 import { nameEmitCalls } from '../src/build/bundles/emit-calls.ts';
 import { buildEngineDeclarations } from '../src/build/bundles/engine-declarations.ts';
 import { inlineDescriptions } from '../src/build/bundles/inline-descriptions.ts';
-import { onlyTypeStripping } from '../src/build/bundles/only-type-stripping.ts';
 
 const root = resolve(import.meta.dirname, '..');
 
@@ -19,13 +18,7 @@ export async function buildPackage(folder: string): Promise<void> {
     resolve: { mainFields: ['module', 'main'] },
     // ws uses these native packages if they're installed.
     external: ['bufferutil', 'utf-8-validate'],
-    plugins: [
-      nameEmitCalls(root),
-      inlineDescriptions,
-      onlyTypeStripping,
-      threadScripts,
-      onlyKubeconfigReader,
-    ],
+    plugins: [nameEmitCalls(root), inlineDescriptions, threadScripts, onlyKubeconfigReader],
     logLevel: 'warn',
   });
   const { output } = await bundle.write({ dir: folder, minify: true, comments: false });

@@ -7,22 +7,6 @@ declare module 'virtual:emit-calls' {
 declare module 'virtual:headline' {
   /** The source code of the headline run's program. */
   export const text: string;
-  /** The positions of the type annotations in `text` (see src/runtime/link/types-in-text.ts). */
-  export const types: string | undefined;
-}
-
-/** Types for Sucrase's internal parser. The package ships them in a different folder from the code. */
-declare module 'sucrase/dist/parser/index.js' {
-  export * from 'sucrase/dist/types/parser/index';
-}
-declare module 'sucrase/dist/parser/tokenizer/index.js' {
-  export * from 'sucrase/dist/types/parser/tokenizer/index';
-}
-declare module 'sucrase/dist/parser/traverser/base.js' {
-  export * from 'sucrase/dist/types/parser/traverser/base';
-}
-declare module 'sucrase/dist/parser/tokenizer/types.js' {
-  export * from 'sucrase/dist/types/parser/tokenizer/types';
 }
 
 interface ImportMetaEnv {

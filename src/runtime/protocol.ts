@@ -276,8 +276,6 @@ export interface CellRuntime {
    * `run` boots by itself, so this only saves time.
    */
   boot(signal: AbortSignal): Promise<void>;
-  /** Starts the parser, if the runtime has booted, so that the first edit needn't wait for it. */
-  prepareEdits?(): void;
   run(program: Program, options: RunOptions): RunningProgram;
   /** Ends every run and removes the frame. A WebContainer can't boot again until the page is reloaded. */
   dispose(): void;

@@ -82,7 +82,7 @@ plainTest('the scripts use nothing that the oldest browsers lack', () => {
   const bundles = [
     matching(/^_astro\/(?!monaco-|.*worker).*\.js$/i),
     matching(/^(?:_astro\/(?:monaco-|.*worker)|editor\/).*\.js$/i),
-    { ...matching(/^runtime\/\w+\/(?:engine-|parser|past)/), ...firstScripts },
+    { ...matching(/^runtime\/\w+\/(?:engine-|past)/), ...firstScripts },
     matching(/^(?:pagefind\/.*|service-worker|check-release)\.js$/),
     Object.fromEntries(inline.map(([, code], index) => [`script ${index + 1} of index.html`, code])),
   ];

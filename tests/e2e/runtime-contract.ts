@@ -158,7 +158,7 @@ export const contract: ContractCase[] = [
     column: 10,
   }),
   {
-    name: 'reports a syntax error that only the browser or Node.js detects',
+    name: 'reports a name that is declared twice',
     request: cell('const first: number = 1;', 'export const second = 2;', 'const first: string = "";'),
     check(result, precision = 'columns') {
       const place = precision === 'columns' ? { file: 'cell.ts', line: 3, column: 7 } : {};

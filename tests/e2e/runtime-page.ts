@@ -23,8 +23,6 @@ import { createWebContainer, type WebContainerRuntime } from '../../src/runtime/
 export interface RunRequest {
   files: Record<string, string>;
   entry?: string;
-  /** The ranges of each file's type annotations, from `findTypeRanges`. With them, no parser is needed. */
-  types?: Record<string, string>;
   timeoutMs?: number;
   patienceMs?: number;
   /** kubectl commands to queue as soon as the run has started. */
@@ -64,7 +62,6 @@ declare global {
 const outputElement = document.body.appendChild(document.createElement('main'));
 
 let runtime: CellRuntime | undefined;
-const typesByText = new Map<string, string>();
 let liveRun: RunningProgram | undefined;
 
 const containerStates: ContainerState[] = [];
@@ -75,17 +72,13 @@ globalThis.runtimePage = {
 
   async boot(kind, options = {}) {
     const load = createAssetLoader(new URL('/', location.href));
-    runtime =
-      kind === 'sandbox'
-        ? createSandbox({ load, typesOf: (text) => typesByText.get(text) })
-        : createWebContainer({ load, ...options });
+    runtime = kind === 'sandbox' ? createSandbox({ load }) : createWebContainer({ load, ...options });
     await runtime.boot(new AbortController().signal);
   },
 
   async run({
     files,
     entry = 'cell.ts',
-    types = {},
     timeoutMs = BOOK_RUN_TIMEOUT_MS,
     patienceMs = 0,
     kubectl = [],
@@ -96,7 +89,6 @@ globalThis.runtimePage = {
   }) {
     if (!runtime) throw new Error('boot first');
     liveRun?.kill();
-    for (const [file, typeRanges] of Object.entries(types)) typesByText.set(files[file] ?? '', typeRanges);
     const messages: RunMessage[] = [];
     const startedAt = performance.now();
     let firstOutputMs: number | undefined;

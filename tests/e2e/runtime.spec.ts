@@ -1,6 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
 import { findFreePort } from '../../scripts/free-port.ts';
-import { findTypeRanges } from '../../src/runtime/link/types-in-text.ts';
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { soakUnless } from '../soak.ts';
 import { contract, errors, logs } from './runtime-contract.ts';
@@ -114,23 +113,13 @@ test.describe('sandbox', () => {
     await Promise.all(page.workers().map((worker) => worker.evaluate(() => 'free')));
   });
 
-  test('an unedited program runs offline without the parser, and an edited one loads the parser', async ({
-    page,
-    context,
-  }) => {
-    const parsers: string[] = [];
-    page.on('request', (request) => {
-      if (request.url().endsWith('/parser.js')) parsers.push(request.url());
-    });
+  test('a booted sandbox runs a program and its edits offline', async ({ page, context }) => {
     await site.open(page, site.plain);
     await page.evaluate(() => runtimePage.boot('sandbox'));
     const source = `import { b } from './b.ts';\nconst a: number = b;\nconsole.log('a is', a);\nthrow new Error('at ' + a);`;
     const files = { 'cell.ts': source, 'b.ts': 'export const b: number = 2;' };
-    const types = Object.fromEntries(
-      Object.entries(files).map(([file, text]) => [file, findTypeRanges(text) ?? '']),
-    );
     await context.setOffline(true);
-    const result = await run(page, { files, types });
+    const result = await run(page, { files });
     expect(logs(result)).toEqual(['a is 2']);
     expect(errors(result)).toEqual([
       {
@@ -141,13 +130,16 @@ test.describe('sandbox', () => {
         column: 7,
       },
     ]);
-    expect(parsers).toEqual([]);
 
     const edited = { files: { ...files, 'b.ts': 'export const b: number = 3;' } };
-    expect(errors(await run(page, edited))[0]?.message).toMatch(/^Couldn’t load .*parser\.js/);
-    await context.setOffline(false);
     expect(logs(await run(page, edited))).toEqual(['a is 3']);
-    expect(parsers).toHaveLength(2);
+
+    await test.step('a syntax error that only the browser detects has its line', async () => {
+      const tooManyArguments = `const a = 1;\nMath.max(${'a,'.repeat(70_000)});`;
+      const failed = await run(page, { files: { 'cell.ts': tooManyArguments } });
+      expect(errors(failed)).toMatchObject([{ name: 'SyntaxError', file: 'cell.ts', line: 2 }]);
+    });
+    await context.setOffline(false);
   });
 
   test('a slow download of an engine chunk doesn’t count toward the time limit', async ({ page }) => {

@@ -35,19 +35,19 @@ test('a WebContainer gets the whole engine in three requests', async () => {
 });
 
 test("an engine chunk that can't be fetched is read from on-demand.js", async () => {
-  const load = loadFrom({ 'first-run.json': '{}', 'on-demand.js': 'onePodParts={"parser.js":"parse()"}' });
-  expect(await load('parser.js')).toBe('parse()');
+  const load = loadFrom({ 'first-run.json': '{}', 'on-demand.js': 'onePodParts={"past.js":"parse()"}' });
+  expect(await load('past.js')).toBe('parse()');
 });
 
 test('a book saved for offline use loads its saved engine chunks, even if the server has newer ones', async () => {
   vi.stubGlobal('navigator', { serviceWorker: { controller: {} } });
   const load = loadFrom({
     'first-run.json': '{}',
-    'on-demand.js': 'onePodParts={"parser.js":"saved()"}',
-    'parser.js': 'newer()',
+    'on-demand.js': 'onePodParts={"past.js":"saved()"}',
+    'past.js': 'newer()',
     'runner.js': 'run()',
   });
-  expect(await load('parser.js')).toBe('saved()');
+  expect(await load('past.js')).toBe('saved()');
   expect(await load('runner.js')).toBe('run()');
 });
 
@@ -79,8 +79,8 @@ test('each engine chunk is fetched separately if on-demand.js is unavailable', a
 
 test('a network error names the engine chunk that couldn’t be loaded', async () => {
   const load = loadFrom({ 'first-run.json': '{}' });
-  await expect(load('parser.js')).rejects.toThrow(
-    'Couldn’t load /runtime/parser.js: the network isn’t available',
+  await expect(load('past.js')).rejects.toThrow(
+    'Couldn’t load /runtime/past.js: the network isn’t available',
   );
 });
 

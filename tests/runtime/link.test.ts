@@ -5,6 +5,7 @@ import { link } from '../../src/runtime/link/link.ts';
 import { type LinkedModule, originalColumn, relink } from '../../src/runtime/link/linked-module.ts';
 import { wrapForSyntaxCheck } from '../../src/runtime/link/module-body.ts';
 import { readModule } from '../../src/runtime/link/module-syntax.ts';
+import { withSyntaxErrorPlace } from '../../src/runtime/link/syntax-error-in-node.ts';
 
 const engine = { values: ['Cluster', 'display'], types: ['ScorePlugin'] };
 const linked = (files: Record<string, string>, entry = 'cell.ts') => link({ files, entry }, { engine });
@@ -182,7 +183,7 @@ test('readModule lists the exported names', () => {
     ['export const { a, b: { c = 1 }, ...d } = {}, [e] = [1]; var f;', ['a', 'c', 'd', 'e']],
     ['export async function* a(b) { let c; }', ['a']],
     ['export class A { b = 1 }', ['A']],
-    ["export { a, b as c, d as default, e as 'f g', };", ['a', 'c', 'default', 'f g']],
+    ["let a, b, d, e; export { a, b as c, d as default, e as 'f g', };", ['a', 'c', 'default', 'f g']],
     ["export * as a from 'a'; export * from 'b';", ['a']],
     ['export default class A {}', ['default']],
   ];
@@ -191,7 +192,7 @@ test('readModule lists the exported names', () => {
 
 test('wrapForSyntaxCheck turns a module into a valid script with the same line numbers', () => {
   const js =
-    "import {\n a } from 'x';\nexport const b = import.meta.url;\nexport default function c() {}\nexport { b as d };\nexport default 1;\nawait a;";
+    "import {\n a } from 'x';\nexport const b = import.meta.url;\nexport function c() {}\nexport { b as d };\nexport default 1;\nawait a;";
   const { script, prefixLength } = wrapForSyntaxCheck(js);
   expect(() => new Function(script)).not.toThrow();
   expect(script.split('\n')).toHaveLength(js.split('\n').length + 1);
@@ -201,4 +202,29 @@ test('wrapForSyntaxCheck turns a module into a valid script with the same line n
 test('link rejects a TypeScript namespace in the middle of a line, but ignores one in a string', () => {
   const source = "const a = 'namespace S {';\nconst b = 1; namespace N { export const c = 2; }";
   expect(errorOf({ 'cell.ts': source })).toMatchObject({ name: 'SyntaxError', line: 2 });
+});
+
+test('after an edit, link only transforms the file that changed', () => {
+  const files = { 'cell.ts': "import { b } from './b.ts';", 'b.ts': 'export const b: number = 1;' };
+  const [unchanged] = linked(files);
+  const modules = linked({ ...files, 'cell.ts': `${files['cell.ts']} b + 1;` });
+  expect(modules[0]).toBe(unchanged);
+  expect(modules[1]?.js).toContain('b + 1');
+});
+
+test.each([
+  ['const b: number = a.;', "Unexpected token ';'"],
+  ['let a: string;', "Identifier 'a' has already been declared"],
+  ['function f(): void { await a; }', "Cannot use keyword 'await' outside an async function"],
+  ['f(a! / 2, 500m);', '500m has a unit, so it has to be a string.'],
+])('link reports the line of the mistake in %s', (text, message) => {
+  expect(errorOf({ 'cell.ts': `const a = 1;\n${text}` })).toMatchObject({ message, line: 2 });
+});
+
+test('withSyntaxErrorPlace finds the line of a syntax error that only Node.js detects', () => {
+  const modules = linked({ 'cell.ts': `const a = 1;\nMath.max(${'a,\n'.repeat(70_000)});` });
+  const error = { name: 'SyntaxError', message: 'Too many arguments' };
+  expect(withSyntaxErrorPlace({ type: 'output', output: { kind: 'error', error } }, modules)).toMatchObject({
+    output: { error: { file: 'cell.ts', line: expect.toSatisfy((line: number) => line > 65_000) } },
+  });
 });

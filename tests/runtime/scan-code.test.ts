@@ -42,7 +42,7 @@ test.each(statements)(
   (first) => {
     for (const second of statements) {
       const code = `\uFEFF${first} ${second}`;
-      expect(scanned(code), code).toEqual(parsed(code));
+      expect(scanned(code), code).toEqual([first, second].flatMap(parsed));
       expect(scanCode(code).bare).toHaveLength(code.length);
     }
   },

@@ -3,10 +3,8 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, resolve } from 'node:path';
-import { buildCardProgram, type CellSource } from '../../browser/widgets/cell/source.ts';
+import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { isRule, isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
-import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
-import { needsNode } from '../../runtime/needs-node.ts';
 import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
 import { programFileExists } from './program-file.ts';
 import { readText } from './read-text.ts';
@@ -81,15 +79,6 @@ export function readCard(key: string, opens?: string): CellSource {
     throw new Error(`${key} has answers in YAML, so its folder needs exactly one YAML file to start from.`);
   return { key, original: file[1], yaml: { name: file[0], program } };
 }
-
-/** Finds the type annotations in each file, so that the browser can strip them without loading a parser. */
-export const findTypeAnnotations = (card: CellSource): CellSource['types'] =>
-  Object.fromEntries(
-    Object.entries(buildCardProgram(card, card.original).files).flatMap(([path, code]) =>
-      // Skip files that import Node.js modules, because linking them needs the full parser anyway.
-      isYaml(path) || needsNode({ [path]: code }) ? [] : [[path, findTypeRanges(code)]],
-    ),
-  );
 
 /** Returns the path of an exercise's answer, such as `solution`. Both paths are relative to content/cells. */
 export const answerFile = (exercise: string, which: string): string =>

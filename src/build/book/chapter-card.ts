@@ -19,7 +19,6 @@ import { type Files, joinFiles } from '../../runtime/card-text.ts';
 import type { Output, Program } from '../../runtime/protocol.ts';
 import { relativeImports, withImportPaths } from '../../runtime/scan-code.ts';
 import { prerender } from '../prerender/prerender.ts';
-import { findTypeAnnotations } from './card-files.ts';
 import { readText } from './read-text.ts';
 
 export function readChapterCard(chapter: ClusterChapter): CellSource {
@@ -30,7 +29,7 @@ export function readChapterCard(chapter: ClusterChapter): CellSource {
     ...chapter.commands.map((line) => JSON.stringify(line)),
     `...readCommands('${hiddenFile}')`,
   ];
-  const card: CellSource = {
+  return {
     key: CHAPTERS_KEY,
     tab: chapter.file,
     original: joinFiles({
@@ -52,7 +51,6 @@ export function readChapterCard(chapter: ClusterChapter): CellSource {
       ...commandsFiles.filter((name) => name !== hiddenFile),
     ],
   };
-  return { ...card, types: findTypeAnnotations(card) };
 }
 
 /** Runs the book's files, without the chapter's own file and with it. */

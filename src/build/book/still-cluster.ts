@@ -10,8 +10,6 @@ import { readLogOrError } from '../../browser/pages/small/run-in-background.ts';
 import { buildCardProgram, type CellSource, fileNameOf } from '../../browser/widgets/cell/source.ts';
 import type { StoreLog } from '../../compact/driver/store-log.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
-import { isYaml } from '../../runtime/card-text.ts';
-import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
 import { withoutImportFolder } from '../../runtime/scan-code.ts';
 import { prerender } from '../prerender/prerender.ts';
 import { readProgramFile } from './program-file.ts';
@@ -33,12 +31,9 @@ export async function prerenderCluster(): Promise<{ source: CellSource; log: Sto
     beside: Object.fromEntries(beside),
   };
   const program = buildCardProgram(card, bookCluster);
-  const types = Object.entries(program.files).flatMap(([file, code]) =>
-    isYaml(file) ? [] : [[file, findTypeRanges(code)]],
-  );
   const { log } = readLogOrError((await prerender(path, { program })).outputs);
   if (!log) throw new Error(`${CLUSTER_DRIVER} shows no log.`);
-  return { source: { ...card, types: Object.fromEntries(types) }, log };
+  return { source: card, log };
 }
 
 /** Reads a challenge's solution, with its import paths adjusted for the editor. */

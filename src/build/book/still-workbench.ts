@@ -8,7 +8,7 @@ import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { type Workbench, workbenchKey } from '../../explain/workbenches.ts';
 import type { Output } from '../../runtime/protocol.ts';
 import { prerender } from '../prerender/prerender.ts';
-import { findTypeAnnotations, readCardText } from './card-files.ts';
+import { readCardText } from './card-files.ts';
 import { startersOf } from './starters.ts';
 
 export interface StillWorkbench {
@@ -37,7 +37,6 @@ export async function prerenderWorkbench(workbench: Workbench): Promise<StillWor
       key,
       original,
       tab: tabs[workbench.name],
-      types: findTypeAnnotations({ key, original }),
       starters: startersOf(key),
     },
     closeUp,

@@ -13,7 +13,6 @@ import { runAtBuild } from '../prerender/prerender.ts';
 import { buildEngineChunks, type ModulesByProgram } from './engine-chunks.ts';
 import { inlineDescriptions } from './inline-descriptions.ts';
 import { assertNoDuplicateModules } from './one-copy.ts';
-import { onlyTypeStripping } from './only-type-stripping.ts';
 
 export interface RuntimeAssetsOptions {
   /** The engine's entry file. Tests can override it. */
@@ -45,7 +44,6 @@ export const bundledModules = new Set<string>();
 /** The scripts that a sandbox loads on demand, apart from the engine, by output name. */
 const sandboxScripts = {
   'past.js': 'runtime/sandbox/past-run.ts',
-  'parser.js': 'runtime/sandbox/parser.ts',
   'simulated-node.js': 'runtime/sandbox/node/simulated-node.ts',
 };
 
@@ -119,7 +117,8 @@ export async function bundleRuntimeAssets({
     format: 'iife',
     define: { WORKER_SCRIPT: JSON.stringify(worker.code) },
   });
-  const scripts: Record<string, OutputChunk> = { 'frame.js': frame };
+  const parser = await script('runtime/sandbox/parser.ts', { format: 'esm', define: { ENGINE_NAMES } });
+  const scripts: Record<string, OutputChunk> = { 'frame.js': frame, 'parser.js': parser };
   for (const [name, input] of Object.entries({ ...nodeScripts, ...sandboxScripts })) {
     const platform = name in nodeScripts ? 'node' : 'browser';
     scripts[name] = await script(input, { format: 'esm', platform, define: { ENGINE_NAMES } });
@@ -136,7 +135,7 @@ export async function bundleRuntimeAssets({
   const later = engineFiles.filter((name) => !initialFiles.includes(name));
   files[ON_DEMAND] = `onePodParts=${pack([...later, ...Object.keys(sandboxScripts)])}`;
   // This order compresses best.
-  const first = ['frame.js', ...initialFiles.toReversed(), PARTS_BY_PROGRAM];
+  const first = ['parser.js', 'frame.js', ...initialFiles.toReversed(), PARTS_BY_PROGRAM];
   files[FIRST_RUN] = pack(first);
   for (const name of first) delete files[name];
   return files;
@@ -171,7 +170,7 @@ async function buildChunk(
     resolve: { mainFields: ['module', 'main'] },
     external: ['#engine'],
     transform: { define },
-    plugins: [onlyTypeStripping, inlineDescriptions],
+    plugins: [inlineDescriptions],
     logLevel: 'warn',
   });
   const { output } = await bundle.generate({ format, minify, comments: !minify, codeSplitting: false });

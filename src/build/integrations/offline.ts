@@ -21,7 +21,7 @@ const worker = join(import.meta.dirname, '../../browser/widgets/offline/worker.j
 const leftOut = [
   /^runtime\/\w+\/(?:runner|thread|one-program|one-pod|kubectl)\.js$/,
   // These scripts are also packed into on-demand.js (see src/runtime/assets.ts).
-  /^runtime\/\w+\/(?:engine-.*|parser|past)\.js$/,
+  /^runtime\/\w+\/(?:engine-.*|past)\.js$/,
   /^source\/|^from-file\/|^one-pod\.(?:zip|tgz)$/,
   /^_headers$|^_redirects$|^404\.html$|^cards\/|^embed\/|^\./,
   // These have to come from the server's current release.

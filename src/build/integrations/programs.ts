@@ -9,7 +9,6 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
 import { isolationHeaders } from '../../cli/site/isolation-headers.ts';
-import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
 import { normalizeImportedText, readText } from '../book/read-text.ts';
 import { bundledModules, bundleRuntimeAssets, type RuntimeAssets } from '../bundles/build-engine.ts';
 import { addMonaco } from '../bundles/build-monaco.ts';
@@ -66,7 +65,7 @@ function headline(): Plugin {
       if (id !== `\0${HEADLINE}`) return undefined;
       this.addWatchFile(file);
       const text = readText(file);
-      return `export const text = ${JSON.stringify(text)}; export const types = ${JSON.stringify(findTypeRanges(text))};`;
+      return `export const text = ${JSON.stringify(text)};`;
     },
   };
 }

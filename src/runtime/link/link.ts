@@ -9,11 +9,11 @@ import { nearest } from '../../engine/api/validation/spelling.ts';
 import { isYaml } from '../card-text.ts';
 import { CellException, syntaxSentence } from '../errors/errors.ts';
 import type { CellError, Program } from '../protocol.ts';
-import { type LinkedModule, originalPosition, resolve } from './linked-module.ts';
-import { type ImportStatement, readModule, undeclaredNames } from './module-syntax.ts';
+import { type LinkedModule, originalPosition, resolve, type StrippedFile } from './linked-module.ts';
+import { type ImportStatement, type ParseError, readModule } from './module-syntax.ts';
 import {
   causeOfSyntaxError,
-  findBareMillis,
+  findBadLiteral,
   findPastedManifest,
   withoutParametersAt,
 } from './syntax-causes.ts';
@@ -86,8 +86,6 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
 
 /** Caches each file's last parsed module, because an edit only changes one of possibly dozens of files. */
 const lastModules = new Map<string, LinkedModule>();
-const undeclaredIn = new WeakMap<LinkedModule, ReturnType<typeof undeclaredNames>>();
-const exportedBy = new WeakMap<LinkedModule, string[]>();
 
 function readSourceCached(source: string, file: string): LinkedModule {
   const last = lastModules.get(file);
@@ -96,28 +94,32 @@ function readSourceCached(source: string, file: string): LinkedModule {
   return module;
 }
 
-function cached<Value>(
-  cache: WeakMap<LinkedModule, Value>,
-  module: LinkedModule,
-  read: (js: string) => Value,
-): Value {
-  const value = cache.get(module) ?? read(module.js);
-  cache.set(module, value);
-  return value;
-}
-
-export function exportsOf(js: string): string[] {
-  return readModule(js).exports;
-}
-
 /** Strips a file's types and finds its imports. Throws a CellException for a syntax error. */
 export function readSource(source: string, file: string): LinkedModule {
   const isTypeScript = !file.endsWith('.js');
   const js = isTypeScript ? strip(source, file) : source;
   if (isTypeScript) refuseNamespaces(source, js, file);
-  const mistake = findPastedManifest(js) ?? findBareMillis(js);
+  const mistake = findPastedManifest(js);
   if (mistake) throw new CellException({ name: 'SyntaxError', file, ...mistake });
-  return { file, source, js, imports: importsOf({ file, source, js, imports: [] }) };
+  const stripped = { file, source, js };
+  try {
+    return { ...stripped, ...readModule(js) };
+  } catch (error) {
+    throw error instanceof SyntaxError ? explainParseError(error as ParseError, stripped) : error;
+  }
+}
+
+/** Explains a mistake that Sucrase lets through but Acorn rejects, such as a name that's declared twice. */
+function explainParseError(
+  { message, pos, raisedAt, loc }: ParseError,
+  stripped: StrippedFile,
+): CellException {
+  const { file, source, js } = stripped;
+  const literal = findBadLiteral(source, loc.line);
+  if (literal) return new CellException({ name: 'SyntaxError', file, ...literal });
+  const reason = message.replace(/ \(\d+:\d+\)$/, '');
+  const token = reason === 'Unexpected token' && js.slice(pos, raisedAt);
+  return errorAt('SyntaxError', token ? `${reason} '${token}'` : reason, stripped, pos);
 }
 
 function strip(source: string, file: string): string {
@@ -161,20 +163,6 @@ function refuseNamespaces(source: string, js: string, file: string): void {
     column: 1,
     hint: 'Write an object (`const names = { … }`) or plain functions.',
   });
-}
-
-function importsOf(module: LinkedModule): readonly ImportStatement[] {
-  try {
-    return readModule(module.js).imports;
-  } catch (error) {
-    const { pos } = error as { pos?: number };
-    throw errorAt(
-      'SyntaxError',
-      "Couldn't read this file's imports. Check the quotes and brackets.",
-      module,
-      pos ?? 0,
-    );
-  }
 }
 
 function describeUnknownImport(specifier: string, importer: string, program: Program): string {
@@ -235,9 +223,7 @@ function checkNames(
  * that line runs, with no hint about the import.
  */
 function refuseMissingImports(module: LinkedModule, engine: EngineNames): void {
-  const missing = cached(undeclaredIn, module, undeclaredNames).find(({ name }) =>
-    engine.values.includes(name),
-  );
+  const missing = module.undeclared.find(({ name }) => engine.values.includes(name));
   if (!missing) return;
   const { name, start } = missing;
   const hint = `Add this line at the top: \`import { ${name} } from '${ENGINE}';\``;
@@ -247,7 +233,7 @@ function refuseMissingImports(module: LinkedModule, engine: EngineNames): void {
 function namesOf(module: LinkedModule): EngineNames {
   const types = module.source.matchAll(/^export\s+(?:declare\s+)?(?:type|interface)\s+([\w$]+)/gm);
   return {
-    values: cached(exportedBy, module, exportsOf),
+    values: module.exports,
     types: [...types].flatMap((match) => match[1] ?? []),
   };
 }
@@ -256,7 +242,7 @@ function namesOf(module: LinkedModule): EngineNames {
 function errorAt(
   name: string,
   message: string,
-  module: LinkedModule,
+  module: StrippedFile,
   index: number,
   hint?: string,
 ): CellException {

@@ -1,16 +1,16 @@
 /** Resolves the imports of a module whose types are stripped, and maps its columns back to the reader's text. */
 
 import type { CellError, RunMessage } from '../protocol.ts';
-import type { ImportStatement } from './module-syntax.ts';
+import type { ModuleSyntax } from './module-syntax.ts';
 
-export interface LinkedModule {
+export interface StrippedFile {
   file: string;
   /** The text as the reader wrote it. `js` is the same text without types. */
   source: string;
   js: string;
-  /** The imports in `js`, in order. */
-  imports: readonly ImportStatement[];
 }
+
+export type LinkedModule = StrippedFile & ModuleSyntax;
 
 /** Replaces each specifier with the result of `url`, unless that's undefined. */
 export function relink(
@@ -42,7 +42,7 @@ export function resolve(specifier: string, importer: string): string {
 }
 
 /** Maps an error's column from the stripped JavaScript back to the reader's source. Lines need no mapping. */
-export function originalPosition(error: CellError, modules: readonly LinkedModule[]): CellError {
+export function originalPosition(error: CellError, modules: readonly StrippedFile[]): CellError {
   const module = modules.find(({ file }) => file === error.file);
   if (!module || error.line === undefined || error.column === undefined) return error;
   const column = originalColumn(
@@ -66,8 +66,8 @@ export function withOriginalPosition(message: RunMessage, modules: readonly Link
 }
 
 /**
- * Maps a column in a stripped line to the line as it was written. If types were replaced with spaces, the column
- * stays. Otherwise, this finds the same word by counting its occurrences from the end of the line.
+ * Maps a column in a stripped line to the line as it was written. If the line had types, this
+ * finds the same word by counting its occurrences from the end of the line.
  */
 export function originalColumn(sourceLine: string, jsLine: string, column: number): number {
   if (sourceLine.length === jsLine.length) return column;

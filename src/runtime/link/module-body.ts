@@ -1,8 +1,6 @@
 /** Rewrites an ES module as the body of an async function, without moving any line or column. */
-import { parse } from 'sucrase/dist/parser/index.js';
-import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';
-import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
-import { exportedNames, readModule } from './module-syntax.ts';
+import { type ImportDeclaration, tokenizer } from 'acorn';
+import { exportedNames, nameOf, parseModule, readModule } from './module-syntax.ts';
 
 /** In the expressions below, `$$modules[0]` stands for the exports of `specifiers[0]`. */
 export interface ModuleBody {
@@ -18,7 +16,6 @@ export interface ModuleBody {
 }
 
 export function toModuleBody(js: string): ModuleBody {
-  const { tokens } = parse(js, false, false, false);
   const result: ModuleBody = {
     body: js,
     specifiers: [],
@@ -34,61 +31,52 @@ export function toModuleBody(js: string): ModuleBody {
     const blanks = js.slice(start + text.length, end).replace(/./g, ' ');
     result.body = result.body.slice(0, start) + text + blanks + result.body.slice(end);
   };
-  const wordsIn = (start: number, end: number): string[] =>
-    tokens
-      .filter((token) => token.start >= start && token.end <= end)
-      .map((token) => js.slice(token.start, token.end));
+  const addModule = (specifier: string): string => `$$modules[${result.specifiers.push(specifier) - 1}]`;
 
-  const statements = readModule(js).imports;
-  for (const { kind, specifier = '', start, end, specifierStart } of statements) {
+  for (const { kind, start, end } of readModule(js).imports) {
     if (kind === 'dynamic') overwrite(start, start + 'import'.length, '$$load');
     if (kind === 'meta') overwrite(start, end, 'import$meta');
-    if (kind !== 'static') continue;
-    const module = `$$modules[${result.specifiers.push(specifier) - 1}]`;
-    const [keyword, ...clause] = wordsIn(start, specifierStart);
-    const bindings = keyword === 'import' ? result.imports : result.exports;
-    for (const [name, alias] of namesIn(clause.slice(0, -1))) {
-      if (alias === '*') result.reExported.push(module);
-      else bindings.set(alias, name === '*' ? module : `${module}[${JSON.stringify(name)}]`);
-    }
-    overwrite(start, end);
   }
 
-  tokens.forEach(({ type, start, end }, at) => {
-    if (type !== tt._export || statements.some((statement) => statement.start === start)) return;
-    const next = tokens[at + 1] as Token;
-    if (next.type === tt.braceL) {
-      const closing = tokens.slice(at).find((token) => token.type === tt.braceR) as Token;
-      for (const [name, alias] of namesIn(wordsIn(end, closing.end))) result.exports.set(alias, name);
-      overwrite(start, closing.end);
-    } else if (next.type === tt._default) {
-      const name = namedDeclaration.exec(wordsIn(next.end, js.length).slice(0, 4).join(' '))?.[1];
-      result.exports.set('default', name ?? '$$value');
-      overwrite(start, next.end, name ? ';' : ';var $$value=');
-    } else {
-      for (const name of exportedNames(js, tokens, at + 1)) result.exports.set(name, name);
+  for (const node of parseModule(js).body) {
+    const { start, end } = node;
+    if (node.type === 'ImportDeclaration') {
+      const module = addModule(nameOf(node.source));
+      for (const each of node.specifiers) result.imports.set(each.local.name, importedValue(module, each));
       overwrite(start, end);
+    } else if (node.type === 'ExportAllDeclaration') {
+      const module = addModule(nameOf(node.source));
+      if (node.exported) result.exports.set(nameOf(node.exported), module);
+      else result.reExported.push(module);
+      overwrite(start, end);
+    } else if (node.type === 'ExportNamedDeclaration' && node.declaration) {
+      for (const name of exportedNames(node)) result.exports.set(name, name);
+      overwrite(start, node.declaration.start);
+    } else if (node.type === 'ExportNamedDeclaration') {
+      const module = node.source && addModule(nameOf(node.source));
+      for (const { local, exported } of node.specifiers)
+        result.exports.set(nameOf(exported), module ? memberOf(module, nameOf(local)) : nameOf(local));
+      overwrite(start, end);
+    } else if (node.type === 'ExportDefaultDeclaration') {
+      const { declaration } = node;
+      const isDeclaration =
+        declaration.type === 'FunctionDeclaration' || declaration.type === 'ClassDeclaration';
+      const name = isDeclaration ? declaration.id?.name : undefined;
+      result.exports.set('default', name ?? '$$value');
+      // Only overwrite the two keywords, because a parenthesis may come before `declaration.start`.
+      const keywords = tokenizer(js.slice(start), { ecmaVersion: 'latest' });
+      keywords.getToken();
+      overwrite(start, start + keywords.getToken().end, name ? ';' : ';var $$value=');
     }
-  });
+  }
   return result;
 }
 
-const namedDeclaration = /^(?:class|(?:async )?function(?: \*)?) (?!extends )([^\s({*]+)/;
+const memberOf = (module: string, name: string): string => `${module}[${JSON.stringify(name)}]`;
 
-/** For the words of `a, { b as c }`, returns `[['default', 'a'], ['b', 'c']]`. */
-function namesIn(clause: readonly string[]): [name: string, alias: string][] {
-  const names: [string, string][] = [];
-  let item: string[] = [];
-  let isInBraces = false;
-  for (const word of [...clause, ',']) {
-    if (word === '{') isInBraces = true;
-    else if (word !== ',' && word !== '}') item.push(word.replace(/^['"]|['"]$/g, ''));
-    else if (item[0] !== undefined) {
-      names.push([isInBraces || item[0] === '*' ? item[0] : 'default', item[2] ?? item[0]]);
-      item = [];
-    }
-  }
-  return names;
+function importedValue(module: string, specifier: ImportDeclaration['specifiers'][number]): string {
+  if (specifier.type === 'ImportNamespaceSpecifier') return module;
+  return memberOf(module, specifier.type === 'ImportSpecifier' ? nameOf(specifier.imported) : 'default');
 }
 
 /**

@@ -1,12 +1,6 @@
-/** Imports and exports of a JavaScript module, read from the tokens of the parser that strips the types. */
-import { parse } from 'sucrase/dist/parser/index.js';
-import {
-  IdentifierRole,
-  isDeclaration,
-  isTopLevelDeclaration,
-  type Token,
-} from 'sucrase/dist/parser/tokenizer/index.js';
-import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
+/** Reads the imports, exports and undeclared names of a JavaScript module. */
+import { type AnyNode, type Identifier, type Literal, type Program, parse } from 'acorn';
+import { full } from 'acorn-walk';
 
 export interface ImportStatement {
   kind: 'static' | 'dynamic' | 'meta';
@@ -23,156 +17,115 @@ export interface ImportStatement {
 export interface ModuleSyntax {
   imports: ImportStatement[];
   exports: string[];
+  /** Each use of a name that's declared or imported nowhere in the module, such as `console`. */
+  undeclared: Identifier[];
 }
 
-/** Finds a module's imports and exports. A syntax error is thrown with its offset in `pos`. */
+/** The error that Acorn throws. */
+export interface ParseError extends SyntaxError {
+  /** The offset of the mistake. */
+  readonly pos: number;
+  /** The offset up to which Acorn had read. */
+  readonly raisedAt: number;
+  /** The position of `pos`. The column counts from 0. */
+  readonly loc: { readonly line: number; readonly column: number };
+}
+
+export const parseModule = (js: string): Program =>
+  parse(js, { ecmaVersion: 'latest', sourceType: 'module' });
+
 export function readModule(js: string): ModuleSyntax {
-  const { tokens } = parse(js, false, false, false);
+  const program = parseModule(js);
   const imports: ImportStatement[] = [];
-  const exports: string[] = [];
-  tokens.forEach((token, at) => {
-    const next = tokens[at + 1];
-    if (token.type === tt._import && next?.type === tt.parenL) {
-      imports.push(dynamicImport(js, tokens, at));
-    } else if (token.type === tt._import) {
-      imports.push(...staticImport(js, tokens, at));
-    } else if (token.type === tt._export) {
-      imports.push(...(isReExport(tokens, at) ? staticImport(js, tokens, at) : []));
-      exports.push(...exportedNames(js, tokens, at + 1));
-    } else if (isMeta(js, tokens, at)) {
-      const end = tokens[at + 2]?.end ?? token.end;
-      const { start } = token;
-      imports.push({
-        kind: 'meta',
-        specifier: undefined,
-        start,
-        end,
-        specifierStart: start,
-        specifierEnd: end,
-      });
-    }
+  const declared = new Set<string>();
+  const used = new Set<Identifier>();
+  // The walker visits children before their parent, and skips property names and labels.
+  full(program, (node) => {
+    const statement = importOf(node, js);
+    if (statement) imports.push(statement);
+    if (node.type === 'Identifier') used.add(node);
+    // `typeof a` is safe even if `a` doesn't exist.
+    if (node.type === 'UnaryExpression' && node.operator === 'typeof')
+      used.delete(node.argument as Identifier);
+    for (const name of declaredNames(node)) declared.add(name);
   });
-  return { imports, exports };
-}
-
-/** Each use of a name that's declared or imported nowhere in the module, such as `console`. */
-export function undeclaredNames(js: string): { name: string; start: number }[] {
-  const { tokens } = parse(js, false, false, false);
-  const declared = new Set(
-    tokens
-      .filter((token) => isDeclaration(token) || token.identifierRole === IdentifierRole.ImportDeclaration)
-      .map((token) => textOf(js, token)),
-  );
-  const uses: readonly unknown[] = [IdentifierRole.Access, IdentifierRole.ObjectShorthand];
-  return tokens
-    .filter((token, at) => uses.includes(token.identifierRole) && tokens[at - 1]?.type !== tt._typeof)
-    .map((token) => ({ name: textOf(js, token), start: token.start }))
-    .filter(({ name }) => !declared.has(name));
-}
-
-/** Recognizes `import.meta`, whose `import` the parser treats as a name. */
-function isMeta(js: string, tokens: readonly Token[], at: number): boolean {
-  const [before, token, next] = [tokens[at - 1], tokens[at], tokens[at + 1]];
-  if (token?.type !== tt.name || next?.type !== tt.dot || textOf(js, token) !== 'import') return false;
-  return before?.type !== tt.dot && before?.type !== tt.questionDot;
-}
-
-function dynamicImport(js: string, tokens: readonly Token[], at: number): ImportStatement {
-  const opening = tokens[at + 1];
-  const closing = tokens.find(
-    ({ type, contextId, start }) =>
-      type === tt.parenR && start > (opening?.start ?? 0) && contextId === opening?.contextId,
-  );
-  const first = tokens[at + 2];
-  const after = tokens[at + 3];
-  const isText = first?.type === tt.string && (after?.type === tt.parenR || after?.type === tt.comma);
   return {
-    kind: 'dynamic',
-    specifier: first && isText ? js.slice(first.start + 1, first.end - 1) : undefined,
-    start: tokens[at]?.start ?? 0,
-    end: closing?.end ?? js.length,
-    specifierStart: first?.start ?? js.length,
-    specifierEnd: first?.end ?? js.length,
+    imports: imports.sort((a, b) => a.start - b.start),
+    exports: program.body.flatMap(exportedNames),
+    undeclared: [...used].filter(({ name }) => !declared.has(name)),
   };
 }
 
-/** Reads the statement that starts at this token, including its specifier and any `with { … }`. */
-function staticImport(js: string, tokens: readonly Token[], at: number): ImportStatement[] {
-  const from = tokens.findIndex(({ type }, index) => index > at && type === tt.string);
-  const specifier = tokens[from];
-  if (!specifier) return [];
-  const attributes = tokens[from + 1]?.type === tt._with;
-  const closing = tokens.find(({ type }, index) => attributes && index > from && type === tt.braceR);
-  return [
-    {
-      kind: 'static',
-      specifier: js.slice(specifier.start + 1, specifier.end - 1),
-      start: tokens[at]?.start ?? 0,
-      end: (closing ?? specifier).end,
-      specifierStart: specifier.start + 1,
-      specifierEnd: specifier.end - 1,
-    },
-  ];
+function importOf(node: AnyNode, js: string): ImportStatement | undefined {
+  const { start, end } = node;
+  if (node.type === 'MetaProperty' && node.meta.name === 'import')
+    return { kind: 'meta', specifier: undefined, start, end, specifierStart: start, specifierEnd: end };
+  if (!('source' in node) || !node.source) return undefined;
+  const { source } = node;
+  const specifier = source.type === 'Literal' ? nameOf(source) : undefined;
+  if (node.type === 'ImportExpression')
+    return { kind: 'dynamic', specifier, start, end, specifierStart: source.start, specifierEnd: source.end };
+  return {
+    kind: 'static',
+    specifier,
+    start,
+    end: js[end - 1] === ';' ? end - 1 : end,
+    specifierStart: source.start + 1,
+    specifierEnd: source.end - 1,
+  };
 }
 
-/** Whether the `export` at this token is `export * from …` or `export { b } from …`. */
-function isReExport(tokens: readonly Token[], at: number): boolean {
-  const next = tokens[at + 1]?.type;
-  if (next === tt.star) return true;
-  if (next !== tt.braceL) return false;
-  const closing = tokens.findIndex(({ type }, index) => index > at && type === tt.braceR);
-  return tokens[closing + 1]?.type === tt.name && tokens[closing + 2]?.type === tt.string;
+/** The text of an imported or exported name, which may be a string, as in `export { a as 'b c' }`. */
+export const nameOf = (node: Identifier | Literal): string =>
+  node.type === 'Identifier' ? node.name : String(node.value);
+
+export function exportedNames(statement: AnyNode): string[] {
+  if (statement.type === 'ExportDefaultDeclaration') return ['default'];
+  if (statement.type === 'ExportAllDeclaration')
+    return statement.exported ? [nameOf(statement.exported)] : [];
+  if (statement.type !== 'ExportNamedDeclaration') return [];
+  const { declaration, specifiers } = statement;
+  if (!declaration) return specifiers.map(({ exported }) => nameOf(exported));
+  return declaration.type === 'VariableDeclaration' ? declaredNames(declaration) : [declaration.id.name];
 }
 
-/** The names that a statement exports. `at` is the token after `export`. */
-export function exportedNames(js: string, tokens: readonly Token[], at: number): string[] {
-  switch (tokens[at]?.type) {
-    case tt._default:
-      return ['default'];
-    case tt.star: {
-      const [as, name] = [tokens[at + 1], tokens[at + 2]];
-      return as && name && textOf(js, as) === 'as' ? [textOf(js, name)] : [];
-    }
-    case tt.braceL:
-      return listedNames(js, tokens, at);
-    case tt._const:
-    case tt._let:
-    case tt._var:
-      return declaredNames(js, tokens, at + 1);
-    default: {
-      const name = tokens.slice(at).find(isTopLevelDeclaration);
-      return name ? [textOf(js, name)] : [];
-    }
+/** The names that a node declares, including a function's parameters. */
+function declaredNames(node: AnyNode): string[] {
+  switch (node.type) {
+    case 'ImportDeclaration':
+      return node.specifiers.map(({ local }) => local.name);
+    case 'VariableDeclaration':
+      return node.declarations.flatMap(({ id }) => namesInPattern(id));
+    case 'FunctionDeclaration':
+    case 'FunctionExpression':
+    case 'ArrowFunctionExpression':
+      return [node.id, ...node.params].flatMap(namesInPattern);
+    case 'ClassDeclaration':
+    case 'ClassExpression':
+      return namesInPattern(node.id);
+    case 'CatchClause':
+      return namesInPattern(node.param);
+    default:
+      return [];
   }
 }
 
-/** Returns the names in an export list: a and c for `{ a, b as c }`. */
-function listedNames(js: string, tokens: readonly Token[], opening: number): string[] {
-  const names: string[] = [];
-  for (let at = opening + 1; at < tokens.length; at++) {
-    const [word, next] = [tokens[at], tokens[at + 1]];
-    if (!word || word.type === tt.braceR) break;
-    if (word.type !== tt.comma && (next?.type === tt.comma || next?.type === tt.braceR))
-      names.push(textOf(js, word).replace(/^(['"])(.*)\1$/, '$2'));
+/** Returns a, c and d for `{ a = 1, b: [c], ...d }`. */
+function namesInPattern(node: AnyNode | null | undefined): string[] {
+  switch (node?.type) {
+    case 'Identifier':
+      return [node.name];
+    case 'ObjectPattern':
+      return node.properties.flatMap(namesInPattern);
+    case 'Property':
+      return namesInPattern(node.value);
+    case 'ArrayPattern':
+      return node.elements.flatMap(namesInPattern);
+    case 'AssignmentPattern':
+      return namesInPattern(node.left);
+    case 'RestElement':
+      return namesInPattern(node.argument);
+    default:
+      return [];
   }
-  return names;
-}
-
-/** Returns a, b and d for `const a = 1, { b, c: [d] } = e`. */
-function declaredNames(js: string, tokens: readonly Token[], first: number): string[] {
-  const names: string[] = [];
-  for (let at = first, depth = 0; at < tokens.length; at++) {
-    const token = tokens[at] as Token;
-    if (isTopLevelDeclaration(token)) names.push(textOf(js, token));
-    if (token.type === tt.braceL || token.type === tt.bracketL) depth++;
-    if (token.type === tt.braceR || token.type === tt.bracketR) depth--;
-    if (token.rhsEndIndex !== null) at = token.rhsEndIndex - 1;
-    const next = tokens[at + 1]?.type;
-    if (depth === 0 && token.type !== tt.comma && next !== tt.comma && next !== tt.eq) break;
-  }
-  return names;
-}
-
-function textOf(js: string, { start, end }: Token): string {
-  return js.slice(start, end);
 }

@@ -2,12 +2,9 @@
  * Finds the line that caused a syntax error. The parser only says where it gave up, which can be much later: it lets a
  * string or a regular expression run on over many lines, and it misses an open bracket until the wrong one closes.
  */
-import { parse } from 'sucrase/dist/parser/index.js';
-import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';
-import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
-import * as traverser from 'sucrase/dist/parser/traverser/base.js';
+import { type TokenType, tokenizer, tokTypes } from 'acorn';
 import { webhookAdvice } from '../../engine/workbench/trial/webhook-advice.ts';
-import { scanCode } from '../scan-code.ts';
+import type { ParseError } from './module-syntax.ts';
 
 export interface SyntaxMistake {
   readonly line: number;
@@ -18,7 +15,7 @@ export interface SyntaxMistake {
 
 /** A token, and the line that it starts on. */
 interface PositionedToken {
-  readonly type: Token['type'];
+  readonly type: TokenType;
   readonly text: string;
   readonly line: number;
   readonly column: number;
@@ -28,18 +25,21 @@ interface PositionedToken {
 
 /** Returns the likely cause of the error that the parser `reported`, or undefined if no heuristic applies. */
 export function causeOfSyntaxError(source: string, reported: SyntaxMistake): SyntaxMistake | undefined {
-  const { line, message } = reported;
+  const { line, column } = reported;
   const lines = source.split(/\r?\n/);
-  const tokens = tokenize(source).filter((word) => word.line <= line);
-  const runaway = findUnclosedLiteral(source, tokens, line) ?? unterminatedPattern(lines, line, message);
+  const all = tokenize(source).tokens;
+  const tokens = all.filter((word) => word.line < line || (word.line === line && word.column < column));
+  const runaway =
+    findUnclosedTemplate(source, tokens, line) ??
+    findBadLiteral(source, line) ??
+    unterminatedPattern(reported);
   return (
     webhookConfigurationIn(source) ??
     yamlAround(lines, runaway?.line ?? line) ??
     runaway ??
-    findBareQuantity(source, line) ??
     findDanglingDot(tokens) ??
     findUnmatchedBracket(source, tokens) ??
-    findExtraBrace(source, reported) ??
+    findExtraBrace(all, reported) ??
     findMissingComma(tokens, lines, reported)
   );
 }
@@ -70,27 +70,26 @@ export function findPastedManifest(js: string): SyntaxMistake | undefined {
   const starts = [...js.matchAll(/^[ \t]*apiVersion: *[\w./]*v\d\w*\s*\n\s*kind: *\w+\s*$/gm)];
   if (starts.length === 0) return undefined;
   const lines = starts.map(({ index }) => js.slice(0, index).split('\n').length);
-  const word = tokenize(js).find(({ text, line }) => text === 'apiVersion' && lines.includes(line));
+  const word = tokenize(js).tokens.find(({ text, line }) => text === 'apiVersion' && lines.includes(line));
   return word && (webhookConfigurationIn(js) ?? yamlAt(word.line, word.column));
 }
 
-/** The tokens up to the first error. */
-function tokenize(source: string): PositionedToken[] {
-  try {
-    parse(source, false, true, false);
-  } catch {
-    // Ignore the error. The tokens before it are still in the parser's state.
-  }
+/** Returns the tokens up to the first malformed one, such as an unclosed string, and that token's error. */
+function tokenize(source: string): { tokens: PositionedToken[]; error?: ParseError } {
+  // Acorn only knows JavaScript, where the slash in `a! / 2` would start a regular expression.
+  const js = source.replace(/(?<=[\w)\]])!(?=\s*\/)/g, ' ');
+  const tokens: PositionedToken[] = [];
   let [line, lineStart, at] = [1, 0, 0];
-  // Node.js loads this module as CommonJS, where only the default export has the current state.
-  const { state }: typeof traverser = Reflect.get(traverser, 'default') ?? traverser;
-  return state.tokens
-    .filter(({ type }) => type !== tt.eof)
-    .map(({ type, start, end }) => {
+  try {
+    for (const { type, start, end } of tokenizer(js, { ecmaVersion: 'latest' })) {
       for (; at < start; at++) if (source[at] === '\n') [line, lineStart] = [line + 1, at + 1];
       const indent = source.slice(lineStart, start + 1).search(/\S|$/);
-      return { type, text: source.slice(start, end), line, column: start - lineStart + 1, indent };
-    });
+      tokens.push({ type, text: source.slice(start, end), line, column: start - lineStart + 1, indent });
+    }
+    return { tokens };
+  } catch (error) {
+    return { tokens, error: error as ParseError };
+  }
 }
 
 const causeAt = ({ line, column }: PositionedToken, message: string, hint?: string): SyntaxMistake => ({
@@ -103,32 +102,45 @@ const causeAt = ({ line, column }: PositionedToken, message: string, hint?: stri
 const SLASH = 'A / without quotes starts a regular expression, and this one doesn’t end on its line.';
 const QUOTE_PATHS = "If it's a path, put it in quotes: `'/'`.";
 
-function findUnclosedLiteral(
+/** A number with a unit but no quotes, such as `128Mi`, `500m` or `30s`. */
+const QUANTITY = /(?<![\w$.])\d+(?:\.\d+)?(?:[KMGTPE]i?B?|ms|[kmsh])\b/g;
+
+/** Finds an unclosed string or regular expression, or a quantity without quotes, up to `lastLine`. */
+export function findBadLiteral(source: string, lastLine: number): SyntaxMistake | undefined {
+  const { error } = tokenize(source);
+  if (!error || error.loc.line > lastLine) return undefined;
+  const { line, column } = error.loc;
+  const text = source.split('\n')[line - 1] ?? '';
+  if (error.message.startsWith('Unterminated regular expression'))
+    return { line, column, message: SLASH, hint: QUOTE_PATHS };
+  if (error.message.startsWith('Unterminated string'))
+    return { line, column: column + 1, message: `This string has no closing ${text[column]} on its line.` };
+  const match = [...text.matchAll(QUANTITY)].find(
+    ({ 0: { length }, index }) => index <= column && column < index + length,
+  );
+  if (!match) return undefined;
+  const message = `${match[0]} has a unit, so it has to be a string.`;
+  return { line, column: match.index + 1, message, hint: `Put it in quotes: \`'${match[0]}'\`.` };
+}
+
+function findUnclosedTemplate(
   source: string,
   tokens: readonly PositionedToken[],
   errorLine: number,
 ): SyntaxMistake | undefined {
-  const long = tokens.find(
-    ({ type, text }) => [tt.string, tt.regexp].includes(type) && /[^\\\r]\r?\n/.test(text),
-  );
-  if (long?.type === tt.regexp) return causeAt(long, SLASH, QUOTE_PATHS);
-  if (long) return causeAt(long, `This string has no closing ${long.text[0]} on its line.`);
   if (source.split('`').length % 2 === 1) return undefined;
   // With an odd number of backticks, an unclosed template ends at the backtick that was meant to open the
   // next one.
-  const [opening, closing] = tokens.filter(({ type }) => type === tt.backQuote).slice(-2);
+  const [opening, closing] = tokens.filter(({ type }) => type === tokTypes.backQuote).slice(-2);
   return opening && closing?.line === errorLine && opening.line < errorLine
     ? causeAt(opening, 'This string has no closing `.')
     : undefined;
 }
 
-const unterminatedPattern = (
-  lines: readonly string[],
-  line: number,
-  message: string,
-): SyntaxMistake | undefined =>
-  message.includes('Unterminated regular expression')
-    ? { line, column: (lines[line - 1] ?? '').indexOf('/') + 1 || 1, message: SLASH, hint: QUOTE_PATHS }
+/** Explains a slash that the tokenizer takes for a division, as in `import a from /a`. */
+const unterminatedPattern = (reported: SyntaxMistake): SyntaxMistake | undefined =>
+  reported.message.includes('Unterminated regular expression')
+    ? { ...reported, message: SLASH, hint: QUOTE_PATHS }
     : undefined;
 
 /** Matches a line that could be YAML: `key:`, `key: value` without a comma, or a list item. */
@@ -163,21 +175,6 @@ function webhookConfigurationIn(source: string): SyntaxMistake | undefined {
   return { ...yamlAt(before.split('\n').length, 1), hint: webhookAdvice(match[1]) };
 }
 
-/** Finds a number with a unit but no quotes, such as `128Mi`, `500m` or `30s`. */
-function findBareQuantity(source: string, line: number): SyntaxMistake | undefined {
-  const code = scanCode(source).bare.split('\n')[line - 1] ?? '';
-  const match = /(?<![\w$.])\d+(?:\.\d+)?(?:[KMGTPE]i?B?|ms|[kmsh])\b/.exec(code);
-  if (!match) return undefined;
-  const message = `${match[0]} has a unit, so it has to be a string.`;
-  return { line, column: match.index + 1, message, hint: `Put it in quotes: \`'${match[0]}'\`.` };
-}
-
-/** Finds a quantity such as `500m` without quotes. The parser accepts it as a decimal literal, but browsers don't. */
-export function findBareMillis(js: string): SyntaxMistake | undefined {
-  const token = /[^\w'"]\d+m\b/.test(js) && tokenize(js).find(({ type }) => type === tt.decimal);
-  return token ? findBareQuantity(js, token.line) : undefined;
-}
-
 /**
  * Finds a dot with no name after it. The parser accepts anything there, even `}` or the next line's `return`.
  */
@@ -205,7 +202,7 @@ function findUnmatchedBracket(source: string, tokens: readonly PositionedToken[]
   const surplus = (opening: string): number =>
     source.split(opening.at(-1) ?? '').length - source.split(closerOf[opening] ?? '').length;
   const open: PositionedToken[] = [];
-  for (const word of tokens.filter(({ type }) => type !== tt.template)) {
+  for (const word of tokens.filter(({ type }) => type !== tokTypes.template)) {
     const inner = open.at(-1);
     const closes = inner !== undefined && word.text === closerOf[inner.text];
     const isFirst = word.column === word.indent + 1;
@@ -221,15 +218,15 @@ function findUnmatchedBracket(source: string, tokens: readonly PositionedToken[]
 }
 
 /** If the file has too many `}`, blames the last one that the parser reached. */
-function findExtraBrace(source: string, { line, column }: SyntaxMistake): SyntaxMistake | undefined {
-  const { bare } = scanCode(source);
-  if (bare.split('}').length <= bare.split('{').length) return undefined;
-  const reached = bare.split('\n', line).map((text, at) => (at === line - 1 ? text.slice(0, column) : text));
-  const at = reached.findLastIndex((text) => text.includes('}'));
-  const brace = reached[at]?.lastIndexOf('}');
-  return brace === undefined
-    ? undefined
-    : { line: at + 1, column: brace + 1, message: 'This } has no { to match.' };
+function findExtraBrace(
+  tokens: readonly PositionedToken[],
+  { line, column }: SyntaxMistake,
+): SyntaxMistake | undefined {
+  const opening = tokens.filter(({ type }) => type === tokTypes.braceL || type === tokTypes.dollarBraceL);
+  const closing = tokens.filter(({ type }) => type === tokTypes.braceR);
+  if (closing.length <= opening.length) return undefined;
+  const brace = closing.findLast((word) => word.line < line || (word.line === line && word.column <= column));
+  return brace && causeAt(brace, 'This } has no { to match.');
 }
 
 /**

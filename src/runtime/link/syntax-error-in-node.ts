@@ -1,4 +1,7 @@
-/** Finds a syntax error that sucrase missed. A failed import in Node.js has no position, but `vm.Script` reports one. */
+/**
+ * Finds a syntax error that only Node.js notices, such as syntax that's too new for it. A failed import has no
+ * position, but `vm.Script` reports one.
+ */
 import { Script } from 'node:vm';
 import type { RunMessage } from '../protocol.ts';
 import { type LinkedModule, originalPosition } from './linked-module.ts';

@@ -13,10 +13,8 @@ connectToPage((message) => {
   else if (message.type === 'command') sendCommand(message);
   else if (message.type === 'stop') stopRun(message.run, message.isTimedOut);
   else if (message.type === 'end') endRun(message.run);
-  // If this fails, the run that needs the parser tries again, and says so.
-  else if (message.type === 'load-parser') loadParser().catch(() => {});
 })
-  .then(warmSpare)
+  .then(() => Promise.all([warmSpare(), loadParser()]))
   .then(
     () => postToPage({ type: 'ready' }),
     (thrown: unknown) => postToPage({ type: 'broken', failure: failureOf(thrown) }),

@@ -2,8 +2,7 @@
 
 import type { Files } from '../card-text.ts';
 import type { SandboxFailure } from '../failure.ts';
-import type { TypesByFile } from '../link/without-types.ts';
-import type { CommandRequest, Fork, Program, RunMessage, RunOptions } from '../protocol.ts';
+import type { CommandRequest, Program, RunMessage, RunOptions } from '../protocol.ts';
 import type { ForkRequest } from '../replay/fork.ts';
 import type { RewindRequest } from '../replay/typed-commands.ts';
 import type { Activity } from '../run/run-state.ts';
@@ -11,24 +10,15 @@ import type { Activity } from '../run/run-state.ts';
 export type PageToFrame =
   | { type: 'asset'; name: string; text: string }
   | { type: 'no-asset'; name: string; failure: SandboxFailure; message: string }
-  /** Preloads the parser, because the reader is about to edit a program. */
-  | { type: 'load-parser' }
-  | { type: 'run'; run: number; program: SentProgram; past: RunHistory; reusesWorker: boolean }
+  | { type: 'run'; run: number; program: Program; past: RunHistory; reusesWorker: boolean }
   | { type: 'command'; run: number; id: number; request: CommandRequest }
   /** Ends the run and answers with `stopped`, so that the page can say what the run was doing. */
   | { type: 'stop'; run: number; isTimedOut: boolean }
   /** Ends the run at once, without a reply. */
   | { type: 'end'; run: number };
 
-/** An unedited program comes with the positions of its types, so the frame doesn't need the parser. */
-export interface SentProgram extends Program {
-  readonly types?: TypesByFile;
-}
-
 /** The earlier run that this one repeats first. */
-export interface RunHistory extends Pick<RunOptions, 'rewound'> {
-  readonly fork?: Fork & { readonly original: SentProgram };
-}
+export type RunHistory = Pick<RunOptions, 'fork' | 'rewound'>;
 
 export type FrameToPage =
   | { type: 'ready' }

@@ -1,4 +1,4 @@
-/** The TypeScript parser, and the code that needs it. The frame loads this on demand, such as for an edited program. */
+/** The TypeScript parser, and the code that needs it. The frame loads this while its first worker starts. */
 import type { EngineNames } from '../link/link.ts';
 import type { LinkedModule } from '../link/linked-module.ts';
 import type { Program } from '../protocol.ts';

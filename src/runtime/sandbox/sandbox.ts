@@ -1,26 +1,20 @@
 /**
  * The page's side of the sandbox, which is the default runtime. Programs run in a worker, inside a frame with an
  * opaque origin and no network, so they can't reach the page, its storage or a server. The sandbox needs no headers,
- * and works over plain HTTP and offline. The engine and the parser load on demand.
+ * and works over plain HTTP and offline.
  */
 
 import type { LoadAsset } from '../assets.ts';
-import { isYaml } from '../card-text.ts';
 import { failureMessage, failureOf, SandboxError, type SandboxFailure } from '../failure.ts';
 import type { CellError, CellRuntime, Program, RunningProgram, RunOptions } from '../protocol.ts';
 import { abortable, createRunState, floodError, type RunState } from '../run/run-state.ts';
 import { frameDocument } from './frame-document.ts';
-import type { FrameToPage, PageToFrame, SentProgram } from './messages.ts';
+import type { FrameToPage, PageToFrame } from './messages.ts';
 
 export interface SandboxOptions {
   load: LoadAsset;
   /** Where the hidden frame goes; the page's body by default. */
   parent?: HTMLElement;
-  /**
-   * Returns the positions of the type annotations in one of the book's texts, or undefined for any other
-   * text.
-   */
-  typesOf?: (text: string) => string | undefined;
 }
 
 export function createSandbox(options: SandboxOptions): CellRuntime {
@@ -86,16 +80,6 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
     }
   };
 
-  const withTypes = (program: Program): SentProgram => {
-    const types = Object.entries(program.files).map(([file, text]) => [
-      file,
-      isYaml(file) ? '' : options.typesOf?.(text),
-    ]);
-    return types.some(([, known]) => known === undefined)
-      ? program
-      : { ...program, types: Object.fromEntries(types) };
-  };
-
   const run = (program: Program, runOptions: RunOptions): RunningProgram => {
     const id = ++runs;
     const send = (message: PageToFrame) => {
@@ -127,12 +111,8 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
       openedFrame()
         .then((opened) => {
           const { fork, rewound, reusesWorker = false } = runOptions;
-          const past = {
-            ...(fork && { fork: { ...fork, original: withTypes(fork.original) } }),
-            ...(rewound && { rewound }),
-          };
-          if (states.has(id))
-            opened.send({ type: 'run', run: id, program: withTypes(program), past, reusesWorker });
+          const past = { ...(fork && { fork }), ...(rewound && { rewound }) };
+          if (states.has(id)) opened.send({ type: 'run', run: id, program, past, reusesWorker });
           return opened.ready;
         })
         .catch((error: Error) => {
@@ -155,7 +135,6 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
         openedFrame().then((opened) => opened.ready),
         signal,
       ),
-    prepareEdits: () => void frame?.then((opened) => opened.send({ type: 'load-parser' }), ignore),
     run,
     dispose() {
       for (const state of states.values()) state.run.kill();

@@ -67,7 +67,7 @@ test('concurrent prerender calls for one cell share a single run', async () => {
 const brokenPrograms: Record<string, [lines: string[], message: string]> = {
   'a thrown error': [['const a: number = 1;', '  throw new Error("no " + a);'], 'FILE:2:9 Error: no 1'],
   'a syntax error': [['const a = 1;', 'const b: = 2;'], 'FILE:2:10 SyntaxError: Unexpected token.'],
-  'a syntax error that only Node sees': [
+  'a name that is declared twice': [
     ['const a: number = 1;', "const a: string = '';"],
     "FILE:2:7 SyntaxError: Identifier 'a' has already been declared",
   ],

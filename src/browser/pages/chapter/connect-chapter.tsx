@@ -144,5 +144,5 @@ export function connectChapter(): void {
     void whileOpening(cell.loadSavedDraft().then(() => cell.runs.settled()));
   void waitUntilReading()
     .then(() => cell.loadSavedDraft())
-    .then(() => Promise.allSettled([warmProgram(cell), cell.store.runtimes.warmParser()]));
+    .then(() => warmProgram(cell));
 }

@@ -23,8 +23,7 @@ export class ColumnElement extends HTMLElement {
     if (opensWith !== 'headline') return;
     store.setClusterSource({
       async firstRun() {
-        const { text, types } = await import('virtual:headline');
-        store.runtimes.rememberTypes(text, types);
+        const { text } = await import('virtual:headline');
         const program = { files: { 'headline.ts': text }, entry: 'headline.ts' };
         return { program, trigger: 'page', title: 'the run from the text', timeoutMs: BOOK_RUN_TIMEOUT_MS };
       },

@@ -3,7 +3,6 @@
  * version replaces the built-in one.
  */
 
-import type { TypesByFile } from '../../../runtime/link/without-types.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { fetchJson } from '../../base/dom/fetch-json.ts';
 
@@ -18,17 +17,14 @@ export class BuiltInsElement extends HTMLElement {
     const status = this.querySelector('[aria-live]') as HTMLElement;
     status.textContent = `Loading ${name}…`;
     try {
-      const [{ openCard }, { types, ...program }] = await Promise.all([
+      const [{ openCard }, program] = await Promise.all([
         import('../../widgets/cell/custom-card.tsx'),
-        fetchJson<Program & { types: TypesByFile }>(
-          new URL(`${name}.json`, new URL(this.dataset['url'] ?? '', document.baseURI)),
-        ),
+        fetchJson<Program>(new URL(`${name}.json`, new URL(this.dataset['url'] ?? '', document.baseURI))),
       ]);
       const file = Object.keys(program.files).find((path) => path.startsWith('src/engine/')) ?? '';
       status.textContent = '';
       openCard({
         program,
-        types,
         opens: file.replace('src/engine/', ''),
         note: `This is the built-in plugin ${name}. Change it and press Run, and your version replaces it.`,
       });

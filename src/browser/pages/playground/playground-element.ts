@@ -25,7 +25,6 @@ export class PlaygroundElement extends HTMLElement {
     const store = storeOf(this);
     const brought = loadPlaygroundManifest();
     store.setClusterSource({ firstRun: () => playgroundRun(brought) });
-    store.runtimes.rememberTypes(playgroundRun(brought).program.files['cluster.ts'] ?? '', '');
     // Restore the terminal's session after a reload, so that the map shows the cluster that commands will
     // use.
     if (createClusterStorage(location.pathname).read()) void whileOpening(store.open());

@@ -39,7 +39,6 @@ export function connectCluster(): void {
     .then(() => warmProgram(cell))
     .then(() =>
       Promise.allSettled([
-        cell.store.runtimes.warmParser(),
         import('./download.tsx').then(({ loadZip }) => loadZip()),
         import('./try-nginx.ts'),
       ]),

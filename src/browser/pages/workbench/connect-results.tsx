@@ -74,7 +74,6 @@ export async function connectResults(element: CellElement): Promise<void> {
   prepareProgram(cell);
   connectSampleWebhook(cell, closeUp.settings);
   replayEarlyPresses(clock);
-  void programWarmedUp.then(() => store.runtimes.warmParser()).catch(console.warn);
   await runSavedProgram(cell);
 }
 

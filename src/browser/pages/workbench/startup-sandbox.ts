@@ -17,8 +17,7 @@ const MAIN = `const { showStartups } = await ${CHUNK_LOADER}('${STARTUP}');\nawa
 const PAUSE_MS = 200;
 
 export function createSandboxPodChecker(load: LoadAsset): CheckPods {
-  // The program is plain JavaScript, so stub `typesOf` to avoid loading the TypeScript parser.
-  const sandbox = createSandbox({ load, typesOf: () => '' });
+  const sandbox = createSandbox({ load });
   return async (question, signal) => {
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     await Promise.all([load(STARTUP), prefetchEngine(load)]);

@@ -95,7 +95,6 @@ export class PageStore extends RunStore {
     this.#past = new PastClusters(runtimes.sandbox);
     const saved = storage?.read();
     this.#isClusterChanged.value = saved !== undefined && !saved.isUnchanged;
-    runtimes.rememberTypes(NEW_CLUSTER, '');
     computed(() => this.pictureMoment.value?.section).subscribe(() => (this.#isCardAtPicture.value = false));
   }
 

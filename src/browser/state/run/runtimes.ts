@@ -28,7 +28,6 @@ export class Runtimes {
   shell: AbortController | undefined;
   #choice = new AbortController();
   #sandbox: CellRuntime | undefined;
-  readonly #typesByText = new Map<string, string>();
 
   /** @param sandbox replaces the browser's sandbox in tests */
   constructor(load: LoadAsset, kind: RuntimeChoice = 'sandbox', sandbox?: CellRuntime) {
@@ -53,16 +52,8 @@ export class Runtimes {
    * The sandbox, which is created on first use. It's the only runtime that can replay a run up to an event.
    */
   get sandbox(): CellRuntime {
-    this.#sandbox ??= createSandbox({ load: this.load, typesOf: (text) => this.#typesByText.get(text) });
+    this.#sandbox ??= createSandbox({ load: this.load });
     return this.#sandbox;
-  }
-
-  /**
-   * Caches where a text's type annotations are, as computed by the build, so that it can run without the
-   * parser.
-   */
-  rememberTypes(text: string, types: string | undefined): void {
-    if (types !== undefined) this.#typesByText.set(text, types);
   }
 
   /** Boots the sandbox, so that the first run answers at once. */
@@ -74,12 +65,6 @@ export class Runtimes {
   async warmParts(program: string): Promise<void> {
     // If a part doesn't load, the run that needs it says so.
     await prefetchParts(this.load, program).catch(() => {});
-  }
-
-  /** Fetches and starts the parser that an edited program needs. */
-  async warmParser(): Promise<void> {
-    await this.load('parser.js');
-    this.#sandbox?.prepareEdits?.();
   }
 
   /** Fetches the parts of the engine that load on demand, so that later runs work offline. */

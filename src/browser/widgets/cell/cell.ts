@@ -82,8 +82,6 @@ export class Cell {
     // Close the Node.js notice for code that may not use the network. Its buttons would run that code in a
     // WebContainer.
     this.origin.subscribe(({ mayUseNetwork }) => mayUseNetwork || this.notices.show('node', undefined));
-    for (const [path, text] of Object.entries(buildCardProgram(source, source.original).files))
-      store.runtimes.rememberTypes(text, source.types?.[path]);
   }
 
   /** The locations in the code where the picture's controls write their values. */

@@ -5,7 +5,6 @@
 
 import { render } from 'preact';
 import { isYaml, joinFiles } from '../../../runtime/card-text.ts';
-import type { TypesByFile } from '../../../runtime/link/without-types.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
@@ -20,8 +19,6 @@ import './result.css';
 
 export interface CustomCard {
   readonly program: Program;
-  /** The positions of the type annotations in the program's files, if they were computed at build time. */
-  readonly types?: TypesByFile;
   /** A sentence that describes the program, shown above the card. */
   readonly note: string;
   /** The file to edit instead of the program's entry point, as a path relative to src/engine. */
@@ -39,7 +36,7 @@ export function ranFromOutside({ key, code }: { readonly key: string; readonly c
 }
 
 /** Creates the card, scrolls to it, and focuses its Run button. */
-export function openCard({ program: { files, entry }, types, note, opens, isFromOutside }: CustomCard): void {
+export function openCard({ program: { files, entry }, note, opens, isFromOutside }: CustomCard): void {
   const { [opens === undefined ? entry : `src/engine/${opens}`]: text = '', ...rest } = files;
   // YAML files always get a tab. Other files only do if the entry point isn't in a folder.
   const isTab = (name: string): boolean => isYaml(name) || !entry.includes('/');
@@ -75,7 +72,6 @@ export function openCard({ program: { files, entry }, types, note, opens, isFrom
     key,
     opens,
     original,
-    types,
     isFromOutside,
     beside: Object.keys(beside).length > 0 ? beside : undefined,
   };

@@ -59,11 +59,11 @@ export class Editors {
   }
 
   /**
-   * Preloads the editor and the parser. Failures are ignored here, and reported when the reader opens the
+   * Preloads the editor and the sandbox. Failures are ignored here, and reported when the reader opens the
    * editor.
    */
   preload(): void {
-    void Promise.allSettled([this.#loadPane(), this.#cell.store.runtimes.warmParser()]);
+    void Promise.allSettled([this.#loadPane(), this.#cell.store.runtimes.warm()]);
   }
 
   async #loadPane(): Promise<() => EditorPane> {
@@ -85,7 +85,6 @@ export class Editors {
     // the editor.
     const createPane = await cell.load('the editor', () => this.#loadPane().finally(() => draftLoaded));
     if (!createPane) return;
-    void this.#cell.store.runtimes.warmParser().catch(console.warn);
     await this.mouseReleased;
     if (tab === cell.tabs.open.peek()) {
       this.#panes.get(tab)?.dispose();

@@ -168,7 +168,7 @@ const canFork = ({ source, program }: Cell): boolean =>
     JSON.stringify(yamlFilesOf(splitFiles(source.original).others));
 
 /** Preloads what the first run needs, without booting a WebContainer. */
-export async function warmCell({ source, store, program, text }: Cell): Promise<void> {
+export async function warmCell({ source, store, program }: Cell): Promise<void> {
   await Promise.allSettled([
     store.runtimes.warm(),
     store.runtimes.warmParts(source.key),
@@ -176,6 +176,5 @@ export async function warmCell({ source, store, program, text }: Cell): Promise<
       Promise.all([loadEditedResult(), source.check && checksOf(source.check)]),
     ),
     needsNode(program.files) && loadNodeRuntime(),
-    text.peek() !== source.original && store.runtimes.warmParser(),
   ]);
 }

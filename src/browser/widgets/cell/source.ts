@@ -39,8 +39,6 @@ export interface CellSource {
   readonly original: string;
   /** The program's supporting files, which have no tab, by path. */
   readonly beside?: Readonly<Record<string, string>> | undefined;
-  /** The positions of each file's type annotations (see `findTypeRanges`), by path. */
-  readonly types?: Readonly<Record<string, string | undefined>> | undefined;
   /** The suggested change, as search and replace pairs. */
   readonly edits?: readonly (readonly [text: string, replacement: string])[] | undefined;
   readonly outcome?: ExpectedEffect | undefined;

@@ -30,10 +30,7 @@ export class PlayElement extends HTMLElement {
     subscribeToLesson(({ hiddenMysteries }) => play.setHidden(hiddenMysteries));
     void whileOpening(play.open(parseMysteryHash(location.hash)));
     // Warm up the sandbox. A failure is ignored here, and reported when the reader presses Start.
-    void Promise.allSettled([
-      store.runtimes.sandbox.boot(new AbortController().signal),
-      store.runtimes.warmParser(),
-    ]);
+    store.runtimes.warm().catch(() => {});
   }
 }
 

@@ -1,23 +1,11 @@
 /** Turns a program's files into blobs that a worker can load. */
 import { type LinkedModule, relink } from '../../link/linked-module.ts';
-import { linkWithoutTypes } from '../../link/without-types.ts';
-import {
-  CELL_SCHEME,
-  FORK_CLUSTERS,
-  type ProgramUrls,
-  type RunHistory,
-  type SentProgram,
-} from '../messages.ts';
+import type { Program } from '../../protocol.ts';
+import { CELL_SCHEME, FORK_CLUSTERS, type ProgramUrls, type RunHistory } from '../messages.ts';
 import { chunkUrl, codeFormat, loadParser } from './chunks.ts';
 
-/**
- * Links a program. An unedited one comes with the positions of its types, so the parser needn't be loaded.
- */
-export async function linkProgram(program: SentProgram): Promise<LinkedModule[]> {
-  return program.types
-    ? linkWithoutTypes(program, program.types)
-    : (await loadParser()).link(program, chunkUrl);
-}
+export const linkProgram = async (program: Program): Promise<LinkedModule[]> =>
+  (await loadParser()).link(program, chunkUrl);
 
 /**
  * The chapters' driver has dozens of modules, which readers can't edit, and which have no top-level state.

@@ -1,10 +1,10 @@
 /** Tests that however a reader reformats a step's files, a control changes only its value or is disabled. */
 import { globSync } from 'node:fs';
 import { basename } from 'node:path';
+import { tokenizer } from 'acorn';
 import fc from 'fast-check';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { parse } from 'sucrase/dist/parser/index.js';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments, visit } from 'yaml';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
@@ -38,7 +38,7 @@ const habits = fc.record({
 type Habits = typeof habits extends fc.Arbitrary<infer Value> ? Value : never;
 
 const tokensIn = (program: string): { text: string; start: number; end: number }[] =>
-  parse(program, false, true, false).tokens.map(({ start, end }) => ({
+  [...tokenizer(program, { ecmaVersion: 'latest' })].map(({ start, end }) => ({
     text: program.slice(start, end),
     start,
     end,
@@ -58,7 +58,7 @@ function reformat(program: string, habits: Habits): string {
     if (text === '(' && habits.breaksCalls) return `${gap}(${habits.hasComments ? ' /* mine */' : ''}\n  `;
     return gap + text;
   });
-  return pieces.join('');
+  return pieces.join('') + program.slice(tokens.at(-1)?.end ?? 0);
 }
 
 function withOwnLines(program: string, habits: Habits): { program: string; own: string } {

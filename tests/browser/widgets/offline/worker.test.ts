@@ -60,7 +60,7 @@ test('a saved page gets the saved data, and a page from the server gets the serv
 });
 
 test('the offline copy leaves out the runtime’s files that are packed or need the network', async () => {
-  const names = ['engine-drain-d87d5ef0.js', 'parser.js', 'runner.js', 'on-demand.js'];
+  const names = ['engine-drain-d87d5ef0.js', 'past.js', 'runner.js', 'on-demand.js'];
   const runtime = Object.fromEntries(names.map((name) => [`runtime/0f3a9c21/${name}`, name]));
   await browser.install(await built({ ...runtime, 'check-release.js': '' }));
   expect(browser.asked).toEqual(['runtime/0f3a9c21/on-demand.js']);
