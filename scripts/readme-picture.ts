@@ -1,11 +1,11 @@
-/** Takes the README's picture of step 7 from the built book: `npm run generate:readme-picture`. */
+/** Takes the README's picture of chapter 3 from a built book: `npm run generate:readme-picture -- [FOLDER]`. */
 import { resolve } from 'node:path';
 import { chromium } from 'playwright';
 import sharp from 'sharp';
 import { serve } from '../src/cli/site/site-server.ts';
 import { findOrInstallChromium } from './chromium.ts';
 
-const folder = resolve('dist');
+const folder = resolve(process.argv[2] ?? 'dist');
 const site = await serve({
   folder,
   port: 0,
@@ -21,16 +21,16 @@ try {
     reducedMotion: 'reduce',
     serviceWorkers: 'block',
   });
-  await page.goto(new URL('2-gate/mutating-admission/', site.url).href);
-  const card = page.locator('one-pod-cell[data-file="steps/mutating-admission.ts"]');
+  await page.goto(new URL('3-handoff/', site.url).href);
+  const card = page.locator('one-pod-cell[data-file="cluster/run.ts"]');
   await card.getByRole('button', { name: 'Make this change' }).click();
-  await page.getByRole('button', { name: 'Step 13' }).click();
+  await page.locator('#picture .close-up-caption', { hasText: 'redis goes to node-2' }).waitFor();
+  await card.getByText('redis gets the SSD').waitFor();
   await card.evaluate((element) => element.scrollIntoView());
-  await page.getByRole('link', { name: 'Read step 13' }).waitFor();
   // Use a color palette to shrink the PNG, because it ships in the npm package.
   await sharp(await page.screenshot())
     .png({ palette: true })
-    .toFile('docs/step-7.png');
+    .toFile('docs/your-cluster.png');
 } finally {
   await browser.close();
   await site.close();

@@ -3,7 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { smallFiles } from '../../../src/build/book/small.ts';
 import { bookSteps } from '../../../src/build/book/steps.ts';
-import { followEdit, inWebhook } from '../../browser/state/change/follow-edit.ts';
+import { describeEditedRun, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
+import { warmUpEdits } from '../../../src/explain/chapters/warm-ups.ts';
+import { runChapter } from '../../compact/run-chapter.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 const countsOf = (pattern: RegExp): number[] =>
@@ -24,8 +26,20 @@ test('the README has the right line count for the compact control plane', () => 
   expect(readme).toContain(`about ${(Math.round(lines / 100) * 100).toLocaleString('en')} lines`);
 });
 
-test('the README’s example edit affects steps 8, 13 and 21', async () => {
-  const [, lines = ''] = /```ts(.*?)```/s.exec(readme) ?? [];
-  const edit = await followEdit(7, inWebhook(lines));
-  expect(edit?.later.map(({ step }) => step)).toEqual([8, 13, 21]);
+const [, exampleLines = ''] = /```ts(.*?)```/s.exec(readme) ?? [];
+
+test('the README’s edit is chapter 3’s warm-up, which its picture shows', () => {
+  const warmUp = warmUpEdits['scheduler.ts'][0]?.[1];
+  expect(`${exampleLines}return points`.split(/\s+/)).toEqual(warmUp?.split(/\s+/));
+});
+
+test('the README’s edits send redis to node-2, and then nginx', async () => {
+  const edits = { 'scheduler.ts': [['return points', `${exampleLines}return points`]] } as const;
+  const scored = await runChapter(3, { edits });
+  expect(describeEditedRun(scored, await runChapter(3), ['scheduler.ts'])).toContain('redis goes to node-2');
+  expect(describeEnding(scored)).toContain('nginx belongs on node-1');
+
+  const [, from = '', to = ''] = /change `(.+?)` to `(.+?)` in `admission.ts`/.exec(readme) ?? [];
+  const relabeled = await runChapter(3, { edits: { ...edits, 'admission.ts': [[from, to]] } });
+  expect(describeEnding(relabeled)).toContain('nginx belongs on node-2');
 });
