@@ -69,7 +69,7 @@ test('a request without supported credentials is anonymous', () => {
 test('an unknown bearer token gets 401', async () => {
   const request = { ...get('/'), headers: { authorization: 'Bearer x' } };
   const { sim, server } = testServer();
-  await sim.call('test', () => {
+  await sim.call('test', async () => {
     expect(() => authenticate(request, nobody, server)).toThrow(
       new StatusError(401, 'Unauthorized', 'Unauthorized'),
     );
