@@ -36,8 +36,13 @@ export function parseCard(text: string): Card {
   return card;
 }
 
+/** Returns the name of the file with the reader's plugin or hook, if any. Older saved work has no such file. */
+export const ruleFileOf = (text: string): string | undefined => parseCard(text).ruleFile;
+
 function cardOf({ first, others }: CardFiles): Card {
   const names = Object.keys(others);
+  // Don't scan a single file, which may be an exercise's YAML.
+  if (names.length === 0) return { first, others, used: [], kind: 'program', ruleFile: undefined };
   const imported = importedTabs(first, others);
   const strings = [first, ...Object.values(imported)].flatMap((code) => scanCode(code).strings).join();
   const used = names.filter((name) => (isYaml(name) ? namesFile(strings, name) : name in imported));

@@ -1,4 +1,17 @@
-/** Finds a file's imports and strings. It's in the first download, and reads half-typed code, so it uses no parser. */
+/**
+ * Reads TypeScript with Lezer, a parser that tolerates half-typed code. The parser is about 35 kB, so don't
+ * import this file from a script that loads when a page opens.
+ */
+import type { SyntaxNode } from '@lezer/common';
+import { parser } from '@lezer/javascript';
+
+export interface Token {
+  /** A template is a single 'string', including its `${}` parts. A 'mark' is one punctuation character. */
+  readonly kind: 'word' | 'string' | 'regexp' | 'mark' | 'comment';
+  readonly text: string;
+  readonly from: number;
+  readonly to: number;
+}
 
 export interface ScannedImport {
   /** The imported path, such as `./plugin.ts`. */
@@ -13,84 +26,142 @@ export interface ScannedImport {
 }
 
 export interface ScannedCode {
+  readonly tokens: readonly Token[];
   /**
    * The code with its comments and the contents of its strings and regular expressions blanked out. Offsets
    * are unchanged.
    */
   readonly bare: string;
-  /** The text of each string, and of each part of a template. */
+  /** The text of each string and template, without its quotes. */
   readonly strings: readonly string[];
   readonly imports: readonly ScannedImport[];
 }
 
-/** A comment, a string, or a character that can begin a regular expression or a part of a template. */
-const TOKEN = /(\/\/.*|\/\*[\s\S]*?(?:\*\/|$))|(['"])(?:\\\r\n|\\[\s\S]|[^\\\n])*?\2|[`{}/]/g;
-const TEMPLATE_PART = /^.(?:\\[\s\S]|[^\\])*?(?:`|\$\{)/;
-const REGEXP = /^\/(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\\n[])+\//;
-/**
- * How far to look for the end of a regular expression. A long line of unclosed ones would otherwise take
- * seconds.
- */
-const REGEXP_CHARS_MAX = 500;
-/** Matches code after which a slash starts a regular expression, rather than a division. */
-const BEFORE_REGEXP = /(?:^|[=(,:;[{}&|?>]|\breturn)[\s!]*$/;
+const typescript = parser.configure({ dialect: 'ts' });
+
+/** Caches the results, because many parts of the page read the same files after each keystroke. */
+const cache = new Map<string, ScannedCode>();
+const CACHE_MAX = 256;
 
 export function scanCode(code: string): ScannedCode {
-  const strings: string[] = [];
-  /** For each open brace, whether it's a template's `${`. */
-  const braces: boolean[] = [];
-  let bare = '';
-  let lastCode = '';
-  for (let match = TOKEN.exec(code); match; match = TOKEN.exec(code)) {
-    const { 0: token, 1: comment, 2: quote, index } = match;
-    const gap = code.slice(bare.length, index);
-    lastCode = (lastCode + gap).trimEnd().slice(-10);
-    const isTemplate = token === '`' || (token === '}' && braces.pop() === true);
-    let text = token;
-    if (isTemplate) text = TEMPLATE_PART.exec(code.slice(index))?.[0] ?? token;
-    else if (token === '/' && BEFORE_REGEXP.test(lastCode))
-      text = REGEXP.exec(code.slice(index, index + REGEXP_CHARS_MAX))?.[0] ?? token;
-    if (comment) bare += gap + blank(text);
-    else {
-      const inside = text.slice(1, -1);
-      if (quote || isTemplate) strings.push(inside);
-      if (text.endsWith('{')) braces.push(isTemplate);
-      lastCode = text.slice(-1);
-      bare += gap + (inside ? text[0] + blank(inside) + lastCode : text);
-    }
-    TOKEN.lastIndex = bare.length;
-  }
-  bare += code.slice(bare.length);
-  return { bare, strings, imports: importsIn(code, bare) };
+  const scanned = cache.get(code) ?? scan(code);
+  if (cache.size >= CACHE_MAX) cache.clear();
+  cache.set(code, scanned);
+  return scanned;
 }
 
-const blank = (text: string): string => text.replace(/.+/g, (line) => ' '.repeat(line.length));
+function scan(code: string): ScannedCode {
+  let root = parse(code);
+  // Skip the backtick of an unclosed template, which would hide the rest of the file.
+  const unclosed = findNodes(root, 'TemplateString').find(({ lastChild }) => lastChild?.type.isError);
+  if (unclosed) root = parse(`${code.slice(0, unclosed.from)} ${code.slice(unclosed.from + 1)}`);
+  const tokens = tokenize(code, root, code.length);
+  const inTemplates = findNodes(root, 'Interpolation').flatMap((part) => tokenize(code, part, part.to));
+  const all = [...tokens, ...inTemplates]
+    .filter(({ kind }) => kind !== 'comment')
+    .sort((a, b) => a.from - b.from);
+  return {
+    tokens,
+    bare: blankLiterals(code, all),
+    strings: all.filter(({ kind }) => kind === 'string').map(({ text }) => text.slice(1, -1)),
+    imports: findImports(all),
+  };
+}
 
-/** One of an import's keywords, with the parenthesis and the string that may follow it. */
-const KEYWORD = /([.#$]\s*|\btypeof\s+)?\b(import|export|from)\b(?:\s*(\(\s*)?(['"`])( *)\4)?/g;
+/** Enough for over a thousand lines. A larger file would freeze the page after each keystroke. */
+const PARSE_STEPS_MAX = 30_000;
+/** A program takes milliseconds to parse, but a long line of junk, such as `=/[=/[…`, could take minutes. */
+const PARSE_MS_MAX = 2_000;
+
+/** Returns the root of the syntax tree. If a limit is reached, the tree only covers the start of the code. */
+function parse(code: string): SyntaxNode {
+  // Lezer doesn't know that a backslash before CRLF continues a string.
+  const parsing = typescript.startParse(code.replaceAll('\\\r\n', ' \\\n'));
+  const deadline = Date.now() + PARSE_MS_MAX;
+  for (let steps = 0; ; steps++) {
+    const tree = parsing.advance();
+    if (tree) return tree.topNode;
+    const isOverLimit = steps > PARSE_STEPS_MAX || Date.now() > deadline;
+    if (isOverLimit && parsing.stoppedAt === null) parsing.stopAt(parsing.parsedPos);
+  }
+}
+
+/** Returns the nodes in `root` that have this name in Lezer's grammar. */
+function findNodes(root: SyntaxNode, name: string): SyntaxNode[] {
+  const nodes: SyntaxNode[] = [];
+  root.cursor().iterate((each) => {
+    if (each.name === name) nodes.push(each.node);
+  });
+  return nodes;
+}
+
+const KINDS: Readonly<Record<string, Token['kind']>> = {
+  String: 'string',
+  TemplateString: 'string',
+  TemplateType: 'string',
+  RegExp: 'regexp',
+  LineComment: 'comment',
+  BlockComment: 'comment',
+};
+/** Matches a word, a mark, or a string that the parser has skipped. */
+const PLAIN_TOKEN = /(\d[\w.]*|[\p{L}\p{N}_$]+)|('[^'\n]*'|"[^"\n]*")|\S/gu;
+
+/** Takes the nodes in `KINDS` from the tree, and splits the text between them into words and marks. */
+function tokenize(code: string, root: SyntaxNode, rootEnd: number): Token[] {
+  const tokens: Token[] = [];
+  let done = root.from;
+  const add = (kind: Token['kind'], from: number, text: string): void => {
+    tokens.push({ kind, text, from, to: from + text.length });
+  };
+  const splitUpTo = (end: number): void => {
+    for (const { 0: text, 1: word, 2: string, index } of code.slice(done, end).matchAll(PLAIN_TOKEN))
+      add(word ? 'word' : string ? 'string' : 'mark', done + index, text);
+  };
+  root.cursor().iterate(({ name, from, to }) => {
+    const kind = KINDS[name];
+    // To recover from an error, Lezer can invent a quote, or end a string at its first quote.
+    if (!kind || !/^['"`/]./s.test(code.slice(from, to))) return true;
+    splitUpTo(from);
+    // Lezer includes the line break in an unclosed string, and the CR of a CRLF in a comment.
+    add(kind, from, code.slice(from, to).replace(/\r?\n$|\r$/, ''));
+    done = to;
+    return false;
+  });
+  splitUpTo(rootEnd);
+  return tokens;
+}
+
+function blankLiterals(code: string, tokens: readonly Token[]): string {
+  const chars = code.replace(/\S/g, ' ').split('');
+  for (const { kind, from, to } of tokens)
+    for (let at = from; at < to; at++)
+      if (kind === 'word' || at === from || at === to - 1) chars[at] = code.charAt(at);
+  return chars.join('');
+}
+
 /**
- * Matches `import type …` and `export type …`, but not `import type from 'a'`, where `type` is a variable.
+ * Finds the imports whose path is a plain string. It reads tokens, because Lezer's grammar lacks some valid
+ * forms, such as `export { type A } from` and `typeof import()`.
  */
-const TYPE_CLAUSE = /^\w+\s+type\b\s*[^\s,]/;
-/** Matches the member access that shows an `import()` to be a type, as in `import('node:http').Server`. */
-const TYPE_MEMBER = /^\s*\)\.[A-Z]/;
-
-function importsIn(code: string, bare: string): ScannedImport[] {
+function findImports(tokens: readonly Token[]): ScannedImport[] {
+  const textAt = (index: number): string => tokens[index]?.text ?? '';
+  const isProperty = (index: number): boolean =>
+    /^[.#]$/.test(textAt(index - 1)) && textAt(index - 2) !== '.';
   const imports: ScannedImport[] = [];
-  let start = 0;
-  for (const match of bare.matchAll(KEYWORD)) {
-    const [whole, prefix = '', keyword, parenthesis, , spaces] = match;
-    const isTypeof = prefix.startsWith('typeof');
-    if (prefix && !isTypeof) continue;
-    if (keyword !== 'from') start = match.index + prefix.length;
-    const isDynamic = parenthesis !== undefined;
-    if (!spaces || (isDynamic && keyword !== 'import')) continue;
-    const end = match.index + whole.length;
-    const at = end - 1 - spaces.length;
+  let keyword = -1;
+  for (const [index, { kind, text, from }] of tokens.entries()) {
+    if ((text === 'import' || text === 'export') && !isProperty(index)) keyword = index;
+    if (kind !== 'string' || keyword < 0 || !/^(.).+\1$/.test(text)) continue;
+    const isCall = textAt(keyword) === 'import' && index === keyword + 2 && textAt(index - 1) === '(';
+    const isDynamic = isCall && /^[),]?$/.test(textAt(index + 1));
+    if (!isDynamic && index !== keyword + 1 && textAt(index - 1) !== 'from') continue;
+    // `import('node:http').Server` is a type. In `import type from 'a'`, `type` is a variable.
     const isType = isDynamic
-      ? isTypeof || TYPE_MEMBER.test(bare.slice(end))
-      : TYPE_CLAUSE.test(bare.slice(start, match.index));
-    imports.push({ path: code.slice(at, end - 1), at, start, isType, isDynamic });
+      ? textAt(keyword - 1) === 'typeof' || /^\.[A-Z]/.test(textAt(index + 2) + textAt(index + 3))
+      : textAt(keyword + 1) === 'type' && textAt(keyword + 2) !== ',' && index > keyword + 3;
+    const start = tokens[keyword]?.from ?? 0;
+    imports.push({ path: text.slice(1, -1), at: from + 1, start, isType, isDynamic });
+    keyword = -1;
   }
   return imports;
 }

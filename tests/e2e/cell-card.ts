@@ -2,9 +2,9 @@
 
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { ruleFileOf } from '../../src/browser/widgets/cell/source.ts';
 import { contentIndex } from '../../src/build/book/content-index.ts';
 import { fileIn, splitFiles } from '../../src/runtime/card-text.ts';
+import { ruleFileOf } from '../../src/runtime/parse-card.ts';
 import { expect } from './fixtures.ts';
 
 /** Returns the path of the page that shows a program, relative to the base URL. */

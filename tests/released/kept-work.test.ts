@@ -1,6 +1,7 @@
 /** Checks that saved work and permalinks from earlier releases still load. programs.test.ts runs them. */
 import { describe, expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
+import { loadScanner } from '../../src/browser/widgets/cell/load-scanner.ts';
 import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { readCard } from '../../src/build/book/card-files.ts';
@@ -37,7 +38,8 @@ test.each([
   ['steps/validating-admission.ts', ['validating-admission.ts', 'policy.yaml', 'risky.yaml']],
   ['workbench/filter.ts', ['filter.ts', 'cluster.yaml', 'scheduler.yaml']],
   ['workbench/validate.ts', ['validate.ts', 'objects.yaml', 'policy.yaml']],
-])('%s from release 5c7b100b opens with the same tabs', (key, tabs) => {
+])('%s from release 5c7b100b opens with the same tabs', async (key, tabs) => {
+  await loadScanner();
   expect(shownTabs(readCard(key), recordedProgram(key, releases[3]))).toEqual(tabs);
 });
 
@@ -46,6 +48,7 @@ test.each([
   ['steps/mutating-admission.ts', ['webhook.ts', 'mutating-admission.ts']],
   ['workbench/filter.ts', ['plugin.ts', 'figures.ts', 'cluster.yaml', 'scheduler.yaml', 'filter.ts']],
   ['workbench/validate.ts', ['webhook.ts', 'objects.yaml', 'policy.yaml', 'validate.ts']],
-])('%s from release f580c93a opens with the same tabs', (key, tabs) => {
+])('%s from release f580c93a opens with the same tabs', async (key, tabs) => {
+  await loadScanner();
   expect(shownTabs(readCard(key), recordedProgram(key, releases[5]))).toEqual(tabs);
 });

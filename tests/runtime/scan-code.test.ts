@@ -61,3 +61,12 @@ test.each(["f('a", 'f(`a', 'f(`${a', 'f(/a', '}}', 'import { a', "import ''"])(
   'scanCode finds the imports around the incomplete line %j',
   (line) => expect(scanned(`import 'a';\n${line}\nimport 'b';`)).toEqual(['a', 'b']),
 );
+
+test.each(['if (a) /`/.test(b);', '{} /`/.test(b);', 'typeof /`/;'])(
+  'scanCode recognizes the regular expression in %j',
+  (line) => expect(scanCode(`${line} f(\`c\`);`).strings).toEqual(['c']),
+);
+
+test('scanCode finds the imports around junk that is too slow to parse', { tags: ['slow'] }, () => {
+  expect(scanned(`import 'a';\n${'=/['.repeat(20_000)}\nimport 'b';`)).toEqual(['a', 'b']);
+});

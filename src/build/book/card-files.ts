@@ -5,6 +5,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, resolve } from 'node:path';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { isRule, isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
+import { parseCard } from '../../runtime/parse-card.ts';
 import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
 import { programFileExists } from './program-file.ts';
 import { readText } from './read-text.ts';
@@ -72,7 +73,7 @@ export function readCard(key: string, opens?: string): CellSource {
   const path = `content/cells/${firstFile ?? key}`;
   if (isSmallPart(path))
     return { key, firstFile, original: text, driver: driverOf(path), beside: readSupportingFiles(path) };
-  if (!hasYamlAnswers(key)) return { key, original: text };
+  if (!hasYamlAnswers(key)) return { key, original: text, filesInUse: parseCard(text).used };
   const { first: program, others } = splitFiles(text);
   const [file, another] = Object.entries(others);
   if (!file || another)

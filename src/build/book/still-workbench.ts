@@ -6,6 +6,7 @@ import { loadCloseUpOf } from '../../browser/pictures/close-ups/load-close-up.ts
 import { buildScene, type Scene } from '../../browser/pictures/close-ups/scene.ts';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { type Workbench, workbenchKey } from '../../explain/workbenches.ts';
+import { parseCard } from '../../runtime/parse-card.ts';
 import type { Output } from '../../runtime/protocol.ts';
 import { prerender } from '../prerender/prerender.ts';
 import { readCardText } from './card-files.ts';
@@ -36,6 +37,7 @@ export async function prerenderWorkbench(workbench: Workbench): Promise<StillWor
     source: {
       key,
       original,
+      filesInUse: parseCard(original).used,
       tab: tabs[workbench.name],
       starters: startersOf(key),
     },

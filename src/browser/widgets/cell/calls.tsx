@@ -6,9 +6,10 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import { tickedRulesOf } from '../../../explain/step-rules.ts';
+import { ruleFileOf } from '../../../runtime/parse-card.ts';
 import type { RecordedCall } from '../../../runtime/protocol.ts';
 import type { Cell } from './cell.ts';
-import { isStepProgram, ruleFileOf } from './source.ts';
+import { isStepProgram } from './source.ts';
 
 const SHOWN_AT_FIRST = 6;
 

@@ -16,6 +16,7 @@ import type { RevisionReason } from '../../state/saved-work/revision.ts';
 import type { EditorProblem, LineSpan } from '../editor/editor.ts';
 import { Editors } from './editors.ts';
 import { Extensions } from './extensions.ts';
+import { loadScanner } from './load-scanner.ts';
 import { type CardStatus, Notices } from './notices.tsx';
 import { CardPlayback } from './playback.ts';
 import { type RunOptions, Runs } from './runs.ts';
@@ -157,7 +158,11 @@ export class Cell {
    */
   async loadSavedDraft(): Promise<PageWork | undefined> {
     this.#savedWorkPromise ??= this.load('your saved program', async () => {
-      const { openDraft } = await import('./open-draft.ts');
+      const [{ openDraft }] = await Promise.all([
+        import('./open-draft.ts'),
+        // The tabs depend on which files the draft uses. Saving has to work without the scanner, though.
+        this.source.filesInUse?.length && loadScanner().catch(console.warn),
+      ]);
       const work = await openDraft(this.draft, this.source, this.notices);
       await this.extensions.get('readWork')?.(work);
       return work;

@@ -4,7 +4,7 @@ import type { TraceEvent } from '#engine';
 import { nameOf, ofKind } from '../../../explain/questions/run.ts';
 import { codeIn, fileIn, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import { FROZEN_HINT, isFrozenWrite } from '../../../runtime/errors/frozen-write.ts';
-import { parseCard } from '../../../runtime/parse-card.ts';
+import { parseCard, ruleFileOf } from '../../../runtime/parse-card.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
 import { type Places, readSettings, withSettings } from '../../pictures/close-ups/settings.ts';
 import {
@@ -14,7 +14,6 @@ import {
   fileNameOf,
   isStepProgram,
   linesInView,
-  ruleFileOf,
 } from './source.ts';
 
 interface Explained {

@@ -1,6 +1,7 @@
 /** Draws a program's result: a summary sentence, an exercise's checks and picture, and the output. */
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { isRule, splitFiles } from '../../../runtime/card-text.ts';
 import { useAnnouncement, useRepairAnnouncement } from '../../base/dom/announce.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
@@ -10,7 +11,7 @@ import type { Cell } from './cell.ts';
 import { cursorIn } from './cursor.ts';
 import { editedResult } from './explain.ts';
 import type { CardResultData } from './runs.ts';
-import { fileNameOf, firstFileOf, isStepProgram, ruleFileOf } from './source.ts';
+import { fileNameOf, firstFileOf, isStepProgram } from './source.ts';
 import { useLazyModule } from './use-lazy-module.ts';
 
 export { announceChange } from './announce-change.ts';
@@ -70,7 +71,7 @@ export function ResultView({
   const lines = !showsOriginal && result.lines?.some(({ change }) => change) ? result.lines : undefined;
   // Shorten the output while typing, and for plugins and hooks, whose code is never folded, so that both fit
   // on one screen.
-  const isBrief = !result.wasAskedFor || ruleFileOf(result.code) !== undefined;
+  const isBrief = !result.wasAskedFor || Object.keys(splitFiles(result.code).others).some(isRule);
   const isTyping = !result.wasAskedFor && cell.editors.current.value !== undefined;
 
   useEffect(() => {

@@ -2,12 +2,12 @@
 import { batch } from '@preact/signals';
 import { codeIn, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
-import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
+import { loadScanner, scanner } from './load-scanner.ts';
 import { bootInBackground, isLessonCard, needsConsent, runtimeChoiceFor } from './node/card-runtime.ts';
 import type { RunOptions } from './runs.ts';
 import { buildCardProgram, fileNameOf, isStepProgram, suggestedText, yamlExerciseOf } from './source.ts';
@@ -61,12 +61,20 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
  */
 async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Promise<PageRun | undefined> {
   const { store } = cell;
+  if (!scanner.peek()) {
+    if (!(await cell.load('the output', loadScanner))) return undefined;
+    // In the meantime, the reader may have pressed Stop, or opened a link.
+    if (signal.aborted || cell.origin.peek().waitsForRun) {
+      if (cell.runs.running.peek()?.signal === signal) cell.showStatus(undefined);
+      return undefined;
+    }
+  }
   if (cell.origin.peek().kind === 'submission') return startSubmission(cell, signal);
   const request = buildRunRequest(cell, options);
   const { runtimes } = store;
   const choice = options.from ? 'sandbox' : runtimeChoiceFor(cell);
   const isPressed = request.trigger === 'button';
-  const isNode = needsNode(request.program.files);
+  const isNode = needsNode(cell);
   // Once Run has used the chosen WebContainer, typing uses it too, because the program may rely on its
   // timers or network.
   runtimes.isNodeWanted ||= choice === 'webcontainer' && isPressed;
@@ -98,6 +106,15 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   if (run.runtime && isPressed) node?.offerShell(cell);
   if (proven === 'untried') bootInBackground(cell);
   return run;
+}
+
+/** Whether the program imports a Node.js module or a package. Call `loadScanner` first. */
+function needsNode({ source, program }: Pick<Cell, 'source' | 'program'>): boolean {
+  // Skip a driver's dozens of files, which are slow to scan, and are written for the sandbox.
+  const files = Object.entries(program.files).filter(
+    ([path, text]) => !source.driver || text !== source.beside?.[path],
+  );
+  return scanner.peek()?.needsNode(Object.fromEntries(files)) ?? false;
 }
 
 /** How long a run must take before its simulated time is shown. In a shorter run, it would only flicker. */
@@ -162,7 +179,7 @@ const hasOnlySettingChanges = ({ source, text, extensions }: Cell): boolean =>
  * plugins, so the YAML must be unchanged.
  */
 const canFork = ({ source, program }: Cell): boolean =>
-  !needsNode(program.files) &&
+  !needsNode({ source, program }) &&
   !source.yaml &&
   JSON.stringify(yamlFilesOf(program.files)) ===
     JSON.stringify(yamlFilesOf(splitFiles(source.original).others));
@@ -175,6 +192,6 @@ export async function warmCell({ source, store, program }: Cell): Promise<void> 
     loadExplain().then(({ checksOf, loadEditedResult }) =>
       Promise.all([loadEditedResult(), source.check && checksOf(source.check)]),
     ),
-    needsNode(program.files) && loadNodeRuntime(),
+    loadScanner().then(async () => needsNode({ source, program }) && loadNodeRuntime()),
   ]);
 }

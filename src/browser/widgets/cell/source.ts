@@ -5,12 +5,12 @@
 
 import { isWorkbench, workbenchOf } from '../../../explain/workbenches.ts';
 import { type Files, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
-import { parseCard } from '../../../runtime/parse-card.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { OutputLine } from '../../state/change/output-lines.ts';
 import type { ExpectedEffect } from '../../state/change/written-sentence.ts';
 import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
 import type { LineRange } from '../editor/editor.ts';
+import { scanner } from './load-scanner.ts';
 
 export interface CellSource {
   /** The program's file, below content/cells. The reader's work is saved under this name. */
@@ -31,6 +31,8 @@ export interface CellSource {
   readonly hiddenFile?: string | undefined;
   /** Files of the draft that this card neither shows nor runs, such as those of later chapters. */
   readonly unusedFiles?: readonly string[] | undefined;
+  /** The tabs that the original program imports or reads. The build finds them, so the card opens without a parser. */
+  readonly filesInUse?: readonly string[] | undefined;
   /** Set for an exercise in which the reader edits YAML, and the program is hidden. */
   readonly yaml?: YamlExercise | undefined;
   /** The file that the card opens on. By default, it opens on its first file. */
@@ -108,10 +110,9 @@ export function buildCardProgram(source: CellSource, text: string): Program {
 export const firstFileOf = (source: CellSource, text: string): string =>
   yamlExerciseOf(source, text)?.name ?? source.opens ?? source.firstFile ?? source.key;
 
-/**
- * Returns the name of the file with the reader's plugin or hook, if any. Older saved work has no such file.
- */
-export const ruleFileOf = (text: string): string | undefined => parseCard(text).ruleFile;
+/** Whether the program imports or reads a tab. Until the scanner has loaded, this answers for the original program. */
+export const usesFile = ({ filesInUse = [] }: CellSource, text: string, name: string): boolean =>
+  (scanner.value?.parseCard(text).used ?? filesInUse).includes(name);
 
 /** Returns each tab's text by file name. If there's a plugin or hook file, the main program comes last. */
 export function tabsOf(source: CellSource, text: string): Files {
@@ -132,7 +133,7 @@ export function shownTabs(source: CellSource, text: string, open?: string): stri
   const isUnread = (name: string): boolean =>
     name in originals
       ? // In a class, a workbench's program may read another cluster.
-        isWorkbench(source.key) && files[name] === originals[name] && !parseCard(text).used.includes(name)
+        isWorkbench(source.key) && files[name] === originals[name] && !usesFile(source, text, name)
       : workbenchOf(source.key) !== undefined && isFormerBookFile(files[name]);
   const names = Object.keys(files)
     .filter((name) => canOpen(source, name))

@@ -1,9 +1,8 @@
 /** Which of a card's files is open, and which of its lines are in view. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { fileIn, isRule, isYaml, splitFiles } from '../../../runtime/card-text.ts';
-import { parseCard } from '../../../runtime/parse-card.ts';
 import type { LineRange } from '../editor/editor.ts';
-import { type CellSource, canOpen, firstFileOf, linesInView } from './source.ts';
+import { type CellSource, canOpen, firstFileOf, linesInView, usesFile } from './source.ts';
 
 export class Tabs {
   readonly #picked = signal<string | undefined>(undefined);
@@ -90,6 +89,6 @@ export class Tabs {
    */
   #skipsRule(text: string): boolean {
     const { tab = '' } = this.#source;
-    return isRule(tab) && !parseCard(text).used.includes(tab);
+    return isRule(tab) && !usesFile(this.#source, text, tab);
   }
 }

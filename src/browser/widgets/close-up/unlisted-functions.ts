@@ -4,13 +4,13 @@
  */
 import { computed } from '@preact/signals';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
+import { ruleFileOf } from '../../../runtime/parse-card.ts';
 import {
   joinStatements,
   type Statement,
   splitStatements,
 } from '../../pictures/close-ups/places/statements.ts';
 import type { Cell } from '../cell/cell.ts';
-import { ruleFileOf } from '../cell/source.ts';
 
 const EXTENSION_POINT =
   /^(?:(?:pre|post)(?:Filter|Bind)|preEnqueue|preScore|normalizeScore|filter|score|(?:un)?reserve|permit|bind)$/;

@@ -7,7 +7,6 @@ import { block, field } from '../../../../src/browser/pictures/close-ups/places/
 import { lines, oneOf } from '../../../../src/browser/pictures/close-ups/places/lines.ts';
 import { literal, property } from '../../../../src/browser/pictures/close-ups/places/literal.ts';
 import { CUSTOM, type Place, type Setting } from '../../../../src/browser/pictures/close-ups/places/place.ts';
-import { loadParser } from '../../../../src/browser/pictures/close-ups/places/tokens.ts';
 import {
   describeMissingSettings,
   differsOnlyInSettings,
@@ -143,9 +142,8 @@ describe('a value in a program that a control edits', () => {
     expect(write(weight, text, 5)).toBe(text.replace('3', '5'));
   });
 
-  test('the parser tells a regular expression from a division', async () => {
+  test('the parser tells a regular expression from a division', () => {
     const text = 'if (a) /weight: 1,/.test(b); f((a) / 2, { weight: 3 }, b / 2);';
-    await loadParser();
     expect(literal('weight: ').find(text)?.value).toBe(3);
   });
 

@@ -6,7 +6,7 @@ import { describeExtenderRefusal } from '../../../../explain/extender-refusal.ts
 import { readComparison } from '../../../../explain/questions/comparison.ts';
 import type { Run } from '../../../../explain/questions/run.ts';
 import { fileIn } from '../../../../runtime/card-text.ts';
-import { scanCode } from '../../../pictures/close-ups/places/code.ts';
+import { searchCode } from '../../../pictures/close-ups/places/code.ts';
 
 export const PLUGIN_FILE = 'plugin.ts';
 
@@ -51,7 +51,7 @@ export function buildExtenderAdvice(text: string, run: Pick<Run, 'events'> | und
 
 /** Whether `file` exports this weight. An exported weight that isn't a number literal is assumed to match. */
 function exportsWeight(file: string, weight: number): boolean {
-  const match = scanCode(file)
+  const match = searchCode(file)
     .matches('export const weight')
     .find(({ isCode }) => isCode);
   if (!match) return false;

@@ -3,7 +3,7 @@
  * it in one file. Only the testing code changes.
  */
 import type { Workbench } from '../../../../explain/workbenches.ts';
-import { scanCode } from '../../../pictures/close-ups/places/code.ts';
+import { searchCode } from '../../../pictures/close-ups/places/code.ts';
 import {
   joinStatements,
   type Statement,
@@ -63,7 +63,7 @@ export function asWorkbenchProgram({ kind }: Workbench, program: string): string
 export function withoutBusyDay(program: string): string {
   const statements = splitStatements(program);
   const calls = (text: string, name: string): boolean =>
-    scanCode(text)
+    searchCode(text)
       .matches(`${name}(`)
       .some(({ isCode }) => isCode);
   const day = findWithDependents(

@@ -2,8 +2,9 @@
  * Finds a piece of the book's code in the reader's program. Comments, spaces, line breaks, the kind of quotes,
  * semicolons and trailing commas don't count, so a formatter changes nothing.
  */
+
+import { type ScannedCode, scanCode, type Token } from '../../../../runtime/scan-code.ts';
 import { AmbiguousSettingError, type Range, replaceRange } from './place.ts';
-import { hasParser, type Token, tokenize } from './tokens.ts';
 
 /** Limits a search to the code after the start of `below`, and before `above`. */
 export interface SearchScope {
@@ -24,7 +25,7 @@ const IGNORED = /[\s'"`\\;]/;
 const isWordChar = (char = ''): boolean => /[\w$]/.test(char);
 const isCloser = (token?: Token): boolean => token?.kind === 'mark' && ')]}'.includes(token.text);
 
-export class ScannedCode {
+export class CodeSearch {
   readonly text: string;
   /** All tokens except comments. */
   readonly tokens: readonly Token[];
@@ -42,9 +43,10 @@ export class ScannedCode {
   readonly #tokenIndexes: number[] = [];
 
   constructor(text: string) {
-    const all = tokenize((this.text = text));
-    this.comments = all.filter(({ kind }) => kind === 'comment');
-    this.tokens = all.filter(({ kind }) => kind !== 'comment');
+    const { tokens } = scanCode(text);
+    this.text = text;
+    this.comments = tokens.filter(({ kind }) => kind === 'comment');
+    this.tokens = tokens.filter(({ kind }) => kind !== 'comment');
     const open: number[] = [];
     for (const [index, token] of this.tokens.entries()) {
       if (isCloser(token)) open.pop();
@@ -66,7 +68,7 @@ export class ScannedCode {
     const start = below && this.outermost(this.matches(below));
     const end = above && this.outermost(this.matches(above).reverse());
     if (below && !start) return [];
-    const wanted = scanCode(piece).#normalized;
+    const wanted = searchCode(piece).#normalized;
     const matches: CodeMatch[] = [];
     for (let at = this.#normalized.indexOf(wanted); at >= 0; at = this.#normalized.indexOf(wanted, at + 1)) {
       const match = this.#matchAt(at, at + wanted.length - 1);
@@ -153,14 +155,12 @@ export class ScannedCode {
   }
 }
 
-/** Caches tokenized texts, because each control reads the program whenever the picture is drawn. */
-const scanCache = new Map<string, ScannedCode>();
-const SCAN_CACHE_MAX = 128;
+/** Caches the searches, because each control reads the program whenever the picture is drawn. */
+const searches = new WeakMap<ScannedCode, CodeSearch>();
 
-export function scanCode(text: string): ScannedCode {
-  const key = `${hasParser()} ${text}`;
-  const code = scanCache.get(key) ?? new ScannedCode(text);
-  if (scanCache.size >= SCAN_CACHE_MAX) scanCache.clear();
-  scanCache.set(key, code);
-  return code;
+export function searchCode(text: string): CodeSearch {
+  const scanned = scanCode(text);
+  const search = searches.get(scanned) ?? new CodeSearch(text);
+  searches.set(scanned, search);
+  return search;
 }

@@ -2,7 +2,7 @@
  * Reads and writes settings inside one of the program's strings, usually a command. The `command` argument
  * identifies the string, so only one string may contain it.
  */
-import { scanCode } from './code.ts';
+import { searchCode } from './code.ts';
 import { type LocatedSetting, type Place, type Range, replaceRange } from './place.ts';
 
 /** Escapes text for a regular expression, in which each space matches any whitespace. */
@@ -72,7 +72,7 @@ export const inString = (
   find: (line: string, quote: (text: string) => string) => LocatedSetting | undefined,
 ): Place => ({
   find(text) {
-    const code = scanCode(text);
+    const code = searchCode(text);
     const stringsWith = (words: RegExp): { range: Range }[] =>
       code.tokens
         .filter((token) => token.kind === 'string' && words.test(token.text.slice(1, -1)))

@@ -2,7 +2,7 @@
  * Settings that add, remove or swap whole pieces of code. The pieces are predefined, and the setting's value
  * only selects among them.
  */
-import { type CodeMatch, type ScannedCode, type SearchScope, scanCode } from './code.ts';
+import { type CodeMatch, type CodeSearch, type SearchScope, searchCode } from './code.ts';
 import { AmbiguousSettingError, type Place, type Range, replaceRange } from './place.ts';
 
 type Position = ({ readonly after: string } | { readonly before: string }) & SearchScope;
@@ -13,7 +13,7 @@ type Position = ({ readonly after: string } | { readonly before: string }) & Sea
  */
 export const lines = (piece: string, position: Position): Place => ({
   find(text) {
-    const code = scanCode(text);
+    const code = searchCode(text);
     const match = code.uniqueMatch(findStatements(code, piece, position));
     const anchors = code.matches('after' in position ? position.after : position.before, {
       ...position,
@@ -43,7 +43,7 @@ export const lines = (piece: string, position: Position): Place => ({
  */
 export const oneOf = (pieces: Readonly<Record<string, string>>): Place => ({
   find(text) {
-    const code = scanCode(text);
+    const code = searchCode(text);
     const all = Object.entries(pieces)
       .sort(([, a], [, b]) => b.length - a.length)
       .flatMap(([value, piece]) =>
@@ -79,7 +79,7 @@ const statementsIn = (piece: string): string[] => piece.split(/(?<=;)\n(?=\S)/);
  * Finds where `piece` occurs as whole statements. For example, `await stop();` doesn't match in `if (x) await
  * stop();`.
  */
-const findStatements = (code: ScannedCode, piece: string, scope: SearchScope): CodeMatch[] =>
+const findStatements = (code: CodeSearch, piece: string, scope: SearchScope): CodeMatch[] =>
   code
     .matches(piece, scope)
     .filter(
@@ -90,8 +90,8 @@ const findStatements = (code: ScannedCode, piece: string, scope: SearchScope): C
     );
 
 /** Extends a match's range to include the piece's final semicolon or comma, and its comments. */
-function withEnding(code: ScannedCode, { range, last }: CodeMatch, piece: string): Range {
-  const pieceCode = scanCode(piece);
+function withEnding(code: CodeSearch, { range, last }: CodeMatch, piece: string): Range {
+  const pieceCode = searchCode(piece);
   const ending = pieceCode.tokens.at(-1)?.text ?? '';
   let [from, to] = range;
   if (/^[;,]$/.test(ending) && code.textAt(last + 1) === ending) to = code.tokens[last + 1]?.to ?? to;
@@ -106,7 +106,7 @@ function withEnding(code: ScannedCode, { range, last }: CodeMatch, piece: string
 }
 
 /** Removes a piece of code. Also removes its lines, unless the reader has put something else on them. */
-function removePiece(code: ScannedCode, [from, to]: Range, piece: string): string {
+function removePiece(code: CodeSearch, [from, to]: Range, piece: string): string {
   const before = /\n[ \t]*$/.exec(code.text.slice(0, from));
   const after = /^[ \t]*(?=\r?\n|$)/.exec(code.text.slice(to));
   const alone = code.replace([from, to], '', piece);
@@ -119,7 +119,7 @@ function removePiece(code: ScannedCode, [from, to]: Range, piece: string): strin
 /**
  * Returns the token index of the `{` that opens the block where the piece belongs, or -1 for the top level.
  */
-function blockFor(code: ScannedCode, { first, last }: CodeMatch, position: Position): number | undefined {
+function blockFor(code: CodeSearch, { first, last }: CodeMatch, position: Position): number | undefined {
   if ('after' in position && code.textAt(last) === '{') return last;
   return code.parents[code.statementAround(first, last)[0]];
 }
@@ -129,7 +129,7 @@ function blockFor(code: ScannedCode, { first, last }: CodeMatch, position: Posit
  * nothing.
  */
 function findInsertionOffset(
-  code: ScannedCode,
+  code: CodeSearch,
   anchors: readonly CodeMatch[],
   position: Position,
 ): number | undefined {
@@ -144,5 +144,5 @@ function findInsertionOffset(
   return to + (/^[ \t]*(?:\/\/.*)?(?=\r?\n|$)/.exec(code.text.slice(to))?.[0].length ?? 0);
 }
 
-const insertPiece = ({ text }: ScannedCode, at: number, piece: string): string =>
+const insertPiece = ({ text }: CodeSearch, at: number, piece: string): string =>
   replaceRange(text, [at, at], `\n${piece}${/^(?:\r?\n|$)/.test(text.slice(at)) ? '' : '\n'}`);

@@ -1,5 +1,5 @@
 /** Settings whose value is a list, so that several switches can each toggle one item. */
-import { scanCode } from './code.ts';
+import { searchCode } from './code.ts';
 import { between } from './command.ts';
 import { lines } from './lines.ts';
 import { literalAt } from './literal.ts';
@@ -29,7 +29,7 @@ export const runFlags: Place = {
 /** A setting that lists the stopped components: one `cluster.stop` line each, above the code in `before`. */
 export const stoppedBefore = (before: string): Place => ({
   find(text) {
-    const code = scanCode(text);
+    const code = searchCode(text);
     if (code.matches(before).length === 0) return undefined;
     const stop = (name: string): Place => lines(`await cluster.stop('${name}');`, { before, above: before });
     const calls = code.matches('await cluster.stop(', { above: before }).flatMap(({ last }) => {

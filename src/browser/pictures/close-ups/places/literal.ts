@@ -1,5 +1,5 @@
 /** Reads and writes settings that are literals in the program, such as the 3 in `weight: 3`. */
-import { type ScannedCode, type SearchScope, scanCode } from './code.ts';
+import { type CodeSearch, type SearchScope, searchCode } from './code.ts';
 import { formatLiteral, LITERAL, parseLiteral } from './constants.ts';
 import type { LocatedSetting, Place } from './place.ts';
 
@@ -11,7 +11,7 @@ interface LiteralOptions extends SearchScope {
 /** Locates the literal that follows a piece of code: `literal('weight: ')`. */
 export const literal = (before: string, { followedBy, ...scope }: LiteralOptions = {}): Place => ({
   find(text) {
-    const code = scanCode(text);
+    const code = searchCode(text);
     const follows = followedBy && code.matches(followedBy).map(({ first }) => first);
     const match = code.uniqueMatch(
       code
@@ -28,7 +28,7 @@ export const literal = (before: string, { followedBy, ...scope }: LiteralOptions
  */
 export const property = (piece: string, key: string): Place => ({
   find(text) {
-    const code = scanCode(text);
+    const code = searchCode(text);
     const objects = code
       .matches(piece)
       .flatMap(({ isCode, last }) => (isCode ? [code.textAt(last) === '{' ? last : code.parents[last]] : []));
@@ -45,7 +45,7 @@ const WHOLE_LITERAL = new RegExp(`^(?:${LITERAL})$`);
  * Reads the literal at a token index. Returns undefined if there's none, or if it starts a longer expression,
  * such as `3 * 2`.
  */
-export function literalAt(code: ScannedCode, first: number): LocatedSetting | undefined {
+export function literalAt(code: CodeSearch, first: number): LocatedSetting | undefined {
   let last = code.textAt(first) === '-' ? first + 1 : first;
   if (code.textAt(first) === '[') last = code.tokens.findIndex(({ text }, at) => at > first && text === ']');
   const source = code.tokens

@@ -1,5 +1,5 @@
 /** Splits a program into top-level statements, and finds the names that each declares and uses. */
-import { type ScannedCode, scanCode } from './code.ts';
+import { type CodeSearch, searchCode } from './code.ts';
 
 export interface Statement {
   /** The statement's source, including the comments and blank lines above it, and any trailing comment. */
@@ -17,7 +17,7 @@ const WORDS = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
 
 /** Splits a program into its top-level statements. Concatenating their texts gives the program back. */
 export function splitStatements(program: string): Statement[] {
-  const code = scanCode(program);
+  const code = searchCode(program);
   const statements: Statement[] = [];
   for (let first = 0, from = 0; first < code.tokens.length; ) {
     let [, last] = code.statementAround(first);
@@ -35,11 +35,11 @@ export function splitStatements(program: string): Statement[] {
  * Whether the statement continues after this token: before `else`, `catch` or `finally`, or after a comma, as
  * in `new Map<string, number>()`.
  */
-const continuesAfter = (code: ScannedCode, last: number): boolean =>
+const continuesAfter = (code: CodeSearch, last: number): boolean =>
   last + 1 < code.tokens.length &&
   (code.textAt(last) === ',' || /^(?:else|catch|finally)$/.test(code.textAt(last + 1) ?? ''));
 
-function parseStatement(code: ScannedCode, first: number, last: number, text: string): Statement {
+function parseStatement(code: CodeSearch, first: number, last: number, text: string): Statement {
   const tokens = code.tokens.slice(first, last + 1);
   const source = tokens.map((token) => token.text).join(' ');
   const isImport = /^import [^(.]/.test(source);

@@ -1,6 +1,6 @@
 /** The close-up for testing the reader's validating policy: step 9's, with its own controls and goal. */
 import { Choice, Switch } from '../kit/controls.tsx';
-import { scanCode } from '../places/code.ts';
+import { searchCode } from '../places/code.ts';
 import { formatLiteral } from '../places/constants.ts';
 import { literal } from '../places/literal.ts';
 import type { Place } from '../places/place.ts';
@@ -11,7 +11,7 @@ import { closeUp as lesson, levels } from '../steps/validating-admission.tsx';
 /** Adds the `podSecurity` option to a program that lacks it, such as one copied from step 9. */
 const newLevel: Place = {
   find(text) {
-    const code = scanCode(text);
+    const code = searchCode(text);
     const options = code.uniqueMatch(code.matches('admission: {').filter(({ isCode }) => isCode));
     return (
       options && {

@@ -1,6 +1,6 @@
 /** Adds statements and `Cluster` options to a reader's program, so that removing them restores its exact text. */
 import { namesFile } from '../../../../runtime/card-text.ts';
-import { type ScannedCode, scanCode } from '../../../pictures/close-ups/places/code.ts';
+import { type CodeSearch, searchCode } from '../../../pictures/close-ups/places/code.ts';
 import { AmbiguousSettingError, replaceRange } from '../../../pictures/close-ups/places/place.ts';
 import { splitStatements } from '../../../pictures/close-ups/places/statements.ts';
 
@@ -17,7 +17,7 @@ const insert = (program: string, at: number, piece: string, indent = ''): string
   replaceRange(program, [at, at], (isLineEnd(program, at) ? `\n${indent}` : ' ') + piece);
 
 /** Returns the index of the token after `new Cluster(`. */
-function findOptions(code: ScannedCode): number {
+function findOptions(code: CodeSearch): number {
   const [match, another] = code
     .matches(CLUSTER)
     .filter(({ isCode, first }) => isCode && code.parents[first] === -1);
@@ -27,7 +27,7 @@ function findOptions(code: ScannedCode): number {
 
 /** Follows a path of keys into the options. Returns the token of the last value found, and the missing keys. */
 function followPath(
-  code: ScannedCode,
+  code: CodeSearch,
   path: readonly string[],
 ): { value: number; missing: readonly string[] } {
   let value = findOptions(code);
@@ -51,11 +51,11 @@ function followPath(
 }
 
 export const hasOption = (program: string, path: readonly string[]): boolean =>
-  followPath(scanCode(program), path).missing.length === 0;
+  followPath(searchCode(program), path).missing.length === 0;
 
 /** Returns the name of the variable that's passed as an option, if the option's value is just a variable. */
 export function variableInOption(program: string, path: readonly string[]): string | undefined {
-  const code = scanCode(program);
+  const code = searchCode(program);
   const { value, missing } = followPath(code, path);
   const isVariable = code.tokens[value]?.kind === 'word' && /^[,}]$/.test(code.textAt(value + 1) ?? '');
   return missing.length === 0 && isVariable ? code.textAt(value) : undefined;
@@ -66,7 +66,7 @@ const formatOption = ([key, ...rest]: readonly string[], value: string): string 
 
 /** Adds an option. Throws an `AmbiguousSettingError` if the program may already set it. */
 export function addOption(program: string, path: readonly string[], source: string): string {
-  const code = scanCode(program);
+  const code = searchCode(program);
   const { value, missing } = followPath(code, path);
   const [from, to] = code.rangeOf(value, value);
   if (missing.length === 0) throw inTheWay(path.at(-1));
@@ -86,9 +86,9 @@ export function addStatement(
   position: 'imports' | 'before cluster' | 'after cluster' | 'end',
   statement: string,
 ): string {
-  findOptions(scanCode(program));
+  findOptions(searchCode(program));
   const all = splitStatements(program.trimEnd());
-  const cluster = all.findIndex(({ text }) => scanCode(text).matches(CLUSTER).length > 0);
+  const cluster = all.findIndex(({ text }) => searchCode(text).matches(CLUSTER).length > 0);
   const count = {
     imports: all.slice(0, cluster).findLastIndex(({ isImport }) => isImport) + 1,
     'before cluster': cluster,
@@ -103,7 +103,7 @@ export function addStatement(
 
 /** Removes the last occurrence of a whole statement or option, however it has been formatted. */
 export function removeCode(program: string, piece: string): string {
-  const code = scanCode(program);
+  const code = searchCode(program);
   const endOf = (last: number): number => (/^[;,]$/.test(code.textAt(last + 1) ?? '') ? last + 1 : last);
   const match = code
     .matches(piece)
@@ -118,7 +118,7 @@ export function removeCode(program: string, piece: string): string {
 
 /** Throws an `AmbiguousSettingError` if the program has one of these variables or file names. */
 export function assertUnused(program: string, names: readonly string[]): void {
-  const code = scanCode(program);
+  const code = searchCode(program);
   const used = names.find((name) =>
     code.tokens.some(({ text }, at) =>
       name.includes('.') ? namesFile(text, name) : text === name && code.textAt(at + 1) !== ':',

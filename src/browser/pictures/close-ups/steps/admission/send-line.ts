@@ -1,7 +1,7 @@
 /**
  * Reads and writes the options of the `cluster.sendEach('objects.yaml', …)` call in a workbench's program.
  */
-import { scanCode } from '../../places/code.ts';
+import { searchCode } from '../../places/code.ts';
 import { formatLiteral, LITERAL, parseLiteral } from '../../places/constants.ts';
 import { literal } from '../../places/literal.ts';
 import {
@@ -45,7 +45,7 @@ function formatStatement(options: Settings): string {
 
 const placeOf = (name: string): Place => ({
   find(text) {
-    const code = scanCode(text);
+    const code = searchCode(text);
     const start = code.uniqueMatch(code.matches(START).filter(({ isCode }) => isCode));
     if (!start) return undefined;
     const [first, last] = code.statementAround(start.first);

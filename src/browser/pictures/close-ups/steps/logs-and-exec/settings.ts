@@ -1,5 +1,5 @@
 /** Step 29's controls add lines that stop a component and then delete the Pod, after it has started. */
-import { scanCode } from '../../places/code.ts';
+import { searchCode } from '../../places/code.ts';
 import { formatLiteral } from '../../places/constants.ts';
 import { lines } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
@@ -8,7 +8,7 @@ import type { Place, Places, Setting } from '../../places/place.ts';
 const [UNTIL, STOP] = ['cluster.until(', 'cluster.stop('];
 
 const hasStop = (text: string): boolean =>
-  scanCode(text)
+  searchCode(text)
     .matches(STOP)
     .some(({ isCode }) => isCode);
 

@@ -1,5 +1,5 @@
 /** Where step 14's controls write their values. */
-import { scanCode } from '../../places/code.ts';
+import { searchCode } from '../../places/code.ts';
 import { formatLiteral } from '../../places/constants.ts';
 import { literal, property } from '../../places/literal.ts';
 import { AmbiguousSettingError, type Place, type Places } from '../../places/place.ts';
@@ -14,7 +14,7 @@ const yourWeight: Place = {
     const exportedWeight =
       literal('export const weight = ').find(text) ?? literal('export const weight: number = ').find(text);
     if (exportedWeight) return exportedWeight;
-    const code = scanCode(text);
+    const code = searchCode(text);
     const declaration = code.matches('weight').find(({ isCode, first }) => {
       const parent = code.parents[first] ?? -1;
       return isCode && (parent < 0 || /^(?:export|const|let)$/.test(code.textAt(parent - 1) ?? ''));
@@ -35,7 +35,7 @@ const favorite: Place = {
   legacyPlace: { ...literal('node.name === '), isSample: true },
   // Ignore `const favorite` if it's unused, as it is when the reader has rewritten the sample plugin.
   find: (text) =>
-    scanCode(text).matches('favorite').length > 1 ? literal('const favorite = ').find(text) : undefined,
+    searchCode(text).matches('favorite').length > 1 ? literal('const favorite = ').find(text) : undefined,
 };
 
 /** The settings in plugin.ts, which this step shares with the workbench. */

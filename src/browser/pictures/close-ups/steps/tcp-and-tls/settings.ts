@@ -1,5 +1,5 @@
 /** Where step 3's controls write their values. */
-import { scanCode } from '../../places/code.ts';
+import { searchCode } from '../../places/code.ts';
 import { lines } from '../../places/lines.ts';
 import { runFlags } from '../../places/lists.ts';
 import { property } from '../../places/literal.ts';
@@ -18,7 +18,7 @@ const certificate = property('cluster.proxy({', 'certificate');
 
 /** Comments out the `cluster.proxy` call, which turns the impostor off without losing the reader's edits. */
 function commentOutProxy(text: string): string {
-  const code = scanCode(text);
+  const code = searchCode(text);
   const call = code.uniqueMatch(code.matches('cluster.proxy({'));
   if (!call) return text;
   const range = code.rangeOf(...code.statementAround(call.first));
