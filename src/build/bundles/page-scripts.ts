@@ -39,6 +39,8 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   ],
   draft: ['browser/state/saved-work/draft.ts'],
   card: ['browser/widgets/cell/cell-element.tsx'],
+  // Every card loads the scanner before its first run, so it mustn't share a chunk with a step's picture.
+  scanner: ['runtime/needs-node.ts', 'runtime/parse-card.ts'],
   helpers: [
     'browser/base/dom/announce.ts',
     'browser/base/words/format-count.ts',
@@ -138,10 +140,16 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
 /** Matches Preact and Vite's preload helper. Every page needs them, so they go in the first group. */
 const LIBRARIES = /preload-helper|node_modules\/@?preact\//;
 
-export const scriptGroups: CodeSplittingGroup[] = Object.entries(filesByGroup).map(([name, files]) => ({
+const fileGroups: CodeSplittingGroup[] = Object.entries(filesByGroup).map(([name, files]) => ({
   name,
   test(id) {
     const path = id.replaceAll('\\', '/');
     return LIBRARIES.test(path) || files.some((file) => path.endsWith(`/src/${file}`));
   },
 }));
+
+export const scriptGroups: CodeSplittingGroup[] = [
+  // The Playground's YAML editor opens with Lezer's runtime, and doesn't need the scanner's grammar.
+  { name: 'lezer', test: /@lezer[\\/](?:common|highlight|lr)[\\/]/ },
+  ...fileGroups,
+];
