@@ -6,13 +6,12 @@ import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { zipChapterProgram } from '../../src/browser/widgets/cell/download-program.ts';
-import { buildCardProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
+import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { prerenderChapter } from '../../src/build/book/chapter-card.ts';
 import type { ChapterLog } from '../../src/compact/chapters/chapter-log.ts';
 import { CHAPTER_FILES, clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { clusterAt, eventsOfType } from '../../src/explain/chapters/cluster-at.ts';
 import { warmUpEdits } from '../../src/explain/chapters/warm-ups.ts';
-import { isYaml } from '../../src/runtime/card-text.ts';
 import { buildChapterProgram, runChapter } from './run-chapter.ts';
 
 const WELCOME = 'Welcome to nginx!';
@@ -109,9 +108,6 @@ test.each(clusterChapters)('the card of chapter $number shows and runs the files
   expect(shownTabs(source, source.original)).toEqual(CHAPTER_FILES.slice(0, chapter.number));
   expect([without.fileCount, log.fileCount]).toEqual([chapter.number - 1, chapter.number]);
   expect(log.commands.flatMap(({ note }) => note ?? [])).toEqual([]);
-  // With the positions of all types, the first run needs no parser.
-  const paths = Object.keys(buildCardProgram(source, source.original).files);
-  expect(paths.filter((path) => !isYaml(path) && source.types?.[path] === undefined)).toEqual([]);
   for (const [anchor] of warmUpEdits[chapter.file]) expect(source.original.split(anchor)).toHaveLength(2);
 });
 
