@@ -1,6 +1,6 @@
 /** Rewrites an ES module as the body of an async function, without moving any line or column. */
 import { type ImportDeclaration, tokenizer } from 'acorn';
-import { exportedNames, nameOf, parseModule, readModule } from './module-syntax.ts';
+import { exportedNames, nodeText, parseModule, readModule } from './module-syntax.ts';
 
 /** In the expressions below, `$$modules[0]` stands for the exports of `specifiers[0]`. */
 export interface ModuleBody {
@@ -41,21 +41,21 @@ export function toModuleBody(js: string): ModuleBody {
   for (const node of parseModule(js).body) {
     const { start, end } = node;
     if (node.type === 'ImportDeclaration') {
-      const module = addModule(nameOf(node.source));
+      const module = addModule(nodeText(node.source));
       for (const each of node.specifiers) result.imports.set(each.local.name, importedValue(module, each));
       overwrite(start, end);
     } else if (node.type === 'ExportAllDeclaration') {
-      const module = addModule(nameOf(node.source));
-      if (node.exported) result.exports.set(nameOf(node.exported), module);
+      const module = addModule(nodeText(node.source));
+      if (node.exported) result.exports.set(nodeText(node.exported), module);
       else result.reExported.push(module);
       overwrite(start, end);
     } else if (node.type === 'ExportNamedDeclaration' && node.declaration) {
       for (const name of exportedNames(node)) result.exports.set(name, name);
       overwrite(start, node.declaration.start);
     } else if (node.type === 'ExportNamedDeclaration') {
-      const module = node.source && addModule(nameOf(node.source));
+      const module = node.source && addModule(nodeText(node.source));
       for (const { local, exported } of node.specifiers)
-        result.exports.set(nameOf(exported), module ? memberOf(module, nameOf(local)) : nameOf(local));
+        result.exports.set(nodeText(exported), module ? memberOf(module, nodeText(local)) : nodeText(local));
       overwrite(start, end);
     } else if (node.type === 'ExportDefaultDeclaration') {
       const { declaration } = node;
@@ -76,7 +76,7 @@ const memberOf = (module: string, name: string): string => `${module}[${JSON.str
 
 function importedValue(module: string, specifier: ImportDeclaration['specifiers'][number]): string {
   if (specifier.type === 'ImportNamespaceSpecifier') return module;
-  return memberOf(module, specifier.type === 'ImportSpecifier' ? nameOf(specifier.imported) : 'default');
+  return memberOf(module, specifier.type === 'ImportSpecifier' ? nodeText(specifier.imported) : 'default');
 }
 
 /**

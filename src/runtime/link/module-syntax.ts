@@ -62,7 +62,7 @@ function importOf(node: AnyNode, js: string): ImportStatement | undefined {
     return { kind: 'meta', specifier: undefined, start, end, specifierStart: start, specifierEnd: end };
   if (!('source' in node) || !node.source) return undefined;
   const { source } = node;
-  const specifier = source.type === 'Literal' ? nameOf(source) : undefined;
+  const specifier = source.type === 'Literal' ? nodeText(source) : undefined;
   if (node.type === 'ImportExpression')
     return { kind: 'dynamic', specifier, start, end, specifierStart: source.start, specifierEnd: source.end };
   return {
@@ -75,17 +75,17 @@ function importOf(node: AnyNode, js: string): ImportStatement | undefined {
   };
 }
 
-/** The text of an imported or exported name, which may be a string, as in `export { a as 'b c' }`. */
-export const nameOf = (node: Identifier | Literal): string =>
+/** The text of a name or a string. An export may be either, as in `export { a as 'b c' }`. */
+export const nodeText = (node: Identifier | Literal): string =>
   node.type === 'Identifier' ? node.name : String(node.value);
 
 export function exportedNames(statement: AnyNode): string[] {
   if (statement.type === 'ExportDefaultDeclaration') return ['default'];
   if (statement.type === 'ExportAllDeclaration')
-    return statement.exported ? [nameOf(statement.exported)] : [];
+    return statement.exported ? [nodeText(statement.exported)] : [];
   if (statement.type !== 'ExportNamedDeclaration') return [];
   const { declaration, specifiers } = statement;
-  if (!declaration) return specifiers.map(({ exported }) => nameOf(exported));
+  if (!declaration) return specifiers.map(({ exported }) => nodeText(exported));
   return declaration.type === 'VariableDeclaration' ? declaredNames(declaration) : [declaration.id.name];
 }
 
