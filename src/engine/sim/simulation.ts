@@ -562,12 +562,16 @@ export class Simulation {
     this.#dispatch();
   }
 
+  get #shouldRun(): boolean {
+    return this.#outsideCalls.size > 0 || this.#serving;
+  }
+
   /**
    * Starts the simulation if it's idle and has work to do. Otherwise, interrupts its wait for real time or an
    * outside result.
    */
   #drive(): void {
-    if (this.#phase === 'idle' && (this.#outsideCalls.size > 0 || this.#serving)) return this.#yield();
+    if (this.#phase === 'idle' && this.#shouldRun) return this.#yield();
     this.#clock?.interrupt();
     this.#arrivals?.interrupt();
   }
@@ -583,7 +587,10 @@ export class Simulation {
       this.#phase = 'driving';
       this.#busySince = this.#clock?.now() ?? 0;
       this.#watchForStuckProcess();
-      if (!this.#current) this.#dispatch();
+      if (this.#current) return;
+      // An idle simulation mustn't become `host.simulation` again, because the next program may have started.
+      if (this.#shouldRun) this.#dispatch();
+      else this.#phase = 'idle';
     });
   }
 
@@ -592,7 +599,7 @@ export class Simulation {
     host.simulation = this;
     while (this.#phase === 'driving' && !this.#current) {
       const next = this.#firstReady;
-      if (this.#outsideCalls.size === 0 && !this.#serving) {
+      if (!this.#shouldRun) {
         this.#phase = 'idle'; // Ready processes wait for the calling program's next call.
       } else if (next) {
         this.#firstReady = next.next;

@@ -362,3 +362,11 @@ describe('parts that load on demand', () => {
     expect(sim.now).toBe(1_000_000);
   });
 });
+
+it('a simulation that has finished its call doesn’t take the clock back from the next program', async () => {
+  const finished = new Simulation();
+  await finished.call('main', () => finished.sleep('1s'));
+  const next = new Simulation();
+  await host.macrotask();
+  expect(host.simulation?.now).toBe(next.now);
+});
