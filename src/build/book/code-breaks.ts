@@ -1,5 +1,6 @@
 /** Marks where code in a page's HTML may wrap, and where it may not. Its text stays the same, so it can still be copied. */
 import { findBreakOffsets, hyphenated } from '../../browser/base/code/line-breaks.ts';
+import { isInside, type ParsedHtml } from './parsed-html.ts';
 
 const tags = /<(?:"[^"]*"|[^>"])*>/g;
 const entities = /&#?\w+;/g;
@@ -35,20 +36,16 @@ const withWholeFlags = (code: string): string =>
 /** Adds wrap points to the contents of a `<pre>`, and keeps each flag and node name on one line. */
 export const withBlockBreaks = (code: string): string => withBreaks(withWholeFlags(code));
 
-/**
- * Matches an element to skip, a `<code>` element, or any other tag. Custom elements are skipped because
- * scripts redraw them, except for `<one-pod-cell>`, whose prose stays.
- */
-const inlineCode = new RegExp(
-  `<(script|pre|textarea|one-pod-(?!cell)[\\w-]+)[\\s>][^]*?</\\1>|(<code[\\s>][^]*?</code>)|${tags.source}`,
-  'g',
-);
+/** Custom elements are skipped because scripts redraw them, except for `<one-pod-cell>`, whose prose stays. */
+const skippedElements = /^(?:pre|one-pod-(?!cell).*)$/;
 
 /** Keeps each flag in a page's inline code on one line. */
-export const withWholeFlagsInCode = (html: string): string =>
-  html.replace(inlineCode, (whole, _skipped?: string, code?: string) =>
-    code ? withWholeFlags(code) : whole,
-  );
+export function keepInlineFlagsWhole(page: ParsedHtml): void {
+  for (const text of page.texts) {
+    if (isInside(text, skippedElements) || text.parent?.attributes['class'] === 'unbroken') continue;
+    if (isInside(text, /^code$/)) text.html = withWholeFlags(text.html);
+  }
+}
 
 /** Adds wrap points to every `<code>` element in the HTML, except for blocks that already have them. */
 export const withBreaksInCode = (html: string): string =>

@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto';
 import { PROBE } from '../../runtime/sandbox/blocking-directive.ts';
 import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
+import type { ParsedHtml } from './parsed-html.ts';
 
 /** The origins of WebContainers' frames. A page only loads them when it starts a WebContainer. */
 const WEBCONTAINERS = 'https://stackblitz.com https://*.webcontainer-api.io';
@@ -41,14 +42,8 @@ export function buildPolicy(
   ].join('; ');
 }
 
-const inlineScripts = /<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g;
-
-/** Adds the policy's `<meta>` tag to a page. `frame` is the script that runs in the sandbox's frame. */
-export function withPolicy(html: string, frame: string, options?: Exceptions): string {
-  const pageScripts = [...html.matchAll(inlineScripts)].map(([, text = '']) => text);
-  const policy = buildPolicy([...pageScripts, inlineScript(frame), PROBE], options);
-  return html.replace(
-    /<head[^>]*>(?:\s*<meta charset[^>]*>)?/,
-    (head) => `${head}<meta http-equiv="Content-Security-Policy" content="${policy}">`,
-  );
+/** Returns the policy for a page's inline scripts. `frame` is the script that runs in the sandbox's frame. */
+export function pagePolicy(page: ParsedHtml, frame: string, options?: Exceptions): string {
+  const scripts = page.texts.filter(({ parent }) => parent?.name === 'script').map(({ html }) => html);
+  return buildPolicy([...scripts, inlineScript(frame), PROBE], options);
 }

@@ -12,12 +12,9 @@ import { bundleRuntimeAssets, writeRuntimeAssets } from '../bundles/build-engine
 import { PageStyles } from '../bundles/page-styles.ts';
 import { Preloads } from '../bundles/preloads.ts';
 import { hashRuntime } from '../bundles/runtime-path.ts';
-import { withWholeFlagsInCode } from './code-breaks.ts';
-import { withPolicy } from './content-security-policy.ts';
-import { normalizeText } from './read-text.ts';
-import { baseOf, makeStylesRelative, withRelativeLinks } from './relative-links.ts';
+import { type BuiltRuntime, postProcessHtml } from './post-process.ts';
+import { baseOf, makeStylesRelative } from './relative-links.ts';
 import { bookSteps } from './steps.ts';
-import { withUntranslatedNames } from './untranslated.ts';
 
 const notifyParent = (message: BuildMessage): void => void process.send?.(message);
 
@@ -97,11 +94,11 @@ export function pages(): AstroIntegration {
               );
               rendered = file;
               if (!response.headers.get('content-type')?.startsWith('text/html')) return result;
-              const bundled = preloads.addTo(styles.mergeStyleLinks(await response.text()));
-              const html = postProcessHtml(bundled, {
-                file,
+              const html = postProcessHtml(await response.text(), file, {
                 base,
-                ...(await (runtime as Promise<BuiltRuntime>)),
+                styles,
+                preloads,
+                runtime: await (runtime as Promise<BuiltRuntime>),
               });
               return new Response(html, { status: response.status, headers: response.headers });
             },
@@ -125,35 +122,9 @@ export function outputFileOf(pathname: string, { type }: Pick<RouteData, 'type'>
   return path ? `${path}/index.html` : 'index.html';
 }
 
-interface BuiltRuntime {
-  readonly hash: string;
-  /** The script that runs in the sandbox's frame. */
-  readonly frame: string;
-}
-
 async function addRuntime(dist: string, programs: readonly string[]): Promise<BuiltRuntime> {
   const assets = await bundleRuntimeAssets({ programs });
   const hash = hashRuntime(assets);
   await writeRuntimeAssets(join(dist, 'runtime', hash), assets);
   return { hash, frame: JSON.parse(assets[FIRST_RUN] ?? '')['frame.js'] };
-}
-
-function postProcessHtml(
-  rendered: string,
-  { file, base, frame, hash }: { file: string; base: string } & BuiltRuntime,
-): string {
-  // Normalize line endings, as a browser does before it checks a script's hash.
-  // runtime-folder.ts reads the runtime's hash from the `<meta>` tag.
-  const html = withUntranslatedNames(withWholeFlagsInCode(normalizeText(rendered))).replace(
-    '</head>',
-    `<meta name="runtime" content="${hash}"></head>`,
-  );
-  // 404.html keeps its absolute links, because a server shows it at any depth.
-  const linked = file === '404.html' ? html : withRelativeLinks(html, file, base);
-  return withPolicy(linked, frame, {
-    // The search needs WebAssembly. It normally runs in a worker with its own policy, but under `file:` it
-    // runs in the search page, which has no cells.
-    allowsWebAssembly: file.startsWith('search'),
-    allowsOwnFrames: file === 'projector/index.html' || file === 'class/index.html',
-  });
 }

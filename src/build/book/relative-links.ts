@@ -1,22 +1,28 @@
 /** Rewrites the root-absolute addresses in built pages and style sheets to relative ones, so that one build works at any path. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { type ParsedHtml, setAttribute } from './parsed-html.ts';
 
-const addresses = /(\s(?:href|src|action|data-[a-z-]*(?:url|src|href))=")(\/(?!\/)[^"]*)"/g;
+const ADDRESS_ATTRIBUTE = /^(?:href|src|action|data-[a-z-]*(?:url|src|href))$/;
 
 /**
- * Makes a page's links relative. `page` is a path such as `1-client/index.html`, and `base` starts and ends
+ * Makes a page's links relative. `file` is a path such as `1-client/index.html`, and `base` starts and ends
  * with a slash.
  */
-export function withRelativeLinks(html: string, page: string, base: string): string {
-  const folder = posix.dirname(page);
-  return html.replace(addresses, (whole, attribute: string, address: string) => {
-    if (!address.startsWith(base)) return whole;
-    const [, path = '', rest = ''] = /^([^?#]*)(.*)$/.exec(address.slice(base.length)) ?? [];
-    const relative = posix.relative(folder, path || '.') || '.';
-    const slash = path === '' || path.endsWith('/') ? '/' : '';
-    return `${attribute}${relative}${slash}${rest}"`;
-  });
+export function makeLinksRelative(page: ParsedHtml, file: string, base: string): void {
+  const folder = posix.dirname(`/${file}`);
+  for (const tag of page.tags) {
+    for (const name in tag.attributes) {
+      const address = tag.attributes[name] ?? '';
+      if (!address.startsWith(base) || address.startsWith('//') || !ADDRESS_ATTRIBUTE.test(name)) continue;
+      const [, path = '', rest = ''] = /^([^?#]*)(.*)$/.exec(address.slice(base.length - 1)) ?? [];
+      setAttribute(
+        tag,
+        name,
+        `${posix.relative(folder, path) || '.'}${path.endsWith('/') ? '/' : ''}${rest}`,
+      );
+    }
+  }
 }
 
 /** Makes each `url(…)` in a style sheet relative. `sheet` is its path from the site's root. */

@@ -3,40 +3,31 @@
  * pod. src/browser/base/dom/translation.ts marks the code that scripts add later.
  */
 import { untranslatedNames } from '../../browser/base/words/untranslated-names.ts';
+import { isInside, type ParsedHtml, setAttribute, type Tag } from './parsed-html.ts';
 
-const tokens =
-  /<!--[\s\S]*?-->|<(script|style|title|textarea)\b[\s\S]*?<\/\1>|<(\/?)([a-zA-Z][\w-]*)(?:"[^"]*"|'[^']*'|[^>"'])*>|[^<]+/g;
 /** Elements that get `translate="no"` as a whole. Close-up captions use `<bdi>` for names. */
 const code = /^(?:pre|code|kbd|samp|bdi)$/;
 /** Elements whose text isn't searched for names. Custom elements are skipped because scripts redraw them. */
-const skippedElements = /^(?:pre|code|kbd|samp|bdi|svg|select|one-pod-.*)$/;
-const voidElements = /^(?:area|br|col|hr|img|input|link|meta|source|wbr)$/;
-/**
- * Matches the start tags that Markdown generates. Other elements may be CSS grids, where an extra `<span>`
- * would add a cell.
- */
-const prose = /^<(?:(?:p|li|td|dd|em|strong)>|h[1-3]\b)/;
+const skippedElements = /^(?:pre|code|kbd|samp|bdi|svg|select|textarea|one-pod-.*)$/;
 
-export function withUntranslatedNames(html: string): string {
-  /** The start tags around the current token. */
-  const open: string[] = [];
-  let skippedDepth = 0;
-  let isInMain = false;
-  return html.replace(tokens, (token, _raw?: string, end?: string, name?: string) => {
-    if (name === undefined) {
-      if (!isInMain || skippedDepth > 0 || token.startsWith('<')) return token;
-      const isProse = prose.test(open.at(-1) ?? '');
-      // Also mark a name that's the entire text of an inline element, such as a glossary link.
-      const isWhole = prose.test(open.at(-2) ?? '') && token.match(untranslatedNames)?.[0] === token;
-      return isProse || isWhole ? token.replace(untranslatedNames, '<span translate="no">$&</span>') : token;
-    }
-    if (voidElements.test(name) || token.endsWith('/>')) return token;
-    if (name === 'main') isInMain = !end;
-    if (skippedElements.test(name)) skippedDepth += end ? -1 : 1;
-    if (end) open.pop();
-    else open.push(token);
-    return !end && code.test(name) && !/\stranslate=/.test(token)
-      ? token.replace(/>$/, ' translate="no">')
-      : token;
-  });
+/**
+ * Whether Markdown generates this start tag. Other elements may be CSS grids, where an extra `<span>` would
+ * add a cell.
+ */
+function isProse(tag: Tag | undefined): boolean {
+  if (!tag) return false;
+  if (/^h[1-3]$/.test(tag.name)) return true;
+  return /^(?:p|li|td|dd|em|strong)$/.test(tag.name) && Object.keys(tag.attributes).length === 0;
+}
+
+export function markUntranslatedNames(page: ParsedHtml): void {
+  for (const tag of page.tags)
+    if (code.test(tag.name) && !('translate' in tag.attributes)) setAttribute(tag, 'translate', 'no');
+  for (const text of page.texts) {
+    if (isInside(text, skippedElements) || !isInside(text, /^main$/)) continue;
+    // Also mark a name that's the entire text of an inline element, such as a glossary link.
+    const isWhole = isProse(text.parent?.parent) && text.html.match(untranslatedNames)?.[0] === text.html;
+    if (isProse(text.parent) || isWhole)
+      text.html = text.html.replace(untranslatedNames, '<span translate="no">$&</span>');
+  }
 }

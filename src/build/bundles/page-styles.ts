@@ -6,13 +6,13 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
+import { type ParsedHtml, setAttribute, type Tag } from '../book/parsed-html.ts';
 
-/**
- * Matches a style sheet link that Astro generated. The fonts' link has an extra attribute, so it doesn't
- * match.
- */
-export const STYLE_LINK = /<link rel="stylesheet" href="([^"]*\/_astro\/[^"]+)">/g;
-const ADJACENT_LINKS = new RegExp(`(?:${STYLE_LINK.source}\\s*)+`, 'g');
+/** Whether a tag links to a style sheet that Astro generated, other than the fonts'. */
+export const isStyleLink = ({ attributes }: Tag): boolean =>
+  attributes['rel'] === 'stylesheet' &&
+  attributes['href']?.includes('/_astro/') === true &&
+  !('data-fonts' in attributes);
 
 export class PageStyles {
   readonly #folder: string;
@@ -30,12 +30,15 @@ export class PageStyles {
   }
 
   /** Replaces the page's links with one, and writes that sheet. The rules keep their order. */
-  mergeStyleLinks(html: string): string {
-    return html.replace(ADJACENT_LINKS, (links) => {
-      const path = this.#joined.get(links) ?? this.#write(links);
-      this.#joined.set(links, path);
-      return `<link rel="stylesheet" href="${this.#base}${path}">`;
-    });
+  mergeStyleLinks(page: ParsedHtml): void {
+    for (const links of findAdjacentLinks(page)) {
+      const addresses = links.map(({ attributes }) => attributes['href'] ?? '');
+      const path = this.#joined.get(addresses.join()) ?? this.#write(addresses);
+      this.#joined.set(addresses.join(), path);
+      const [first, ...others] = links;
+      setAttribute(first, 'href', this.#base + path);
+      for (const link of others) page.remove(link);
+    }
   }
 
   /** Deletes the sheets that were joined. Call it after the last page. */
@@ -43,10 +46,8 @@ export class PageStyles {
     for (const file of this.#parts) rmSync(file);
   }
 
-  #write(links: string): string {
-    const files = [...links.matchAll(STYLE_LINK)].map(([, address = '']) =>
-      join(this.#folder, address.slice(this.#base.length)),
-    );
+  #write(addresses: readonly string[]): string {
+    const files = addresses.map((address) => join(this.#folder, address.slice(this.#base.length)));
     for (const file of files) this.#parts.add(file);
     const css = files.map((file) => readFileSync(file, 'utf8')).join('');
     const path = `_astro/styles.${createHash('sha256').update(css).digest('hex').slice(0, 8)}.css`;
@@ -55,6 +56,18 @@ export class PageStyles {
     this.#onWritten(path);
     return path;
   }
+}
+
+/** Groups the style links that have no other tag between them, such as a `<style>`. */
+function findAdjacentLinks({ tags }: ParsedHtml): [Tag, ...Tag[]][] {
+  const groups: [Tag, ...Tag[]][] = [];
+  for (const [index, tag] of tags.entries()) {
+    if (!isStyleLink(tag)) continue;
+    const group = groups.at(-1);
+    if (group && group.at(-1) === tags[index - 1]) group.push(tag);
+    else groups.push([tag]);
+  }
+  return groups;
 }
 
 /**

@@ -6,11 +6,11 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parse } from 'acorn';
-import { STYLE_LINK } from './page-styles.ts';
+import type { ParsedHtml, Tag } from '../book/parsed-html.ts';
+import { isStyleLink } from './page-styles.ts';
 
-/** Preloads go right after this link, because the script that follows it is the first to block the parser. */
-const FONTS_LINK = /<link [^>]*data-fonts[^>]*>/;
-const SCRIPT = /<script type="module" src="([^"]*\/_astro\/[^"]+)">/g;
+const isBundledScript = ({ name, attributes }: Tag): boolean =>
+  name === 'script' && attributes['src']?.includes('/_astro/') === true;
 
 export class Preloads {
   readonly #folder: string;
@@ -23,16 +23,22 @@ export class Preloads {
     this.#base = base;
   }
 
-  addTo(html: string): string {
-    const addressesIn = (tag: RegExp): string[] => [...html.matchAll(tag)].map(([, address = '']) => address);
-    const scripts = new Set(addressesIn(SCRIPT));
+  addTo(page: ParsedHtml): void {
+    // Preloads go right after the fonts' link, because the script that follows it is the first to block the parser.
+    let previous = page.tags.find(({ attributes }) => 'data-fonts' in attributes);
+    if (!previous) return;
+    const scripts = new Set(
+      page.tags.filter(isBundledScript).map(({ attributes }) => attributes['src'] ?? ''),
+    );
     for (const script of scripts) for (const imported of this.#importsOf(script)) scripts.add(imported);
     const links = [
-      ...addressesIn(STYLE_LINK).map((address) => `<link rel="preload" as="style" href="${address}">`),
+      ...page.tags
+        .filter(isStyleLink)
+        .map(({ attributes: { href = '' } }) => ({ rel: 'preload', as: 'style', href })),
       // Use a low priority, so that scripts don't delay the text on a slow connection.
-      ...[...scripts].map((address) => `<link rel="modulepreload" fetchpriority="low" href="${address}">`),
+      ...[...scripts].map((href) => ({ rel: 'modulepreload', fetchpriority: 'low', href })),
     ];
-    return html.replace(FONTS_LINK, (fonts) => fonts + links.join(''));
+    for (const attributes of links) previous = page.insertAfter(previous, 'link', attributes);
   }
 
   /** Returns the URLs of a script's static imports. */

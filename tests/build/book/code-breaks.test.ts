@@ -1,11 +1,12 @@
 /** Tests where long code may wrap. In the expected values, `·` stands for `<wbr>`. */
 import { expect, test } from 'vitest';
 import {
+  keepInlineFlagsWhole,
   withBlockBreaks,
   withBreaks,
   withBreaksInCode,
-  withWholeFlagsInCode,
 } from '../../../src/build/book/code-breaks.ts';
+import { editHtml } from '../../../src/build/book/parsed-html.ts';
 
 test.each([
   ['/^(execve|clone|setns|unshare)/;', '/·^(·execve|·clone|·setns|·unshare)/;'],
@@ -39,8 +40,8 @@ test.each([
   ['run --dry-run=client', 'run [--dry-run]=client'],
   ['--default-not-ready-toleration-seconds', '[--default-not-ready]-toleration-seconds'],
   ['<span class="unbroken">--image</span> --port', '[--image] [--port]'],
-])('withWholeFlagsInCode prevents line breaks inside the flags of %s', (code, expected) => {
-  const marked = withWholeFlagsInCode(`<one-pod-cell><code>${code}</code></one-pod-cell>`);
+])('keepInlineFlagsWhole prevents line breaks inside the flags of %s', (code, expected) => {
+  const marked = editHtml(`<one-pod-cell><code>${code}</code></one-pod-cell>`, keepInlineFlagsWhole);
   expect(marked.replace(/<span class="unbroken">(.*?)<\/span>/g, '[$1]')).toBe(
     `<one-pod-cell><code>${expected}</code></one-pod-cell>`,
   );
@@ -52,6 +53,6 @@ test.each([
   '<one-pod-story><code>--image</code></one-pod-story>',
   '<script>"<code>--image</code>"</script>',
   '<p title="<code>--image</code>"></p>',
-])('withWholeFlagsInCode leaves %s unchanged', (html) => {
-  expect(withWholeFlagsInCode(html)).toBe(html);
+])('keepInlineFlagsWhole leaves %s unchanged', (html) => {
+  expect(editHtml(html, keepInlineFlagsWhole)).toBe(html);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { withRelativeLinks, withRelativeUrls } from '../../../src/build/book/relative-links.ts';
+import { editHtml } from '../../../src/build/book/parsed-html.ts';
+import { makeLinksRelative, withRelativeUrls } from '../../../src/build/book/relative-links.ts';
 
 test.each([
   ['index.html', '/', '<a href="/1-client/">', '<a href="1-client/">'],
@@ -24,12 +25,12 @@ test.each([
     '<x-y data-trace-url="../traces/a.json?v=1">',
   ],
 ])('in %s with base %s, %s becomes %s', (page, base, before, after) => {
-  expect(withRelativeLinks(before, page, base)).toBe(after);
+  expect(editHtml(before, (parsed) => makeLinksRelative(parsed, page, base))).toBe(after);
 });
 
 test('other hosts, anchors and addresses outside the base stay as they are', () => {
   const html = '<a href="https://etcd.io/"><a href="//etcd.io/"><a href="#text"><a href="/elsewhere/">';
-  expect(withRelativeLinks(html, '1-client/index.html', '/book/')).toBe(html);
+  expect(editHtml(html, (parsed) => makeLinksRelative(parsed, '1-client/index.html', '/book/'))).toBe(html);
 });
 
 test.each([
@@ -40,4 +41,9 @@ test.each([
   ['url(//example.com/a.png)', '/', 'url(//example.com/a.png)'],
 ])('%s in a style sheet of a book at %s becomes %s', (css, base, relative) => {
   expect(withRelativeUrls(css, '_astro/monaco.css', base)).toBe(relative);
+});
+
+test('text that looks like a link stays as it is', () => {
+  const html = '<code>a href="/lab/"</code><script>const a = \'<a href="/lab/">\';</script>';
+  expect(editHtml(html, (parsed) => makeLinksRelative(parsed, 'why/index.html', '/'))).toBe(html);
 });

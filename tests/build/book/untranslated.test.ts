@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { withUntranslatedNames } from '../../../src/build/book/untranslated.ts';
+import { editHtml } from '../../../src/build/book/parsed-html.ts';
+import { markUntranslatedNames } from '../../../src/build/book/untranslated.ts';
 
-/** Runs `withUntranslatedNames`, and shows each `<span translate="no">` as square brackets. */
+/** Runs `markUntranslatedNames`, and shows each `<span translate="no">` as square brackets. */
 const markNames = (html: string): string =>
-  withUntranslatedNames(`<main>${html}</main>`)
+  editHtml(`<main>${html}</main>`, markUntranslatedNames)
     .replace(/<span translate="no">(.*?)<\/span>/g, '[$1]')
     .slice('<main>'.length, -'</main>'.length);
 
@@ -22,6 +23,6 @@ test.each([
   '<one-pod-cell><p>A Pod</p></one-pod-cell>',
   '<svg><path d=""/><text>Pod</text></svg>',
   '<script>const html = "<p>Pod <code>a</code></p>";</script>',
-])('withUntranslatedNames leaves %s unchanged', (html) => {
+])('markUntranslatedNames leaves %s unchanged', (html) => {
   expect(markNames(html)).toBe(html);
 });

@@ -10,6 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { editHtml, ParsedHtml } from '../../../src/build/book/parsed-html.ts';
 import { filesByGroup, scriptGroups } from '../../../src/build/bundles/page-scripts.ts';
 import { PageStyles } from '../../../src/build/bundles/page-styles.ts';
 import { Preloads } from '../../../src/build/bundles/preloads.ts';
@@ -30,8 +31,8 @@ test('a page’s style sheets are merged in order, except for the fonts’ sheet
   const folder = bookWith({ 'fonts.css': 'fonts', 'a.css': 'a{}', 'b.css': 'b{}' });
   const styles = new PageStyles(folder, '/book/', () => {});
   const sheetsOf = (html: string): string[] =>
-    [...styles.mergeStyleLinks(html).matchAll(/href="\/book\/(.*?)"/g)].map(([, path = '']) =>
-      readFileSync(join(folder, path), 'utf8'),
+    [...editHtml(html, (page) => styles.mergeStyleLinks(page)).matchAll(/href="\/book\/(.*?)"/g)].map(
+      ([, path = '']) => readFileSync(join(folder, path), 'utf8'),
     );
   expect(sheetsOf(`${FONTS}${link('b')}\n${link('a')}`)).toEqual(['fonts', 'b{}a{}']);
   expect(sheetsOf(link('a') + link('b'))).toEqual(['a{}b{}']);
@@ -47,7 +48,7 @@ test('a merged style sheet is reported at once, so that npm start can serve it d
   const reported: string[] = [];
   new PageStyles(folder, '/book/', (path) =>
     reported.push(readFileSync(join(folder, path), 'utf8')),
-  ).mergeStyleLinks(link('a'));
+  ).mergeStyleLinks(new ParsedHtml(link('a')));
   expect(reported).toEqual(['a{}']);
 });
 
@@ -58,7 +59,7 @@ test('a page preloads its styles, its scripts and their imports, but nothing tha
     'base.js': 'import"./card.js"',
   });
   const rest = `<script></script>${link('a')}<script type="module" src="/book/_astro/page.js"></script>`;
-  expect(new Preloads(folder, '/book/').addTo(FONTS + rest)).toBe(
+  expect(editHtml(FONTS + rest, (page) => new Preloads(folder, '/book/').addTo(page))).toBe(
     [
       FONTS,
       '<link rel="preload" as="style" href="/book/_astro/a.css">',

@@ -4,13 +4,14 @@ import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import { withMarkedNames } from '../../../../src/browser/pictures/close-ups/caption-names.tsx';
 import { Name } from '../../../../src/browser/pictures/close-ups/kit/text.tsx';
-import { withUntranslatedNames } from '../../../../src/build/book/untranslated.ts';
+import { editHtml } from '../../../../src/build/book/parsed-html.ts';
+import { markUntranslatedNames } from '../../../../src/build/book/untranslated.ts';
 
 const name = (children: string) => h(Name, { tone: 'good', children });
 
 /** Renders a caption as the build does, and puts brackets around the parts that aren't translated. */
 const renderCaption = (...caption: ComponentChildren[]): string =>
-  withUntranslatedNames(renderToString(h('p', {}, withMarkedNames(h(Fragment, {}, ...caption)))))
+  editHtml(renderToString(h('p', {}, withMarkedNames(h(Fragment, {}, ...caption)))), markUntranslatedNames)
     .replace(/<\w+ translate="no">(.*?)<\/\w+>/g, '[$1]')
     .replace(/<.*?>/g, '');
 
