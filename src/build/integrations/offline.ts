@@ -6,7 +6,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { brotliCompressSync, constants } from 'node:zlib';
+import { promisify } from 'node:util';
+import { brotliCompress, constants } from 'node:zlib';
 import type { AstroIntegration } from 'astro';
 import { BuildCache } from '../book/build-cache.ts';
 import { builtIns } from '../book/built-ins.ts';
@@ -54,10 +55,12 @@ export function offline(): AstroIntegration {
 
 const sizes = new BuildCache('compressed-sizes');
 
-function compressedBytes(content: Buffer, hash: string): number {
+async function compressedBytes(content: Buffer, hash: string): Promise<number> {
   const cached = sizes.read(hash);
   if (cached) return Number(cached.toString());
-  const { length } = brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } });
+  const { length } = await promisify(brotliCompress)(content, {
+    params: { [constants.BROTLI_PARAM_QUALITY]: 5 },
+  });
   sizes.write(hash, String(length));
   return length;
 }
@@ -103,7 +106,7 @@ export async function writeWorker(folder: string): Promise<{ count: number; byte
     ...names,
   ]);
   const files: Record<string, string> = {};
-  let bytes = 0;
+  const compressing: Promise<number>[] = [];
   for (const name of savingOrder) {
     const content = readFileSync(join(folder, name));
     let hash = hashOf(content);
@@ -113,8 +116,9 @@ export async function writeWorker(folder: string): Promise<{ count: number; byte
       writeFileSync(join(folder, name), page.html);
     }
     files[name] = hash;
-    bytes += compressedBytes(content, hash);
+    compressing.push(compressedBytes(content, hash));
   }
+  const bytes = (await Promise.all(compressing)).reduce((sum, size) => sum + size, 0);
   writeFileSync(
     join(folder, 'service-worker.js'),
     readFileSync(worker, 'utf8')

@@ -68,7 +68,7 @@ function readBookFiles(dist: string): Record<string, Uint8Array> {
     );
   const files = withPlainSource(new Map(names.sort().map((name) => [name, readFileSync(join(dist, name))])));
   return Object.fromEntries(
-    [...files].map(([name, content]) => [`book/${name}`, addPackAttribute(name, Buffer.from(content))]),
+    [...files].map(([name, content]) => [`book/${name}`, addPackAttribute(name, content)]),
   );
 }
 

@@ -4,8 +4,9 @@
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
+import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
-import { deflateRaw } from 'node:zlib';
+import { constants, deflateRaw } from 'node:zlib';
 import { unzipSync, Zip, ZipPassThrough } from 'fflate';
 import { PACK_ATTRIBUTE } from '../../runtime/site-marks.ts';
 
@@ -14,6 +15,9 @@ export const PACK_FILE = 'one-pod.zip';
 
 /** The folder in the zip that holds all of its files. */
 const ROOT = 'one-pod/';
+
+/** How many files are compressed in parallel. It leaves one of libuv's four threads for a server's reads. */
+const FILES_AT_ONCE = 3;
 
 export type Contents = Readonly<Record<string, Uint8Array>>;
 
@@ -35,9 +39,19 @@ export async function createZip(contents: Contents): Promise<Buffer> {
     if (error) throw error;
     parts.push(part);
   });
-  for (const [name, content] of Object.entries(contents)) {
-    const file = new DeflatedEntry(ROOT + name);
-    file.deflated = await promisify(deflateRaw)(content, { level: 9, memLevel: 9 });
+  const compressed: AsyncIterable<readonly [DeflatedEntry, Uint8Array]> = Readable.from(
+    Object.entries(contents),
+  ).map(
+    async ([name, content]: [string, Uint8Array]) => {
+      const file = new DeflatedEntry(ROOT + name);
+      // With one chunk for the whole file, zlib's thread doesn't have to wait for this one in between.
+      const chunkSize = content.length + constants.Z_MIN_CHUNK;
+      file.deflated = await promisify(deflateRaw)(content, { memLevel: 9, chunkSize });
+      return [file, content];
+    },
+    { concurrency: FILES_AT_ONCE },
+  );
+  for await (const [file, content] of compressed) {
     zip.add(file);
     file.push(content, true);
   }
