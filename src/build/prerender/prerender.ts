@@ -4,13 +4,12 @@
  */
 
 import { createHash } from 'node:crypto';
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import type { TraceEvent, UntracedWrite } from '#engine';
 import { programOfText } from '../../runtime/card-text.ts';
 import { errorText } from '../../runtime/errors/errors.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
-import { exitCodes, type Output, type Program } from '../../runtime/protocol.ts';
+import { exitCodes, type Program } from '../../runtime/protocol.ts';
 import { relativeImports } from '../../runtime/scan-code.ts';
 import { readCardText } from '../book/card-files.ts';
 import { readProgramFile } from '../book/program-file.ts';
@@ -18,19 +17,10 @@ import { driverOf, isSmallPart } from '../book/small.ts';
 import { loadPrerenderEngine, type PrerenderEngine } from './prerender-engine.ts';
 import { runInNode } from './prerender-node.ts';
 import { runInThread, type ThreadRun } from './prerender-threads.ts';
+import { type Prerendered, readSavedRun, saveRun } from './saved-run.ts';
 
 /** A program's time limit. It's longer than in the browser, so that a busy machine doesn't fail the build. */
 const TIMEOUT_MS = 30_000;
-
-export interface Prerendered {
-  outputs: Output[];
-  /** Every event of the cell's last Cluster. */
-  trace: TraceEvent[];
-  /** Writes to etcd that have no trace event, such as the cluster's initial objects. */
-  untraced: UntracedWrite[];
-  /** The engine's modules that the run loaded on demand, such as `src/engine/kubectl/cmd/delete.ts`. */
-  modules: string[];
-}
 
 export interface PrerenderOptions {
   /** The project's root, where '#engine' and .cache/ are; the working directory by default. */
@@ -84,7 +74,7 @@ export async function runAtBuild(
     .update(process.version)
     .update(engine.hash)
     .update(JSON.stringify(program));
-  const cacheFile = join(root, '.cache/prerender', `${key.digest('hex').slice(0, 32)}.json`);
+  const cacheFile = join(root, '.cache/prerender', `${key.digest('hex').slice(0, 32)}.jsonl`);
   const run = runs.get(cacheFile) ?? readOrRun(cacheFile, { root, program, engine, timeoutMs });
   runs.set(cacheFile, run);
   run.catch(() => runs.delete(cacheFile));
@@ -100,15 +90,8 @@ interface BuildRun extends Pick<ThreadRun, 'program' | 'timeoutMs'> {
 }
 
 async function readOrRun(cacheFile: string, run: BuildRun): Promise<Prerendered> {
-  const cachedJson = await readFile(cacheFile, 'utf8').catch(() => undefined);
-  if (cachedJson !== undefined) return JSON.parse(cachedJson) as Prerendered;
-  const result = await runProgram(run);
-  await mkdir(dirname(cacheFile), { recursive: true });
-  // Two builds may write the same result at once, so write a temporary file and rename it atomically.
-  const tempFile = `${cacheFile}.${process.pid}`;
-  await writeFile(tempFile, JSON.stringify(result));
-  await rename(tempFile, cacheFile);
-  return result;
+  if (!existsSync(cacheFile)) saveRun(cacheFile, await runProgram(run));
+  return readSavedRun(cacheFile);
 }
 
 async function runProgram({ root, program, engine, timeoutMs }: BuildRun): Promise<Prerendered> {
