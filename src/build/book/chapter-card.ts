@@ -20,6 +20,7 @@ import type { Output, Program } from '../../runtime/protocol.ts';
 import { relativeImports, withImportPaths } from '../../runtime/scan-code.ts';
 import { prerender } from '../prerender/prerender.ts';
 import { readText } from './read-text.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 export function readChapterCard(chapter: ClusterChapter): CellSource {
   const [firstFile, ...laterFiles] = CHAPTER_FILES;
@@ -41,7 +42,7 @@ export function readChapterCard(chapter: ClusterChapter): CellSource {
     }),
     driver: MAIN_ENTRY,
     beside: {
-      ...readImportedFiles([...CHAPTER_FILES, DRIVER]),
+      ...readImportedFiles(...CHAPTER_FILES, DRIVER),
       [MAIN_ENTRY]: writeEntry(chapter.number, commands),
       [WITHOUT_ENTRY]: writeEntry(chapter.number - 1, commands),
     },
@@ -83,7 +84,7 @@ function readProgramFile(name: string): string {
 }
 
 /** Reads these files and all that they import, except for the five that the reader edits. */
-function readImportedFiles(roots: readonly string[]): Files {
+const readImportedFiles = cacheUntilFilesChange((...roots: string[]): Files => {
   const names = new Set(roots);
   const files: Record<string, string> = {};
   for (const name of names) {
@@ -92,7 +93,7 @@ function readImportedFiles(roots: readonly string[]): Files {
     for (const { path } of relativeImports(text)) names.add(posix.join(posix.dirname(name), path));
   }
   return files;
-}
+});
 
 /** Writes a module that only imports the first files, so that a mistake in a later file can't stop it. */
 function writeEntry(fileCount: number, commands: readonly string[]): string {

@@ -8,6 +8,7 @@ import { join, posix, relative, sep } from 'node:path';
 import type { Plugin } from 'rolldown';
 import { parseSync, Visitor } from 'rolldown/utils';
 import type { EmitCall } from '../../explain/emit-call.ts';
+import { cacheUntilFilesChange } from '../book/until-files-change.ts';
 
 /** A part of a file's text. */
 interface Span {
@@ -30,18 +31,18 @@ const RUNTIME = 'trace/emit-calls.ts';
 export const findEmitCalls = (root = process.cwd()): EmitCall[] =>
   emittingFiles(root).flatMap(({ calls }) => calls.map(({ argument: _, ...call }) => call));
 
-const VIRTUAL_MODULE = 'virtual:emit-calls';
-
 /** A bundler plugin that exports the list of emit calls as `virtual:emit-calls`. */
 export function emitCallsModule(root = process.cwd()): Plugin {
   return {
     name: 'emit-calls-module',
-    resolveId: (id) => (id === VIRTUAL_MODULE ? `\0${VIRTUAL_MODULE}` : undefined),
-    load(id) {
-      if (id !== `\0${VIRTUAL_MODULE}`) return undefined;
-      const calls = findEmitCalls(root);
-      for (const { file } of calls) this.addWatchFile(join(root, ENGINE, file));
-      return `export default ${JSON.stringify(calls)};`;
+    resolveId: { filter: { id: /^virtual:emit-calls$/ }, handler: (id) => `\0${id}` },
+    load: {
+      filter: { id: /virtual:emit-calls$/ },
+      handler() {
+        const calls = findEmitCalls(root);
+        for (const { file } of calls) this.addWatchFile(join(root, ENGINE, file));
+        return `export default ${JSON.stringify(calls)};`;
+      },
     },
   };
 }
@@ -57,15 +58,18 @@ export function nameEmitCalls(root = process.cwd()): Plugin {
     buildStart() {
       files = emittingFiles(root);
     },
-    transform(code, id) {
-      const path = pathInEngine(root, id);
-      if (path === RUNTIME)
-        return {
-          code: code.replace('= [];', `= ${JSON.stringify(files.map(({ file }) => file))};`),
-          map: null,
-        };
-      const index = files.findIndex(({ file }) => file === path);
-      return index < 0 ? null : { code: instrumentCalls(parseFile(path, code), index), map: null };
+    transform: {
+      filter: { code: 'emit' },
+      handler(code, id) {
+        const path = pathInEngine(root, id);
+        if (path === RUNTIME)
+          return {
+            code: code.replace('= [];', `= ${JSON.stringify(files.map(({ file }) => file))};`),
+            map: null,
+          };
+        const index = files.findIndex(({ file }) => file === path);
+        return index < 0 ? null : { code: instrumentCalls(parseFile(path, code), index), map: null };
+      },
     },
   };
 }
@@ -90,7 +94,7 @@ function instrumentCalls({ file, code, calls }: EmittingFile, source: number | s
   return text + code.slice(done);
 }
 
-function emittingFiles(root: string): EmittingFile[] {
+const emittingFiles = cacheUntilFilesChange((root: string): EmittingFile[] => {
   const engine = join(root, ENGINE);
   return readdirSync(engine, { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.ts'))
@@ -98,7 +102,7 @@ function emittingFiles(root: string): EmittingFile[] {
     .sort()
     .map((file) => parseFile(file, readFileSync(join(engine, file), 'utf8')))
     .filter(({ calls }) => calls.length > 0);
-}
+});
 
 const pathInEngine = (root: string, path: string): string =>
   relative(join(root, ENGINE), path).split(sep).join('/');

@@ -8,7 +8,8 @@ const IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)$/i;
 export const drafts = (): AstroIntegration => ({
   name: 'drafts',
   hooks: {
-    'astro:config:setup': ({ updateConfig }) => {
+    'astro:config:setup': ({ updateConfig, command }) => {
+      if (command !== 'dev') return;
       // Vite reloads the page when it meets a new package, so it has to find those that load on demand in advance.
       const optimizeDeps = {
         entries: ['src/{browser,workshop,extras}/**/*.{ts,tsx}', '!**/{server,pack,cli}/**'],

@@ -15,6 +15,7 @@ import { addMonaco } from '../bundles/build-monaco.ts';
 import { emitCallsModule } from '../bundles/emit-calls.ts';
 import { buildEngineDeclarations } from '../bundles/engine-declarations.ts';
 import { inlineDescriptions } from '../bundles/inline-descriptions.ts';
+import { sharedWithNode } from '../bundles/shared-with-node.ts';
 import { countFileChange } from '../prerender/file-changes.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -29,11 +30,13 @@ export function programAssets(): AstroIntegration {
     name: 'playground',
     hooks: {
       'astro:config:setup': ({ updateConfig, command }) => {
+        countFileChange();
         updateConfig({
           server: { headers: isolationHeaders },
           vite: {
             plugins: [
               normalizeImportedText,
+              sharedWithNode,
               inlineDescriptions as Plugin,
               emitCallsModule(root),
               headline(),
@@ -80,7 +83,6 @@ function serveRuntimeAssets(): Plugin {
     name: 'runtime-assets',
     configureServer(server) {
       server.watcher.add([...runtimeSources, ...programSources]);
-      countFileChange();
       server.watcher.on('all', (_event, file) => {
         countFileChange();
         const changesRuntime = runtimeSources.some((folder) => file.startsWith(folder));
