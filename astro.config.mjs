@@ -75,7 +75,9 @@ export default defineConfig({
     ...(isDraft ? [] : [offline(), sitePackage(), workshopPack()]),
   ],
   markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs, stepEnding] }) },
-  build: { inlineStylesheets: 'never' },
+  // While one page waits for its programs, which run in other threads, the next ones can render.
+  build: { inlineStylesheets: 'never', concurrency: 6 },
+  logger: { entrypoint: './src/build/integrations/quiet-logger.ts' },
   devToolbar: { enabled: false },
   vite: {
     plugins: [shortPreloads, noLazyStyles],
@@ -83,7 +85,9 @@ export default defineConfig({
       // light-dark() came with Safari 17.5: for these, the style sheets get another way to say the same.
       cssTarget: buildTargets,
       assetsInlineLimit: (file) => file.endsWith('.woff2'),
-      rolldownOptions: { onLog, output: { assetFileNames } },
+      // The largest chunks load on demand. tests/e2e/bytes.spec.ts limits what each page downloads.
+      chunkSizeWarningLimit: 2_000,
+      rolldownOptions: { onLog, checks: { bundlerTimings: false }, output: { assetFileNames } },
     },
     environments: {
       client: {

@@ -42,8 +42,8 @@ const skippedElements = /^(?:pre|one-pod-(?!cell).*)$/;
 /** Keeps each flag in a page's inline code on one line. */
 export function keepInlineFlagsWhole(page: ParsedHtml): void {
   for (const text of page.texts) {
-    if (isInside(text, skippedElements) || text.parent?.attributes['class'] === 'unbroken') continue;
-    if (isInside(text, /^code$/)) text.html = withWholeFlags(text.html);
+    if (!text.html.includes('-') || text.parent?.attributes['class'] === 'unbroken') continue;
+    if (isInside(text, /^code$/) && !isInside(text, skippedElements)) text.html = withWholeFlags(text.html);
   }
 }
 

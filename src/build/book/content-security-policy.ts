@@ -5,7 +5,6 @@
  */
 import { createHash } from 'node:crypto';
 import { PROBE } from '../../runtime/sandbox/blocking-directive.ts';
-import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
 import type { ParsedHtml } from './parsed-html.ts';
 
 /** The origins of WebContainers' frames. A page only loads them when it starts a WebContainer. */
@@ -17,14 +16,21 @@ interface Exceptions {
   readonly allowsOwnFrames?: boolean;
 }
 
+/** Caches the scripts' hashes, because every page allows the sandbox's large script. */
+const hashesByScript = new Map<string, string>();
+
+function hashScript(text: string): string {
+  const hash = hashesByScript.get(text) ?? `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+  hashesByScript.set(text, hash);
+  return hash;
+}
+
 /** Builds the policy for a page. `scripts` has the exact text of each inline script. */
 export function buildPolicy(
   scripts: readonly string[],
   { allowsWebAssembly, allowsOwnFrames }: Exceptions = {},
 ): string {
-  const hashes = [...new Set(scripts)].map(
-    (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`,
-  );
+  const hashes = [...new Set(scripts)].map(hashScript);
   return [
     "default-src 'none'",
     `script-src 'self' blob: ${allowsWebAssembly ? "'wasm-unsafe-eval' " : ''}${hashes.join(' ')}`.trim(),
@@ -42,8 +48,8 @@ export function buildPolicy(
   ].join('; ');
 }
 
-/** Returns the policy for a page's inline scripts. `frame` is the script that runs in the sandbox's frame. */
+/** Returns the policy for a page's inline scripts. `frame` is the inline script of the sandbox's frame. */
 export function pagePolicy(page: ParsedHtml, frame: string, options?: Exceptions): string {
   const scripts = page.texts.filter(({ parent }) => parent?.name === 'script').map(({ html }) => html);
-  return buildPolicy([...scripts, inlineScript(frame), PROBE], options);
+  return buildPolicy([...scripts, frame, PROBE], options);
 }

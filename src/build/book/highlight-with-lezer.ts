@@ -4,9 +4,9 @@ import { tokensOf } from '../../browser/widgets/editor/highlight.ts';
 import { yamlColors } from '../../browser/widgets/editor/yaml.ts';
 import { escapeHtml } from './escape-html.ts';
 
-/** Colors a source page's code, or YAML. The result has one `<span class="line">` for each line. */
-export function highlightWithLezer(code: string, language: 'ts' | 'yaml' = 'ts'): string {
-  return (language === 'yaml' ? tokensOf(code, yamlLanguage, yamlColors) : tokensOf(code))
+/** Colors YAML as the editor does. The result has one `<span class="line">` for each line. */
+export function highlightYaml(code: string): string {
+  return tokensOf(code, yamlLanguage, yamlColors)
     .map((tokens) => {
       const html = tokens.map(({ text, class: color }) =>
         color ? `<span class="${color}">${escapeHtml(text)}</span>` : escapeHtml(text),

@@ -2,17 +2,21 @@
  * An Astro integration that renders the most visited pages first, and post-processes each page right away.
  * This lets `npm start` serve the title page while the others are still being built.
  */
-import { join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration, PathWithRoute, RouteData } from 'astro';
 import { projectUrls } from '../../cli/project-urls.ts';
 import type { BuildMessage } from '../../cli/site/build-message.ts';
 import { FIRST_RUN } from '../../runtime/assets.ts';
+import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
 import { bundleRuntimeAssets, writeRuntimeAssets } from '../bundles/build-engine.ts';
 import { PageStyles } from '../bundles/page-styles.ts';
 import { Preloads } from '../bundles/preloads.ts';
 import { hashRuntime } from '../bundles/runtime-path.ts';
+import { movedSources } from './moved-sources.ts';
 import { type BuiltRuntime, postProcessHtml } from './post-process.ts';
+import { redirectPage } from './redirect-page.ts';
 import { baseOf, makeStylesRelative } from './relative-links.ts';
 import { bookSteps } from './steps.ts';
 
@@ -65,13 +69,17 @@ export function pages(): AstroIntegration {
         setPrerenderer((standard) => {
           const styles = new PageStyles(folder, base, (file) => notifyParent({ type: 'ready', file }));
           const preloads = new Preloads(folder, base);
-          let rendered: string | undefined;
-          /**
-           * Reports the previously rendered page as ready. Astro writes each page before it renders the next.
-           */
-          const reportLastPage = (): void => {
-            if (rendered !== undefined) notifyParent({ type: 'ready', file: rendered });
-          };
+          const writePage = async (file: string, html: string): Promise<void> =>
+            writeAndReport(
+              folder,
+              file,
+              postProcessHtml(html, file, {
+                base,
+                styles,
+                preloads,
+                runtime: await (runtime as Promise<BuiltRuntime>),
+              }),
+            );
           return {
             ...standard,
             name: 'one-pod:pages',
@@ -81,29 +89,29 @@ export function pages(): AstroIntegration {
               const fileOfPath = ({ pathname, route }: PathWithRoute): string =>
                 outputFileOf(pathname, route);
               const paths = sortByRenderOrder(await standard.getStaticPaths(), fileOfPath);
+              // A thousand source files have moved. Their redirects need nothing from Astro.
+              for (const { from, to } of movedSources('src/engine')) {
+                const file = `source/${from}/index.html`;
+                if (shouldBuild(file))
+                  await writePage(file, redirectPage(`source/${from}/`, `source/${to}/`));
+              }
               notifyParent({ type: 'rendering' });
               return paths.filter((path) => shouldBuild(fileOfPath(path)));
             },
             async render(request, options) {
-              reportLastPage();
               const result = await standard.render(request, options);
               const response = result instanceof Response ? result : result.response;
               const file = outputFileOf(
                 new URL(request.url).pathname.slice(base.length - 1),
                 options.routeData,
               );
-              rendered = file;
-              if (!response.headers.get('content-type')?.startsWith('text/html')) return result;
-              const html = postProcessHtml(await response.text(), file, {
-                base,
-                styles,
-                preloads,
-                runtime: await (runtime as Promise<BuiltRuntime>),
-              });
-              return new Response(html, { status: response.status, headers: response.headers });
+              // Astro renders several pages at once, and doesn't say when it has written one. So write the file
+              // here, and return an empty response, for which Astro writes nothing.
+              if (options.routeData.type === 'page') await writePage(file, await response.text());
+              else writeAndReport(folder, file, await response.bytes());
+              return new Response();
             },
             async teardown() {
-              reportLastPage();
               styles.deleteParts();
               await standard.teardown?.();
             },
@@ -112,6 +120,12 @@ export function pages(): AstroIntegration {
       },
     },
   };
+}
+
+function writeAndReport(folder: string, file: string, content: string | Uint8Array): void {
+  mkdirSync(dirname(join(folder, file)), { recursive: true });
+  writeFileSync(join(folder, file), content);
+  notifyParent({ type: 'ready', file });
 }
 
 /** Returns the output file for a URL path, such as `about/index.html` for `/about/`. */
@@ -126,5 +140,5 @@ async function addRuntime(dist: string, programs: readonly string[]): Promise<Bu
   const assets = await bundleRuntimeAssets({ programs });
   const hash = hashRuntime(assets);
   await writeRuntimeAssets(join(dist, 'runtime', hash), assets);
-  return { hash, frame: JSON.parse(assets[FIRST_RUN] ?? '')['frame.js'] };
+  return { hash, frame: inlineScript(JSON.parse(assets[FIRST_RUN] ?? '')['frame.js']) };
 }

@@ -69,8 +69,18 @@ export class ParsedHtml {
 
   /** Removes an element without contents. */
   remove(tag: Tag): void {
-    tag.html = '';
     this.tags.splice(this.tags.indexOf(tag), 1);
+    const index = this.#pieces.indexOf(tag);
+    this.#pieces.splice(index, 1);
+    const [next, endTag] = [this.#pieces[index], `</${tag.name}>`];
+    if (next?.html.startsWith(endTag)) next.html = next.html.slice(endTag.length);
+  }
+
+  /** Moves an empty element that has an end tag, such as a `<script src>`, to the end of the HTML. */
+  moveToEnd(tag: Tag): void {
+    this.remove(tag);
+    this.tags.push(tag);
+    this.#pieces.push(tag, { html: `</${tag.name}>` });
   }
 
   toString(): string {

@@ -6,11 +6,12 @@ import { pagePolicy } from './content-security-policy.ts';
 import { ParsedHtml } from './parsed-html.ts';
 import { normalizeText } from './read-text.ts';
 import { makeLinksRelative } from './relative-links.ts';
+import { orderScripts } from './script-order.ts';
 import { markUntranslatedNames } from './untranslated.ts';
 
 export interface BuiltRuntime {
   readonly hash: string;
-  /** The script that runs in the sandbox's frame. */
+  /** The inline script of the sandbox's frame. */
   readonly frame: string;
 }
 
@@ -31,6 +32,7 @@ export function postProcessHtml(
   // Normalize line endings, as a browser does before it checks a script's hash.
   const page = new ParsedHtml(normalizeText(rendered));
   styles.mergeStyleLinks(page);
+  orderScripts(page);
   preloads.addTo(page);
   keepInlineFlagsWhole(page);
   markUntranslatedNames(page);

@@ -14,20 +14,16 @@ const skippedElements = /^(?:pre|code|kbd|samp|bdi|svg|select|textarea|one-pod-.
  * Whether Markdown generates this start tag. Other elements may be CSS grids, where an extra `<span>` would
  * add a cell.
  */
-function isProse(tag: Tag | undefined): boolean {
-  if (!tag) return false;
-  if (/^h[1-3]$/.test(tag.name)) return true;
-  return /^(?:p|li|td|dd|em|strong)$/.test(tag.name) && Object.keys(tag.attributes).length === 0;
-}
+const isProse = (tag?: Tag): boolean => /^<(?:(?:p|li|td|dd|em|strong)>|h[1-3]\b)/.test(tag?.html ?? '');
 
 export function markUntranslatedNames(page: ParsedHtml): void {
   for (const tag of page.tags)
     if (code.test(tag.name) && !('translate' in tag.attributes)) setAttribute(tag, 'translate', 'no');
   for (const text of page.texts) {
-    if (isInside(text, skippedElements) || !isInside(text, /^main$/)) continue;
     // Also mark a name that's the entire text of an inline element, such as a glossary link.
     const isWhole = isProse(text.parent?.parent) && text.html.match(untranslatedNames)?.[0] === text.html;
-    if (isProse(text.parent) || isWhole)
+    if (!isProse(text.parent) && !isWhole) continue;
+    if (isInside(text, /^main$/) && !isInside(text, skippedElements))
       text.html = text.html.replace(untranslatedNames, '<span translate="no">$&</span>');
   }
 }

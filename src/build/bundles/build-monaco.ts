@@ -75,6 +75,7 @@ async function bundle(): Promise<CacheManifest> {
       rolldownOptions: {
         input: join(root, 'src/browser/widgets/editor/monaco-parts.ts'),
         preserveEntrySignatures: 'strict',
+        checks: { bundlerTimings: false },
         output: {
           entryFileNames: 'editor/monaco.js',
           chunkFileNames: '_astro/monaco-[name].[hash].js',

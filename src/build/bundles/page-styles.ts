@@ -9,7 +9,8 @@ import type { Plugin } from 'vite';
 import { type ParsedHtml, setAttribute, type Tag } from '../book/parsed-html.ts';
 
 /** Whether a tag links to a style sheet that Astro generated, other than the fonts'. */
-export const isStyleLink = ({ attributes }: Tag): boolean =>
+export const isStyleLink = ({ name, attributes }: Tag): boolean =>
+  name === 'link' &&
   attributes['rel'] === 'stylesheet' &&
   attributes['href']?.includes('/_astro/') === true &&
   !('data-fonts' in attributes);

@@ -5,12 +5,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { parse } from 'acorn';
-import type { ParsedHtml, Tag } from '../book/parsed-html.ts';
+import { parseSync } from 'rolldown/utils';
+import type { ParsedHtml } from '../book/parsed-html.ts';
+import { isBundledScript } from '../book/script-order.ts';
 import { isStyleLink } from './page-styles.ts';
-
-const isBundledScript = ({ name, attributes }: Tag): boolean =>
-  name === 'script' && attributes['src']?.includes('/_astro/') === true;
 
 export class Preloads {
   readonly #folder: string;
@@ -46,9 +44,9 @@ export class Preloads {
     const cached = this.#imports.get(address);
     if (cached) return cached;
     const code = readFileSync(join(this.#folder, address.slice(this.#base.length)), 'utf8');
-    const imports = parse(code, { ecmaVersion: 'latest', sourceType: 'module' })
-      .body.filter((statement) => statement.type === 'ImportDeclaration')
-      .map(({ source }) => posix.join(posix.dirname(address), String(source.value)));
+    const imports = parseSync(address, code).module.staticImports.map(({ moduleRequest }) =>
+      posix.join(posix.dirname(address), moduleRequest.value),
+    );
     this.#imports.set(address, imports);
     return imports;
   }

@@ -13,11 +13,20 @@ export interface NodeProgram {
   readonly types: readonly string[];
 }
 
+/** Programs run one at a time, because two of them may listen on the same port. */
+let previousRun: Promise<void> = Promise.resolve();
+
 /**
  * Runs a program, and resolves when it ends. On a timeout or a crash, rejects with a message that's meant to
  * follow the program's name, such as "does not end within 30 s".
  */
-export function runInNode(
+export function runInNode(root: string, types: readonly string[], run: ThreadRun): Promise<void> {
+  const running = previousRun.then(() => runInChild(root, types, run));
+  previousRun = running.catch(() => {});
+  return running;
+}
+
+function runInChild(
   root: string,
   types: readonly string[],
   { program, timeoutMs, onMessage }: ThreadRun,

@@ -1,11 +1,16 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
-import { highlightWithLezer as highlight } from '../../../src/build/book/highlight-with-lezer.ts';
+import { CodeText } from '../../../src/browser/base/code/code-text.tsx';
+import { tokensOf } from '../../../src/browser/widgets/editor/highlight.ts';
 import { highlightWithShiki } from '../../../src/build/book/highlight-with-shiki.ts';
 
-test('highlight wraps tokens in spans without changing the text', () => {
+test('tokensOf colors code without changing the text', () => {
   const template = '`a < $' + '{pods.length}`';
   const code = `const pods: Pod[] = [];\nrun(${template}); // two\n\nlimit(MAX, undefined);`;
-  const lines = highlight(code).split('\n');
+  const lines = tokensOf(code).map((line) =>
+    renderToString(h('span', { class: 'line' }, h(CodeText, { line }))),
+  );
   expect(lines).toHaveLength(4);
   expect(lines[0]).toBe(
     '<span class="line"><span class="hl-keyword">const</span> <span class="hl-constant">pods</span><span class="hl-keyword">:</span> <span class="hl-variable">Pod</span>[] <span class="hl-keyword">=</span> [];</span>',
@@ -18,7 +23,7 @@ test('highlight wraps tokens in spans without changing the text', () => {
   );
 });
 
-test('highlightWithShiki uses the same CSS classes as highlight, and preserves the text', () => {
+test('highlightWithShiki uses the same CSS classes as tokensOf, and preserves the text', () => {
   const lines = highlightWithShiki('const pod = run("<b>"); // two\n\n  stop(1);').split('\n');
   expect(lines).toHaveLength(3);
   for (const [kind, text] of [

@@ -12,6 +12,7 @@ test('the search leads to a word in the glossary, and the word to its step', asy
 
 test('a link to a line of the engine’s source shows that line', async ({ page }) => {
   await page.goto('source/scheduler/scheduler.ts/#L80');
+  await expect(page.locator('.line .hl-keyword').first()).toHaveText('import');
   await expect(page.locator('.line').nth(79)).toBeInViewport();
 });
 
