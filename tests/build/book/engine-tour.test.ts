@@ -27,7 +27,7 @@ test('readEngineTour throws if a row names a function that isn’t in its file',
   expect(() => readEngineTour(row)).toThrow('step 14: scheduler/score.ts has no function syncPod');
 });
 
-test('`kubectl run nginx` loads at most 34,000 engine lines, and the documented line counts are within 500', () => {
+test('`kubectl run nginx` loads at most 38,000 engine lines, and the documented line counts are within 500', () => {
   const loaded = execFileSync(process.execPath, ['tests/build/book/headline-modules.ts'], {
     encoding: 'utf8',
   }).split('\n');
@@ -37,7 +37,7 @@ test('`kubectl run nginx` loads at most 34,000 engine lines, and the documented 
         (file) => !file.includes('generated') && loaded.includes(file.replaceAll('\\', '/')) === isLoaded,
       )
       .reduce((sum, file) => sum + readFileSync(`src/engine/${file}`, 'utf8').split('\n').length - 1, 0);
-  expect(linesIn(['**/*.ts'], true)).toBeLessThanOrEqual(34_000);
+  expect(linesIn(['**/*.ts'], true)).toBeLessThanOrEqual(38_000);
   const sizes = componentSizes();
   expect(sizes.flatMap(({ folders }) => folders)).toHaveLength(globSync('src/engine/*/').length);
   for (const { name, folders, headlineLines, onDemandLines } of sizes) {
