@@ -31,21 +31,22 @@ export class ParsedHtml {
     let parent: Tag | undefined;
     let position = 0;
     /** Returns the source of the parser's current token, after saving whatever came before it. */
-    const consumeToken = (): string => {
-      if (position < parser.startIndex)
-        this.#pieces.push({ html: source.slice(position, parser.startIndex) });
+    const consumeToken = (start: number): string => {
+      if (position < start) this.#pieces.push({ html: source.slice(position, start) });
       position = parser.endIndex + 1;
-      return source.slice(parser.startIndex, position);
+      return source.slice(start, position);
     };
     const parser: Parser = new Parser(
       {
         onopentag: (name, attributes, isImplied) => {
-          parent = { name, attributes, parent, html: isImplied ? '' : consumeToken() };
+          // `startIndex` is too early after an end tag with a space, such as `</b >`.
+          const html = isImplied ? '' : consumeToken(source.indexOf('<', parser.startIndex));
+          parent = { name, attributes, parent, html };
           this.tags.push(parent);
           this.#pieces.push(parent);
         },
-        ontext: () => {
-          const text = { parent, html: consumeToken() };
+        ontext: ({ length }) => {
+          const text = { parent, html: consumeToken(parser.endIndex + 1 - length) };
           this.texts.push(text);
           this.#pieces.push(text);
         },
