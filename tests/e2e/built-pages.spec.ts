@@ -156,7 +156,7 @@ test('every anchor from a released version still exists', () => {
     const [path = '', anchor] = link.split('#');
     return !textOf(path).includes(`id="${anchor}"`);
   });
-  expect(lost, 'add each of these to content/cells/retired.yaml').toEqual([]);
+  expect(lost, 'add each of these to content/cells/retired.yaml, or to its guide’s oldAnchors').toEqual([]);
 });
 
 test('each step has its question, its title, a program with its output, and a map', () => {
