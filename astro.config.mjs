@@ -9,7 +9,7 @@ import { buildTargets } from './src/build/book/oldest-browsers.ts';
 import { isDraft, pages } from './src/build/book/pages.ts';
 import { stepEnding } from './src/build/book/step-ending.ts';
 import { thirdPartyNotices } from './src/build/book/third-party-notices.ts';
-import { scriptGroups } from './src/build/bundles/page-scripts.ts';
+import { sharedChunks } from './src/build/bundles/page-scripts.ts';
 import { noLazyStyles } from './src/build/bundles/page-styles.ts';
 import { drafts } from './src/build/integrations/drafts.ts';
 import { offline } from './src/build/integrations/offline.ts';
@@ -18,16 +18,6 @@ import { releaseCheck } from './src/build/integrations/release-check.ts';
 import { search } from './src/build/integrations/search.ts';
 import { workshopPack } from './src/build/integrations/workshop-pack.ts';
 import { projectUrls } from './src/cli/project-urls.ts';
-
-// A page's first script lists what each lazy part imports, to fetch it all at once. These parts can wait a moment longer.
-const unhurried =
-  /\/(?:read-cluster|drop-file|node-runtime|runtime-choices|tools|known-days|open-link)\.[\w-]+\.js$/;
-const resolveDependencies = (part, imports) => (unhurried.test(`/${part}`) ? [] : imports);
-// Astro replaces `modulePreload` in the configuration, so a plugin sets it.
-const shortPreloads = {
-  name: 'one-pod:short-preloads',
-  configEnvironment: () => ({ build: { modulePreload: { resolveDependencies } } }),
-};
 
 const onLog = (level, log, handler) => {
   // Astro marks the modules of MDX with a directive that means nothing to the bundler, which says so for each of them.
@@ -80,7 +70,7 @@ export default defineConfig({
   logger: { entrypoint: './src/build/integrations/quiet-logger.ts' },
   devToolbar: { enabled: false },
   vite: {
-    plugins: [shortPreloads, noLazyStyles],
+    plugins: [sharedChunks, noLazyStyles],
     build: {
       // light-dark() came with Safari 17.5: for these, the style sheets get another way to say the same.
       cssTarget: buildTargets,
@@ -94,7 +84,7 @@ export default defineConfig({
         build: {
           target: buildTargets,
           rolldownOptions: {
-            output: { codeSplitting: { groups: scriptGroups }, entryFileNames, assetFileNames },
+            output: { entryFileNames, assetFileNames },
           },
         },
       },

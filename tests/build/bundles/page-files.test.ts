@@ -1,17 +1,10 @@
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { ModuleInfo } from 'rolldown';
 import { expect, onTestFinished, test } from 'vitest';
 import { editHtml, ParsedHtml } from '../../../src/build/book/parsed-html.ts';
-import { filesByGroup, scriptGroups } from '../../../src/build/bundles/page-scripts.ts';
+import { chooseChunk, otherPages, stages } from '../../../src/build/bundles/page-scripts.ts';
 import { PageStyles } from '../../../src/build/bundles/page-styles.ts';
 import { Preloads } from '../../../src/build/bundles/preloads.ts';
 
@@ -71,17 +64,23 @@ test('a page preloads its styles, its scripts and their imports, but nothing tha
   );
 });
 
-test('every file listed in filesByGroup exists', () => {
-  expect(
-    Object.values(filesByGroup)
-      .flat()
-      .filter((file) => !existsSync(join('src', file))),
-  ).toEqual([]);
+test('every pattern for entry points matches a source file', () => {
+  const files = globSync('{src,components}/**/*.{astro,ts,tsx}').map((file) => file.replaceAll('\\', '/'));
+  const patterns = Object.values({ ...stages, ...otherPages });
+  expect(patterns.filter((pattern) => !files.some((file) => pattern.test(file)))).toEqual([]);
 });
 
 test.each([
-  ['C:\\book\\node_modules\\preact\\dist\\preact.js', 'base'],
-  ['C:\\book\\src\\browser\\state\\saved-work\\draft.ts', 'draft'],
-])('the Windows path %s is in the group %s', (id, name) => {
-  expect(scriptGroups.find((group) => typeof group.test === 'function' && group.test(id))?.name).toBe(name);
-});
+  { entries: ['/Page.astro', '/Cell.astro', '/Story.astro'], exports: ['a'], chunk: 'base' },
+  { entries: ['C:\\book\\Cell.astro', 'C:\\book\\cell\\result.tsx'], exports: ['a'], chunk: 'card' },
+  { entries: ['/Cell.astro', '/Story.astro'], exports: ['a'], chunk: 'card-for-title' },
+  { entries: ['/Story.astro', '/lab.astro'], exports: ['a'], chunk: null },
+  { entries: ['/Page.astro', '/Cell.astro'], exports: [], chunk: null },
+])(
+  'chooseChunk returns $chunk for a module that exports $exports to $entries',
+  ({ entries, exports, chunk }) => {
+    const importers: Record<string, string[]> = { '/shared.ts': ['/between.ts'], '/between.ts': entries };
+    const getModuleInfo = (id: string) => ({ exports, importers: importers[id] ?? [] }) as ModuleInfo;
+    expect(chooseChunk('/shared.ts', { getModuleInfo })).toBe(chunk);
+  },
+);
