@@ -18,6 +18,8 @@ export interface Book {
 
 /** What the runner provides to a benchmark. Servers and the browser start on first use. */
 export interface BenchEnvironment {
+  /** Returns the folder with this checkout's build of the book. */
+  folder(): string;
   /** Returns the server for this checkout's build of the book. */
   site(): Promise<RunningServer>;
   /** Returns the builds to compare. Alternate between them, because a machine's speed drifts. */
@@ -32,3 +34,7 @@ export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   return Math.round((sorted[Math.floor(sorted.length / 2)] ?? Number.NaN) * 100) / 100;
 }
+
+/** Compares this build's time with the other build's. For example, `110% of the time` is a tenth slower. */
+export const formatRatio = (ms: number, otherMs: number): string =>
+  `${Math.round((100 * ms) / otherMs)}% of the time`;

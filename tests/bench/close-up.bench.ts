@@ -5,7 +5,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { type Workbench, workbenches } from '../../src/explain/workbenches.ts';
-import { type Bench, type BenchEnvironment, type Measures, median } from './bench.ts';
+import { type Bench, type BenchEnvironment, formatRatio, type Measures, median } from './bench.ts';
 import { TimedStep, type Timing, type VisitOptions } from './timed-step.ts';
 
 const QUICK_STEP = 14;
@@ -119,7 +119,7 @@ async function takeTurns(steps: readonly TimedStep[], turns: number, change: Cha
   return books.map(({ timings }) => timings);
 }
 
-/** Formats timings like `48 ms (page CPU 21), against 96 ms (page CPU 50): 2.00 times as fast`. */
+/** Formats timings like `48 ms (page CPU 21), against 96 ms (page CPU 50): 50% of the time`. */
 function formatComparison(books: readonly Timing[][]): string {
   const [current, other] = books.map((timings) => {
     const [ms, cpu] = [
@@ -129,5 +129,5 @@ function formatComparison(books: readonly Timing[][]): string {
     return { ms, text: `${Math.round(ms)} ms (page CPU ${Math.round(cpu)})` };
   });
   if (!current || !other) return current?.text ?? '';
-  return `${current.text}, against ${other.text}: ${(other.ms / current.ms).toFixed(2)} times as fast`;
+  return `${current.text}, against ${other.text}: ${formatRatio(current.ms, other.ms)}`;
 }

@@ -1,10 +1,11 @@
 /**
- * Times a first visit to step 14, with an empty cache, over HTTP/1.1 with 150 ms of latency and 10 Mbit/s. As
+ * Times a first visit to a step, with an empty cache, over HTTP/1.1 with 150 ms of latency and 10 Mbit/s. As
  * soon as the card is interactive, the reader replaces a word in its code. All times count from opening the
  * page.
  */
 import type { Browser, Page } from '@playwright/test';
-import { type Bench, type Measures, median } from './bench.ts';
+import { bookSteps } from '../../src/build/book/steps.ts';
+import { type Bench, formatRatio, type Measures, median } from './bench.ts';
 
 const VISITS = 7;
 const BYTES_PER_SECOND = 10e6 / 8;
@@ -15,13 +16,28 @@ const network = {
   uploadThroughput: BYTES_PER_SECOND,
 };
 
-const CARD = 'one-pod-cell[data-file="steps/score.ts"]';
+/** A reader's edit: double-click the word in `token`, and type `replacement`. */
+interface Edit {
+  readonly step: number;
+  readonly file: string;
+  readonly token: string;
+  readonly replacement: string;
+}
+
+const edits: readonly Edit[] = [
+  { step: 14, file: 'plugin.ts', token: "'none'", replacement: 'node-3' },
+  // Step 27's card opens with its YAML, which has another editor and no types to strip.
+  { step: 27, file: 'deployment.yaml', token: 'nginx', replacement: 'server' },
+  { step: 27, file: 'rollout.ts', token: "'400ms'", replacement: '500ms' },
+];
+
+const CARD = 'one-pod-cell[data-file^="steps/"]';
 /** The milestones to time. Each is reached in the first frame in which its selector matches. */
 const moments = {
   'text and picture': 'one-pod-close-up svg',
   'live card': `${CARD} [data-action="run"]`,
   'live picture': 'one-pod-close-up[data-ready]',
-  editor: `${CARD} .view-line`,
+  editor: `${CARD} :is(.view-line, .cm-line)`,
   result: `${CARD} .result:not(.old) .output`,
 };
 
@@ -29,47 +45,54 @@ type Times = Record<string, number>;
 
 export const bench: Bench = {
   name: 'first-edit',
-  async run({ books, browser }) {
-    const all = (await books()).map(({ url }) => ({ url, visits: [] as Times[] }));
-    for (let count = 0; count < VISITS; count++)
-      for (const { url, visits } of all) visits.push(await visit(await browser(), url));
+  async run({ books, browser, steps }) {
     const measures: Measures = {};
-    for (const moment of Object.keys(moments)) {
-      const [current = Number.NaN, other] = all.map(({ visits }) =>
-        Math.round(median(visits.map((times) => times[moment] ?? Number.NaN))),
-      );
-      measures[moment] =
-        `${current} ms${other ? `, against ${other} ms: ${Math.round((100 * current) / other)}%` : ''}`;
+    for (const edit of edits.filter(({ step }) => steps?.includes(step) ?? true)) {
+      const path = bookSteps().find(({ number }) => number === edit.step)?.path;
+      const all = (await books()).map(({ url }) => ({ url, visits: [] as Times[] }));
+      for (let count = 0; count < VISITS; count++)
+        for (const { url, visits } of all) visits.push(await visit(await browser(), url + path, edit));
+      for (const moment of Object.keys(moments)) {
+        const [current = Number.NaN, other] = all.map(({ visits }) =>
+          Math.round(median(visits.map((times) => times[moment] ?? Number.NaN))),
+        );
+        measures[`step ${edit.step}, ${edit.file}, ${moment}`] =
+          `${current} ms${other ? `, against ${other} ms: ${formatRatio(current, other)}` : ''}`;
+      }
     }
     return measures;
   },
 };
 
-async function visit(browser: Browser, book: string): Promise<Times> {
+async function visit(browser: Browser, address: string, edit: Edit): Promise<Times> {
   // Block service workers, because their requests bypass network throttling.
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Network.enable');
   await devtools.send('Network.emulateNetworkConditions', network);
-  await page.goto(`${book}3-handoff/score/`, { waitUntil: 'commit' });
-  const [times] = await Promise.all([page.evaluate(timesOf, moments), edit(page)]);
+  await page.goto(address, { waitUntil: 'commit' });
+  const [times] = await Promise.all([page.evaluate(timesOf, moments), makeEdit(page, edit)]);
   await page.close();
   return times;
 }
 
-async function edit(page: Page): Promise<void> {
+async function makeEdit(page: Page, { file, token, replacement }: Edit): Promise<void> {
   // Check on every frame. A locator would only poll every half second.
   await page.waitForFunction((live) => document.querySelector(live), moments['live card']);
+  await page.locator(`${CARD} [data-tab="${file}"]`).evaluate((tab: HTMLElement) => {
+    if (tab.ariaSelected !== 'true') tab.click();
+  });
   const { x, y } = await page
     .locator(`${CARD} .code`)
-    .getByText("'none'")
+    .getByText(token)
+    .first()
     .evaluate((word) => {
       word.scrollIntoView({ block: 'center', behavior: 'instant' });
       const { x, y, width, height } = word.getBoundingClientRect();
       return { x: x + width / 2, y: y + height / 2 };
     });
   await page.mouse.dblclick(x, y);
-  await page.keyboard.insertText('node-3');
+  await page.keyboard.insertText(replacement);
 }
 
 /** Runs in the page. Returns the time at which each selector first matches. */

@@ -4,7 +4,7 @@
  * - `--book FOLDER` measures an already built book instead of building this checkout.
  * - `--against FOLDER` also measures a second built book, in `busy-day`, `close-up`, `first-edit`, `mutate`,
  * `later-steps`, `step-frames` and `story`.
- * - `--steps 14,27` chooses the steps for `close-up` and `step-frames`.
+ * - `--steps 14,27` chooses the steps for `close-up`, `first-edit` and `step-frames`.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
@@ -21,11 +21,13 @@ const { positionals: wanted, values: flags } = parseArgs({
   options: { against: { type: 'string' }, book: { type: 'string' }, steps: { type: 'string' } },
 });
 
+let builtFolder = flags.book;
 let site: Promise<RunningServer> | undefined;
 let otherSite: Promise<RunningServer> | undefined;
 let browser: Promise<Browser> | undefined;
 const environment: BenchEnvironment = {
-  site: () => (site ??= serveBook(flags.book ?? buildBook())),
+  folder: () => (builtFolder ??= buildBook()),
+  site: () => (site ??= serveBook(environment.folder())),
   async books() {
     const books: Book[] = [{ name: 'this', url: (await environment.site()).url }];
     if (flags.against)
