@@ -1,6 +1,6 @@
 /**
  * Benchmarks a step's page in Chromium:
- * - The brotli size of the scripts loaded before any interaction, and up to a cell's first output.
+ * - The brotli size of the scripts loaded before any interaction.
  * - The time from a click to the output, on a cold page and on a rerun whose worker is already started.
  * - Frame times, work per frame and the longest task while scrubbing through runs with 1 and 200 Pods.
  */
@@ -24,15 +24,13 @@ export const bench: Bench = {
     const coldMs: number[] = [];
     const warmMs: number[] = [];
     let beforeBytes = 0;
-    let firstRunBytes = 0;
     for (let count = 0; count < COLD_PAGES; count++) {
       const context = await chromium.newContext();
       const page = await context.newPage();
       await page.goto(new URL(pageOf(cell), url).href, { waitUntil: 'networkidle' });
       beforeBytes = sum(await scriptBytes(page));
-      const { milliseconds, outputAt } = await runCell(page, cell);
+      const { milliseconds } = await runCell(page, cell);
       coldMs.push(milliseconds);
-      firstRunBytes = sum(await scriptBytes(page, outputAt));
       if (count === 0) {
         for (let run = 0; run < WARM_RUNS; run++) {
           await page.waitForTimeout(PAUSE_MS);
@@ -54,9 +52,6 @@ export const bench: Bench = {
     await scrubbing.context().close();
     return {
       scriptBrotliBytesBeforeInteraction: beforeBytes,
-      scriptBrotliBytesBeforeInteractionLimit: 50_000,
-      brotliBytesToFirstRun: firstRunBytes,
-      brotliBytesToFirstRunLimit: 235_000,
       coldClickToOutputMs: median(coldMs),
       coldClickToOutputMsLimit: 300,
       rerunMs: median(warmMs),

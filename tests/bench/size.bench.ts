@@ -1,29 +1,29 @@
-/** Reports the brotli size of each built engine and runtime file, and the total for the first run. */
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { buildRuntimeAssets, runtimeSizes } from '../../src/build/bundles/build-engine.ts';
-import type { Bench } from './bench.ts';
+/** Reports the first download of each step, each chapter and the Playground. bytes.spec.ts has the limits. */
+import { bookSteps } from '../../src/build/book/steps.ts';
+import { sum } from '../e2e/downloaded.ts';
+import {
+  type Download,
+  measureFirstDownload,
+  pagesToVisit,
+  pathsOf,
+  readFirstDownload,
+} from '../e2e/first-download.ts';
+import type { Bench, Measures } from './bench.ts';
 
 export const bench: Bench = {
   name: 'size',
-  async run() {
-    const folder = await mkdtemp(join(tmpdir(), 'one-pod-size-'));
-    try {
-      await buildRuntimeAssets(folder);
-      const assets = await runtimeSizes(folder);
-      const sizes = assets.map(({ name, brotliBytes, loaded }) => [
-        `${name} brotliBytes, ${loaded}`,
-        brotliBytes,
-      ]);
-      const first = assets.filter(({ loaded }) => loaded === 'at first');
-      return {
-        'first run brotliBytes': first.reduce((sum, { brotliBytes }) => sum + brotliBytes, 0),
-        limitBytes: 200_000,
-        ...Object.fromEntries(sizes),
-      };
-    } finally {
-      await rm(folder, { recursive: true });
+  async run({ folder, site, browser }) {
+    const measures: Measures = {};
+    for (const step of bookSteps())
+      measures[`step ${step.number}`] = formatDownload(readFirstDownload(folder(), step));
+    for (const path of pagesToVisit) {
+      const page = await (await browser()).newPage({ serviceWorkers: 'block' });
+      measures[path] = formatDownload(await measureFirstDownload(page, (await site()).url + path));
+      await page.close();
     }
+    return measures;
   },
 };
+
+const formatDownload = (download: Download): string =>
+  `${Math.round(sum(download) / 1000)} kB in ${pathsOf(download).length} requests`;

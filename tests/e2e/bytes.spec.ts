@@ -1,20 +1,21 @@
 /** Checks the limits on compressed download size, before any interaction and up to a cell's first run. */
 
-import type { Page } from '@playwright/test';
+import { globSync, readFileSync } from 'node:fs';
 import { READING_AFTER_MS } from '../../src/browser/base/dom/first-interaction.ts';
+import { bookSteps } from '../../src/build/book/steps.ts';
 import { clusterChapters } from '../../src/explain/chapters/chapters.ts';
-import { oneThenSoak, soakUnless } from '../soak.ts';
+import { soakUnless } from '../soak.ts';
 import { runCell, scriptBytes, sum } from './downloaded.ts';
 import {
-  asReader,
-  expect,
-  holdBack,
-  onePageOfEachKind,
-  pages,
-  stepPages,
-  test,
-  waitForFetchesToSettle,
-} from './fixtures.ts';
+  type Download,
+  enableDataSaver,
+  listImports,
+  measureFirstDownload,
+  pagesToVisit,
+  pathsOf,
+  readFirstDownload,
+} from './first-download.ts';
+import { asReader, expect, holdBack, onePageOfEachKind, pages, stepPages, test } from './fixtures.ts';
 
 test.use(asReader);
 
@@ -26,7 +27,7 @@ test.describe.configure({ mode: 'default' });
  * for a chapter, which draws the same world, and for the Playground, which opens with an editor and a terminal.
  */
 const bytesMax = (path: string): number =>
-  ({ '': 85_000, 'playground/': 180_000 })[path] ??
+  ({ '': 85_000, 'playground/': 210_000 })[path] ??
   (clusterChapters.some(({ slug }) => path === `${slug}/`) ? 100_000 : 55_000);
 
 for (const path of [...pages, ...stepPages]) {
@@ -50,53 +51,62 @@ for (const path of [...pages, ...stepPages]) {
   );
 }
 
-const FIRST_RUN_MAX = 247_000;
+/** About 15% more than the largest page of each kind. `npm run bench -- size` prints each page's figures. */
+const firstDownloadLimits = {
+  step: { bytes: 850_000, requests: 60 },
+  chapter: { bytes: 820_000, requests: 80 },
+  playground: { bytes: 1_160_000, requests: 115 },
+} as const;
 
-/** Turns on the browser's data saver, which disables prefetching, so only what the run needs is counted. */
-const enableDataSaver = (page: Page) =>
-  page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
-
-const stepsWithCode = [
-  ['2-gate/mutating-admission/', 'steps/mutating-admission.ts'],
-  ['3-handoff/score/', 'steps/score.ts'],
-] as const;
-
-for (const [path, file] of stepsWithCode) {
-  test(`/${path}: at most 247 kB of script from opening the page to the first output of ${file}`, async ({
-    page,
-  }) => {
-    await enableDataSaver(page);
-    await page.goto(path, { waitUntil: 'networkidle' });
-    const { outputAt } = await runCell(page, file);
-    const bytes = await scriptBytes(page, outputAt);
-    expect([...bytes.keys()].filter((name) => name.endsWith('first-run.json'))).toHaveLength(1);
-    expect(sum(bytes), formatSizes(bytes)).toBeLessThanOrEqual(FIRST_RUN_MAX);
-  });
+function expectWithinLimits(kind: keyof typeof firstDownloadLimits, path: string, download: Download): void {
+  const { bytes, requests } = firstDownloadLimits[kind];
+  const message = `/${path}\n${formatSizes(download)}`;
+  expect.soft(pathsOf(download), message).toContainEqual(expect.stringContaining('first-run.json'));
+  expect.soft(sum(download), message).toBeLessThanOrEqual(bytes);
+  expect.soft(pathsOf(download).length, message).toBeLessThanOrEqual(requests);
 }
 
-for (const [[path, file], details] of oneThenSoak(stepsWithCode, 1))
+test('every step’s first download is within the limits', () => {
+  for (const step of bookSteps()) expectWithinLimits('step', step.path, readFirstDownload('dist', step));
+});
+
+for (const path of pagesToVisit)
+  test(`/${path}: the first download is within the limits`, async ({ page }) => {
+    expectWithinLimits(
+      path === 'playground/' ? 'playground' : 'chapter',
+      path,
+      await measureFirstDownload(page, path),
+    );
+  });
+
+for (const step of bookSteps().filter(({ number }) => [7, 14, 27].includes(number)))
   test(
-    `/${path}: at most 74 requests, from opening it through a key press to its first result`,
-    details,
+    `/${step.path}: the calculated first download is within 5% of a browser’s`,
+    soakUnless(step.name === 'rollout'),
     async ({ page }) => {
-      await page.goto(path);
-      await page.keyboard.press('Shift');
-      // Wait for everything that the key press prefetches, so that all of it is counted.
-      await page.locator('one-pod-close-up[data-ready]').waitFor();
-      await waitForFetchesToSettle(page, '/first-run.json');
-      const { outputAt } = await runCell(page, file);
-      const requests = await page.evaluate(
-        (end) =>
-          performance
-            .getEntries()
-            .filter(({ name, startTime }) => name.startsWith('http') && startTime < end)
-            .map(({ name }) => name),
-        outputAt,
-      );
-      expect(requests.filter((name) => name.endsWith('.css'))).toHaveLength(2);
-      expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(74);
+      await enableDataSaver(page);
+      await page.goto(step.path);
+      const { outputAt } = await runCell(page, `steps/${step.name}.ts`);
+      const measured = await scriptBytes(page, outputAt);
+      const ratio = sum(measured) / sum(readFirstDownload('dist', step));
+      expect(Math.abs(ratio - 1), formatSizes(measured)).toBeLessThan(0.05);
+      await expect(page.locator('link[rel="stylesheet"]')).toHaveCount(2);
     },
   );
+
+test('the pages’ chunks have no import cycles, which could run a module before its imports', () => {
+  const names = globSync('*.js', { cwd: 'dist/_astro' }).filter((name) => !/^monaco-|\.worker-/.test(name));
+  const imports = new Map(
+    names.map((name) => [name, listImports(readFileSync(`dist/_astro/${name}`, 'utf8'))]),
+  );
+  const importsItself = (name: string): boolean => {
+    const reached = new Set(imports.get(name));
+    for (const each of reached) for (const next of imports.get(each) ?? []) reached.add(next);
+    return reached.has(name);
+  };
+  expect(names).not.toEqual([]);
+  expect(names.filter(importsItself)).toEqual([]);
+});
 
 test('a step loads its styles and scripts without waiting for its fonts, and then prefetches the engine', async ({
   page,

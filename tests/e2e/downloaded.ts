@@ -2,7 +2,7 @@
 import { brotliCompressSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 
-/** Compressed sizes by URL. Pages share most of their scripts, and Brotli takes seconds. */
+/** Compressed sizes by text. Pages share most of their scripts, and Brotli takes seconds. */
 const sizeCache = new Map<string, number>();
 
 /**
@@ -24,19 +24,23 @@ export async function scriptBytes(
   const inline = await page
     .locator('script:not([src])')
     .evaluateAll((all) => all.map((script) => script.textContent ?? ''));
-  const bytes = new Map(inline.map((text, at) => [`script ${at + 1} of the page`, brotliBytes(text)]));
-  for (const address of new Set(addresses)) {
-    const size = sizeCache.get(address) ?? brotliBytes(await (await page.request.get(address)).body());
-    sizeCache.set(address, size);
-    bytes.set(new URL(address).pathname, size);
-  }
+  const bytes = inlineScriptBytes(inline);
+  for (const address of new Set(addresses))
+    bytes.set(new URL(address).pathname, brotliBytes(await (await page.request.get(address)).text()));
   return bytes;
 }
 
 export const sum = (bytes: ReadonlyMap<string, number>): number =>
   [...bytes.values()].reduce((total, size) => total + size, 0);
 
-const brotliBytes = (text: string | Buffer) => brotliCompressSync(Buffer.from(text)).length;
+export const inlineScriptBytes = (texts: readonly string[]): Map<string, number> =>
+  new Map(texts.map((text, at) => [`script ${at + 1} of the page`, brotliBytes(text)]));
+
+export function brotliBytes(text: string): number {
+  const size = sizeCache.get(text) ?? brotliCompressSync(text).length;
+  sizeCache.set(text, size);
+  return size;
+}
 
 /** Runs a cell and waits for its output. `outputAt` is the page's `performance.now()` at that moment. */
 export async function runCell(page: Page, file: string): Promise<{ milliseconds: number; outputAt: number }> {

@@ -254,7 +254,7 @@ export async function holdBack(page: Page, address: string | RegExp): Promise<()
 }
 
 /** Resolves when the page has fetched the file at `path`, and no other file has arrived for a moment. */
-export async function waitForFetchesToSettle(page: Page, path: string): Promise<void> {
+async function waitForFetchesToSettle(page: Page, path: string): Promise<void> {
   await page.waitForFunction((wanted) => {
     const fetched = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
     const last = Math.max(...fetched.map(({ responseEnd }) => responseEnd));
