@@ -7,7 +7,7 @@ import type { Browser, Page } from '@playwright/test';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { type Bench, formatRatio, type Measures, median } from './bench.ts';
 
-const VISITS = 7;
+const VISITS = 5;
 const BYTES_PER_SECOND = 10e6 / 8;
 const network = {
   offline: false,
