@@ -3,27 +3,31 @@ import mdx from '@astrojs/mdx';
 import sitemap from '@astrojs/sitemap';
 import { defineConfig } from 'astro/config';
 import { sitePackage } from './scripts/site-package.ts';
-import { claimParagraphs } from './src/build/book/claim-paragraphs.ts';
-import { codeTheme } from './src/build/book/code-theme.ts';
-import { buildTargets } from './src/build/book/oldest-browsers.ts';
-import { isDraft, pages } from './src/build/book/pages.ts';
-import { stepEnding } from './src/build/book/step-ending.ts';
-import { thirdPartyNotices } from './src/build/book/third-party-notices.ts';
-import { sharedChunks } from './src/build/bundles/page-scripts.ts';
-import { noLazyStyles } from './src/build/bundles/page-styles.ts';
-import { drafts } from './src/build/integrations/drafts.ts';
-import { offline } from './src/build/integrations/offline.ts';
-import { programAssets } from './src/build/integrations/programs.ts';
-import { releaseCheck } from './src/build/integrations/release-check.ts';
-import { search } from './src/build/integrations/search.ts';
-import { workshopPack } from './src/build/integrations/workshop-pack.ts';
 import { projectUrls } from './src/cli/project-urls.ts';
+import { buildTargets } from './src/generator/bundles/oldest-browsers.ts';
+import { sharedChunks } from './src/generator/bundles/page-scripts.ts';
+import { claimParagraphs } from './src/generator/content/mdx/claim-paragraphs.ts';
+import { stepEnding } from './src/generator/content/mdx/step-ending.ts';
+import { codeTheme } from './src/generator/html/code-theme.ts';
+import { noLazyStyles } from './src/generator/html/page-styles.ts';
+import { drafts } from './src/generator/integrations/drafts.ts';
+import { offline } from './src/generator/integrations/offline.ts';
+import { isDraft, pages } from './src/generator/integrations/pages.ts';
+import { programAssets } from './src/generator/integrations/programs.ts';
+import { releaseCheck } from './src/generator/integrations/release-check.ts';
+import { search } from './src/generator/integrations/search.ts';
+import { thirdPartyNotices } from './src/generator/integrations/third-party-notices.ts';
+import { workshopPack } from './src/generator/integrations/workshop-pack.ts';
 
 const onLog = (level, log, handler) => {
   // Astro marks the modules of MDX with a directive that means nothing to the bundler, which says so for each of them.
   if (log.code === 'MODULE_LEVEL_DIRECTIVE') return;
-  // Readers never download src/build, so it may import anything directly.
-  if (log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' && log.message.includes('imported by src/build/')) return;
+  // Readers never download the code that renders the pages, so it may import anything directly.
+  if (
+    log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' &&
+    /imported by src\/(?:generator|layouts|pages)\//.test(log.message)
+  )
+    return;
   // Code that should load on demand would be part of the page's first download, so this stops the build.
   handler(log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' ? 'error' : level, log);
 };
@@ -51,7 +55,6 @@ const isText = (address) => !/\/(?:embed|source|search|your-work)\//.test(addres
 export default defineConfig({
   base: process.env.ONE_POD_BASE ?? site?.pathname ?? '/',
   ...(site && { site: site.origin }),
-  srcDir: './src/build',
   trailingSlash: 'ignore',
   integrations: [
     mdx(),
@@ -67,7 +70,7 @@ export default defineConfig({
   markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs, stepEnding] }) },
   // While one page waits for its programs, which run in other threads, the next ones can render.
   build: { inlineStylesheets: 'never', concurrency: 6 },
-  logger: { entrypoint: './src/build/integrations/quiet-logger.ts' },
+  logger: { entrypoint: './src/generator/integrations/quiet-logger.ts' },
   devToolbar: { enabled: false },
   vite: {
     plugins: [sharedChunks, noLazyStyles],

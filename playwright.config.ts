@@ -9,7 +9,7 @@ import { findChromium } from './scripts/chromium.ts';
 import { findFreePort } from './scripts/free-port.ts';
 import { watchWorker } from './scripts/testing/playwright-watchdog.ts';
 import { JOURNEYS } from './scripts/testing/suites.ts';
-import { countFileChange } from './src/build/prerender/file-changes.ts';
+import { countFileChange } from './src/generator/file-changes.ts';
 import { isSoak } from './tests/soak.ts';
 
 // Playwright reads this file again in every worker, which inherits the environment: the choices are made once.

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { isAllSlow, testFiles } from './scripts/testing/suites.ts';
 import { ResetsLastSequencer } from './scripts/testing/vitest-sequencer.ts';
-import { emitCallsModule } from './src/build/bundles/emit-calls.ts';
+import { emitCallsModule } from './src/generator/bundles/emit-calls.ts';
 import { isSoak } from './tests/soak.ts';
 
 // The workers, and the commands that tests start, compile a file once.

@@ -1,6 +1,6 @@
 /** `node scripts/build-engine.ts [FOLDER]` empties the folder, builds the engine's bundles there, and prints their sizes. */
 import { resolve } from 'node:path';
-import { buildRuntimeAssets, runtimeSizes } from '../src/build/bundles/build-engine.ts';
+import { buildRuntimeAssets, runtimeSizes } from '../src/generator/bundles/build-engine.ts';
 
 const folder = resolve(process.argv[2] ?? '.cache/runtime');
 await buildRuntimeAssets(folder);

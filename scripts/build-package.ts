@@ -2,10 +2,10 @@
 import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type Plugin, rolldown } from 'rolldown';
-import { noticeOf, packagesOf } from '../src/build/book/third-party-notices.ts';
-import { nameEmitCalls } from '../src/build/bundles/emit-calls.ts';
-import { buildEngineDeclarations } from '../src/build/bundles/engine-declarations.ts';
-import { inlineDescriptions } from '../src/build/bundles/inline-descriptions.ts';
+import { nameEmitCalls } from '../src/generator/bundles/emit-calls.ts';
+import { buildEngineDeclarations } from '../src/generator/bundles/engine-declarations.ts';
+import { inlineDescriptions } from '../src/generator/bundles/inline-descriptions.ts';
+import { noticeOf, packagesOf } from '../src/generator/integrations/third-party-notices.ts';
 
 const root = resolve(import.meta.dirname, '..');
 

@@ -7,9 +7,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { unzipSync } from 'fflate';
-import { readPackInfo } from '../src/build/workshop-pack/pack.ts';
 import { createArchive } from '../src/cli/book/archive.ts';
 import { PACKAGE_FILE } from '../src/cli/book/tarball.ts';
+import { readPackInfo } from '../src/generator/pack/pack.ts';
 
 const BOOK = 'one-pod/book/';
 

@@ -2,8 +2,12 @@
  * Lints the prose: `npm run prose [-- FILES]`. Checks the book for claims without evidence, long sentences
  * and misspellings. Also checks the book, the docs and the text in the code for hard-to-read phrases.
  */
-import { checkPhrasesInFile, checkProse, proseFiles } from '../src/build/book/prose-mistakes.ts';
-import { listFilesWithText } from '../src/build/book/written-text.ts';
+import {
+  checkPhrasesInFile,
+  checkProse,
+  proseFiles,
+} from '../src/generator/content/checks/prose-mistakes.ts';
+import { listFilesWithText } from '../src/generator/content/checks/written-text.ts';
 
 const named = process.argv.slice(2);
 const files = named.length > 0 ? named : [...proseFiles(), ...listFilesWithText()];

@@ -7,18 +7,18 @@
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { builtIns } from '../src/build/book/built-ins.ts';
-import { fileOfCell } from '../src/build/book/card-files.ts';
-import { chapterSlugs } from '../src/build/book/chapters.ts';
-import { guides } from '../src/build/book/guides.ts';
-import { movedSources } from '../src/build/book/moved-sources.ts';
-import { programFileExists } from '../src/build/book/program-file.ts';
-import { readPublicSurface } from '../src/build/book/public-surface.ts';
-import { retiredPrograms, retiredTable } from '../src/build/book/retired.ts';
-import { bookSteps } from '../src/build/book/steps.ts';
 import * as engine from '../src/engine/index.ts';
 import { coursePages } from '../src/explain/course.ts';
 import { legacyProgressKeys } from '../src/explain/mystery-keys.ts';
+import { chapterSlugs } from '../src/generator/content/chapters.ts';
+import { guides } from '../src/generator/content/guides.ts';
+import { movedSources } from '../src/generator/content/reference/moved-sources.ts';
+import { readPublicSurface } from '../src/generator/content/reference/public-surface.ts';
+import { retiredPrograms, retiredTable } from '../src/generator/content/retired.ts';
+import { bookSteps } from '../src/generator/content/steps.ts';
+import { builtIns } from '../src/generator/programs/built-ins.ts';
+import { fileOfCell } from '../src/generator/programs/card-files.ts';
+import { programFileExists } from '../src/generator/programs/program-file.ts';
 
 export const LISTS = 'tests/released';
 
@@ -51,7 +51,7 @@ const textsIn = (folder: string): string[] =>
     .map((name) => basename(name, '.mdx'));
 
 function pages(): string[] {
-  const fixed = pathsIn('src/build/pages').filter((path) => /^[^[]+\.astro$/.test(path));
+  const fixed = pathsIn('src/pages').filter((path) => /^[^[]+\.astro$/.test(path));
   const sources = [...pathsIn('src/engine'), ...movedSources('src/engine').map(({ from }) => from)];
   return [
     ...fixed.map((path) => (path === '404.astro' ? '404.html' : path.replace(/\.astro$/, '/'))),
@@ -66,7 +66,7 @@ function pages(): string[] {
 
 /** Lists the programs that appear on a page. Permalinks and saved work refer to them by file name. */
 function programs(): string[] {
-  const named = ['content', 'components', 'src/build/pages']
+  const named = ['content', 'components', 'src/pages']
     .flatMap((folder) => pathsIn(folder).map((path) => join(folder, path)))
     .filter((file) => /\.(?:mdx|astro)$/.test(file))
     .flatMap((file) => readFileSync(file, 'utf8').match(/[\w-]+\/[\w-]+\.ts(?=["'])/g) ?? []);

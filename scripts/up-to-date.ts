@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { guideFile, guides } from '../src/build/book/guides.ts';
-import { packedPages } from '../src/build/workshop-pack/packed-docs.ts';
+import { guideFile, guides } from '../src/generator/content/guides.ts';
+import { packedPages } from '../src/generator/pack/packed-docs.ts';
 
 /** Folders that a build doesn't read. Every other folder is an input, including any new one. */
 const unread = /^(?:\.astro|\.cache|\.ci|\.git|dist|lib|node_modules|test-results|tests\/(?!golden$)[^/]*)$/;

@@ -4,7 +4,7 @@
  * vitest.config.ts).
  */
 import { registerHooks } from 'node:module';
-import { withNamedEmitCalls } from '../src/build/bundles/emit-calls.ts';
+import { withNamedEmitCalls } from '../src/generator/bundles/emit-calls.ts';
 
 const engine = new URL('../src/engine/', import.meta.url).href;
 

@@ -163,7 +163,10 @@ describe('the lint rules', () => {
       'src/runtime/a.ts:2: imports src/browser/b.ts, but src/runtime may import src/engine (scripts/lint/source-structure.ts)',
     ]);
     expect(
-      findings('src/browser/pictures/world/a.tsx', "import '../../../build/b.ts';\nconst a = <p>It's</p>;"),
+      findings(
+        'src/browser/pictures/world/a.tsx',
+        "import '../../../generator/b.ts';\nconst a = <p>It's</p>;",
+      ),
     ).toHaveLength(1);
     expect(
       findings('src/browser/pictures/world/a.tsx', "import '../dom/b.ts';\nimport 'a-package';"),
@@ -171,7 +174,7 @@ describe('the lint rules', () => {
     expect(findings('src/helpers/a.ts', '')).toHaveLength(1);
     const page =
       "---\nimport '../../scripts/a.ts';\n---\n<p>It's `</p>\n<script>\nimport '../../tests/b.ts';\n</script>";
-    expect(findings('src/build/a.astro', page)).toEqual([
+    expect(findings('src/pages/a.astro', page)).toEqual([
       expect.stringContaining('a.astro:2: imports scripts/a.ts'),
       expect.stringContaining('a.astro:6: imports tests/b.ts'),
     ]);

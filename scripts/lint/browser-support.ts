@@ -10,7 +10,7 @@ import type { CompatData, Identifier } from '@mdn/browser-compat-data';
 import { type AnyNode, parse } from 'acorn';
 import { full } from 'acorn-walk';
 import postcss, { type Node as CssNode, type Declaration } from 'postcss';
-import { oldestBrowsers } from '../../src/build/book/oldest-browsers.ts';
+import { oldestBrowsers } from '../../src/generator/bundles/oldest-browsers.ts';
 
 const { api, css, javascript, webassembly } = createRequire(import.meta.url)(
   '@mdn/browser-compat-data',

@@ -7,6 +7,9 @@ const CORE = ['src/engine', 'src/runtime', 'src/compact', 'src/explain'];
 /** The allowed imports of the CLI's entry points, which also load the workshop and the extras. */
 const COMMAND_ENTRY = [...CORE, 'src/cli', 'src/workshop', 'src/extras', 'package.json'];
 
+/** The allowed imports of the build, which renders pages with the same code that updates them in the browser. */
+const SITE = [...COMMAND_ENTRY, 'src/browser', 'src/generator', 'components', 'content'];
+
 /**
  * What each part may import besides itself. A file belongs to the first part that contains it. No part imports
  * from `scripts` or `tests`.
@@ -28,17 +31,10 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   // An instructor can hide mysteries and add their own, which the class server checks.
   'src/extras/mysteries': [...CORE, 'src/cli', 'src/browser', 'src/workshop/client'],
   'src/workshop': [...CORE, 'src/cli', 'src/browser', 'src/extras/mysteries/core', 'package.json'],
-  // The build renders pages with the same code that updates them in the browser.
-  'src/build': [
-    ...CORE,
-    'src/cli',
-    'src/browser',
-    'src/extras',
-    'src/workshop',
-    'components',
-    'content',
-    'package.json',
-  ],
+  'src/generator': SITE,
+  'src/content.config.ts': SITE,
+  'src/layouts': SITE,
+  'src/pages': [...SITE, 'src/layouts'],
 };
 
 const isIn = (path: string, part: string): boolean => path === part || path.startsWith(`${part}/`);

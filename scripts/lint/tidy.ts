@@ -124,19 +124,19 @@ export const programsFitThePage: Rule = (files) =>
 /** Entry points: files that are found by their location, so nothing has to import them. */
 const entryPoints = [
   /^[^/]+$/,
-  /^src\/build\/pages\//,
-  /^src\/build\/content\.config\.ts$/,
+  /^src\/pages\//,
+  /^src\/content\.config\.ts$/,
   /\.(?:test|spec|bench|interop)\.ts$/,
   /\.mdx$/,
   // Each of these is shown on the source page of the built-in plugin that it replaces.
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
-  // src/build/book/small.ts finds these by their folder.
+  // src/generator/programs/small.ts finds these by their folder.
   /^(?:src\/compact\/driver|content\/cells\/small\/chapters\/[\w-]+)\/driver\.ts$/,
-  // src/build/book/still-cluster.ts finds these by their challenge's ID.
+  // src/generator/stills/still-cluster.ts finds these by their challenge's ID.
   /^content\/cells\/small\/challenges\/[\w-]+\/solution\.ts$/,
   // A documented command starts this.
   /^content\/cells\/small\/serve\.ts$/,
-  // src/build/book/recipes.ts finds these by their names.
+  // src/generator/content/reference/recipes.ts finds these by their names.
   /^content\/recipes\/[\w-]+\.ts$/,
   // src/browser/pages/small/programs.ts starts these by their paths.
   /^(?:src\/compact\/driver\/your-cluster|content\/cells\/small\/challenges\/check-challenge)\.ts$/,

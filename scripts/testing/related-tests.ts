@@ -20,11 +20,12 @@ export interface RelatedTests {
 }
 
 const CLOSE_UPS = 'tests/browser/pictures/close-ups';
+const PROSE = 'tests/generator/content/checks/prose.test.ts';
 const inFolder = (folder: string, ...names: string[]): string[] =>
   names.map((name) => `${folder}/${name}.test.ts`);
 
 const programSweeps = inFolder('tests/content', 'cells', 'exercises', 'errors', 'starters', 'yaml-exercises');
-const textSweeps = [...inFolder('tests/build/book', 'prose'), ...programSweeps];
+const textSweeps = [PROSE, ...programSweeps];
 const closeUpSweeps = inFolder(CLOSE_UPS, 'every-close-up', 'findings', 'answer', 'edited-files');
 const compactTests = ['tests/compact/', 'tests/content/small', 'tests/content/chapter-cells'];
 
@@ -37,11 +38,11 @@ const testsOfContent: Readonly<Record<string, readonly string[]>> = {
   'content/cells/plugins': ['tests/content/plugin-cells'],
   'content/cells/small': compactTests,
   'content/cells/workbench': ['tests/content/starters', `${CLOSE_UPS}/workbenches`],
-  'content/glossary': ['tests/build/book/glossary'],
+  'content/glossary': ['tests/generator/content/glossary'],
   'content/mysteries': ['tests/extras/mysteries/core/'],
   'content/questions': ['tests/content/questions'],
-  'content/recipes': ['tests/build/book/recipes'],
-  'content/story': ['tests/explain/story/', 'tests/build/book/prose'],
+  'content/recipes': ['tests/generator/content/reference/recipes'],
+  'content/story': ['tests/explain/story/', PROSE],
   'src/compact': compactTests,
 };
 
@@ -101,7 +102,10 @@ function findStepTests(step: string, path: string, testFiles: readonly string[])
   if (path.startsWith('src/')) return { step, own, sweeps: closeUpSweeps, cases };
   return {
     step,
-    own: [...own, ...inFolder('tests/build/book', 'every-step', 'step-headings', 'step-parts')],
+    own: [
+      ...own,
+      ...inFolder('tests/generator', 'content/every-step', 'content/checks/step-headings', 'html/step-parts'),
+    ],
     sweeps: [...closeUpSweeps, ...textSweeps],
     cases: [...cases, ...casesOfText(`content/steps/${step}.mdx`)],
   };
@@ -123,13 +127,11 @@ function findContentTests(path: string, testFiles: readonly string[]): RelatedTe
   if (named) return { own: below(...named) };
   const program = /^content\/cells\/([\w-]+(?:\/[\w-]+|$))/.exec(path)?.[1];
   if (program) return { sweeps: programSweeps, cases: [wholeNamePattern(program)] };
-  const near = below('tests/build/book/');
+  const near = below('tests/generator/content/', 'tests/generator/html/');
   if (path.endsWith('.mdx')) return { near, sweeps: textSweeps, cases: casesOfText(path) };
   return {
     near,
-    own: path.startsWith('content/ledger')
-      ? below('tests/build/book/prose')
-      : testsNamedAfter(path, testFiles),
+    own: path.startsWith('content/ledger') ? below(PROSE) : testsNamedAfter(path, testFiles),
   };
 }
 

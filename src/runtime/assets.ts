@@ -1,4 +1,4 @@
-/** Loads the files that run inside a runtime. src/build/bundles/build-engine.ts builds them. */
+/** Loads the files that run inside a runtime. src/generator/bundles/build-engine.ts builds them. */
 import { SandboxError } from './failure.ts';
 
 /** Returns the text of a built file, such as `engine.js`. A runtime may ask for a file again, so a loader should cache it. */
@@ -105,7 +105,7 @@ export async function prefetchEngine(load: LoadAsset): Promise<void> {
 async function fetchTextOf(url: URL): Promise<string> {
   const response = await fetch(url).catch(() => undefined);
   if (response?.ok) return response.text();
-  // A deploy may have removed the file. components/ReleaseCheck.astro handles this event.
+  // A deploy may have removed the file. components/frame/ReleaseCheck.astro handles this event.
   if (response) globalThis.dispatchEvent?.(new Event('check-release'));
   throw new SandboxError({ reason: 'download', path: url.pathname, status: response?.status });
 }

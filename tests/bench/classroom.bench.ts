@@ -6,7 +6,7 @@
 
 import { spawn } from 'node:child_process';
 import type { Page } from '@playwright/test';
-import { readPackInfo } from '../../src/build/workshop-pack/pack.ts';
+import { readPackInfo } from '../../src/generator/pack/pack.ts';
 import { cell, solve } from '../e2e/cell-card.ts';
 import { phone } from '../e2e/fixtures.ts';
 import { unpackWorkshop } from '../e2e/unpacked-workshop.ts';

@@ -3,8 +3,8 @@
  * median, except for the first change. With `--against`, the two builds alternate every few changes.
  */
 import { setTimeout } from 'node:timers/promises';
-import { bookSteps } from '../../src/build/book/steps.ts';
 import { type Workbench, workbenches } from '../../src/explain/workbenches.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
 import { type Bench, type BenchEnvironment, formatRatio, type Measures, median } from './bench.ts';
 import { TimedStep, type Timing, type VisitOptions } from './timed-step.ts';
 

@@ -4,7 +4,7 @@
  * page.
  */
 import type { Browser, Page } from '@playwright/test';
-import { bookSteps } from '../../src/build/book/steps.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
 import { type Bench, formatRatio, type Measures, median } from './bench.ts';
 
 const VISITS = 5;

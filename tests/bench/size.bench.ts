@@ -1,5 +1,5 @@
 /** Reports the first download of each step, each chapter and the Playground. bytes.spec.ts has the limits. */
-import { bookSteps } from '../../src/build/book/steps.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
 import { sum } from '../e2e/downloaded.ts';
 import {
   type Download,

@@ -3,8 +3,8 @@
  * what-if (a preset edit). The goal is that 95% of the frames take less than 20 ms.
  */
 import type { Browser } from '@playwright/test';
-import { bookSteps } from '../../src/build/book/steps.ts';
-import { whatIfsIn } from '../../src/build/book/what-ifs.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
+import { whatIfsIn } from '../../src/generator/content/what-ifs.ts';
 import type { Bench, Measures } from './bench.ts';
 import { computeFrameStats, FRAME_MS, installFixedStepClock } from './frames.ts';
 

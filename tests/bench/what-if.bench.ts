@@ -1,6 +1,6 @@
 /** Times every what-if button (a preset edit), from the click to its run's first frame. The goal is 50 ms. */
 import { setTimeout } from 'node:timers/promises';
-import { bookSteps } from '../../src/build/book/steps.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
 import { type Bench, median } from './bench.ts';
 
 /** How long a reader looks at the page before the first press. */

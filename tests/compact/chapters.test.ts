@@ -7,11 +7,11 @@ import { unzipSync } from 'fflate';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { zipChapterProgram } from '../../src/browser/widgets/cell/download-program.ts';
 import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
-import { prerenderChapter } from '../../src/build/book/chapter-card.ts';
 import type { ChapterLog } from '../../src/compact/chapters/chapter-log.ts';
 import { CHAPTER_FILES, clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { clusterAt, eventsOfType } from '../../src/explain/chapters/cluster-at.ts';
 import { warmUpEdits } from '../../src/explain/chapters/warm-ups.ts';
+import { prerenderChapter } from '../../src/generator/programs/chapter-card.ts';
 import { buildChapterProgram, runChapter } from './run-chapter.ts';
 
 const WELCOME = 'Welcome to nginx!';

@@ -1,7 +1,5 @@
 /** Runs a chapter's card as the build does, with a reader's edits and commands. */
 import { buildCardProgram, type CellSource } from '../../src/browser/widgets/cell/source.ts';
-import { chapterLogIn, readChapterCard } from '../../src/build/book/chapter-card.ts';
-import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import type { ChapterLog } from '../../src/compact/chapters/chapter-log.ts';
 import {
   CHAPTER_FILES,
@@ -11,6 +9,8 @@ import {
 } from '../../src/explain/chapters/chapters.ts';
 import { withoutChapterFile } from '../../src/explain/chapters/program.ts';
 import { warmUpEdits } from '../../src/explain/chapters/warm-ups.ts';
+import { chapterLogIn, readChapterCard } from '../../src/generator/programs/chapter-card.ts';
+import { runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { fileIn, withFile } from '../../src/runtime/card-text.ts';
 import { placeReaderCode } from '../../src/runtime/errors/reader-code-place.ts';
 import type { CellError, Program } from '../../src/runtime/protocol.ts';

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { pluginOrder } from '#engine';
-import { builtIns, readBuiltInProgram } from '../../src/build/book/built-ins.ts';
+import { builtIns, readBuiltInProgram } from '../../src/generator/programs/built-ins.ts';
 import { fewThenSlow } from '../soak.ts';
 import { runCell } from './run-cell.ts';
 

@@ -6,10 +6,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { basename, dirname, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { isPrinted } from '../../src/browser/state/change/written-sentence.ts';
-import { fileOfCell } from '../../src/build/book/card-files.ts';
-import { contentIndex } from '../../src/build/book/content-index.ts';
-import { withEdits } from '../../src/build/book/mdx-cells.ts';
-import { isSmallPart } from '../../src/build/book/small.ts';
+import { contentIndex } from '../../src/generator/content/content-index.ts';
+import { withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
+import { fileOfCell } from '../../src/generator/programs/card-files.ts';
+import { isSmallPart } from '../../src/generator/programs/small.ts';
 import { fewThenSlow, isQuickStep, isSoak } from '../soak.ts';
 import { type CellRun, programOf, runAsBuilt, runCell, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';

@@ -2,10 +2,10 @@
 /** Tests the chapters' retired cells, which links and saved work still open. */
 import { describe, expect, test } from 'vitest';
 import { editedPath } from '../../src/browser/widgets/cell/source.ts';
-import { fileOfCell, readCard, readCardText } from '../../src/build/book/card-files.ts';
-import { contentIndex } from '../../src/build/book/content-index.ts';
-import { type Edit, withEdits } from '../../src/build/book/mdx-cells.ts';
-import { isChapterCell } from '../../src/build/book/small.ts';
+import { contentIndex } from '../../src/generator/content/content-index.ts';
+import { type Edit, withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
+import { fileOfCell, readCard, readCardText } from '../../src/generator/programs/card-files.ts';
+import { isChapterCell } from '../../src/generator/programs/small.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { runAsBuilt } from './run-cell.ts';
 

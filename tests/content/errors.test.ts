@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseErrorGroups } from '../../src/build/book/error-groups.ts';
+import { parseErrorGroups } from '../../src/generator/content/error-groups.ts';
 import { fewThenSlow } from '../soak.ts';
 import { runCell } from './run-cell.ts';
 

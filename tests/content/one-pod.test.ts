@@ -3,7 +3,7 @@ import { assert, expect, test } from 'vitest';
 import type { ReadonlyPod } from '#engine';
 import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
 import { buildScene, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
-import { partOneSteps } from '../../src/build/book/steps.ts';
+import { partOneSteps } from '../../src/generator/content/steps.ts';
 import { runCell } from './run-cell.ts';
 
 const placeOf = (pod?: ReadonlyPod): unknown[] => [pod?.status.phase, pod?.spec.nodeName, pod?.status.podIP];

@@ -3,10 +3,10 @@
  */
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findAwkwardPhrase } from '../../src/build/book/awkward-phrases.ts';
-import { type ChapterQuestion, loadChapterQuestions } from '../../src/build/book/chapter-questions.ts';
-import { runQuestion } from '../../src/build/book/question-run.ts';
-import { bookSteps } from '../../src/build/book/steps.ts';
+import { type ChapterQuestion, loadChapterQuestions } from '../../src/generator/content/chapter-questions.ts';
+import { findAwkwardPhrase } from '../../src/generator/content/checks/awkward-phrases.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
+import { runQuestion } from '../../src/generator/programs/question-run.ts';
 
 const lastSteps = new Map(bookSteps().map(({ path, number }) => [path.split('/')[0] ?? '', number]));
 

@@ -5,9 +5,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { dirname, join, resolve } from 'node:path';
 import { type Cluster, host, type TraceEvent, type UntracedWrite } from '#engine';
 import { buildCardProgram } from '../../src/browser/widgets/cell/source.ts';
-import { fileOfCell, readCard, readCardText } from '../../src/build/book/card-files.ts';
-import { isSmallPart } from '../../src/build/book/small.ts';
-import { runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { fileOfCell, readCard, readCardText } from '../../src/generator/programs/card-files.ts';
+import { runAtBuild } from '../../src/generator/programs/prerender.ts';
+import { isSmallPart } from '../../src/generator/programs/small.ts';
 import { type Files, joinFiles, splitFiles, yamlFilesOf } from '../../src/runtime/card-text.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import type { Program } from '../../src/runtime/protocol.ts';

@@ -2,11 +2,11 @@
  * Tests the driver, which runs the compact control plane's components together and logs their writes and bugs.
  */
 import { expect, test } from 'vitest';
-import { readProgramFile } from '../../src/build/book/program-file.ts';
-import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { check, storeLogIn } from '../../src/compact/driver/check.ts';
 import { replicaSet } from '../../src/compact/driver/manifests.ts';
 import { startCluster } from '../../src/compact/driver/terminal.ts';
+import { runAtBuild } from '../../src/generator/programs/prerender.ts';
+import { readProgramFile } from '../../src/generator/programs/program-file.ts';
 
 const RUN = 'kubectl run nginx --image nginx';
 

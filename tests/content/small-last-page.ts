@@ -1,6 +1,6 @@
 /** Runs the shell commands on the last page of the compact control plane's course, and checks their output. */
 import { expect, vi } from 'vitest';
-import { readText } from '../../src/build/book/read-text.ts';
+import { readText } from '../../src/generator/content/read-text.ts';
 
 /** The reader's tools. `kubectl` and `docker` take their arguments as one string, and return the output. */
 export interface ReadersMachine {

@@ -4,10 +4,10 @@
  * specific reason.
  */
 import { expect, test } from 'vitest';
-import { type Edit, withEdits } from '../../src/build/book/mdx-cells.ts';
-import { readPartVariant } from '../../src/build/book/small.ts';
-import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { check } from '../../src/compact/driver/check.ts';
+import { type Edit, withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
+import { runAtBuild } from '../../src/generator/programs/prerender.ts';
+import { readPartVariant } from '../../src/generator/programs/small.ts';
 
 const PART = 'content/cells/small/loop.ts';
 const SOLVED = /^solved$/;

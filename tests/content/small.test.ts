@@ -6,14 +6,14 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readCardText } from '../../src/build/book/card-files.ts';
-import { withEdits } from '../../src/build/book/mdx-cells.ts';
-import { readProgramFile } from '../../src/build/book/program-file.ts';
-import { sectionsOf } from '../../src/build/book/sections.ts';
-import { readPartVariant, smallFiles } from '../../src/build/book/small.ts';
-import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { check, storeLogIn } from '../../src/compact/driver/check.ts';
 import { COURSE, courseExercises, LOOP_EXERCISE } from '../../src/explain/course.ts';
+import { withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
+import { sectionsOf } from '../../src/generator/content/sections.ts';
+import { readCardText } from '../../src/generator/programs/card-files.ts';
+import { runAtBuild } from '../../src/generator/programs/prerender.ts';
+import { readProgramFile } from '../../src/generator/programs/program-file.ts';
+import { readPartVariant, smallFiles } from '../../src/generator/programs/small.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { expectSentence } from './sentences.ts';
 

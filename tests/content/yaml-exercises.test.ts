@@ -5,9 +5,9 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
-import { readCard } from '../../src/build/book/card-files.ts';
-import { contentIndex } from '../../src/build/book/content-index.ts';
 import type { Check } from '../../src/explain/exercise/checks.ts';
+import { contentIndex } from '../../src/generator/content/content-index.ts';
+import { readCard } from '../../src/generator/programs/card-files.ts';
 import { CELLS_FOLDER, programFor, runText } from './run-cell.ts';
 
 const read = (file: string): string => readFileSync(join(CELLS_FOLDER, file), 'utf8');

@@ -2,9 +2,9 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { guidePath, guides } from '../../src/build/book/guides.ts';
-import { PACK_BYTES_MAX, readPackInfo } from '../../src/build/workshop-pack/pack.ts';
 import { stepTitles } from '../../src/explain/step-titles.ts';
+import { guidePath, guides } from '../../src/generator/content/guides.ts';
+import { PACK_BYTES_MAX, readPackInfo } from '../../src/generator/pack/pack.ts';
 import { pages, readingOrder, referencePages, stepPages } from './fixtures.ts';
 import { oldStepAnchors } from './old-step-anchors.ts';
 

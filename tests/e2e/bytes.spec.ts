@@ -2,8 +2,8 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { READING_AFTER_MS } from '../../src/browser/base/dom/first-interaction.ts';
-import { bookSteps } from '../../src/build/book/steps.ts';
 import { clusterChapters } from '../../src/explain/chapters/chapters.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
 import { soakUnless } from '../soak.ts';
 import { runCell, scriptBytes, sum } from './downloaded.ts';
 import {

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { contentIndex } from '../../src/build/book/content-index.ts';
+import { contentIndex } from '../../src/generator/content/content-index.ts';
 import { fileIn, splitFiles } from '../../src/runtime/card-text.ts';
 import { ruleFileOf } from '../../src/runtime/parse-card.ts';
 import { expect } from './fixtures.ts';

@@ -1,6 +1,7 @@
 /** Tests the steps' pictures in a browser. tests/browser/pictures/close-ups tests what each one draws. */
-import { solutions } from '../../src/build/book/goal-solutions.ts';
-import { bookSteps } from '../../src/build/book/steps.ts';
+
+import { bookSteps } from '../../src/generator/content/steps.ts';
+import { solutions } from '../../src/generator/content/workshop/goal-solutions.ts';
 import { isSoak, soakUnless } from '../soak.ts';
 import { cell, codeOf, outputOf, rewrite, run } from './cell-card.ts';
 import {

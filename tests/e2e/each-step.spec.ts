@@ -4,8 +4,8 @@
  */
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { solutions } from '../../src/build/book/goal-solutions.ts';
-import { type BookStep, bookSteps } from '../../src/build/book/steps.ts';
+import { type BookStep, bookSteps } from '../../src/generator/content/steps.ts';
+import { solutions } from '../../src/generator/content/workshop/goal-solutions.ts';
 import { isSoak } from '../soak.ts';
 import { cell, editorOf, outputOf, run, runBy } from './cell-card.ts';
 import {

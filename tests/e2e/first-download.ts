@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Page } from '@playwright/test';
 import { parse } from 'acorn';
-import type { BookStep } from '../../src/build/book/steps.ts';
 import { clusterChapters } from '../../src/explain/chapters/chapters.ts';
+import type { BookStep } from '../../src/generator/content/steps.ts';
 import { FIRST_RUN, ON_DEMAND, PARTS_BY_PROGRAM } from '../../src/runtime/assets.ts';
 import { brotliBytes, inlineScriptBytes, scriptBytes } from './downloaded.ts';
 

@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
 import type { EditorKind } from '../../src/browser/widgets/editor/load-editor.ts';
-import { bookSteps } from '../../src/build/book/steps.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { stabilizeBrowser } from './ready-pages.ts';
 import { skipWarmUp } from './skip-warm-up.ts';

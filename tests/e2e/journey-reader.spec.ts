@@ -1,6 +1,6 @@
 /** A reader goes from the title page through both parts to the mysteries, and does the exercises on the way. */
-import { exercisesOf } from '../../src/build/book/exercises.ts';
-import { bookSteps } from '../../src/build/book/steps.ts';
+import { exercisesOf } from '../../src/generator/content/exercises.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
 import { cell } from './cell-card.ts';
 import { desktop, expect, overflow, phone, readingOrder, test } from './fixtures.ts';
 import { byKeyboard, byMouse, doExercise } from './hands.ts';

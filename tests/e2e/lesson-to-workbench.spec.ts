@@ -5,8 +5,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { readCardText } from '../../src/build/book/card-files.ts';
 import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
+import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../released/recordings.ts';
 import { fewUnlessSoak } from '../soak.ts';

@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { bookMysteries, bookMystery } from '../../src/build/book/mysteries.ts';
 import { buildVariant } from '../../src/extras/mysteries/core/variant.ts';
+import { bookMysteries, bookMystery } from '../../src/generator/content/mysteries.ts';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, outputOf } from './cell-card.ts';
 import {

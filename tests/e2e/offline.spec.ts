@@ -3,7 +3,6 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import type { Page } from '@playwright/test';
-import { writeWorker } from '../../src/build/integrations/offline.ts';
 import { type BookFiles, filesIn } from '../../src/cli/site/book-files.ts';
 import {
   type Middleware,
@@ -11,6 +10,7 @@ import {
   type SiteServerOptions,
   serve,
 } from '../../src/cli/site/site-server.ts';
+import { writeWorker } from '../../src/generator/integrations/offline.ts';
 import { asClassEdition } from '../../src/workshop/server/class-edition.ts';
 import { writeReleasedWorker } from '../browser/widgets/offline/write-released-worker.ts';
 import { cell, codeOf, pageOf, pasteProgram } from './cell-card.ts';

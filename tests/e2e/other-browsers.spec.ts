@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { findRuntimePath } from '../../src/build/bundles/runtime-path.ts';
-import { readProgramAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { findRuntimePath } from '../../src/generator/bundles/runtime-path.ts';
+import { readProgramAt, runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { SEPARATE_PARTS } from '../../src/runtime/assets.ts';
 import { CHUNK_LOADER } from '../../src/runtime/sandbox/messages.ts';
 import { serveListener, type TestServer } from '../runtime/webcontainer/standin/servers.ts';

@@ -7,7 +7,7 @@ import type { Locator, Page } from '@playwright/test';
 import { plainPod } from '../../src/browser/pages/story/examples.ts';
 import { encodeStoryLink } from '../../src/browser/pages/story/link.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { readCard } from '../../src/build/book/card-files.ts';
+import { readCard } from '../../src/generator/programs/card-files.ts';
 import { cell, codeOf, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { closeUpOf, setControl } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { readProgramAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { readProgramAt, runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import { soakUnless } from '../soak.ts';
 import { logs, outputs } from './runtime-contract.ts';

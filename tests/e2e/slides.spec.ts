@@ -4,7 +4,7 @@
  */
 
 import type { Page } from '@playwright/test';
-import { buildPolicy } from '../../src/build/book/content-security-policy.ts';
+import { buildPolicy } from '../../src/generator/html/content-security-policy.ts';
 import { FIRST_RUN } from '../../src/runtime/assets.ts';
 import { inlineScript } from '../../src/runtime/sandbox/frame-document.ts';
 import { serveListener } from '../runtime/webcontainer/standin/servers.ts';

@@ -5,9 +5,9 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync }
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import { writeWorker } from '../../src/build/integrations/offline.ts';
-import { writeIndex } from '../../src/build/integrations/search.ts';
 import { contentTypes } from '../../src/cli/site/content-types.ts';
+import { writeWorker } from '../../src/generator/integrations/offline.ts';
+import { writeIndex } from '../../src/generator/integrations/search.ts';
 import { FIRST_RUN } from '../../src/runtime/assets.ts';
 import { inlineScript } from '../../src/runtime/sandbox/frame-document.ts';
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
-import { readPackInfo } from '../../src/build/workshop-pack/pack.ts';
+import { readPackInfo } from '../../src/generator/pack/pack.ts';
 
 export interface UnpackedWorkshop {
   /** The folder that has the server scripts and the `book` folder. */

@@ -1,5 +1,5 @@
 /** Checks that long lines of code wrap between words on a phone, and keep their indentation. */
-import { readCard } from '../../src/build/book/card-files.ts';
+import { readCard } from '../../src/generator/programs/card-files.ts';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, editorOf, openEditor, rewrite } from './cell-card.ts';
 import { expect, phone, test } from './fixtures.ts';

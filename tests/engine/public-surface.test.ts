@@ -1,8 +1,8 @@
 /** Snapshots the exports of `#engine` in public-surface.txt, so that API changes show up in code review. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readPublicSurface, withoutComments } from '../../src/build/book/public-surface.ts';
-import { groupExports } from '../../src/build/book/reference.ts';
+import { readPublicSurface, withoutComments } from '../../src/generator/content/reference/public-surface.ts';
+import { groupExports } from '../../src/generator/content/reference/reference.ts';
 
 const surface = readPublicSurface((file) => readFileSync(`src/engine/${file}`, 'utf8'));
 

@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readProgramFile } from '../../src/build/book/program-file.ts';
 import { diskPathOf, shortenCompactImports, toProgramFile } from '../../src/explain/course-folder.ts';
+import { readProgramFile } from '../../src/generator/programs/program-file.ts';
 
 test.each([
   ['src/compact/store.ts', 'content/cells/small/store.ts'],

@@ -7,8 +7,8 @@ import { expect } from 'vitest';
 import { readSettings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { buildEmbedProgram } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.ts';
-import { loadEmbedContent } from '../../src/build/book/embedded.ts';
 import { workbenchAfter, workbenchKey } from '../../src/explain/workbenches.ts';
+import { loadEmbedContent } from '../../src/generator/programs/embedded.ts';
 import { type DrawnCloseUp, draw } from '../browser/pictures/close-ups/play.ts';
 import {
   allReleases,

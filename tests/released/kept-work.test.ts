@@ -4,11 +4,11 @@ import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { loadScanner } from '../../src/browser/widgets/cell/load-scanner.ts';
 import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { readCard } from '../../src/build/book/card-files.ts';
-import { loadChapterQuestions } from '../../src/build/book/chapter-questions.ts';
-import { chapterSlugs } from '../../src/build/book/chapters.ts';
-import { goalsOf } from '../../src/build/book/step-goals.ts';
-import { bookSteps } from '../../src/build/book/steps.ts';
+import { loadChapterQuestions } from '../../src/generator/content/chapter-questions.ts';
+import { chapterSlugs } from '../../src/generator/content/chapters.ts';
+import { bookSteps } from '../../src/generator/content/steps.ts';
+import { goalsOf } from '../../src/generator/content/workshop/step-goals.ts';
+import { readCard } from '../../src/generator/programs/card-files.ts';
 import { allReleases, readFixture, recordedProgram, releases } from './recordings.ts';
 
 describe.each(allReleases)('release $name', ({ workFile, links }) => {

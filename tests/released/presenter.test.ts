@@ -6,7 +6,7 @@ import { agendaKey, SHOW_ITEM } from '../../src/browser/state/saved-work/agendas
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
 import { bytesOf, type SavedImage } from '../../src/browser/state/saved-work/image-data.ts';
 import { loadImages } from '../../src/browser/state/saved-work/images.ts';
-import { bookCatalog } from '../../src/build/book/catalog.ts';
+import { bookCatalog } from '../../src/generator/content/workshop/catalog.ts';
 import { readAgendaZip } from '../../src/workshop/agenda/agenda-zip.ts';
 import { listRowWarnings } from '../../src/workshop/agenda/warnings.ts';
 import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts';

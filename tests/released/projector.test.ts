@@ -1,6 +1,6 @@
 /** Checks the projector URLs of release c78be430: for steps, workbenches, and the links on `/workshop/`. */
 import { expect, test } from 'vitest';
-import { GET } from '../../src/build/pages/cells.json.ts';
+import { GET } from '../../src/pages/cells.json.ts';
 import { readFixture } from './recordings.ts';
 
 test('each released #projector URL names a program that still exists', async () => {

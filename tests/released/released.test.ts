@@ -11,7 +11,10 @@ const current = currentEntries();
 test.each([
   ['export', 'export it from src/engine/index.ts again'],
   ['value', 'export it from src/engine/index.ts again, and not only as a type'],
-  ['page', 'keep the page; for a source file, add a line to src/build/book/moved-sources.ts'],
+  [
+    'page',
+    'keep the page; for a source file, add a line to src/generator/content/reference/moved-sources.ts',
+  ],
   ['program', 'keep it on a page, or add it to content/cells/retired.yaml'],
 ])('every released %s still exists', (kind, advice) => {
   const released = releasedEntries().filter((entry) => entry.startsWith(`${kind} `));

@@ -6,8 +6,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { check } from '../../src/compact/driver/check.ts';
+import { runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { runAsBuilt } from '../content/run-cell.ts';
 
 const cards = ['5c7b100b', '8f469b73', 'f580c93a', '990543a0']

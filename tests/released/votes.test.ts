@@ -2,7 +2,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { bookCatalog } from '../../src/build/book/catalog.ts';
+import { bookCatalog } from '../../src/generator/content/workshop/catalog.ts';
 import { loadMember, type Member } from '../../src/workshop/client/saved-member.ts';
 import { readSeatStream } from '../../src/workshop/client/seat-stream.ts';
 import { openBrowser } from '../browser/state/saved-work/fake-browser.ts';

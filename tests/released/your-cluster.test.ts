@@ -13,9 +13,9 @@ import { savedOrigins } from '../../src/browser/state/saved-work/file-origins.ts
 import type { Revision } from '../../src/browser/state/saved-work/revision.ts';
 import { buildCardProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { prerenderCluster } from '../../src/build/book/still-cluster.ts';
-import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { YOUR_CLUSTER } from '../../src/explain/course.ts';
+import { runAtBuild } from '../../src/generator/programs/prerender.ts';
+import { prerenderCluster } from '../../src/generator/stills/still-cluster.ts';
 
 interface RecordedRun {
   readonly text: string;

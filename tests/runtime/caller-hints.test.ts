@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { withCallerHint } from '../../src/runtime/host/forbidden-globals.ts';
 
 test.each([

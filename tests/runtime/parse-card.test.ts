@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readCardText } from '../../src/build/book/card-files.ts';
+import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { joinFiles } from '../../src/runtime/card-text.ts';
 import { parseCard } from '../../src/runtime/parse-card.ts';
 import { withImportPaths } from '../../src/runtime/scan-code.ts';

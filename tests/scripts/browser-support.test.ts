@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { tooNewInBundle, tooNewInStyles } from '../../scripts/lint/browser-support.ts';
-import { oldestBrowsersText } from '../../src/build/book/oldest-browsers.ts';
+import { oldestBrowsersText } from '../../src/generator/bundles/oldest-browsers.ts';
 
 test.each([
   ['link.checkVisibility()', ['.checkVisibility']],

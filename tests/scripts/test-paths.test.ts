@@ -13,13 +13,13 @@ test.each([
   ['scripts/up-to-date.ts', 'own', 'scripts/up-to-date'],
   ['tests/content/up-front.ts', 'near', 'content/cells'],
   ['content/steps/score.mdx', 'own', 'browser/pictures/close-ups/score'],
-  ['content/ledger/score.yaml', 'sweeps', 'build/book/prose'],
+  ['content/ledger/score.yaml', 'sweeps', 'generator/content/checks/prose'],
   ['src/browser/pictures/close-ups/steps/score.tsx', 'sweeps', 'browser/pictures/close-ups/every-close-up'],
   ['content/cells/handoff/gather/check.ts', 'sweeps', 'content/exercises'],
   ['content/cells/plugins/node-name.ts', 'own', 'content/plugin-cells'],
   ['content/mysteries/refused.yaml', 'sweeps', 'extras/mysteries/core/solve'],
   ['src/compact/store.ts', 'own', 'content/small-api-server'],
-  ['README.md', 'near', 'build/book/readme'],
+  ['README.md', 'near', 'generator/content/readme'],
 ] as const)('for %s, the tests in the group "%s" include %s', (path, kind, name) => {
   const matches = findRelatedTests(path, files)?.[kind] ?? [];
   expect(matches).toContain(`tests/${name}.test.ts`);

@@ -1,5 +1,5 @@
 /**
- * Tracks which `emit` call produced a trace event. The bundler (src/build/bundles/emit-calls.ts) adds a call to
+ * Tracks which `emit` call produced a trace event. The bundler (src/generator/bundles/emit-calls.ts) adds a call to
  * `from()` inside each `emit` call. Without the bundler, an event's `source` field is empty.
  */
 

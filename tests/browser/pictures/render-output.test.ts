@@ -1,6 +1,5 @@
 /** Tests the HTML for a program's output: key results come first, and long output is collapsed, not cut. */
 import { expect, test } from 'vitest';
-import { outputHtml } from '../../../src/build/book/output-html.ts';
 import {
   Cluster,
   type MutatingHook,
@@ -8,6 +7,7 @@ import {
   type ScorePlugin,
   type View,
 } from '../../../src/engine/index.ts';
+import { outputHtml } from '../../../src/generator/stills/output-html.ts';
 import type { Output } from '../../../src/runtime/protocol.ts';
 
 const log = (text: string): Output => ({ kind: 'log', level: 'log', text });

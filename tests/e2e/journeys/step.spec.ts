@@ -1,6 +1,6 @@
-import { exercisesOf } from '../../../src/build/book/exercises.ts';
-import { solutions } from '../../../src/build/book/goal-solutions.ts';
-import { bookSteps } from '../../../src/build/book/steps.ts';
+import { exercisesOf } from '../../../src/generator/content/exercises.ts';
+import { bookSteps } from '../../../src/generator/content/steps.ts';
+import { solutions } from '../../../src/generator/content/workshop/goal-solutions.ts';
 import { cell } from '../cell-card.ts';
 import { chooseEditor } from '../choose-editor.ts';
 import { closeUpOf, goalOf, setControl } from '../close-up-controls.ts';

@@ -1,10 +1,10 @@
 /** Tests how a Pod that isn't stored is matched with the request that tried to create it. */
 
 import { expect, test } from 'vitest';
-import { readCardText } from '../../../src/build/book/card-files.ts';
 import { readPodDocument } from '../../../src/explain/questions/pod-document.ts';
 import { listPodManifests } from '../../../src/explain/questions/pod-manifests.ts';
 import { locatePod } from '../../../src/explain/questions/pod-moment.ts';
+import { readCardText } from '../../../src/generator/programs/card-files.ts';
 import { runText } from '../../content/run-cell.ts';
 
 const run = await runText(`import { Cluster } from '#engine';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { bookSteps } from '../../../src/build/book/steps.ts';
 import { stepPaths } from '../../../src/explain/why/steps.ts';
+import { bookSteps } from '../../../src/generator/content/steps.ts';
 import { explain, node, pod } from './objects.ts';
 
 const at = (seconds: number): string => new Date(Date.UTC(2026, 0, 5, 9, 0, seconds)).toISOString();

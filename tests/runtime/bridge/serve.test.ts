@@ -10,7 +10,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { buildRuntimeAssets } from '../../../src/build/bundles/build-engine.ts';
+import { buildRuntimeAssets } from '../../../src/generator/bundles/build-engine.ts';
 import { REPORTS_STATUS, statusLine } from '../../../src/runtime/bridge/server-status.ts';
 import { projectFiles } from '../../../src/runtime/webcontainer/project.ts';
 import { SELF_TEST_PRINTS, SELF_TEST_PROGRAM } from '../../../src/runtime/webcontainer/self-test.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contestAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
+import { contestAnswer, scoreAnswers } from '../../../src/generator/content/workshop/scheduler-answers.ts';
 import { isBooksSolution } from '../../../src/workshop/instructor/books-solution.ts';
 import { classCode } from '../../released/recordings.ts';
 import { booksAnswer, followHints, listsNames, original, readsPrices } from './plugins.ts';

@@ -1,8 +1,8 @@
 /** Sample submissions for the workshop's scheduler contest. Each is the whole text of the contest's card. */
 
-import { readCardText } from '../../../src/build/book/card-files.ts';
-import { contestAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
-import { readWorkshopHints } from '../../../src/build/book/task-hints.ts';
+import { readWorkshopHints } from '../../../src/generator/content/task-hints.ts';
+import { contestAnswer, scoreAnswers } from '../../../src/generator/content/workshop/scheduler-answers.ts';
+import { readCardText } from '../../../src/generator/programs/card-files.ts';
 import { withFile } from '../../../src/runtime/card-text.ts';
 import { CONTEST_CELL } from '../../../src/workshop/participant/contest.ts';
 import { pasteHint } from '../paste-hint.ts';

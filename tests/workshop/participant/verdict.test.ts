@@ -7,8 +7,8 @@ import { closeUp as score } from '../../../src/browser/pictures/close-ups/workbe
 import type { PageRun } from '../../../src/browser/state/run/run.ts';
 import type { Cell } from '../../../src/browser/widgets/cell/cell.ts';
 import { Extensions } from '../../../src/browser/widgets/cell/extensions.ts';
-import { readCardText } from '../../../src/build/book/card-files.ts';
-import { workbenchSolutions } from '../../../src/build/book/goal-solutions.ts';
+import { workbenchSolutions } from '../../../src/generator/content/workshop/goal-solutions.ts';
+import { readCardText } from '../../../src/generator/programs/card-files.ts';
 import {
   computeGoalVerdict,
   computeVerdict,

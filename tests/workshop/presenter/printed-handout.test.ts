@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderHtml } from '../../../src/build/book/render-html.ts';
+import { renderHtml } from '../../../src/generator/stills/render-html.ts';
 import { PrintedHandout } from '../../../src/workshop/presenter/printed-handout.tsx';
 import { parseValid, withRows } from '../agenda/agenda-text.ts';
 

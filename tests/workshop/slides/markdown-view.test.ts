@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import { saveImages } from '../../../src/browser/state/saved-work/images.ts';
-import { renderHtml } from '../../../src/build/book/render-html.ts';
+import { renderHtml } from '../../../src/generator/stills/render-html.ts';
 import { highlightCode } from '../../../src/workshop/slides/highlight-code.ts';
 import { MarkdownView } from '../../../src/workshop/slides/markdown-view.tsx';
 import { pngNamed } from '../../browser/state/saved-work/sample-images.ts';

@@ -1,9 +1,13 @@
 /** Tests how `StepPictureController` keeps a step's picture in sync with the current slide. */
 import { expect, test } from 'vitest';
 import { readSettings } from '../../../src/browser/pictures/close-ups/settings.ts';
-import { slidePartsOf } from '../../../src/build/book/slide-parts.ts';
-import { bookSteps } from '../../../src/build/book/steps.ts';
-import { closeUpOf, prerenderCloseUp, prerenderWhatIfs } from '../../../src/build/book/still-close-up.ts';
+import { bookSteps } from '../../../src/generator/content/steps.ts';
+import { slidePartsOf } from '../../../src/generator/content/workshop/slide-parts.ts';
+import {
+  closeUpOf,
+  prerenderCloseUp,
+  prerenderWhatIfs,
+} from '../../../src/generator/stills/still-close-up.ts';
 import type { AgendaRow } from '../../../src/workshop/agenda/agenda.ts';
 import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
 import {

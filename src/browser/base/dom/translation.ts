@@ -9,7 +9,7 @@
 
 /**
  * The elements not to translate. The build also marks the first four in the HTML
- * (src/build/book/untranslated.ts).
+ * (src/generator/html/untranslated.ts).
  */
 const UNTRANSLATED =
   'pre, code, kbd, samp, svg text, .output table, .screen .entry, .inspector, .monaco-editor, .xterm';

@@ -1,6 +1,6 @@
 /**
  * Runs the scripts of a page that was opened from a `file:` URL, where browsers block modules.
- * `layouts/Page.astro` loads this script, and src/build/bundles/from-file.ts bundles all the pages' code into
+ * `layouts/Page.astro` loads this script, and src/generator/bundles/from-file.ts bundles all the pages' code into
  * it.
  */
 import { whileOpening } from '../dom/opening.ts';

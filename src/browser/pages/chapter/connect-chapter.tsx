@@ -1,4 +1,4 @@
-/** Connects a chapter's card, picture, log and buttons. The build has drawn them all (components/chapter). */
+/** Connects a chapter's card, picture, log and buttons. The build has drawn them all (components/ChapterCard.astro). */
 import { batch, computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import type { ChapterFile, ClusterChapter } from '../../../explain/chapters/chapters.ts';

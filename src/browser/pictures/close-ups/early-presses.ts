@@ -1,6 +1,6 @@
 /**
  * Replays the presses on controls that happened before the picture's code loaded.
- * components/EarlyPresses.astro records them.
+ * components/step/EarlyPresses.astro records them.
  */
 import type { Clock } from '../clock/clock.ts';
 

@@ -2,7 +2,7 @@
 import type { Program } from '../../../runtime/protocol.ts';
 import type { PictureFocus } from '../change/later-steps/difference.ts';
 
-/** The key in sessionStorage. The inline script of components/EarlierEdit.astro reads it, too. */
+/** The key in sessionStorage. The inline script of components/step/EarlierEdit.astro reads it, too. */
 export const REMEMBERED_EDIT_KEY = 'one-pod.edit';
 
 export interface RememberedStep extends PictureFocus {

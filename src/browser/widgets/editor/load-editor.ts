@@ -54,7 +54,7 @@ declare global {
   }
 }
 
-/** Imports Monaco's separate bundle, which src/build/bundles/build-monaco.ts builds. */
+/** Imports Monaco's separate bundle, which src/generator/bundles/build-monaco.ts builds. */
 async function importMonacoBundle(): Promise<typeof import('./monaco-parts.ts')> {
   const address = import.meta.env.DEV ? './monaco-parts.ts' : '../editor/monaco.js';
   const { href } = new URL(address, import.meta.url);

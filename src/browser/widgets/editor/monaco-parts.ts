@@ -1,10 +1,10 @@
-/** The entry of Monaco's own bundle (src/build/bundles/build-monaco.ts). Each part brings its style sheets. */
+/** The entry of Monaco's own bundle (src/generator/bundles/build-monaco.ts). Each part brings its style sheets. */
 import './monaco-cancellations.ts';
 import type { Files } from '../../../runtime/card-text.ts';
 import { fetchJson } from '../../base/dom/fetch-json.ts';
 import type { DiffModule, EditorModule } from './editor.ts';
 
-/** The URL of the engine's type declarations, which src/build/integrations/programs.ts generates. */
+/** The URL of the engine's type declarations, which src/generator/integrations/programs.ts generates. */
 const TYPES = import.meta.env.DEV ? '/editor/engine-types.json' : '../editor/engine-types.json';
 
 let editor: Promise<EditorModule> | undefined;

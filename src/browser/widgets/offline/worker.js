@@ -6,7 +6,7 @@
  * version, so the names in the cache and the messages have to stay as they are.
  */
 
-/** Each file's path and hash, from the build (src/build/integrations/offline.ts). A page contains its own hash, in a `<meta>`. */
+/** Each file's path and hash, from the build (src/generator/integrations/offline.ts). A page contains its own hash, in a `<meta>`. */
 const files = __FILES__;
 /** The page that stands in for pages that aren't saved, with its scripts and style sheets. */
 const fallbackFiles = __FALLBACK_FILES__;

@@ -1,6 +1,6 @@
 /**
  * The entry of check-release.js, which offers a reload if the server has another release of the open page.
- * Pages of earlier releases load it too (components/ReleaseCheck.astro), so its URL must not change, and it can't
+ * Pages of earlier releases load it too (components/frame/ReleaseCheck.astro), so its URL must not change, and it can't
  * rely on the page's scripts or style sheets.
  */
 const BANNER_ID = 'book-updated';

@@ -13,8 +13,6 @@ import { shareCardLink } from '../../../../src/browser/widgets/cell/card-link.ts
 import { shareCard } from '../../../../src/browser/widgets/cell/share-card.ts';
 import { type CellSource, suggestedText } from '../../../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../../../src/browser/widgets/permalink/link.ts';
-import { readCard } from '../../../../src/build/book/card-files.ts';
-import { startersOf } from '../../../../src/build/book/starters.ts';
 import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
 import {
   type FileToConfirm,
@@ -26,6 +24,8 @@ import { MysteryEditor } from '../../../../src/extras/mysteries/page/own-mystery
 import { defaultSetup } from '../../../../src/extras/rehearsal/core/report.ts';
 import { rehearsalExamples } from '../../../../src/extras/rehearsal/page/examples.ts';
 import { decodeRehearsalLink, shareRehearsal } from '../../../../src/extras/rehearsal/page/link.ts';
+import { readCard } from '../../../../src/generator/programs/card-files.ts';
+import { startersOf } from '../../../../src/generator/programs/starters.ts';
 import { fileIn, splitFiles, withFile } from '../../../../src/runtime/card-text.ts';
 import { fewThenSlow, scaleForSoak } from '../../../soak.ts';
 

@@ -4,8 +4,8 @@ import { withoutBusyDay } from '../../../../src/browser/pages/workbench/files/on
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { owningCardOf } from '../../../../src/browser/state/saved-work/owning-card.ts';
 import { readWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { lessonKey, type Workbench, workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { runText } from '../../../content/run-cell.ts';
 import { closeUpOf, recordedProgram, releases } from '../../../released/recordings.ts';

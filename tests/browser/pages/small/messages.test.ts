@@ -7,8 +7,8 @@ import {
 } from '../../../../src/browser/pages/small/messages.ts';
 import { buildNginxProgram } from '../../../../src/browser/pages/small/programs.ts';
 import { readLogOrError } from '../../../../src/browser/pages/small/run-in-background.ts';
-import { runAtBuild } from '../../../../src/build/prerender/prerender.ts';
 import type { StoreLog } from '../../../../src/compact/driver/store-log.ts';
+import { runAtBuild } from '../../../../src/generator/programs/prerender.ts';
 
 async function runNginx(text: string) {
   const program = buildNginxProgram(text);

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { configurationOf } from '../../../../src/browser/pages/workbench/files/download-configuration.ts';
 import { withProfile } from '../../../../src/browser/pages/workbench/profiles.ts';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { buildSchedulerConfiguration } from '../../../../src/cli/extender/configuration.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 
 test('the chosen profile is included in the download and in the extender’s scheduler configuration', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { collectRuleFiles } from '../../../../src/browser/pages/workbench/files/rule-files.ts';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { parseCard } from '../../../../src/runtime/parse-card.ts';
 import { podOn, startListWatchServer } from '../../../cli/list-watch-server.ts';

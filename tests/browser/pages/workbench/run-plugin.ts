@@ -3,7 +3,7 @@ import {
   buildExtenderAdvice,
   type ExtenderAdvice,
 } from '../../../../src/browser/pages/workbench/extender/advice.ts';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { runText } from '../../../content/run-cell.ts';
 

@@ -7,7 +7,7 @@ import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/wo
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
 import { Extensions } from '../../../../src/browser/widgets/cell/extensions.ts';
 import { Notices } from '../../../../src/browser/widgets/cell/notices.tsx';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 
 const POLICY = 'kind: MutatingAdmissionPolicy';

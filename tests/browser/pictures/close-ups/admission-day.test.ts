@@ -12,9 +12,9 @@ import { day, twoPods } from '../../../../src/browser/pictures/close-ups/steps/v
 import { closeUp as step9 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
-import { startersOf } from '../../../../src/build/book/starters.ts';
 import { buildPolicyFile } from '../../../../src/explain/admission/policy-file.ts';
 import { readAdmissions } from '../../../../src/explain/questions/admission.ts';
+import { startersOf } from '../../../../src/generator/programs/starters.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';
 import { draw, play, programOf, runText } from './play.ts';

@@ -14,7 +14,7 @@ import {
 } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
 import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
-import { workbenchSolutions } from '../../../../src/build/book/goal-solutions.ts';
+import { workbenchSolutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { fileOf, pod, policy, rule, runTrial } from '../../../engine/workbench/trial/trial.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { describeEditResult } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { runText as runProgram } from '../../../content/run-cell.ts';
 import { type DrawnCloseUp, draw, play, programOf, runText } from './play.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import type { AccessCheck } from '../../../../src/browser/pictures/close-ups/steps/authorization/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/authorization.tsx';
-import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 const janesPod = { creator: 'jane', usesSecret: true, question: 'get secret db --as jane' };

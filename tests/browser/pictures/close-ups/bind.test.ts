@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/bind.tsx';
-import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { type DrawnCloseUp, draw, play, runWith } from './play.ts';
 
 /**

@@ -4,8 +4,8 @@ import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import { withMarkedNames } from '../../../../src/browser/pictures/close-ups/caption-names.tsx';
 import { Name } from '../../../../src/browser/pictures/close-ups/kit/text.tsx';
-import { editHtml } from '../../../../src/build/book/parsed-html.ts';
-import { markUntranslatedNames } from '../../../../src/build/book/untranslated.ts';
+import { editHtml } from '../../../../src/generator/html/parsed-html.ts';
+import { markUntranslatedNames } from '../../../../src/generator/html/untranslated.ts';
 
 const name = (children: string) => h(Name, { tone: 'good', children });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/deleting/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/deleting.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/deleting.tsx';
-import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
 const savingHandler = 'sleep 10; exit 0';

@@ -17,7 +17,7 @@ import {
   type Settings,
   withSettings,
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { isYaml, joinFiles, splitFiles } from '../../../../src/runtime/card-text.ts';
 import { scaleForSoak } from '../../../soak.ts';
 import { controlValues } from './control-values.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/etcd-and-raft.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/etcd-and-raft.tsx';
-import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runText, runWith } from './play.ts';
 
 const two = ['etcd-3', 'etcd-2'];

@@ -10,7 +10,7 @@ import {
   type Solution,
   solutions,
   workbenchSolutions,
-} from '../../../../src/build/book/goal-solutions.ts';
+} from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { isQuickStep, slowUnless } from '../../../soak.ts';
 import { play } from './play.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { failedRequestCount } from '../../../../src/browser/pictures/close-ups/steps/first-request/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/first-request.tsx';
-import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
 test('the default run has the address and request counts that the step’s text quotes', async () => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/logs-and-exec.tsx';
-import type { Solution } from '../../../../src/build/book/goal-solutions.ts';
+import type { Solution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { play, programOf } from './play.ts';
 
 const edit =

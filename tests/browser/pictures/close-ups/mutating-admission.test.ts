@@ -4,7 +4,7 @@ import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-u
 import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/facts.ts';
 import { closeUp as withTable } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/mutating-admission.tsx';
-import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runWith } from './play.ts';
 
 /** The close-up of step 7, typed for runs with one Pod. These tests never draw its table of requests. */

@@ -16,7 +16,7 @@ import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
 import { OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import { describeStaleRun } from '../../../../src/browser/widgets/cell/explain.ts';
 import { watchForBlockedGoal } from '../../../../src/browser/widgets/close-up/blocked-goal.ts';
-import { solutions } from '../../../../src/build/book/goal-solutions.ts';
+import { solutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-text.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { programOf, runText } from './play.ts';

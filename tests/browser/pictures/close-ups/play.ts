@@ -8,9 +8,9 @@ import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-u
 import { Frame } from '../../../../src/browser/pictures/close-ups/frame.tsx';
 import { buildScene, type Scene, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { hasEditedCode, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
-import type { Solution } from '../../../../src/build/book/goal-solutions.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
+import type { Solution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { runText as runProgram } from '../../../content/run-cell.ts';
 
 export const programOf = ({ program }: Pick<CloseUp, 'program'>): string => readCardText(program);

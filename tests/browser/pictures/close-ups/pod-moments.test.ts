@@ -8,12 +8,12 @@ import { buildScene, stopsOf } from '../../../../src/browser/pictures/close-ups/
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { parseTerminalCommand } from '../../../../src/browser/state/terminal/command-lines.ts';
 import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
-import { readCard } from '../../../../src/build/book/card-files.ts';
-import { withEdits } from '../../../../src/build/book/mdx-cells.ts';
-import { bookSteps } from '../../../../src/build/book/steps.ts';
-import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
-import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
 import { readPodDocument } from '../../../../src/explain/questions/pod-document.ts';
+import { withEdits } from '../../../../src/generator/content/mdx/mdx-cells.ts';
+import { bookSteps } from '../../../../src/generator/content/steps.ts';
+import { whatIfsIn } from '../../../../src/generator/content/what-ifs.ts';
+import { readCard } from '../../../../src/generator/programs/card-files.ts';
+import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { runText } from '../../../content/run-cell.ts';
 import { suggestedEditsOf, type TextEdit } from '../../state/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';

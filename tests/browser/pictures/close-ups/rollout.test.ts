@@ -4,7 +4,7 @@ import { readSettings, withSettings } from '../../../../src/browser/pictures/clo
 import { BELT_Y } from '../../../../src/browser/pictures/close-ups/steps/rollout/column.tsx';
 import { countLostRequests, gapsOf } from '../../../../src/browser/pictures/close-ups/steps/rollout/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/rollout.tsx';
-import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 test.each([{}, { hasProbe: true }])('with %j, only the old Pod loses requests', async (settings) => {

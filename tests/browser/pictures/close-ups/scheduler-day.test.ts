@@ -20,11 +20,11 @@ import { BOOK_DIGEST } from '../../../../src/browser/pictures/close-ups/steps/sc
 import { closeUp as lesson } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/workbench/filter.tsx';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
-import { codeSolution, withPlugin } from '../../../../src/build/book/goal-solutions.ts';
-import { filterAnswers, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
-import { startersOf } from '../../../../src/build/book/starters.ts';
 import { readComparison } from '../../../../src/explain/questions/comparison.ts';
 import { readCycles } from '../../../../src/explain/questions/scheduling.ts';
+import { codeSolution, withPlugin } from '../../../../src/generator/content/workshop/goal-solutions.ts';
+import { filterAnswers, scoreAnswers } from '../../../../src/generator/content/workshop/scheduler-answers.ts';
+import { startersOf } from '../../../../src/generator/programs/starters.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { cloudExport } from '../../../engine/workbench/comparison/clusters.ts';
 import { fewUnlessSoak, isSoak } from '../../../soak.ts';

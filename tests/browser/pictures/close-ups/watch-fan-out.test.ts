@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Settings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
-import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { play } from './play.ts';
 
 /**

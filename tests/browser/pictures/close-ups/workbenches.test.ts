@@ -7,9 +7,9 @@ import {
   addFunctionToPlugin,
   findUnlistedFunction,
 } from '../../../../src/browser/widgets/close-up/unlisted-functions.ts';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { workbenchSolutions } from '../../../../src/build/book/goal-solutions.ts';
 import { workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
+import { workbenchSolutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
 import { withClusterInView } from '../../../../src/workshop/participant/contest.ts';
 import { runText } from '../../../content/run-cell.ts';

@@ -10,15 +10,15 @@ import { buildFocusedScene } from '../../../../src/browser/pictures/close-ups/fo
 import { buildScene, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { Drawing } from '../../../../src/browser/pictures/close-ups/stage.tsx';
 import { EditFollower, type FollowedEdit } from '../../../../src/browser/state/run/edit-follower.ts';
-import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { cellsIn, withEdits } from '../../../../src/build/book/mdx-cells.ts';
-import { type BookStep, bookSteps } from '../../../../src/build/book/steps.ts';
-import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
 import {
   type ContinueUntil,
   showOutcome,
 } from '../../../../src/explain/admission/startup/continue-cluster.ts';
 import type { ProgramUsage } from '../../../../src/explain/admission/startup/observe.ts';
+import { cellsIn, withEdits } from '../../../../src/generator/content/mdx/mdx-cells.ts';
+import { type BookStep, bookSteps } from '../../../../src/generator/content/steps.ts';
+import { readCardText } from '../../../../src/generator/programs/card-files.ts';
+import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { programOfText } from '../../../../src/runtime/card-text.ts';
 import { CHUNK_LOADER } from '../../../../src/runtime/sandbox/messages.ts';
 import { type DrawnCloseUp, draw, runText } from '../../pictures/close-ups/play.ts';

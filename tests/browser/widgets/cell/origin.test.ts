@@ -17,7 +17,7 @@ import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { runtimeChoiceFor } from '../../../../src/browser/widgets/cell/node/card-runtime.ts';
 import { resetActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
 import type { CellSource } from '../../../../src/browser/widgets/cell/source.ts';
-import { readCard } from '../../../../src/build/book/card-files.ts';
+import { readCard } from '../../../../src/generator/programs/card-files.ts';
 import { joinFiles, withFile } from '../../../../src/runtime/card-text.ts';
 
 const textBy = (who: string): string => joinFiles({ first: `${who}();`, others: { 'more.ts': `// ${who}` } });

@@ -13,7 +13,7 @@ import { settings } from '../../../../src/browser/pictures/close-ups/steps/score
 import { zipProgram } from '../../../../src/browser/widgets/cell/download-program.ts';
 import { withDroppedCode } from '../../../../src/browser/widgets/cell/dropped-code.ts';
 import { buildCardProgram, shownTabs } from '../../../../src/browser/widgets/cell/source.ts';
-import { readCard } from '../../../../src/build/book/card-files.ts';
+import { readCard } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, splitFiles, withFile } from '../../../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';
 

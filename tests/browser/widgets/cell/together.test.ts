@@ -15,10 +15,10 @@ import {
   untickAll,
   untickRule,
 } from '../../../../src/browser/widgets/cell/together/tick-rule.ts';
-import { readCard, readCardText } from '../../../../src/build/book/card-files.ts';
 import { readCalls } from '../../../../src/explain/questions/calls.ts';
 import { otherRulesOf, type StepRule, stepRules, tickedRulesOf } from '../../../../src/explain/step-rules.ts';
 import { type Workbench, workbenchAfter, workbenchKey } from '../../../../src/explain/workbenches.ts';
+import { readCard, readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { runText } from '../../../content/run-cell.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';

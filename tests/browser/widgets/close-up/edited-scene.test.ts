@@ -10,7 +10,7 @@ import type { FollowedEdit } from '../../../../src/browser/state/run/edit-follow
 import type { PodMoment } from '../../../../src/browser/state/run/run.ts';
 import { buildEditedScene } from '../../../../src/browser/widgets/close-up/follow/edited-scene.ts';
 import { summarizeEffects } from '../../../../src/browser/widgets/close-up/follow/remember.ts';
-import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
+import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { followEdit, inWebhook, stepAt, suggestedEditsOf } from '../../state/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 

@@ -7,7 +7,7 @@ import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/bo
 import { shareMoment } from '../../../../src/browser/widgets/close-up/share-moment.ts';
 import { shareOutcome } from '../../../../src/browser/widgets/close-up/share-outcome.ts';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
-import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
+import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { editCard, stepAt, type TextEdit } from '../../state/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 

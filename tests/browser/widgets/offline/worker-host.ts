@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { runInNewContext } from 'node:vm';
-import { writeWorker } from '../../../../src/build/integrations/offline.ts';
+import { writeWorker } from '../../../../src/generator/integrations/offline.ts';
 import { writeReleasedWorker } from './write-released-worker.ts';
 
 /** A fake server, which returns the response for a file, or `undefined` for a network failure. */

@@ -16,11 +16,11 @@ import {
   type ValidatingHook,
 } from '#engine';
 import { sourceOf } from '../../../../src/browser/widgets/player/source-of.ts';
-import { findEmitCalls } from '../../../../src/build/bundles/emit-calls.ts';
 import { controlEtcd } from '../../../../src/engine/cluster/etcd-members.ts';
 import { Etcd } from '../../../../src/engine/etcd/etcd.ts';
 import { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { Trace } from '../../../../src/engine/trace/trace.ts';
+import { findEmitCalls } from '../../../../src/generator/bundles/emit-calls.ts';
 import { withServer } from '../../../engine/local-server.ts';
 
 const engine = resolve('src/engine');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { normalizedName } from '../../../../src/browser/widgets/search/ranking.ts';
-import { glossary } from '../../../../src/build/book/glossary.ts';
-import { bookSteps } from '../../../../src/build/book/steps.ts';
+import { glossary } from '../../../../src/generator/content/glossary.ts';
+import { bookSteps } from '../../../../src/generator/content/steps.ts';
 
 test.each([
   ['requests vs. limits', 'What’s the difference between a limit and a request?'],

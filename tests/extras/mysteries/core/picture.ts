@@ -1,11 +1,11 @@
 /** Draws the picture (close-up) that explains a mystery's cause, as the solution page does. */
 
 import { loadCloseUp } from '../../../../src/browser/pictures/close-ups/load-close-up.ts';
-import { stepNumbered } from '../../../../src/build/book/steps.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
 import { startMystery } from '../../../../src/extras/mysteries/core/run.ts';
 import type { MysteryVariant } from '../../../../src/extras/mysteries/core/variant.ts';
 import { findFailedScene, variantShowingCause } from '../../../../src/extras/mysteries/page/failed-scene.ts';
+import { stepNumbered } from '../../../../src/generator/content/steps.ts';
 import { type DrawnCloseUp, draw } from '../../../browser/pictures/close-ups/play.ts';
 
 /**

@@ -3,8 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Facts, statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
-import { bookMystery } from '../../../../src/build/book/mysteries.ts';
-import { symptomStages } from '../../../../src/build/book/symptoms.ts';
 import { Cluster } from '../../../../src/engine/index.ts';
 import { MYSTERY_BYTES_MAX } from '../../../../src/extras/mysteries/core/limits.ts';
 import { parseMystery } from '../../../../src/extras/mysteries/core/parse.ts';
@@ -16,6 +14,8 @@ import {
   parseMysteryHash,
   unpackFile,
 } from '../../../../src/extras/mysteries/page/address.ts';
+import { bookMystery } from '../../../../src/generator/content/mysteries.ts';
+import { symptomStages } from '../../../../src/generator/content/symptoms.ts';
 import { deflated } from '../../../browser/widgets/permalink/deflated.ts';
 import { drawCause } from '../core/picture.ts';
 

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
-import { bundleScript } from '../../../../src/build/bundles/build-engine.ts';
+import { bundleScript } from '../../../../src/generator/bundles/build-engine.ts';
 import { type Bridge, type BrokenFeature, createBridge } from './bridge.ts';
 
 export interface TestServer {

@@ -1,7 +1,0 @@
-/**
- * The scenes, steps, questions and tasks that an agenda can refer to, for the presenter, the projector and
- * the class server.
- */
-import { bookCatalog } from '../../book/catalog.ts';
-
-export const GET = async (): Promise<Response> => Response.json(await bookCatalog());

@@ -1,6 +1,0 @@
-/** Each glossary definition as HTML, by ID, for the popups on terms in the text. */
-import { glossary } from '../book/glossary.ts';
-import { backticksToHtml } from '../book/hints.ts';
-
-export const GET = () =>
-  Response.json(Object.fromEntries(glossary().map(({ id, text }) => [id, backticksToHtml(text)])));

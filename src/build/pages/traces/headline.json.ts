@@ -1,6 +1,0 @@
-/** The headline run, which a chapter's map shows before anything has run in the page. */
-import type { APIRoute } from 'astro';
-import { HEADLINE_PROGRAM } from '../../book/headline.ts';
-import { prerender } from '../../prerender/prerender.ts';
-
-export const GET: APIRoute = async () => Response.json((await prerender(HEADLINE_PROGRAM)).trace);

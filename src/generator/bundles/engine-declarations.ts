@@ -1,0 +1,40 @@
+/** The engine's public types as declaration files, for the editor's hover, completion and errors. */
+import { join, posix, resolve } from 'node:path';
+import { isolatedDeclarationSync } from 'rolldown/experimental';
+import { relativeImports, withImportPaths } from '../../runtime/scan-code.ts';
+import { readText } from '../content/read-text.ts';
+
+const engine = resolve(import.meta.dirname, '../../engine');
+
+/**
+ * Returns the text of `index.d.ts` and of the declaration files that it imports, by path relative to
+ * src/engine. The editor doesn't need the other files, and the plugins' inferred types alone would be
+ * megabytes.
+ */
+export function buildEngineDeclarations(): Record<string, string> {
+  const files: Record<string, string> = {};
+  const add = (path: string): void => {
+    const name = path.replace(/\.ts$/, '.d.ts');
+    if (name in files) return;
+    const text = declarationsOf(path);
+    files[name] = withImportPaths(text, (from) => from.replace(/\.ts$/, '.js'));
+    for (const { path: from } of relativeImports(text)) add(posix.join(path, '..', from));
+  };
+  add('index.ts');
+  return files;
+}
+
+/**
+ * Generates one file's declarations with Rolldown, which is 100 times as fast as TypeScript. Throws if an
+ * export lacks an explicit type.
+ */
+function declarationsOf(path: string): string {
+  const text = readText(join(engine, path));
+  const { code, errors } = isolatedDeclarationSync(path, text, { stripInternal: true });
+  const messages = errors.map(({ labels, message }) => {
+    const line = text.slice(0, labels[0]?.start ?? 0).split('\n').length;
+    return `src/engine/${path}:${line}: write this type, which the editor needs. ${message}`;
+  });
+  if (messages.length > 0) throw new Error(messages.join('\n'));
+  return code;
+}

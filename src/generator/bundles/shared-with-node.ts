@@ -1,0 +1,26 @@
+/**
+ * Keeps the engine and the runner of programs out of the bundle that renders the pages. Node.js loads them
+ * directly, so Vite skips over a thousand modules, and the pages share the integrations' threads and results.
+ */
+import { dirname, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Plugin } from 'vite';
+
+const root = resolve(import.meta.dirname, '../../..');
+const sharedPaths = ['src/engine/', 'src/generator/programs/prerender.ts'].map((path) => join(root, path));
+
+export const sharedWithNode: Plugin = {
+  name: 'one-pod:shared-with-node',
+  apply: 'build',
+  enforce: 'pre',
+  applyToEnvironment: ({ name }) => name === 'prerender',
+  resolveId: {
+    filter: { id: /^#engine$|\/engine\/.*\.ts$|\/prerender\.ts$/ },
+    handler(specifier, importer = root) {
+      const file =
+        specifier === '#engine' ? join(root, 'src/engine/index.ts') : resolve(dirname(importer), specifier);
+      const isShared = sharedPaths.some((path) => file.startsWith(path));
+      return isShared ? { id: pathToFileURL(file).href, external: true } : undefined;
+    },
+  },
+};

@@ -1,0 +1,167 @@
+/**
+ * Looks up and verifies the evidence for the book's claims. `<Claim id="one-request">` in steps/post.mdx
+ * refers to an entry in content/ledger/post.yaml. The build fails if a cited recording or output is missing,
+ * or lacks the expected text.
+ */
+
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { z } from 'astro/zod';
+import { parse } from 'yaml';
+import { textOf } from '../../../compact/driver/store-log.ts';
+import { CHAPTERS_KEY, chapterOfFile } from '../../../explain/chapters/chapters.ts';
+import { fileOfCell } from '../../programs/card-files.ts';
+import { prerenderChapter } from '../../programs/chapter-card.ts';
+import { runAtBuild } from '../../programs/prerender.ts';
+import { cacheUntilFilesChange } from '../../until-files-change.ts';
+import { releases, type UpstreamProject, upstreamUrl } from '../links.ts';
+import { readText } from '../read-text.ts';
+import { programOfWhatIf } from '../what-ifs.ts';
+import { claimOf, factOf } from './ledger.ts';
+import { formatRecordingExcerpt } from './recording-excerpt.ts';
+import { findInRecording, toSearchableText } from './recording-lookup.ts';
+
+const texts = z.union([z.string(), z.number(), z.array(z.union([z.string(), z.number()]))]);
+
+const evidence = z.union([
+  /**
+   * A part of a recording. `at` is an entry's ID, a list of IDs, or a path. `holds` is text that it must
+   * contain.
+   */
+  z.strictObject({
+    recording: z.string(),
+    at: z.union([z.string(), z.array(z.string()).min(1)]).optional(),
+    holds: texts.optional(),
+  }),
+  /** A function in the upstream source. */
+  z.strictObject({
+    source: z.string().regex(/\.(?:go|c|h|proto|json|yaml)$/),
+    function: z.string().min(1),
+    project: z.enum(Object.keys(releases) as [UpstreamProject, ...UpstreamProject[]]).optional(),
+  }),
+  /**
+   * A cell whose output must contain `holds`. `whatIf` is the label of a `<WhatIf>` button to press first.
+   */
+  z.strictObject({
+    cell: z.string(),
+    whatIf: z.string().optional(),
+    holds: texts,
+  }),
+  /** Another claim, such as `post/one-request`, whose evidence counts here too. */
+  z.strictObject({ claim: z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/) }),
+  /** An entry in the recordings' claims.json, which lists its own evidence. */
+  z.strictObject({ ledger: z.string().regex(/^[cm]\d+$/) }),
+]);
+
+const sectionLedger = z.strictObject({
+  claims: z.record(z.string().regex(/^[a-z0-9-]+$/), z.array(evidence).min(1)).default({}),
+  /** The opening words of sentences that need no evidence, grouped by the reason. */
+  waived: z
+    .partialRecord(z.enum(['comparison', 'direction', 'guess', 'said again']), z.array(z.string()))
+    .default({}),
+});
+
+export type LedgerEvidence = z.infer<typeof evidence>;
+export type SectionLedger = z.infer<typeof sectionLedger>;
+
+/**
+ * A piece of evidence, ready for display: introductory words, the source's name, and its URL if it's public.
+ */
+export interface ResolvedEvidence {
+  readonly words: string;
+  readonly name: string;
+  readonly href?: string;
+  /** An excerpt of the cited recording. */
+  readonly text?: string;
+}
+
+const folder = 'content/ledger';
+
+export const ledgerFiles = (): string[] =>
+  readdirSync(folder).flatMap((name) => (name.endsWith('.yaml') ? [join(folder, name)] : []));
+
+/**
+ * Reads the ledger of a section, such as `post`. Returns an empty one if there's no file, and throws if it's
+ * invalid.
+ */
+export const ledgerOf = cacheUntilFilesChange((section: string): SectionLedger => {
+  const file = join(folder, `${section}.yaml`);
+  if (!existsSync(file)) return { claims: {}, waived: {} };
+  const { success, data, error } = sectionLedger.safeParse(parse(readText(file)) ?? {});
+  if (success) return data;
+  throw new Error(`${file}: ${z.prettifyError(error)}`);
+});
+
+/** Looks up and verifies all evidence for a claim, such as `post/one-request`. Throws if any is missing. */
+export async function resolveEvidence(id: string): Promise<ResolvedEvidence[]> {
+  const [section = '', name = ''] = id.split('/');
+  const file = join(folder, `${section}.yaml`);
+  const pieces = ledgerOf(section).claims[name];
+  if (!pieces) throw new Error(`${file} has no claim '${name}'; write it there, with its evidence`);
+  const lists = await Promise.all(
+    pieces.map(async (piece) => {
+      try {
+        return 'claim' in piece ? await resolveEvidence(piece.claim) : [await resolvePiece(piece)];
+      } catch (error) {
+        throw new Error(`${file}, ${name}: ${error instanceof Error ? error.message : error}`);
+      }
+    }),
+  );
+  return lists.flat();
+}
+
+async function resolvePiece(piece: Exclude<LedgerEvidence, { claim: string }>): Promise<ResolvedEvidence> {
+  if ('source' in piece) {
+    const { source, project = 'kubernetes' } = piece;
+    return {
+      words: `${piece.function} in`,
+      name: source.replace(/^staging\/src\/k8s\.io\//, ''),
+      href: upstreamUrl(project, source),
+    };
+  }
+  if ('ledger' in piece) {
+    const statement = piece.ledger.startsWith('c') ? claimOf(piece.ledger).really : factOf(piece.ledger).fact;
+    return { words: statement, name: `claims.json, ${piece.ledger}` };
+  }
+  if ('cell' in piece && dirname(piece.cell) === dirname(CHAPTERS_KEY)) {
+    const { log } = await prerenderChapter(chapterOfFile(basename(piece.cell)));
+    assertContains(textOf(log), piece.holds, `what ${piece.cell} shows`);
+    return { words: 'shown by', name: piece.cell };
+  }
+  if ('cell' in piece) {
+    const text = piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
+    const { outputs } = await runAtBuild(join('content/cells', fileOfCell(piece.cell)), { text });
+    assertContains(toSearchableText(outputs), piece.holds, `what ${piece.cell} shows`);
+    return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };
+  }
+  const places = [piece.at ?? []].flat();
+  if (piece.holds === undefined && places.length < 2)
+    throw new Error(
+      `say what ${piece.recording} holds (holds: …), or name several entries whose order matters`,
+    );
+  const value = findInRecording(piece.recording, places);
+  assertContains(toSearchableText(value), piece.holds ?? [], [piece.recording, ...places].join(', '));
+  const holds = [piece.holds ?? []].flat().map(String);
+  const texts = (places.length > 0 ? (value as unknown[]) : [value]).map((each) =>
+    formatRecordingExcerpt(each, holds),
+  );
+  return {
+    words: 'recording',
+    name: [piece.recording, ...places].join(', '),
+    text: texts.join('\n\n'),
+  };
+}
+
+/**
+ * Throws unless `text` contains every string in `holds`. Matches whole words, so `15` doesn't contain `5`.
+ */
+function assertContains(text: string, holds: z.infer<typeof texts>, place: string): void {
+  for (const wanted of [holds].flat().map(String)) {
+    const escaped = wanted.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+    if (
+      !new RegExp(`(?<!\\w)${escaped}(?!\\w)`).test(text) &&
+      !(/^\W|\W$/.test(wanted) && text.includes(wanted))
+    )
+      throw new Error(`${place} does not hold ${JSON.stringify(wanted)}`);
+  }
+}

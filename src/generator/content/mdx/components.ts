@@ -1,0 +1,67 @@
+/** The components that the book's MDX may use without importing them. */
+
+import AddFile from '../../../../components/AddFile.astro';
+import Belief from '../../../../components/Belief.astro';
+import BookLink from '../../../../components/BookLink.astro';
+import Cell from '../../../../components/Cell.astro';
+import ChapterCard from '../../../../components/ChapterCard.astro';
+import Claim from '../../../../components/Claim.astro';
+import CrashButton from '../../../../components/CrashButton.astro';
+import Cue from '../../../../components/Cue.astro';
+import Ending from '../../../../components/Ending.astro';
+import EngineSource from '../../../../components/EngineSource.astro';
+import Exercise from '../../../../components/Exercise.astro';
+import IfWebContainers from '../../../../components/IfWebContainers.astro';
+import Managed from '../../../../components/Managed.astro';
+import Moment from '../../../../components/Moment.astro';
+import More from '../../../../components/More.astro';
+import MoreGroup from '../../../../components/MoreGroup.astro';
+import Mystery from '../../../../components/Mystery.astro';
+import OnePodCommand from '../../../../components/OnePodCommand.astro';
+import Region from '../../../../components/Region.astro';
+import RunOnOnePage from '../../../../components/RunOnOnePage.astro';
+import SmallDownload from '../../../../components/SmallDownload.astro';
+import SmallFile from '../../../../components/SmallFile.astro';
+import SmallPages from '../../../../components/SmallPages.astro';
+import SmallRun from '../../../../components/SmallRun.astro';
+import Sources from '../../../../components/Sources.astro';
+import CloseUp from '../../../../components/StillPlace.astro';
+import ToWorkbench from '../../../../components/ToWorkbench.astro';
+import TrueOrFalse from '../../../../components/TrueOrFalse.astro';
+import Upstream from '../../../../components/Upstream.astro';
+import WhatIf from '../../../../components/WhatIf.astro';
+import WhereTheTimeGoes from '../../../../components/WhereTheTimeGoes.astro';
+
+export const components = {
+  a: BookLink,
+  AddFile,
+  Belief,
+  Cell,
+  ChapterCard,
+  Claim,
+  CloseUp,
+  CrashButton,
+  Cue,
+  Ending,
+  EngineSource,
+  Exercise,
+  OnePodCommand,
+  IfWebContainers,
+  Managed,
+  Moment,
+  More,
+  MoreGroup,
+  Mystery,
+  Region,
+  RunOnOnePage,
+  SmallDownload,
+  SmallFile,
+  SmallPages,
+  SmallRun,
+  Sources,
+  ToWorkbench,
+  TrueOrFalse,
+  Upstream,
+  WhatIf,
+  WhereTheTimeGoes,
+};

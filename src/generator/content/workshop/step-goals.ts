@@ -1,0 +1,78 @@
+/** Each step's goals with their answers, for the class view and the solutions page. */
+import { basename } from 'node:path';
+import { loadCloseUp, loadCloseUpOf } from '../../../browser/pictures/close-ups/load-close-up.ts';
+import { type Settings, withSettings } from '../../../browser/pictures/close-ups/settings.ts';
+import { goalKey } from '../../../explain/progress-keys.ts';
+import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
+import { isRule, isYaml, programOfText } from '../../../runtime/card-text.ts';
+import type { AnswerFile } from '../../../workshop/agenda/catalog.ts';
+import { readCardText } from '../../programs/card-files.ts';
+import { buildAnswerFile, OMISSION } from './answer-file.ts';
+import { type Solution, solutions, workbenchSolutions } from './goal-solutions.ts';
+
+export interface StepGoal {
+  /** The key under which the reader's progress is saved. */
+  readonly key: string;
+  /** The program that the reader changes to reach the goal, such as `steps/score.ts`. */
+  readonly program: string;
+  readonly text: string;
+  /** A hint about where to start. */
+  readonly idea: string | undefined;
+  /** The parts of the card's files that the answer changes. */
+  readonly changes: readonly AnswerFile[];
+}
+
+/** Returns a step's goals, followed by its workbench's. `step` is a name, such as `score`. */
+export async function goalsOf(step: string): Promise<StepGoal[]> {
+  const lesson = `steps/${step}.ts`;
+  const workbench = workbenchAfter(lesson);
+  return [
+    ...(await goalsIn(step, lesson, solutions[step])),
+    ...(workbench ? await goalsIn(step, workbenchKey(workbench), workbenchSolutions[workbench.name]) : []),
+  ];
+}
+
+async function goalsIn(
+  step: string,
+  program: string,
+  answers: readonly (Solution | undefined)[] = [],
+): Promise<StepGoal[]> {
+  const closeUp = await loadCloseUpOf(program);
+  if (!closeUp) return [];
+  const { settings, goals } = closeUp;
+  const original = readCardText(program);
+  const before = programOfText(original, basename(program)).files;
+  return goals.map(({ text, idea, number }, index) => {
+    const solution = answers[index] ?? {};
+    const solved =
+      typeof solution === 'function'
+        ? solution(original, settings)
+        : withSettings(original, solution, settings);
+    const changes = Object.entries(programOfText(solved, basename(program)).files)
+      .filter(([file, code]) => code !== before[file])
+      .map(([file, code]) => {
+        const shown = isYaml(file) || isRule(file) ? code : changedParagraphs(before[file] ?? '', code);
+        return buildAnswerFile(file, shown, before[file]);
+      });
+    return { key: goalKey(step, number ?? index + 1), program, text, idea, changes };
+  });
+}
+
+/** For each goal of a step's lesson, the settings that reach it, or null if it takes code. */
+export async function lessonAnswersOf(step: string): Promise<(Settings | null)[]> {
+  const goals = (await loadCloseUp(step))?.goals ?? [];
+  return goals.map((_, index) => {
+    const solution = solutions[step]?.[index];
+    return typeof solution === 'object' ? solution : null;
+  });
+}
+
+/**
+ * Returns the top-level blocks of code that changed. If a block was removed, returns the whole program
+ * instead.
+ */
+function changedParagraphs(original: string, changed: string): string {
+  const [before = [], after = []] = [original, changed].map((text) => text.split(/\n\n(?=\S)/));
+  if (after.length < before.length) return changed;
+  return after.filter((paragraph) => !before.includes(paragraph)).join(`\n\n${OMISSION}\n\n`);
+}

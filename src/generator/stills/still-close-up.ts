@@ -1,0 +1,121 @@
+/**
+ * Runs a step's program and renders its close-up at build time. Also precomputes the scenes of its `<WhatIf>`
+ * buttons.
+ */
+
+import { join } from 'node:path';
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { bookRunName } from '../../browser/base/words/run-names.ts';
+import { createClock } from '../../browser/pictures/clock/clock.ts';
+import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
+import { Controls, Frame } from '../../browser/pictures/close-ups/frame.tsx';
+import { readEndMoment, readPodMoments } from '../../browser/pictures/close-ups/pod-moments.ts';
+import { buildScene, type Scene, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
+import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
+import { buildEmbedProgram, type EmbedVersion } from '../../browser/pictures/close-ups/share/embed-link.ts';
+import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
+import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
+import { StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
+import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
+import type { Run } from '../../explain/questions/run.ts';
+import type { BookStep } from '../content/steps.ts';
+import { whatIfsIn } from '../content/what-ifs.ts';
+import { fileOfCell, readCardText } from '../programs/card-files.ts';
+import { loadEmbedContent } from '../programs/embedded.ts';
+import { runAtBuild } from '../programs/prerender.ts';
+import { renderHtml } from './render-html.ts';
+
+const FOLDER = '../../browser/pictures/close-ups';
+const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/{steps,version-1}/*.tsx', {
+  import: 'closeUp',
+});
+
+export interface StillCloseUp {
+  /** The HTML of the whole close-up at its first stop. */
+  readonly start: string;
+  /** The HTML of the drawing and caption at the last stop. */
+  readonly ending: string;
+  readonly runName: string;
+  readonly scene: Scene;
+  readonly ground: CloseUp['ground'];
+  /** The program's path, relative to content/cells. `program` is its text. */
+  readonly file: string;
+  readonly program: string;
+  readonly workbenchProgram?: string | undefined;
+}
+
+/**
+ * Returns the embed versions that exist for a step. Steps that were added after version 2 only have version
+ * 3.
+ */
+export const embedVersionsOf = (step: string): EmbedVersion[] => (step in version2 ? [1, 2, 3] : [3]);
+
+/** Renders a step's close-up for one version of its embed, or for the step's page if `embed` is undefined. */
+export async function prerenderCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
+  const stepCloseUp = await closeUpOf(step, embed);
+  const { closeUp, program, workbenchProgram } =
+    embed && embed > 1
+      ? await loadEmbedContent(step)
+      : { closeUp: stepCloseUp, program: readCardText(stepCloseUp.program) };
+  const file = join('content/cells', fileOfCell(closeUp.program));
+  const text = embed === 2 ? buildEmbedProgram('', program, 2, closeUp.settings, version2[step]) : program;
+  const { trace, untraced } = await runAtBuild(file, { text });
+  const scene = (embed ? buildScene : buildSceneWithMoments)(closeUp, { events: trace, untraced });
+  if (scene.facts === undefined)
+    throw new Error(
+      `${file} doesn't reach its step. ${scene.stopped ?? `Its subject has to match one of: ${scene.subjects.join(', ')}`}`,
+    );
+  const clock = createClock(stopsOf(closeUp, scene));
+  const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
+  clock.load(clock.stops.value, 0);
+  const runName = bookRunName(closeUp);
+  const top = embed
+    ? undefined
+    : h(StepTop, { name: { text: runName, of: 'book' }, scene, program: closeUp.program });
+  const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: text, program: text }));
+  return {
+    start,
+    ending,
+    runName,
+    scene,
+    ground: closeUp.ground,
+    file: closeUp.program,
+    program,
+    workbenchProgram,
+  };
+}
+
+function buildSceneWithMoments(closeUp: CloseUp, run: Run): Scene {
+  const scene = buildScene(closeUp, run);
+  const moments = readPodMoments(closeUp, scene, run);
+  return { ...scene, moments, endMoment: readEndMoment(run, moments[0]?.pod) };
+}
+
+/** Renders the controls that a step's card shows in a narrow window. */
+export async function prerenderControls(step: string): Promise<string> {
+  const closeUp = await closeUpOf(step);
+  return renderHtml(Controls, { closeUp, program: readCardText(closeUp.program) });
+}
+
+export async function closeUpOf(step: string, embed?: EmbedVersion): Promise<CloseUp> {
+  const closeUp = await closeUps[`${FOLDER}/${embed === 1 ? 'version-1' : 'steps'}/${step}.tsx`]?.();
+  if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/steps/${step}.tsx`);
+  return closeUp;
+}
+
+/**
+ * Runs each of a step's what-ifs at build time, so that the browser can show them without running a program.
+ */
+export async function prerenderWhatIfs({ name, text }: BookStep): Promise<BuiltWhatIf[]> {
+  const closeUp = await closeUpOf(name);
+  const program = readCardText(closeUp.program);
+  return Promise.all(
+    whatIfsIn(text).map(async (whatIf) => {
+      const { trace, untraced } = await runAtBuild(join('content/cells', closeUp.program), {
+        text: withSettings(program, whatIf.set, closeUp.settings),
+      });
+      return { ...whatIf, scene: buildSceneWithMoments(closeUp, { events: trace, untraced }) };
+    }),
+  );
+}

@@ -1,0 +1,65 @@
+/** The book's steps, tasks and cards, for the server of a class. */
+import { isStepProgram } from '../../browser/widgets/cell/source.ts';
+import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';
+import { exercisesOf } from '../../generator/content/exercises.ts';
+import { cellsOnPage } from '../../generator/content/mdx/mdx-cells.ts';
+import { bookMysteries } from '../../generator/content/mysteries.ts';
+import { outline } from '../../generator/content/outline.ts';
+import { workbenchTaskTitles } from '../../generator/content/workshop/catalog-tasks.ts';
+import { courseInClass } from '../../generator/content/workshop/course-in-class.ts';
+import { goalsOf } from '../../generator/content/workshop/step-goals.ts';
+import type { ClassContents } from '../../workshop/protocol/contents.ts';
+
+export async function GET(): Promise<Response> {
+  const chapters = await outline();
+  const steps = chapters.flatMap((chapter) => chapter.steps);
+  const goalsOfSteps = steps.map(async ({ name, number }) =>
+    (await goalsOf(name)).map((goal) => ({ ...goal, step: number })),
+  );
+  const goals = (await Promise.all(goalsOfSteps)).flat();
+  const lastGoalOf = (card: string): string | undefined =>
+    goals.findLast(({ program }) => program === card)?.key;
+  const course = courseInClass();
+  return Response.json({
+    steps: chapters.flatMap(({ title: chapter, steps }) =>
+      steps.map(({ number, title }) => ({ number, title, chapter })),
+    ),
+    exercises: [...chapters.flatMap(exercisesOf), ...course.exercises],
+    goals: [
+      ...goals.map(({ key, text, step }) => ({ cell: key, title: text.replaceAll('`', ''), step })),
+      ...course.goals,
+    ],
+    questions: chapters.flatMap(({ ending, steps }) =>
+      (ending?.questions ?? []).map(({ key, title }) => ({
+        cell: key,
+        title: title.replaceAll('`', ''),
+        step: steps.at(-1)?.number ?? 0,
+      })),
+    ),
+    cards: [
+      ...steps.flatMap(({ name, number, title, text, path }) =>
+        cellsOnPage({ name, text }).map(({ file, exercise, heading }) => {
+          const task = lastGoalOf(file) ?? (exercise && file);
+          return {
+            cell: file,
+            title: `Step ${number}: ${(exercise ?? (isStepProgram({ key: file }) ? title : heading)).replaceAll('`', '')}`,
+            path,
+            ...(task && { task }),
+          };
+        }),
+      ),
+      ...steps.flatMap(({ name, number }) =>
+        workbenches
+          .filter(({ step }) => step === name)
+          .map((workbench) => ({
+            cell: workbenchKey(workbench),
+            title: `Step ${number}: ${workbenchTaskTitles[workbench.name]}`,
+            path: workbenchPath(workbench),
+            task: lastGoalOf(workbenchKey(workbench)) ?? '',
+          })),
+      ),
+      ...course.cards,
+    ],
+    mysteries: bookMysteries().map(({ id, mystery: { title, difficulty } }) => ({ id, title, difficulty })),
+  } satisfies ClassContents);
+}

@@ -1,0 +1,45 @@
+/** Checks that the numbers in the README match the book, and that its example works as described. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { describeEditedRun, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
+import { warmUpEdits } from '../../../src/explain/chapters/warm-ups.ts';
+import { bookSteps } from '../../../src/generator/content/steps.ts';
+import { smallFiles } from '../../../src/generator/programs/small.ts';
+import { runChapter } from '../../compact/run-chapter.ts';
+
+const readme = readFileSync('README.md', 'utf8');
+const countsOf = (pattern: RegExp): number[] =>
+  [...readme.matchAll(pattern)].map(([, count]) => Number(count));
+const stepsIn = (wanted: number): number => bookSteps().filter(({ part }) => part === wanted).length;
+
+test.each([
+  ['mysteries', /(\d+) (?:mysteries|broken clusters)/g, readdirSync('content/mysteries').length],
+  ['steps', /(\d+) steps/g, bookSteps().length],
+  ['steps in part one', /The first (\d+)/g, stepsIn(1)],
+  ['steps in part two', /(\d+) more/g, stepsIn(2)],
+])('the README has the right number of %s', (_what, pattern, count) => {
+  expect([...new Set(countsOf(pattern))]).toEqual([count]);
+});
+
+test('the README has the right line count for the compact control plane', () => {
+  const lines = Object.values(smallFiles()).join('\n').split('\n').length;
+  expect(readme).toContain(`about ${(Math.round(lines / 100) * 100).toLocaleString('en')} lines`);
+});
+
+const [, exampleLines = ''] = /```ts(.*?)```/s.exec(readme) ?? [];
+
+test('the README’s edit is chapter 3’s warm-up, which its picture shows', () => {
+  const warmUp = warmUpEdits['scheduler.ts'][0]?.[1];
+  expect(`${exampleLines}return points`.split(/\s+/)).toEqual(warmUp?.split(/\s+/));
+});
+
+test('the README’s edits send redis to node-2, and then nginx', async () => {
+  const edits = { 'scheduler.ts': [['return points', `${exampleLines}return points`]] } as const;
+  const scored = await runChapter(3, { edits });
+  expect(describeEditedRun(scored, await runChapter(3), ['scheduler.ts'])).toContain('redis goes to node-2');
+  expect(describeEnding(scored)).toContain('nginx belongs on node-1');
+
+  const [, from = '', to = ''] = /change `(.+?)` to `(.+?)` in `admission.ts`/.exec(readme) ?? [];
+  const relabeled = await runChapter(3, { edits: { ...edits, 'admission.ts': [[from, to]] } });
+  expect(describeEnding(relabeled)).toContain('nginx belongs on node-2');
+});

@@ -1,0 +1,105 @@
+// @module-tag slow
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import {
+  AGENDA_IDS,
+  bookCatalog,
+  loadBookAgenda,
+} from '../../../../src/generator/content/workshop/catalog.ts';
+import { totalMinutes } from '../../../../src/workshop/agenda/agenda.ts';
+import { buildSlides } from '../../../../src/workshop/agenda/slides.ts';
+import { listPartIds, listSubjects } from '../../../../src/workshop/agenda/subjects.ts';
+import { collectNotes } from '../../../../src/workshop/presenter/slide-note.ts';
+import { escapeText } from '../../../../src/workshop/server/csv.ts';
+
+test('the book’s agendas are valid, and add up to the expected minutes', async () => {
+  const totals = await Promise.all(
+    AGENDA_IDS.map(async (id) => [id, totalMinutes(await loadBookAgenda(id))]),
+  );
+  expect(Object.fromEntries(totals)).toEqual({
+    'hands-on': 90,
+    'your-rules': 90,
+    '90-minutes': 90,
+    'build-your-own': 90,
+    'a-day': 480,
+    'part-two': 235,
+  });
+  expect(readdirSync('content/workshop/agendas').sort()).toEqual(AGENDA_IDS.map((id) => `${id}.yaml`).sort());
+});
+
+test('the default agenda has 35 minutes of tasks, and each slide has enough time and its own notes', async () => {
+  const agenda = await loadBookAgenda('hands-on');
+  const slides = buildSlides(agenda);
+  const tasks = agenda.rows.filter(({ kind }) => kind === 'task');
+  expect(tasks.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(35);
+  for (const [index, { title, minutes, slideNotes = [] }] of agenda.rows.entries()) {
+    const count = slides.filter(({ row }) => row === index).length;
+    expect((60 * minutes) / count, title).toBeGreaterThanOrEqual(40);
+    expect(slideNotes.length, title).toBeLessThanOrEqual(count);
+  }
+  const notes = slides.map((slide) => collectNotes(agenda, slide));
+  expect(notes.filter((text, index) => !text || notes.indexOf(text) !== index)).toEqual([]);
+});
+
+test.for(AGENDA_IDS)('the notes of the agenda %s only name steps that it shows', async (id) => {
+  const agenda = await loadBookAgenda(id);
+  const shown = agenda.rows.flatMap((row) => (row.kind === 'step' ? row.step.number : []));
+  const named = buildSlides(agenda).flatMap(
+    (slide) => collectNotes(agenda, slide).match(/(?<=step )\d+/gi) ?? [],
+  );
+  expect(named.filter((number) => !shown.includes(Number(number)))).toEqual([]);
+});
+
+test('each task of the default agenda has a hint with code, and a row with its answer', async () => {
+  const { rows } = await loadBookAgenda('hands-on');
+  const tasks = rows.flatMap((row) => (row.kind === 'task' ? row.task : []));
+  expect(tasks.filter(({ hints }) => !hints.some(({ code }) => code))).toEqual([]);
+  expect(rows.flatMap((row) => (row.kind === 'task-answer' ? row.task : []))).toEqual(tasks);
+});
+
+const namedIds = async (): Promise<string[]> =>
+  listSubjects(await bookCatalog()).flatMap(({ verb, id, subject }) => [
+    `${verb}: ${id}`,
+    ...Object.entries(listPartIds(subject)).flatMap(([field, parts]) =>
+      parts.map((part) => `${verb}: ${id}, ${field}: ${part}`),
+    ),
+  ]);
+
+test('every ID in the catalog is unique', async () => {
+  const ids = await namedIds();
+  expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
+});
+
+test('an instructor’s agenda can still name every released ID', async () => {
+  const released = readFileSync('tests/released/agenda-ids.list', 'utf8').trim().split(/\r?\n/);
+  expect((await namedIds()).sort(), 'add a line for a new ID, but never change one').toEqual(released.sort());
+});
+
+test('each story scene, animation stop and what-if has its own speaker note', async () => {
+  const { scenes, steps } = await bookCatalog();
+  for (const parts of [scenes, ...steps.map(({ stops }) => stops)])
+    expect(new Set(parts.flatMap(({ notes }) => notes || [])).size).toBe(parts.length);
+  expect(steps.flatMap(({ whatIfs }) => whatIfs).filter(({ answer }) => !answer)).toEqual([]);
+  expect(steps.find(({ id }) => id === 'created')?.whatIfs[0]?.answer).toMatch(
+    /^Yes\. kubectl still says `created`\..* ready: `.*kubectl wait.*`$/,
+  );
+});
+
+test('in the workshop catalog, each step has animation stops, and each task has instructions', async () => {
+  const { steps, tasks } = await bookCatalog();
+  expect(steps.filter(({ stops }) => stops.length === 0)).toEqual([]);
+  expect(tasks.filter(({ text }) => text === '')).toEqual([]);
+  expect(tasks.find(({ id }) => id === 'workbench/mutate')).toMatchObject({
+    key: 'goals/mutating-admission/2',
+    path: 'workbench/mutate/',
+    answer: [{ file: 'webhook.ts' }],
+  });
+});
+
+test('the CSV’s guard against formulas leaves the titles of the book’s questions and tasks unchanged', async () => {
+  const { questions, tasks } = await bookCatalog();
+  const rows = (await Promise.all(AGENDA_IDS.map((id) => loadBookAgenda(id)))).flatMap(({ rows }) => rows);
+  const asked = rows.flatMap((row) => (row.kind === 'question' ? row.question : []));
+  const titles = [...questions, ...asked, ...tasks].map(({ title }) => title);
+  expect(titles.filter((title) => escapeText(title) !== title)).toEqual([]);
+});
