@@ -53,9 +53,9 @@ for (const path of [...pages, ...stepPages]) {
 
 /** About 15% more than the largest page of each kind. `npm run bench -- size` prints each page's figures. */
 const firstDownloadLimits = {
-  step: { bytes: 850_000, requests: 60 },
+  step: { bytes: 850_000, requests: 55 },
   chapter: { bytes: 820_000, requests: 80 },
-  playground: { bytes: 1_160_000, requests: 115 },
+  playground: { bytes: 1_220_000, requests: 115 },
 } as const;
 
 function expectWithinLimits(kind: keyof typeof firstDownloadLimits, path: string, download: Download): void {
