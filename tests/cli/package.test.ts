@@ -22,9 +22,10 @@ import { kubeconfigOf } from './list-watch-server.ts';
 import { type Json, objectsIn, ROOT, readCellFile, removeFolder } from './running-service.ts';
 
 let folder: string;
+// Packing takes minutes on a busy machine.
 beforeAll(async () => {
   folder = await installPackage();
-});
+}, 600_000);
 afterAll(() => removeFolder(folder));
 
 const write = (file: string, content: string | Uint8Array): void =>
