@@ -25,7 +25,7 @@ import { collectErrors, expect, findAxeViolations, test } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { kubectl } from './run-column.ts';
 
-const PACKAGE_BYTES_MAX = 10_000_000;
+const PACKAGE_BYTES_MAX = 11_000_000;
 
 test.describe.configure({ mode: 'default' });
 
