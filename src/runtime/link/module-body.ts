@@ -63,7 +63,7 @@ export function toModuleBody(js: string): ModuleBody {
         declaration.type === 'FunctionDeclaration' || declaration.type === 'ClassDeclaration';
       const name = isDeclaration ? declaration.id?.name : undefined;
       result.exports.set('default', name ?? '$$value');
-      // Only overwrite the two keywords, because a parenthesis may come before `declaration.start`.
+      // Only overwrite `export default`, because a parenthesis may come before `declaration.start`.
       const keywords = tokenizer(js.slice(start), { ecmaVersion: 'latest' });
       keywords.getToken();
       overwrite(start, start + keywords.getToken().end, name ? ';' : ';var $$value=');

@@ -27,7 +27,7 @@ export interface ParseError extends SyntaxError {
   readonly pos: number;
   /** The offset up to which Acorn had read. */
   readonly raisedAt: number;
-  /** The position of `pos`. The column counts from 0. */
+  /** The error's line and column. The column counts from 0. */
   readonly loc: { readonly line: number; readonly column: number };
 }
 

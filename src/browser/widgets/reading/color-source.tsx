@@ -3,7 +3,7 @@ import { render } from 'preact';
 import { CodeText } from '../../base/code/code-text.tsx';
 import { tokensOf } from '../editor/highlight.ts';
 
-/** `code` has one `<span class="line">` of plain text for each line. */
+/** Adds syntax colors to a `<code>` element, which has one `<span class="line">` of plain text per line. */
 export function colorSource(code: Element): void {
   const tokens = tokensOf(code.textContent);
   for (const [index, line] of [...code.children].entries()) {
