@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join, posix } from 'node:path';
+import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { brotliCompress, constants } from 'node:zlib';
@@ -55,7 +56,18 @@ export function offline(): AstroIntegration {
 
 const sizes = new BuildCache('compressed-sizes');
 
-async function compressedBytes(content: Buffer, hash: string): Promise<number> {
+interface HashedFile {
+  readonly content: Buffer;
+  readonly hash: string;
+}
+
+/** Compresses a few files at a time, because each Brotli encoder takes megabytes of memory. */
+const sumCompressedBytes = (files: readonly HashedFile[]): Promise<number> =>
+  Readable.from(files)
+    .map(compressedBytes, { concurrency: 4 })
+    .reduce((sum: number, size: number) => sum + size, 0);
+
+async function compressedBytes({ content, hash }: HashedFile): Promise<number> {
   const cached = sizes.read(hash);
   if (cached) return Number(cached.toString());
   const { length } = await promisify(brotliCompress)(content, {
@@ -106,7 +118,7 @@ export async function writeWorker(folder: string): Promise<{ count: number; byte
     ...names,
   ]);
   const files: Record<string, string> = {};
-  const compressing: Promise<number>[] = [];
+  const hashedFiles: HashedFile[] = [];
   for (const name of savingOrder) {
     const content = readFileSync(join(folder, name));
     let hash = hashOf(content);
@@ -116,9 +128,9 @@ export async function writeWorker(folder: string): Promise<{ count: number; byte
       writeFileSync(join(folder, name), page.html);
     }
     files[name] = hash;
-    compressing.push(compressedBytes(content, hash));
+    hashedFiles.push({ content, hash });
   }
-  const bytes = (await Promise.all(compressing)).reduce((sum, size) => sum + size, 0);
+  const bytes = await sumCompressedBytes(hashedFiles);
   writeFileSync(
     join(folder, 'service-worker.js'),
     readFileSync(worker, 'utf8')
