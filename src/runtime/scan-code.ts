@@ -41,12 +41,20 @@ const typescript = parser.configure({ dialect: 'ts' });
 
 /** Caches the results, because many parts of the page read the same files after each keystroke. */
 const cache = new Map<string, ScannedCode>();
-const CACHE_MAX = 256;
+/** How many characters of code the cache holds. That's enough for the build to scan each program once. */
+const CACHED_LENGTH_MAX = 2_000_000;
+let cachedLength = 0;
 
 export function scanCode(code: string): ScannedCode {
-  const scanned = cache.get(code) ?? scan(code);
-  if (cache.size >= CACHE_MAX) cache.clear();
+  const cached = cache.get(code);
+  if (cached) return cached;
+  if (cachedLength > CACHED_LENGTH_MAX) {
+    cache.clear();
+    cachedLength = 0;
+  }
+  const scanned = scan(code);
   cache.set(code, scanned);
+  cachedLength += code.length;
   return scanned;
 }
 

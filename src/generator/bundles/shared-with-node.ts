@@ -1,13 +1,16 @@
 /**
- * Keeps the engine and the runner of programs out of the bundle that renders the pages. Node.js loads them
- * directly, so Vite skips over a thousand modules, and the pages share the integrations' threads and results.
+ * Keeps the engine, the scanner and the runner of programs out of the bundle that renders the pages. Node.js
+ * loads them directly, so Vite skips over a thousand modules, and the pages share the integrations' threads and
+ * caches.
  */
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'vite';
 
 const root = resolve(import.meta.dirname, '../../..');
-const sharedPaths = ['src/engine/', 'src/generator/programs/prerender.ts'].map((path) => join(root, path));
+const sharedPaths = ['src/engine/', 'src/runtime/scan-code.ts', 'src/generator/programs/prerender.ts'].map(
+  (path) => join(root, path),
+);
 
 export const sharedWithNode: Plugin = {
   name: 'one-pod:shared-with-node',
@@ -15,7 +18,7 @@ export const sharedWithNode: Plugin = {
   enforce: 'pre',
   applyToEnvironment: ({ name }) => name === 'prerender',
   resolveId: {
-    filter: { id: /^#engine$|\/engine\/.*\.ts$|\/prerender\.ts$/ },
+    filter: { id: /^#engine$|\/engine\/.*\.ts$|\/(?:prerender|scan-code)\.ts$/ },
     handler(specifier, importer = root) {
       const file =
         specifier === '#engine' ? join(root, 'src/engine/index.ts') : resolve(dirname(importer), specifier);
