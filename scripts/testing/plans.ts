@@ -140,7 +140,7 @@ function wholePlan(command: Command, shard: string | undefined, hasBrowser: bool
     case 'test:slow':
       return {
         parts: [
-          // The build only uses one core, and the engine's tests don't need it.
+          // The build often leaves a core idle, and the engine's tests don't need it.
           [
             [wholeBuild, astroCheck],
             [

@@ -74,7 +74,7 @@ export async function runAtBuild(
     .update(process.version)
     .update(engine.hash)
     .update(JSON.stringify(program));
-  const cacheFile = join(root, '.cache/prerender', `${key.digest('hex').slice(0, 32)}.jsonl`);
+  const cacheFile = join(root, '.cache/prerender', `${key.digest('hex').slice(0, 32)}.run.json`);
   const run = runs.get(cacheFile) ?? readOrRun(cacheFile, { root, program, engine, timeoutMs });
   runs.set(cacheFile, run);
   run.catch(() => runs.delete(cacheFile));

@@ -1,4 +1,4 @@
-/** A program's result in the build's cache. The file has two lines of JSON: the output, and the trace. */
+/** A program's result in the build's cache. It has two JSON files: one for the output, and one for the trace. */
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { TraceEvent, UntracedWrite } from '#engine';
@@ -16,27 +16,35 @@ export interface Prerendered {
 
 type Events = Pick<Prerendered, 'trace' | 'untraced'>;
 
+const traceFileOf = (file: string): string => file.replace(/run\.json$/, 'trace.json');
+
 export function saveRun(file: string, { outputs, modules, ...events }: Prerendered): void {
   mkdirSync(dirname(file), { recursive: true });
-  // Two builds may write the same result at once, so write a temporary file and rename it atomically.
+  // Write the trace first, because a run counts as cached once `file` exists.
+  writeJson(traceFileOf(file), events);
+  writeJson(file, { outputs, modules });
+}
+
+/** Two builds may write the same result at once, so this writes a temporary file and renames it atomically. */
+function writeJson(file: string, value: object): void {
   const tempFile = `${file}.${process.pid}`;
-  writeFileSync(tempFile, `${JSON.stringify({ outputs, modules })}\n${JSON.stringify(events)}`);
+  writeFileSync(tempFile, JSON.stringify(value));
   renameSync(tempFile, file);
 }
 
-/** Reads a result. Its trace is parsed on first use, because it's large, and most cards only show the output. */
+const readJson = <Value>(file: string): Value => JSON.parse(readFileSync(file, 'utf8'));
+
+/** Reads a result. Its trace is read on first use, because it's large, and most cards only show the output. */
 export function readSavedRun(file: string): Prerendered {
-  const bytes = readFileSync(file);
-  const lineEnd = bytes.indexOf('\n');
   let events: Events | undefined;
-  const parseEvents = (): Events => (events ??= JSON.parse(bytes.toString('utf8', lineEnd)) as Events);
+  const readEvents = (): Events => (events ??= readJson<Events>(traceFileOf(file)));
   return {
-    ...(JSON.parse(bytes.toString('utf8', 0, lineEnd)) as Omit<Prerendered, keyof Events>),
+    ...readJson<Omit<Prerendered, keyof Events>>(file),
     get trace() {
-      return parseEvents().trace;
+      return readEvents().trace;
     },
     get untraced() {
-      return parseEvents().untraced;
+      return readEvents().untraced;
     },
   };
 }

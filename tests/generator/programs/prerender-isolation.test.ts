@@ -38,7 +38,8 @@ async function outputOf(name: string, ...lines: string[]): Promise<string[]> {
   return outputs.map((output) => (output.kind === 'error' ? output.error.message : output.text));
 }
 
-const cachedRuns = (): number => readdirSync(join(root, '.cache/prerender')).length;
+const cachedRuns = (): number =>
+  readdirSync(join(root, '.cache/prerender')).filter((name) => name.endsWith('.run.json')).length;
 
 test('changes that a program makes to globals or the engine don’t reach later programs', async () => {
   const inspectGlobals = [
