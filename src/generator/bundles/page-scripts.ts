@@ -17,8 +17,9 @@ export const stages: EntryPatterns = {
   card: /\/(?:Cell|CloseUp|Terminal)\.astro/,
   output: /\/cell\/(?:result\.tsx|explain\.ts)$/,
   scanner: /\/(?:parse-card|needs-node)\.ts$/,
-  'close-up': /\/(?:connect-close-up\.tsx|pod-moments\.ts)$/,
+  'close-up': /\/(?:connect-close-up\.tsx|pod-moments\.ts|to-workbench\.ts)$/,
   edit: /\/edited-result\.ts$/,
+  node: /\/node-runtime\.tsx$/,
   scheduling: /\/steps\/scheduling\/[\w-]+\.ts$/,
 };
 
