@@ -1,6 +1,6 @@
 /**
  * Times a step's picture, from moving a control or pressing a key until it's painted. Each result is a
- * median, except for the first change. With `--against`, the two builds alternate every few changes.
+ * median. With `--against`, the two builds alternate every few changes.
  */
 import { setTimeout } from 'node:timers/promises';
 import { type Workbench, workbenches } from '../../src/explain/workbenches.ts';
@@ -15,6 +15,8 @@ const DEFAULT_STEPS = [7, 9, 13, 14, 17, 21, 22, 26, 27, 28];
 /** Rounds per build. With fewer, the median varies by a third from run to run. */
 const TURNS = 6;
 const CHANGES_PER_TURN = 5;
+/** Visits per build to time a first change, which can take twice as long on one visit as on another. */
+const VISITS = 5;
 /** A pause that lets one build finish its background work before the other is timed. */
 const REST_MS = 600;
 
@@ -52,8 +54,13 @@ async function measureStep(
   path: string,
   report: Report,
 ): Promise<void> {
-  const { steps, firstChanges } = await openInEachBook(environment, path);
-  report('first change', firstChanges);
+  report('first change', await timeFirstChanges(environment, path));
+  const steps: TimedStep[] = [];
+  for (const { url } of await environment.books()) {
+    const step = await TimedStep.open(await environment.browser(), new URL(path, url).href, {});
+    await step.move();
+    steps.push(step);
+  }
   report('control', await takeTurns(steps, TURNS, move));
   if (number === QUICK_STEP) {
     for (const step of steps) await step.openEditor();
@@ -61,11 +68,11 @@ async function measureStep(
   }
   for (const { page } of steps) await page.close();
   if (number !== STEP_WITH_MOST_PARTS) return;
-  const slowed = await openInEachBook(environment, path, { megabits: 10 });
-  report('first change at 10 Mbit/s', slowed.firstChanges);
-  for (const { page } of slowed.steps) await page.close();
-  const saving = await openInEachBook(environment, path, { savesBook: true });
-  report('first change while the book is being saved', saving.firstChanges);
+  report('first change at 10 Mbit/s', await timeFirstChanges(environment, path, { megabits: 10 }));
+  report(
+    'first change while the book is being saved',
+    await timeFirstChanges(environment, path, { savesBook: true }),
+  );
 }
 
 async function measureWorkbench(
@@ -87,21 +94,21 @@ async function measureWorkbench(
   for (const { page } of steps) await page.close();
 }
 
-async function openInEachBook(
+/** Visits a step in each build in turn, and returns a list of timings per build. */
+async function timeFirstChanges(
   { books, browser }: BenchEnvironment,
   path: string,
   visit: VisitOptions = {},
-): Promise<{ steps: TimedStep[]; firstChanges: Timing[][] }> {
-  const steps: TimedStep[] = [];
-  const firstChanges: Timing[][] = [];
-  for (const { url } of await books()) {
-    const step = await TimedStep.open(await browser(), new URL(path, url).href, visit);
-    const timing = await step.move();
-    if (visit.savesBook) await step.page.close();
-    else steps.push(step);
-    firstChanges.push(timing ? [timing] : []);
-  }
-  return { steps, firstChanges };
+): Promise<Timing[][]> {
+  const all = (await books()).map(({ url }) => ({ url, timings: [] as Timing[] }));
+  for (let count = 0; count < VISITS; count++)
+    for (const { url, timings } of all) {
+      const step = await TimedStep.open(await browser(), new URL(path, url).href, visit);
+      const timing = await step.move();
+      if (timing) timings.push(timing);
+      await step.page.close();
+    }
+  return all.map(({ timings }) => timings);
 }
 
 /** Applies `change` to each build in turn, and returns a list of timings per build. */
