@@ -30,10 +30,13 @@ const bytesMax = (path: string): number =>
   ({ '': 85_000, 'playground/': 210_000 })[path] ??
   (clusterChapters.some(({ slug }) => path === `${slug}/`) ? 100_000 : 55_000);
 
-for (const path of [...pages, ...stepPages]) {
+/** These pages share a few modules with the cards, so a change to the chunks can make them load a whole card. */
+const pagesWithoutCards = ['8-small/your-machine/', 'your-work/', 'reference/'];
+
+for (const path of new Set([...pages, ...stepPages, ...pagesWithoutCards])) {
   test(
     `/${path}: at most ${bytesMax(path) / 1000} kB of script before the first interaction`,
-    soakUnless(onePageOfEachKind.includes(path)),
+    soakUnless([...onePageOfEachKind, ...pagesWithoutCards].includes(path)),
     async ({ page }) => {
       await page.goto(path, { waitUntil: 'networkidle' });
       // Browsers send this event if a page loads under a resting pointer. It isn't an interaction.

@@ -17,18 +17,20 @@ export const stages: EntryPatterns = {
   card: /\/(?:Cell|CloseUp|Terminal)\.astro/,
   output: /\/cell\/(?:result\.tsx|explain\.ts)$/,
   scanner: /\/(?:parse-card|needs-node)\.ts$/,
-  'close-up': /\/(?:connect-close-up\.tsx|pod-moments\.ts|to-workbench\.ts)$/,
+  'close-up': /\/(?:connect-close-up\.tsx|pod-moments\.ts|unlisted-functions\.ts)$/,
   edit: /\/edited-result\.ts$/,
   node: /\/node-runtime\.tsx$/,
+  terminal: /\/terminal(?:\.ts|-view\.tsx)$/,
   scheduling: /\/steps\/scheduling\/[\w-]+\.ts$/,
 };
 
 /** Pages that open with only a part of a stage. That part gets its own chunk, such as `card-for-title`. */
 export const otherPages: EntryPatterns = {
   title: /\/Story\.astro/,
+  work: /\/your-work\.astro|\/small\/download\.tsx$/,
   chapter: /\/ChapterCard\.astro/,
   tools:
-    /\/(?:your-cluster|your-work|rehearsal)\.astro|\/playground\.astro|\/manifest-editor\.ts$|\/terminal(?:\.ts|-view\.tsx)$/,
+    /\/(?:your-cluster|rehearsal)\.astro|\/playground\.astro|\/manifest-editor\.ts$|\/terminal(?:\.ts|-view\.tsx)$/,
 };
 
 /** Returns the name of a module's chunk, or null to leave the choice to the bundler. */
