@@ -80,6 +80,33 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
   await expect(caption).toHaveText('nginx answers from node-1.');
 });
 
+test.describe('in Monaco', () => {
+  test.use({ editor: 'monaco' });
+
+  test('an error doesn’t cover the line that a reader types at the bottom of the window', async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto('3-handoff/');
+    const result = cardOf(page).locator('.chapter-result');
+    const lineWith = (text: string): Locator => cardOf(page).locator('.view-line', { hasText: text });
+    const coveredPixels = async (text: string): Promise<number> =>
+      (await lineWith(text).evaluate((line) => line.getBoundingClientRect().bottom)) -
+      (await result.evaluate((bar) => bar.getBoundingClientRect().top));
+    await typeAfter(page, 'let points', ' ');
+    await lineWith('let points').evaluate((line) =>
+      scrollBy({ top: line.getBoundingClientRect().bottom + 20 - innerHeight, behavior: 'instant' }),
+    );
+    await page.keyboard.insertText('oops;');
+    await expect(result).toContainText('oops is not defined');
+    await expect.poll(() => coveredPixels('oops')).toBeLessThanOrEqual(0);
+
+    await page.keyboard.press('ArrowDown');
+    await expect.poll(() => coveredPixels('return points')).toBeLessThanOrEqual(0);
+    await expect(result).toBeInViewport();
+  });
+});
+
 test('on a phone, a reader does each chapter’s warm-up, and they’re saved as one program', async ({
   page,
 }) => {

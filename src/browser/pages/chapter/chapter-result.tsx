@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useRepairAnnouncement } from '../../base/dom/announce.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
+import { cursorIn } from '../../widgets/cell/cursor.ts';
 import { ClusterError } from '../small/running-cluster.tsx';
 import type { ShownLog } from '../small/shown-log.ts';
 
@@ -19,7 +20,7 @@ export function ChapterResult({ cell, run: { error, isOld }, outcome }: Props): 
     run: (timeoutMs?: number) => void cell.run({ timeoutMs }),
   };
   return (
-    <div class="chapter-result">
+    <div class="chapter-result" ref={keepCursorAbove}>
       {error && <ClusterError error={error} isOld={isOld} actions={actions} />}
       {outcome && (
         <p class="outcome">
@@ -28,4 +29,28 @@ export function ChapterResult({ cell, run: { error, isOld }, outcome }: Props): 
       )}
     </div>
   );
+}
+
+/**
+ * Scrolls the page whenever the result, which sticks to the bottom of the window, covers the editor's cursor.
+ * Returns a cleanup function.
+ */
+function keepCursorAbove(result: HTMLElement | null): (() => void) | undefined {
+  const card = result?.closest<HTMLElement>('one-pod-cell');
+  if (!result || !card) return undefined;
+  const uncover = (): void => {
+    const cursor = cursorIn(card)?.closest('.cursor, .cm-line')?.getBoundingClientRect();
+    const { top, bottom } = result.getBoundingClientRect();
+    if (cursor && cursor.bottom > top && cursor.top < bottom)
+      scrollBy({ top: cursor.bottom - top + cursor.height / 2, behavior: 'instant' });
+  };
+  // Wait for the next frame, in which the editor draws its cursor.
+  const uncoverSoon = (): number => requestAnimationFrame(uncover);
+  const sizes = new ResizeObserver(uncoverSoon);
+  sizes.observe(result);
+  card.addEventListener('keyup', uncoverSoon);
+  return () => {
+    sizes.disconnect();
+    card.removeEventListener('keyup', uncoverSoon);
+  };
 }
