@@ -7,7 +7,8 @@ import type { Browser, Page } from '@playwright/test';
 import { bookSteps } from '../../src/generator/content/steps.ts';
 import { type Bench, formatRatio, type Measures, median } from './bench.ts';
 
-const VISITS = 5;
+/** Visits per edit and build. The result's time varies by a fifth, depending on whether the picture loads first. */
+const VISITS = 9;
 const BYTES_PER_SECOND = 10e6 / 8;
 const network = {
   offline: false,
