@@ -3,7 +3,7 @@ import { fileChangeCount } from './file-changes.ts';
 /**
  * Memoizes `compute` until a file in the project changes. Doesn't cache if file changes aren't being tracked.
  */
-export function cacheUntilFilesChange<Arguments extends readonly string[], Answer>(
+export function cacheUntilFilesChange<Arguments extends readonly (string | number | undefined)[], Answer>(
   compute: (...args: Arguments) => Answer,
 ): (...args: Arguments) => Answer {
   const cache = new Map<string, Answer>();

@@ -3,6 +3,7 @@ import { join, posix, resolve } from 'node:path';
 import { isolatedDeclarationSync } from 'rolldown/experimental';
 import { relativeImports, withImportPaths } from '../../runtime/scan-code.ts';
 import { readText } from '../content/read-text.ts';
+import { cacheUntilFilesChange } from '../until-files-change.ts';
 
 const engine = resolve(import.meta.dirname, '../../engine');
 
@@ -11,7 +12,7 @@ const engine = resolve(import.meta.dirname, '../../engine');
  * src/engine. The editor doesn't need the other files, and the plugins' inferred types alone would be
  * megabytes.
  */
-export function buildEngineDeclarations(): Record<string, string> {
+export const buildEngineDeclarations = cacheUntilFilesChange((): Readonly<Record<string, string>> => {
   const files: Record<string, string> = {};
   const add = (path: string): void => {
     const name = path.replace(/\.ts$/, '.d.ts');
@@ -22,7 +23,7 @@ export function buildEngineDeclarations(): Record<string, string> {
   };
   add('index.ts');
   return files;
-}
+});
 
 /**
  * Generates one file's declarations with Rolldown, which is 100 times as fast as TypeScript. Throws if an

@@ -24,6 +24,7 @@ import { whatIfsIn } from '../content/what-ifs.ts';
 import { fileOfCell, readCardText } from '../programs/card-files.ts';
 import { loadEmbedContent } from '../programs/embedded.ts';
 import { runAtBuild } from '../programs/prerender.ts';
+import { cacheUntilFilesChange } from '../until-files-change.ts';
 import { renderHtml } from './render-html.ts';
 
 const FOLDER = '../../browser/pictures/close-ups';
@@ -52,7 +53,9 @@ export interface StillCloseUp {
 export const embedVersionsOf = (step: string): EmbedVersion[] => (step in version2 ? [1, 2, 3] : [3]);
 
 /** Renders a step's close-up for one version of its embed, or for the step's page if `embed` is undefined. */
-export async function prerenderCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
+export const prerenderCloseUp = cacheUntilFilesChange(renderCloseUp);
+
+async function renderCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
   const stepCloseUp = await closeUpOf(step, embed);
   const { closeUp, program, workbenchProgram } =
     embed && embed > 1
