@@ -76,6 +76,7 @@ async function runWith(name: keyof typeof places, change: (rule: string) => stri
   const run = { outputs: [] as Output[], events: [] as TraceEvent[] };
   await runInThread(await loadPrerenderEngine(process.cwd()), {
     program: programOfText(code, key),
+    listsModules: false,
     timeoutMs: 30_000,
     onMessage(message) {
       if (message.type === 'output') run.outputs.push(message.output);

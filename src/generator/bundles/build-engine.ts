@@ -143,7 +143,7 @@ export async function bundleRuntimeAssets({
 
 async function findLoadedModules(programs: readonly string[]): Promise<ModulesByProgram> {
   const entries = programs.map(async (key) => {
-    const { modules } = await runAtBuild(join('content/cells', key), { root });
+    const { modules } = await runAtBuild(join('content/cells', key), { root, listsModules: true });
     return [key, new Set(modules.map((path) => join(root, path)))] as const;
   });
   return new Map(await Promise.all(entries));

@@ -1,6 +1,6 @@
 /**
- * The entry file of the bundle that hosts a program at build time, and includes the engine. Each program gets
- * a fresh copy in its own realm (a VM context).
+ * The entry file of the bundle that hosts programs at build time, and includes the engine. It's evaluated
+ * once in each realm (a VM context), and that realm's programs take turns.
  */
 
 import * as engine from '#engine';
@@ -10,27 +10,33 @@ import { type CellHost, type CellHostOptions, startCellHost } from '../../runtim
 import { forbidGlobals } from '../../runtime/host/forbidden-globals.ts';
 import { outputLimits } from '../../runtime/host/limited-output.ts';
 import type { CellError, Program } from '../../runtime/protocol.ts';
+import { snapshot } from '../../runtime/sandbox/snapshot.ts';
 
 export { engine };
 
 export type ProgramOptions = Pick<CellHostOptions, 'locate' | 'post' | 'now'>;
 
-export interface ProgramRealm {
+export interface HostedProgram {
   readonly fail: CellHost['fail'];
   /** Calls `load` to run the program, and posts its output and its whole trace. */
   run(load: () => Promise<unknown>): Promise<void>;
   /** Wraps an error in this realm's `CellException` class, so that `instanceof` recognizes it. */
   exception(error: CellError): CellException;
-  /** Stops any simulation that the program left running. */
-  close(): void;
+  /**
+   * Undoes the program's changes to the realm, as the sandbox does between edits. Returns false if the realm
+   * can't be reused, such as when the program left a simulation running.
+   */
+  reset(): Promise<boolean>;
 }
 
-export function startProgram(program: Program, options: ProgramOptions): ProgramRealm {
+Error.stackTraceLimit = 50;
+forbidGlobals();
+const initialState = snapshot([globalThis, ...Object.values(engine)]);
+
+export function startProgram(program: Program, options: ProgramOptions): HostedProgram {
   const { host } = engine;
   host.files = yamlFilesOf(program.files);
   const cellHost = startCellHost({ ...options, host });
-  Error.stackTraceLimit = 50;
-  forbidGlobals();
   return {
     fail: cellHost.fail,
     async run(load) {
@@ -40,8 +46,11 @@ export function startProgram(program: Program, options: ProgramOptions): Program
       await cellHost.command(0, { kind: 'trace', ...rest, untraced: true });
     },
     exception: (error) => new CellException(error),
-    close() {
+    async reset() {
+      if ((await cellHost.release()) && initialState.restore()) return true;
+      // Suspend any running simulation at its next step.
       host.macrotask = () => new Promise(() => {});
+      return false;
     },
   };
 }

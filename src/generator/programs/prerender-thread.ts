@@ -1,8 +1,9 @@
 /**
- * A thread in which prerender.ts runs programs, one after another. The engine is compiled once; each program gets a realm
- * of its own with a fresh engine and fresh globals, so a program can't see what another one did.
+ * A thread in which prerender.ts runs programs, one after another. They share a realm that's reset in between,
+ * because the engine is several times faster once V8 has optimized it.
  */
 import { posix } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { type Context, constants, createContext, Script, SourceTextModule, SyntheticModule } from 'node:vm';
 import { parentPort, workerData } from 'node:worker_threads';
 import { CellException } from '../../runtime/errors/errors.ts';
@@ -13,7 +14,13 @@ import { withSyntaxErrorPlace } from '../../runtime/link/syntax-error-in-node.ts
 import type { Program, RunMessage } from '../../runtime/protocol.ts';
 import { LOADED_MODULES } from './loaded-modules.ts';
 import type { PrerenderEngine } from './prerender-engine.ts';
-import type { ProgramRealm, startProgram } from './prerender-program.ts';
+import type { HostedProgram, startProgram } from './prerender-program.ts';
+
+export interface ThreadRequest {
+  readonly program: Program;
+  /** Whether to report the engine modules that the program loads. That takes a fresh realm, so it's slower. */
+  readonly listsModules: boolean;
+}
 
 /**
  * A message from the thread: the program's output, the engine modules that it loaded, or that the thread is
@@ -21,7 +28,7 @@ import type { ProgramRealm, startProgram } from './prerender-program.ts';
  */
 export type ThreadMessage = RunMessage | { type: 'loaded'; modules: string[] } | { type: 'free' };
 
-/** The globals that are copied into each program's realm. A browser's worker has these too. */
+/** The globals that are copied into each realm. A browser's worker has these too. */
 const sharedGlobals = [
   ...['AbortController', 'AbortSignal', 'Blob', 'Event', 'EventTarget', 'MessageChannel', 'TextDecoder'],
   ...['TextEncoder', 'URL', 'URLSearchParams', 'atob', 'btoa', 'crypto', 'performance', 'queueMicrotask'],
@@ -34,7 +41,8 @@ const ENGINE = '#engine';
 /** The URL prefix of a program's files in stack traces. */
 const SCHEME = 'cell:///';
 
-interface Bundle {
+interface Realm {
+  readonly global: Context;
   readonly engine: Record<string, unknown>;
   readonly startProgram: typeof startProgram;
 }
@@ -43,7 +51,8 @@ const port = parentPort;
 if (!port) throw new Error('prerender-thread.ts runs in a worker');
 const { engine, types } = workerData as PrerenderEngine;
 const script = new Script(engine, { filename: 'one-pod-engine.js' });
-let running: ProgramRealm | undefined;
+let running: HostedProgram | undefined;
+let reusable: Realm | undefined;
 
 // All programs share these globals, so freeze them to keep one program from affecting the next.
 for (const name of sharedGlobals) {
@@ -55,21 +64,25 @@ process.on('uncaughtException', (error) => running?.fail(error));
 process.on('unhandledRejection', (reason) => running?.fail(reason));
 port.on('message', run);
 
-async function run(program: Program): Promise<void> {
-  // Unref the port, so that the thread exits if the program awaits a promise that can never settle.
-  port?.unref();
-  let modules: LinkedModule[] = [];
-  let open = true;
+function createRealm(): Realm {
   const global = createContext(constants.DONT_CONTEXTIFY);
   for (const name of sharedGlobals) {
     const value = (globalThis as Record<string, unknown>)[name];
     if (value !== undefined)
       Object.defineProperty(global, name, { value, configurable: true, writable: true });
   }
-  const bundle = script.runInContext(global) as Bundle;
+  return { global, ...script.runInContext(global) };
+}
+
+async function run({ program, listsModules }: ThreadRequest): Promise<void> {
+  // Unref the port, so that the thread exits if the program awaits a promise that can never settle.
+  port?.unref();
+  let modules: LinkedModule[] = [];
+  let open = true;
+  const realm = listsModules || !reusable ? createRealm() : reusable;
   const loaded: string[] = [];
-  Object.defineProperty(global, LOADED_MODULES, { value: loaded });
-  const realm = bundle.startProgram(program, {
+  if (listsModules) realm.global[LOADED_MODULES] = loaded;
+  const hosted = realm.startProgram(program, {
     locate: (url) => (url.startsWith(SCHEME) ? url.slice(SCHEME.length) : undefined),
     post(message) {
       if (!open) return;
@@ -80,25 +93,24 @@ async function run(program: Program): Promise<void> {
     },
     now: () => performance.now(),
   });
-  running = realm;
-  await realm.run(async () => {
+  running = hosted;
+  await hosted.run(async () => {
     try {
       modules = link(program, {
-        engine: { values: Object.keys(bundle.engine), types } satisfies EngineNames,
+        engine: { values: Object.keys(realm.engine), types } satisfies EngineNames,
       });
     } catch (error) {
-      throw error instanceof CellException ? realm.exception(error.cellError) : error;
+      throw error instanceof CellException ? hosted.exception(error.cellError) : error;
     }
-    await evaluate(modules, program.entry, bundle.engine, global);
+    await evaluate(modules, program.entry, realm.engine, realm.global);
   });
   open = false;
-  realm.close();
-  // Let the program's pending microtasks finish before reporting the thread as free.
-  setImmediate(() => {
-    running = undefined;
-    port?.ref();
-    port?.postMessage({ type: 'free' } satisfies ThreadMessage);
-  });
+  // Let the program's pending microtasks finish before the next program starts.
+  await setImmediate();
+  reusable = (await hosted.reset()) ? realm : undefined;
+  running = undefined;
+  port?.ref();
+  port?.postMessage({ type: 'free' } satisfies ThreadMessage);
 }
 
 /** Evaluates the linked modules in `context`, starting from `entry`. */

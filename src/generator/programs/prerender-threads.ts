@@ -1,9 +1,8 @@
 /** The threads that run programs for prerender.ts. They're reused, because each one has to compile the engine. */
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { Program } from '../../runtime/protocol.ts';
 import type { PrerenderEngine } from './prerender-engine.ts';
-import type { ThreadMessage } from './prerender-thread.ts';
+import type { ThreadMessage, ThreadRequest } from './prerender-thread.ts';
 
 /**
  * How long a thread may stay busy after its program has ended, such as with pending promises, before it's
@@ -11,8 +10,7 @@ import type { ThreadMessage } from './prerender-thread.ts';
  */
 const GRACE_PERIOD_MS = 1_000;
 
-export interface ThreadRun {
-  readonly program: Program;
+export interface ThreadRun extends ThreadRequest {
   readonly timeoutMs: number;
   /** Handles a message from the program. Returns true once the program has ended. */
   onMessage(message: Exclude<ThreadMessage, { type: 'free' }>): boolean;
@@ -79,7 +77,8 @@ export async function runInThread(engine: PrerenderEngine, run: ThreadRun): Prom
       timer = setTimeout(() => stop(), GRACE_PERIOD_MS);
       done();
     });
-    thread.worker.postMessage(run.program);
+    const { program, listsModules } = run;
+    thread.worker.postMessage({ program, listsModules } satisfies ThreadRequest);
   });
 }
 

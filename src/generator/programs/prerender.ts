@@ -30,6 +30,8 @@ export interface PrerenderOptions {
   text?: string | undefined;
   /** A complete program to run instead of the file. */
   program?: Program | undefined;
+  /** Whether the result should list the engine modules that the program loads. */
+  listsModules?: boolean;
   /** Part of the message of an error that the cell is meant to show, such as from a failing hook. */
   breaks?: string | undefined;
 }
@@ -40,9 +42,9 @@ export interface PrerenderOptions {
  */
 export async function prerender(
   file: string,
-  { root = process.cwd(), timeoutMs = TIMEOUT_MS, breaks, text, program }: PrerenderOptions = {},
+  { breaks, ...options }: PrerenderOptions = {},
 ): Promise<Prerendered> {
-  const result = await runAtBuild(file, { root, timeoutMs, text, program });
+  const result = await runAtBuild(file, options);
   const errors = result.outputs.flatMap((output) =>
     output.kind === 'error' ? [errorText({ ...output.error, file: output.error.file ?? file })] : [],
   );
@@ -65,6 +67,7 @@ export async function runAtBuild(
     timeoutMs = TIMEOUT_MS,
     text,
     program: customProgram,
+    listsModules = false,
   }: Omit<PrerenderOptions, 'breaks'> = {},
 ): Promise<Prerendered> {
   const path = resolve(root, file);
@@ -73,9 +76,9 @@ export async function runAtBuild(
   const key = createHash('sha256')
     .update(process.version)
     .update(engine.hash)
-    .update(JSON.stringify(program));
+    .update(JSON.stringify({ program, listsModules }));
   const cacheFile = join(root, '.cache/prerender', `${key.digest('hex').slice(0, 32)}.run.json`);
-  const run = runs.get(cacheFile) ?? readOrRun(cacheFile, { root, program, engine, timeoutMs });
+  const run = runs.get(cacheFile) ?? readOrRun(cacheFile, { root, program, listsModules, engine, timeoutMs });
   runs.set(cacheFile, run);
   run.catch(() => runs.delete(cacheFile));
   return run;
@@ -84,7 +87,7 @@ export async function runAtBuild(
 /** An in-memory cache of runs, keyed by cache file. Pages request the same run many times. */
 const runs = new Map<string, Promise<Prerendered>>();
 
-interface BuildRun extends Pick<ThreadRun, 'program' | 'timeoutMs'> {
+interface BuildRun extends Omit<ThreadRun, 'onMessage'> {
   readonly root: string;
   readonly engine: PrerenderEngine;
 }
@@ -94,12 +97,12 @@ async function readOrRun(cacheFile: string, run: BuildRun): Promise<Prerendered>
   return readSavedRun(cacheFile);
 }
 
-async function runProgram({ root, program, engine, timeoutMs }: BuildRun): Promise<Prerendered> {
+async function runProgram({ root, engine, ...request }: BuildRun): Promise<Prerendered> {
+  const { program } = request;
   const result: Prerendered = { outputs: [], trace: [], untraced: [], modules: [] };
   let exitCode: number = exitCodes.failed;
   const run: ThreadRun = {
-    program,
-    timeoutMs,
+    ...request,
     onMessage(message) {
       if (message.type === 'output') result.outputs.push(message.output);
       if (message.type === 'trace') {

@@ -43,6 +43,13 @@ test('prerender returns a cell’s outputs, and the same result from the cache',
   expect(await prerender(file, { root })).toEqual(shown);
 });
 
+test('listsModules reports what a program loads, even if earlier programs have loaded the same modules', async () => {
+  const lines = ["import { Cluster } from '#engine';", "await new Cluster().kubectl('delete pod nginx');"];
+  await prerender(await writeCell('delete.ts', ...lines), { root });
+  const { modules } = await prerender(await writeCell('again.ts', ...lines), { root, listsModules: true });
+  expect(modules).toContain('src/engine/kubectl/cmd/delete.ts');
+});
+
 test('a program can give kubectl a kubeconfig to read', async () => {
   const file = await writeCell(
     'kubeconfig.ts',
