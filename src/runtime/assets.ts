@@ -7,13 +7,16 @@ export type LoadAsset = (name: string) => Promise<string>;
 /** The name of the JSON bundle with everything that a first run needs, as texts by file name. */
 export const FIRST_RUN = 'first-run.json';
 
+/** The files in `FIRST_RUN`, in the order that compresses best. */
+export const FIRST_RUN_FILES: readonly string[] = ['parser.js', 'frame.js', 'engine.js'];
+
 /**
  * The bundle of the engine's lazily loaded parts, as texts by file name. Each part is also served separately.
  * The format is `onePodParts=` plus JSON, so that a page on a `file:` URL can load it as a script.
  */
 export const ON_DEMAND = 'on-demand.js';
 
-/** The entry in `FIRST_RUN` that lists, as JSON, which parts each step's program loads. */
+/** Lists which parts each step's program loads. It isn't in `FIRST_RUN`, so that the parts needn't wait for that. */
 export const PARTS_BY_PROGRAM = 'parts.json';
 
 /** The part that computes the title page's story. */
@@ -62,7 +65,9 @@ export function createAssetLoader(folder: URL): LoadAsset {
   let onDemand: Record<string, string> = {};
   const load: LoadAsset = (name) =>
     cached(name, async () => {
-      if (name !== ON_DEMAND) return (await firstRun())[name] ?? onDemand[name] ?? fetchPart(name);
+      if (name === PARTS_BY_PROGRAM) return fetchText(name);
+      const packed = FIRST_RUN_FILES.includes(name) ? await firstRun() : onDemand;
+      if (name !== ON_DEMAND) return packed[name] ?? fetchPart(name);
       const text = await fetchText(name);
       onDemand = parseParts(text);
       return text;

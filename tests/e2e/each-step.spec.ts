@@ -162,7 +162,7 @@ async function expectFewRounds(page: Page, { name }: BookStep): Promise<void> {
   const requests = await page.evaluate(() => window.engineRequests);
   // Ignore the rest of the engine, which is downloaded after the run for offline use.
   const needed = requests.filter(({ file }) => file !== 'on-demand.js');
-  expect.soft(needed[0]?.file).toBe('first-run.json');
+  expect.soft(needed).toContainEqual({ file: 'first-run.json', round: 1 });
   expect.soft(needed.filter(({ round }) => round > 3)).toEqual([]);
   expect.soft(needed.length).toBeLessThanOrEqual(32);
   // Wait for the run to end, because `runCell` returns at the first output.

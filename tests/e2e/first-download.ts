@@ -31,8 +31,8 @@ export function readFirstDownload(folder: string, { path, name }: BookStep): Dow
   for (const file of files) for (const imported of listImports(read(file))) files.add(`/_astro/${imported}`);
 
   const runtime = `/runtime/${findAll(/<meta name="runtime" content="(\w+)/g)[0]}/`;
-  const parts = JSON.parse(JSON.parse(read(runtime + FIRST_RUN))[PARTS_BY_PROGRAM]);
-  for (const part of [FIRST_RUN, ...parts[`steps/${name}.ts`]]) files.add(runtime + part);
+  const parts = JSON.parse(read(runtime + PARTS_BY_PROGRAM));
+  for (const part of [FIRST_RUN, PARTS_BY_PROGRAM, ...parts[`steps/${name}.ts`]]) files.add(runtime + part);
 
   const download = inlineScriptBytes(findAll(/<script(?![^>]* src=)[^>]*>(.*?)<\/script>/gs));
   for (const file of files) download.set(file, brotliBytes(read(file)));

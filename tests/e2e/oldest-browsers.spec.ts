@@ -6,7 +6,7 @@ import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { test as plainTest } from '@playwright/test';
 import { transform } from 'sucrase';
 import { type TooNew, tooNewInBundle, tooNewInStyles } from '../../scripts/lint/browser-support.ts';
-import { FIRST_RUN, PARTS_BY_PROGRAM } from '../../src/runtime/assets.ts';
+import { FIRST_RUN } from '../../src/runtime/assets.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import { cell, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
@@ -75,9 +75,7 @@ plainTest('the scripts use nothing that the oldest browsers lack', () => {
     );
   const inlineScript = /<script(?![^>]* (?:src=|type="application\/json"))[^>]*>([\s\S]*?)<\/script>/g;
   const inline = [...read('index.html').matchAll(inlineScript)];
-  const { [PARTS_BY_PROGRAM]: _list, ...firstScripts } = JSON.parse(
-    read(files().find((file) => file.endsWith(FIRST_RUN)) ?? ''),
-  );
+  const firstScripts = JSON.parse(read(files().find((file) => file.endsWith(FIRST_RUN)) ?? ''));
   // The other scripts in `runtime` are for Node.js, and `from-file` has copies of these.
   const bundles = [
     matching(/^_astro\/(?!monaco-|.*worker).*\.js$/i),

@@ -4,7 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createAssetLoader } from '../../src/runtime/assets.ts';
+import { createAssetLoader, prefetchParts } from '../../src/runtime/assets.ts';
 import { projectFiles } from '../../src/runtime/webcontainer/project.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -24,14 +24,21 @@ function loadFrom(files: Readonly<Record<string, string>>, requested: string[] =
 test('a WebContainer gets the whole engine in three requests', async () => {
   const parts = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`${index}.js`, 'part()']));
   const packs = {
-    'assets.json': JSON.stringify({ engine: Object.keys(parts) }),
-    'first-run.json': '{}',
+    'assets.json': JSON.stringify({ engine: ['engine.js', ...Object.keys(parts)] }),
+    'first-run.json': '{"engine.js":"start()"}',
     'on-demand.js': `onePodParts=${JSON.stringify(parts)}`,
   };
   const requested: string[] = [];
   const files = await projectFiles('engine', loadFrom({ ...parts, ...packs }, requested));
   expect(files['engine/99.js']).toBe('part()');
   expect(requested.sort()).toEqual(Object.keys(packs));
+});
+
+test('prefetchParts requests a program’s parts without waiting for first-run.json', async () => {
+  const files = { 'parts.json': '{"steps/score.ts":["engine-1.js"]}', 'engine-1.js': 'part()' };
+  const requested: string[] = [];
+  await prefetchParts(loadFrom(files, requested), 'steps/score.ts');
+  expect(requested).toEqual(['parts.json', 'engine-1.js']);
 });
 
 test("an engine chunk that can't be fetched is read from on-demand.js", async () => {

@@ -6,7 +6,13 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { type OutputChunk, rolldown } from 'rolldown';
-import { FIRST_RUN, ON_DEMAND, PARTS_BY_PROGRAM, SEPARATE_PARTS } from '../../runtime/assets.ts';
+import {
+  FIRST_RUN,
+  FIRST_RUN_FILES,
+  ON_DEMAND,
+  PARTS_BY_PROGRAM,
+  SEPARATE_PARTS,
+} from '../../runtime/assets.ts';
 import type { EngineNames } from '../../runtime/link/link.ts';
 import { readExportedTypeNames } from '../programs/engine-types.ts';
 import { runAtBuild } from '../programs/prerender.ts';
@@ -94,7 +100,7 @@ export async function bundleRuntimeAssets({
       continue: join(src, 'explain/admission/startup/continue-cluster.ts'),
     }),
   };
-  const { chunks, exported, initialFiles, partsByProgram } = await buildEngineChunks(
+  const { chunks, exported, partsByProgram } = await buildEngineChunks(
     input,
     await findLoadedModules(programs),
     !readable,
@@ -132,12 +138,10 @@ export async function bundleRuntimeAssets({
   // Files in one JSON object take a single request, and compress better.
   const pack = (names: readonly string[]): string =>
     JSON.stringify(Object.fromEntries(names.map((name) => [name, files[name]])));
-  const later = engineFiles.filter((name) => !initialFiles.includes(name));
+  const later = engineFiles.filter((name) => !FIRST_RUN_FILES.includes(name));
   files[ON_DEMAND] = `onePodParts=${pack([...later, ...Object.keys(sandboxScripts)])}`;
-  // This order compresses best.
-  const first = ['parser.js', 'frame.js', ...initialFiles.toReversed(), PARTS_BY_PROGRAM];
-  files[FIRST_RUN] = pack(first);
-  for (const name of first) delete files[name];
+  files[FIRST_RUN] = pack(FIRST_RUN_FILES);
+  for (const name of FIRST_RUN_FILES) delete files[name];
   return files;
 }
 
@@ -188,7 +192,7 @@ export async function runtimeSizes(folder: string): Promise<BuiltAsset[]> {
         name,
         bytes: bytes.length,
         brotliBytes: brotliCompressSync(bytes).length,
-        loaded: name === FIRST_RUN ? ('at first' as const) : ('on demand' as const),
+        loaded: [FIRST_RUN, PARTS_BY_PROGRAM].includes(name) ? ('at first' as const) : ('on demand' as const),
       };
     }),
   );

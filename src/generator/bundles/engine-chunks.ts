@@ -1,4 +1,4 @@
-/** Splits the engine into ES modules: `engine.js`, one chunk that every run needs, and the parts that load on demand. */
+/** Splits the engine into ES modules: `engine.js`, which every run needs, and the parts that load on demand. */
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { type CodeSplittingGroup, type OutputChunk, type Plugin, rolldown, VERSION } from 'rolldown';
@@ -13,8 +13,6 @@ export interface EngineChunks {
   readonly chunks: readonly OutputChunk[];
   /** The names of the engine's exports. */
   readonly exported: readonly string[];
-  /** The file names of `engine.js` and its imports. */
-  readonly initialFiles: readonly string[];
   /** The file names of the on-demand chunks that each program loads. */
   readonly partsByProgram: Readonly<Record<string, readonly string[]>>;
 }
@@ -90,13 +88,11 @@ export async function buildEngineChunks(
         .map(({ fileName }) => fileName),
       (name) => chunks.find(({ fileName }) => fileName === name)?.imports ?? [],
     );
-  const atFirst = filesFor(new Set([input.engine]));
   return {
     chunks,
     exported: ungrouped.find(({ fileName }) => fileName === 'engine.js')?.exports ?? [],
-    initialFiles: [...atFirst],
     partsByProgram: Object.fromEntries(
-      [...programs].map(([key, modules]) => [key, without(filesFor(modules), atFirst)]),
+      [...programs].map(([key, modules]) => [key, without(filesFor(modules), new Set(['engine.js']))]),
     ),
   };
 }

@@ -56,9 +56,9 @@ export class Runtimes {
     return this.#sandbox;
   }
 
-  /** Boots the sandbox, so that the first run answers at once. */
-  async warm(): Promise<void> {
-    await this.sandbox.boot(new AbortController().signal);
+  /** Boots the sandbox and fetches the parts that `program` needs, so that the first run answers at once. */
+  async warm(program?: string): Promise<void> {
+    await Promise.all([this.sandbox.boot(new AbortController().signal), program && this.warmParts(program)]);
   }
 
   /** Fetches the parts of the engine that a step's program, such as `steps/rollout.ts`, is known to load. */

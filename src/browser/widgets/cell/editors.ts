@@ -63,7 +63,7 @@ export class Editors {
    * editor.
    */
   preload(): void {
-    void Promise.allSettled([this.#loadPane(), this.#cell.store.runtimes.warm()]);
+    void Promise.allSettled([this.#loadPane(), this.#cell.store.runtimes.warm(this.#cell.source.key)]);
   }
 
   async #loadPane(): Promise<() => EditorPane> {

@@ -187,8 +187,9 @@ const canFork = ({ source, program }: Cell): boolean =>
 /** Preloads what the first run needs, without booting a WebContainer. */
 export async function warmCell({ source, store, program }: Cell): Promise<void> {
   await Promise.allSettled([
-    store.runtimes.warm(),
-    store.runtimes.warmParts(source.key),
+    store.runtimes.warm(source.key),
+    // Request this module now, or it would arrive a round trip after explain.ts.
+    import('./edited-result.ts'),
     loadExplain().then(({ checksOf, loadEditedResult }) =>
       Promise.all([loadEditedResult(), source.check && checksOf(source.check)]),
     ),
