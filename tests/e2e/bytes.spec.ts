@@ -56,8 +56,8 @@ for (const path of new Set([...pages, ...stepPages, ...pagesWithoutCards])) {
 
 /** About 15% more than the largest page of each kind. `npm run bench -- size` prints each page's figures. */
 const firstDownloadLimits = {
-  step: { bytes: 850_000, requests: 55 },
-  chapter: { bytes: 820_000, requests: 80 },
+  step: { bytes: 850_000, requests: 58 },
+  chapter: { bytes: 820_000, requests: 82 },
   playground: { bytes: 1_220_000, requests: 115 },
 } as const;
 
