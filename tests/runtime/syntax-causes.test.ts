@@ -78,6 +78,16 @@ describe.each([
   });
 });
 
+test.each([
+  ['import { Cluster } from /engine;', 1],
+  ['import {\n  Cluster,\n} from /engine;', 3],
+])('a slash in place of the path in %j is reported on its line, not at the next slash', (statement, line) => {
+  expect(errorOf(`${statement}\n\n// A comment.\nconst path = 'a/b';`)).toMatchObject({
+    line,
+    hint: expect.stringContaining('put it in quotes'),
+  });
+});
+
 test('an extra } anywhere in a webhook isn’t blamed on a missing comma', () => {
   const code = readFileSync('content/cells/steps/mutating-admission/webhook.ts', 'utf8');
   for (const { index } of code.matchAll(/(?<=[,;{])\n/g))

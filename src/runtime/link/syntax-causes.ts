@@ -76,8 +76,11 @@ export function findPastedManifest(js: string): SyntaxMistake | undefined {
 
 /** Returns the tokens up to the first malformed one, such as an unclosed string, and that token's error. */
 function tokenize(source: string): { tokens: PositionedToken[]; error?: ParseError } {
-  // Acorn only knows JavaScript, where the slash in `a! / 2` would start a regular expression.
-  const js = source.replace(/(?<=[\w)\]])!(?=\s*\/)/g, ' ');
+  const js = source
+    // Acorn only knows JavaScript, where the slash in `a! / 2` would start a regular expression.
+    .replace(/(?<=[\w)\]])!(?=\s*\/)/g, ' ')
+    // Acorn takes the slash in `import a from /a` for a division, unless a keyword comes before it.
+    .replace(/^([ \t]*(?:import\b|export [*{]|\}).* )from(?=\s*\/)/gm, '$1void');
   const tokens: PositionedToken[] = [];
   let [line, lineStart, at] = [1, 0, 0];
   try {
