@@ -2,7 +2,9 @@
  * Asks for a release check when an old page loads a data file or Monaco. Those files have the same path in every
  * release, so after a deploy they still load, but may not fit the page's scripts.
  */
-const UNHASHED_FILE = /(?<!first-run)\.json$|monaco\.js$/;
+const UNHASHED_FILE = /\.json$|monaco\.js$/;
+/** The runtime's folder has a hash in its name, so its JSON files always fit the page. */
+const RUNTIME_FILE = /\/runtime\/\w+\/[^/]+$/;
 const OLD_AFTER_MS = 60_000;
 
 new PerformanceObserver((list) => {
@@ -11,6 +13,6 @@ new PerformanceObserver((list) => {
   const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   const isFromCache = page?.transferSize === 0;
   for (const { name, startTime } of list.getEntries())
-    if ((isFromCache || startTime > OLD_AFTER_MS) && UNHASHED_FILE.test(name))
+    if ((isFromCache || startTime > OLD_AFTER_MS) && UNHASHED_FILE.test(name) && !RUNTIME_FILE.test(name))
       dispatchEvent(new Event('check-release'));
 }).observe({ type: 'resource', buffered: true });
