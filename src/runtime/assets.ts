@@ -7,7 +7,7 @@ export type LoadAsset = (name: string) => Promise<string>;
 /** The name of the JSON bundle with everything that a first run needs, as texts by file name. */
 export const FIRST_RUN = 'first-run.json';
 
-/** The files in `FIRST_RUN`, in the order that compresses best. */
+/** The scripts that are packed into first-run.json, in the order that compresses best. */
 export const FIRST_RUN_FILES: readonly string[] = ['parser.js', 'frame.js', 'engine.js'];
 
 /**
@@ -16,7 +16,10 @@ export const FIRST_RUN_FILES: readonly string[] = ['parser.js', 'frame.js', 'eng
  */
 export const ON_DEMAND = 'on-demand.js';
 
-/** Lists which parts each step's program loads. It isn't in `FIRST_RUN`, so that the parts needn't wait for that. */
+/**
+ * The JSON file that lists the engine's on-demand chunks ("parts") for each step's program. It's a file of its
+ * own, so that the page can request those chunks while the engine is still downloading.
+ */
 export const PARTS_BY_PROGRAM = 'parts.json';
 
 /** The part that computes the title page's story. */

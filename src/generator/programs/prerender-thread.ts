@@ -18,7 +18,10 @@ import type { HostedProgram, startProgram } from './prerender-program.ts';
 
 export interface ThreadRequest {
   readonly program: Program;
-  /** Whether to report the engine modules that the program loads. That takes a fresh realm, so it's slower. */
+  /**
+   * Whether to report the engine modules that the program loads. This is slower, because it needs a fresh
+   * engine: a reused one has already loaded the modules of earlier programs.
+   */
   readonly listsModules: boolean;
 }
 
@@ -28,7 +31,7 @@ export interface ThreadRequest {
  */
 export type ThreadMessage = RunMessage | { type: 'loaded'; modules: string[] } | { type: 'free' };
 
-/** The globals that are copied into each realm. A browser's worker has these too. */
+/** The Node.js globals that are copied into a program's VM context, so that it resembles a browser's worker. */
 const sharedGlobals = [
   ...['AbortController', 'AbortSignal', 'Blob', 'Event', 'EventTarget', 'MessageChannel', 'TextDecoder'],
   ...['TextEncoder', 'URL', 'URLSearchParams', 'atob', 'btoa', 'crypto', 'performance', 'queueMicrotask'],

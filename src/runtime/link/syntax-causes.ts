@@ -77,7 +77,7 @@ export function findPastedManifest(js: string): SyntaxMistake | undefined {
 /** Returns the tokens up to the first malformed one, such as an unclosed string, and that token's error. */
 function tokenize(source: string): { tokens: PositionedToken[]; error?: ParseError } {
   const js = source
-    // Acorn only knows JavaScript, where the slash in `a! / 2` would start a regular expression.
+    // Blank out TypeScript's `!` in `a! / 2`, or Acorn would take the slash for a regular expression.
     .replace(/(?<=[\w)\]])!(?=\s*\/)/g, ' ')
     // Acorn takes the slash in `import a from /a` for a division, unless a keyword comes before it.
     .replace(/^([ \t]*(?:import\b|export [*{]|\}).* )from(?=\s*\/)/gm, '$1void');

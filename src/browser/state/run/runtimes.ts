@@ -56,7 +56,10 @@ export class Runtimes {
     return this.#sandbox;
   }
 
-  /** Boots the sandbox and fetches the parts that `program` needs, so that the first run answers at once. */
+  /**
+   * Boots the sandbox, so that the first run answers at once. Given a program's key, such as
+   * `steps/rollout.ts`, it also prefetches the engine's chunks for that program.
+   */
   async warm(program?: string): Promise<void> {
     await Promise.all([this.sandbox.boot(new AbortController().signal), program && this.warmParts(program)]);
   }
