@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { ChapterLog } from '../../../../compact/chapters/chapter-log.ts';
 import type { ChapterFile } from '../../../../explain/chapters/chapters.ts';
+import type { Shot } from '../../../../explain/chapters/shot.ts';
 import { CalloutBox, CalloutLeader } from './callout-shapes.tsx';
 import { layOutCallouts } from './callouts.ts';
 import { ChapterScenery } from './chapter-scenery.tsx';
@@ -14,6 +15,10 @@ export interface ChapterWorldProps {
   readonly log: ChapterLog;
   /** The chapter whose part the camera frames, from 1 to 5. */
   readonly chapter: number;
+  /** What the camera shows. By default, that's the part that the chapter adds. */
+  readonly shot?: Shot | undefined;
+  /** Leaves out curl's trail and its answer. */
+  readonly hidesCurl?: boolean | undefined;
   /** The number of rows that have played. At 3.4, the fourth row is 40% played. */
   readonly time: number;
   readonly edited: readonly ChapterFile[];
