@@ -4,10 +4,11 @@
  */
 import type { ChallengeId } from '../../../content/cells/small/challenges/texts.ts';
 import { bookCluster } from '../../browser/pages/small/book-cluster.ts';
-import { COMMANDS_FILE, tabsIn } from '../../browser/pages/small/cluster-text.ts';
+import { tabsIn } from '../../browser/pages/small/cluster-text.ts';
 import { CLUSTER_DRIVER } from '../../browser/pages/small/programs.ts';
-import { readLogOrError } from '../../browser/pages/small/run-in-background.ts';
 import { buildCardProgram, type CellSource, fileNameOf } from '../../browser/widgets/cell/source.ts';
+import { COMMANDS_FILE } from '../../browser/widgets/cluster/commands-text.ts';
+import { readLogOrError } from '../../browser/widgets/cluster/run-in-background.ts';
 import type { StoreLog } from '../../compact/driver/store-log.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { withoutImportFolder } from '../../runtime/scan-code.ts';

@@ -1,7 +1,7 @@
 /** Tells a screen reader what a new command has printed, or what an edit or a press has changed. */
 import { effect, type ReadonlySignal } from '@preact/signals';
 import { announce } from '../../base/dom/announce.ts';
-import { TYPING_PAUSE_MS } from '../workbench/run-error.ts';
+import { TYPING_PAUSE_MS } from '../../widgets/cell/extensions.ts';
 import { describeRun } from './chapter-picture.tsx';
 import type { ShownRun } from './chapter-runs.ts';
 

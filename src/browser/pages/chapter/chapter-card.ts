@@ -14,7 +14,7 @@ import { announceChange } from '../../widgets/cell/announce-change.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
 import type { CardAction } from '../../widgets/cell/notices.tsx';
-import { commandsIn, withCommands } from '../small/cluster-text.ts';
+import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
 
 /** In a card's text, the first file has no name. */
 const nameInText = (file: ChapterFile): string | undefined => (file === CHAPTER_FILES[0] ? undefined : file);

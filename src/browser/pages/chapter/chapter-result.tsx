@@ -4,8 +4,8 @@ import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useRepairAnnouncement } from '../../base/dom/announce.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cursorIn } from '../../widgets/cell/cursor.ts';
-import { ClusterError } from '../small/running-cluster.tsx';
-import type { ShownLog } from '../small/shown-log.ts';
+import { ClusterError } from '../../widgets/cluster/cluster-error.tsx';
+import type { ShownLog } from '../../widgets/cluster/shown-log.ts';
 
 interface Props {
   readonly cell: Cell;

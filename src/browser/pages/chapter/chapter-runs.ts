@@ -7,8 +7,8 @@ import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import { withoutChapterFile } from '../../../explain/chapters/program.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
-import { runInBackground } from '../small/run-in-background.ts';
-import { followLog, type ShownLog } from '../small/shown-log.ts';
+import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
+import { followLog, type ShownLog } from '../../widgets/cluster/shown-log.ts';
 import type { ChapterCard } from './chapter-card.ts';
 
 /** The build's runs of the book's files and commands. */

@@ -8,8 +8,8 @@ import { readStoredObject } from '../../../explain/chapters/stored-object.ts';
 import { suggestCommands } from '../../../explain/chapters/tasks.ts';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { LogSheet, RowsCanOpen } from '../../pictures/output/store-log.tsx';
-import { Prompt } from '../small/prompt.tsx';
-import { drawNote } from '../small/running-cluster.tsx';
+import { drawNote } from '../../widgets/cluster/note.tsx';
+import { Prompt } from '../../widgets/cluster/prompt.tsx';
 import type { ChapterPlayback } from './chapter-playback.ts';
 import type { ShownRun } from './chapter-runs.ts';
 

@@ -6,7 +6,8 @@ import custom from '../../../compact/custom.ts?raw';
 import reconcile from '../../../compact/reconcile.ts?raw';
 import schedule from '../../../compact/schedule.ts?raw';
 import update from '../../../compact/update.ts?raw';
-import { FIRST_COMMAND, withCommands, withTabs } from './cluster-text.ts';
+import { withCommands } from '../../widgets/cluster/commands-text.ts';
+import { FIRST_COMMAND, withTabs } from './cluster-text.ts';
 
 const tabs = Object.entries({
   'admission.ts': admission,

@@ -11,6 +11,7 @@ import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
 import type { CardAction } from '../../widgets/cell/notices.tsx';
 import { undo } from '../../widgets/cell/reset.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
+import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
 import {
   findAnswersToImport,
   findTabsWithOfferedAnswers,
@@ -18,7 +19,7 @@ import {
   tabOriginLabels,
   tabOriginOf,
 } from './answers.ts';
-import { commandsIn, tabsIn, withCommands, withTabs } from './cluster-text.ts';
+import { tabsIn, withTabs } from './cluster-text.ts';
 import { ClusterWork, mayHaveIsolatedStorage, whenWorkChanges } from './cluster-work.ts';
 
 export class ClusterCard {

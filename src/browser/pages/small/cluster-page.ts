@@ -12,15 +12,16 @@ import { pageProgress } from '../../state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { undo } from '../../widgets/cell/reset.ts';
+import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
+import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
+import { followLog, type ShownLog } from '../../widgets/cluster/shown-log.ts';
 import { showSide } from '../workbench/sides.ts';
 import type { ChallengeSheetState } from './challenge-sheet.tsx';
 import type { ChallengeActions } from './challenges.tsx';
 import type { ClusterCard } from './cluster-card.ts';
-import { commandsIn, FIRST_COMMAND, tabsIn, withCommands } from './cluster-text.ts';
+import { FIRST_COMMAND, tabsIn } from './cluster-text.ts';
 import { readChallengeVerdict } from './messages.ts';
-import { runInBackground } from './run-in-background.ts';
 import type { ClusterActions } from './running-cluster.tsx';
-import { followLog, type ShownLog } from './shown-log.ts';
 
 export class ClusterPage implements ClusterActions, ChallengeActions {
   readonly shown: ReadonlySignal<ShownLog>;

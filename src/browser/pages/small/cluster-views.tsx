@@ -2,11 +2,12 @@
 import { computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import type { StoreLog } from '../../../compact/driver/store-log.ts';
+import { commandsIn } from '../../widgets/cluster/commands-text.ts';
 import { ChallengeSheet } from './challenge-sheet.tsx';
 import { Challenges } from './challenges.tsx';
 import type { ClusterCard } from './cluster-card.ts';
 import { ClusterPage } from './cluster-page.ts';
-import { commandsIn, FIRST_COMMAND } from './cluster-text.ts';
+import { FIRST_COMMAND } from './cluster-text.ts';
 import { RunningCluster } from './running-cluster.tsx';
 
 const part = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;

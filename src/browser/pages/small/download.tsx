@@ -7,9 +7,10 @@ import { useEffect, useState } from 'preact/hooks';
 import { downloadAs } from '../../base/dom/download.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
+import { withCommands } from '../../widgets/cluster/commands-text.ts';
 import { findTabsWithOfferedAnswers, type TabSources, tabOriginOf } from './answers.ts';
 import { bookCluster } from './book-cluster.ts';
-import { tabsIn, withCommands } from './cluster-text.ts';
+import { tabsIn } from './cluster-text.ts';
 import { ClusterWork, mayHaveIsolatedStorage, whenWorkChanges } from './cluster-work.ts';
 
 interface Props {

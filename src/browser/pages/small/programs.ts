@@ -5,7 +5,8 @@ import { COURSE_FOLDER, toProgramFile } from '../../../explain/course-folder.ts'
 import { type Files, programOfText } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import { FIRST_COMMAND, withCommands } from './cluster-text.ts';
+import { withCommands } from '../../widgets/cluster/commands-text.ts';
+import { FIRST_COMMAND } from './cluster-text.ts';
 
 const sources = import.meta.glob<string>(
   [

@@ -1,25 +1,21 @@
 /** The right side of "Your cluster". The nodes and the prompt stay in view, and the log scrolls between them. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { Note, StoreLog } from '../../../compact/driver/store-log.ts';
-import type { CellError } from '../../../runtime/protocol.ts';
-import { TextWithCode } from '../../base/code/text-with-code.tsx';
+import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import { useRepairAnnouncement } from '../../base/dom/announce.ts';
-import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
 import { Trays } from '../../pictures/output/trays.tsx';
-import { fileNameOf } from '../../widgets/cell/source.ts';
+import { ClusterError, type ErrorActions } from '../../widgets/cluster/cluster-error.tsx';
+import { drawNote } from '../../widgets/cluster/note.tsx';
+import { Prompt } from '../../widgets/cluster/prompt.tsx';
+import type { ShownLog } from '../../widgets/cluster/shown-log.ts';
 import { describeEdit } from './messages.ts';
-import { Prompt } from './prompt.tsx';
-import type { ShownLog } from './shown-log.ts';
 
-export interface ClusterActions {
+export interface ClusterActions extends ErrorActions {
   type(lines: readonly string[]): void;
   remove(index: number): void;
   startOver(): void;
   undo(): void;
-  goToLine(line: number, column: number, file?: string): void;
-  run(timeoutMs?: number): void;
 }
 
 interface Props extends ShownLog {
@@ -118,48 +114,5 @@ function suggestionsFor({ commands, nodes }: StoreLog): string[] {
   const forWeb = ['apply -f web.yaml', 'scale rs web --replicas 4'].find(isNew);
   return [forWeb, 'get pods', pod ? `delete pod ${pod}` : 'get nodes'].flatMap((command) =>
     command ? `kubectl ${command}` : [],
-  );
-}
-
-/** @param root the relative path from the page to the title page */
-export const drawNote = ({ words, needsPlayground }: Note, root = '../../'): VNode => (
-  <p class="aside">
-    <TextWithCode of={words} />{' '}
-    {needsPlayground && (
-      <>
-        For the others, use <a href={`${root}playground/`}>the Playground</a>.
-      </>
-    )}
-  </p>
-);
-
-interface ErrorProps {
-  readonly error: CellError;
-  readonly isOld?: boolean | undefined;
-  readonly actions: Pick<ClusterActions, 'goToLine' | 'run'> | undefined;
-}
-
-export function ClusterError({ error, isOld, actions }: ErrorProps): VNode {
-  const { file, line, column = 1, message, hint = '', longerMs } = error;
-  return (
-    <div class="bug" role="alert">
-      {file && line && <SpokenPlace file={fileNameOf(file)} line={line} />}
-      <b>
-        {file && line && (
-          <button type="button" onClick={() => actions?.goToLine(line, column, file)}>
-            {fileNameOf(file)}, line {line}:
-          </button>
-        )}{' '}
-        <TextWithCode of={message} />
-      </b>
-      <p>
-        <TextWithCode of={hint} /> {isOld && 'The log isn’t from this code.'}{' '}
-        {longerMs && (
-          <button type="button" onClick={() => actions?.run(longerMs)}>
-            Run it for up to {longerMs / 1000} s
-          </button>
-        )}
-      </p>
-    </div>
   );
 }

@@ -1,10 +1,10 @@
 /** Tests that a reader's cluster can run an nginx Pod, before they download it. */
 import { storeOf } from '../../state/run/store-of.ts';
+import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
 import { tabsIn } from './cluster-text.ts';
 import { describeNginxFailure } from './messages.ts';
 import { describeUnsupportedSyntax } from './node-syntax.ts';
 import { buildNginxProgram } from './programs.ts';
-import { runInBackground } from './run-in-background.ts';
 
 /** Resolves to a warning, or to undefined if nginx runs. */
 export const tryNginx = async (text: string): Promise<string | undefined> =>

@@ -4,15 +4,13 @@
  */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { isYaml } from '../../../runtime/card-text.ts';
+import { TYPING_PAUSE_MS } from '../../widgets/cell/extensions.ts';
 import type { CardResultData } from '../../widgets/cell/runs.ts';
 
 export interface RunErrorSummary {
   readonly headline: string;
   readonly message: string;
 }
-
-/** How long the reader has to stop typing before an error is shown. */
-export const TYPING_PAUSE_MS = 1_500;
 
 function readRunError(
   { outputs, problems = [] }: CardResultData,

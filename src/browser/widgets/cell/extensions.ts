@@ -68,6 +68,9 @@ export interface CardExtension {
  */
 export const QUICK_RERUNS: CardExtension = { pauseMs: 20, patienceMs: 600 };
 
+/** How long the reader has to stop typing before an error is shown. */
+export const TYPING_PAUSE_MS = 1_500;
+
 export class Extensions {
   readonly #merged = signal<CardExtension>({});
 

@@ -1,15 +1,14 @@
 import { expect, test } from 'vitest';
 import { findTabsWithOfferedAnswers, tabOriginOf } from '../../../../src/browser/pages/small/answers.ts';
 import { bookCluster } from '../../../../src/browser/pages/small/book-cluster.ts';
+import { tabsIn, withTabs } from '../../../../src/browser/pages/small/cluster-text.ts';
+import { ClusterWork } from '../../../../src/browser/pages/small/cluster-work.ts';
+import type { OriginMarks, Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import {
   commandsIn,
   parseCommandLines,
-  tabsIn,
   withCommands,
-  withTabs,
-} from '../../../../src/browser/pages/small/cluster-text.ts';
-import { ClusterWork } from '../../../../src/browser/pages/small/cluster-work.ts';
-import type { OriginMarks, Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+} from '../../../../src/browser/widgets/cluster/commands-text.ts';
 
 const TAB = 'schedule.ts';
 const BOOK = tabsIn(bookCluster)[TAB] ?? '';

@@ -6,7 +6,7 @@ import {
   readChallengeVerdict,
 } from '../../../../src/browser/pages/small/messages.ts';
 import { buildNginxProgram } from '../../../../src/browser/pages/small/programs.ts';
-import { readLogOrError } from '../../../../src/browser/pages/small/run-in-background.ts';
+import { readLogOrError } from '../../../../src/browser/widgets/cluster/run-in-background.ts';
 import type { StoreLog } from '../../../../src/compact/driver/store-log.ts';
 import { runAtBuild } from '../../../../src/generator/programs/prerender.ts';
 

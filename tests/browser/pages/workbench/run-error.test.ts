@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
-import { debounceRunError, TYPING_PAUSE_MS } from '../../../../src/browser/pages/workbench/run-error.ts';
+import { debounceRunError } from '../../../../src/browser/pages/workbench/run-error.ts';
+import { TYPING_PAUSE_MS } from '../../../../src/browser/widgets/cell/extensions.ts';
 import type { CardResultData } from '../../../../src/browser/widgets/cell/runs.ts';
 
 afterEach(() => void vi.useRealTimers());

@@ -5,9 +5,9 @@
 import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
-import type { Cell } from '../../widgets/cell/cell.ts';
-import type { CardResultData } from '../../widgets/cell/runs.ts';
-import { TYPING_PAUSE_MS } from '../workbench/run-error.ts';
+import type { Cell } from '../cell/cell.ts';
+import { TYPING_PAUSE_MS } from '../cell/extensions.ts';
+import type { CardResultData } from '../cell/runs.ts';
 import { readLogOrError } from './run-in-background.ts';
 
 export interface ShownLog<Log extends StoreLog = StoreLog> {

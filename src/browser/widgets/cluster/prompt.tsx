@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { StoreLog } from '../../../compact/driver/store-log.ts';
-import { COMMANDS_MAX, parseCommandLines } from './cluster-text.ts';
+import { COMMANDS_MAX, parseCommandLines } from './commands-text.ts';
 
 interface Props {
   readonly log: StoreLog;

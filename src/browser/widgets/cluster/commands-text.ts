@@ -1,0 +1,25 @@
+/** Reads and writes the reader's commands, which a card's text stores in a hidden file. */
+import { fileIn, withFile } from '../../../runtime/card-text.ts';
+
+export const COMMANDS_FILE = 'commands.yaml';
+/** The maximum number of commands. It's limited because each edit runs all of them again. */
+export const COMMANDS_MAX = 100;
+
+/**
+ * Splits typed or pasted text into commands. Joins continued lines, strips a leading `-` or `$`, and drops
+ * comment lines.
+ */
+export const parseCommandLines = (lines: string): string[] =>
+  lines
+    .replace(/ ?\\\r?\n\s*/g, ' ')
+    .split(/[\r\n]+/)
+    .map((line) => line.replace(/^\s*(?:[-$](?:\s+|$))*/, '').trim())
+    .filter((line) => line && !line.startsWith('#'));
+
+export const commandsIn = (text: string, file = COMMANDS_FILE): string[] =>
+  (fileIn(text, file) ?? '')
+    .split('\n')
+    .flatMap((line) => (line.startsWith('- ') ? line.slice(2).trim() : []));
+
+export const withCommands = (text: string, commands: readonly string[], file = COMMANDS_FILE): string =>
+  withFile(text, file, commands.map((line) => `- ${line}`).join('\n'));
