@@ -17,7 +17,7 @@ export interface PodFacts {
 }
 
 export const subjectOf = (event: ClusterState['events'][number]): string =>
-  'object' in event ? event.object.metadata.name : event.pod;
+  'object' in event ? event.object.metadata.name : 'pod' in event ? event.pod : '';
 
 export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
   const own = { ...cluster, events: cluster.events.filter((event) => subjectOf(event) === name) };

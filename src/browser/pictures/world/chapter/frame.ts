@@ -69,7 +69,7 @@ export function buildChapterFrame(
 
   if (event?.type === 'curl') drawCurl(state, stage, event, between(share, 0, effectAt));
   else if (event?.type === 'runtime') drawRuntimeCall(state, stage, event, share);
-  else if (event) {
+  else if (event && event.type !== 'sent' && event.type !== 'watched' && !('part' in event)) {
     const name = 'pod' in event ? event.pod : event.object.metadata.name;
     const stored = before.pods.find(({ metadata }) => metadata.name === name);
     const pod = 'object' in event ? event.object : stored;

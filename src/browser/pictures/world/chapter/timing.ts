@@ -4,6 +4,10 @@ import type { ChapterRow } from '../../../../compact/chapters/chapter-log.ts';
 export function rowDurationMs({ event }: ChapterRow): number {
   switch (event?.type) {
     case undefined:
+    case 'sent':
+    case 'watched':
+    case 'stopped':
+    case 'started':
       return 60;
     case 'status-dropped':
     case 'mutated':
