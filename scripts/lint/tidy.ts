@@ -110,8 +110,8 @@ const unbreakable = /^(?:import|export|\} from) .*\/src\/(?:engine|compact)\/|Pa
 export const programsFitThePage: Rule = (files) =>
   files
     .filter(({ path }) => /^(?:content\/cells|src\/compact)\/.*\.ts$/.test(path) && !testedOnly.test(path))
-    // No page shows the chapters' driver.
-    .filter(({ path }) => !path.startsWith('src/compact/chapters/'))
+    // No page shows the compact cluster's driver.
+    .filter(({ path }) => !/^src\/compact\/(?:driver|chapters)\//.test(path))
     .flatMap(({ path, text }) =>
       text.split('\n').flatMap((line, index) => {
         const { length } = [...line];

@@ -1,7 +1,7 @@
 export type {
   Node,
   Pod,
-} from '../../../src/compact/chapters/objects.ts';
+} from '../../../src/compact/cluster/objects.ts';
 export {
   hasLabels,
   type Labels,

@@ -2,11 +2,11 @@
 import { host } from '#engine';
 import type { Server } from '../api-server.ts';
 import { podPath, Refused } from '../client.ts';
+import { isSame, type Node, type Pod, type PodStatus } from '../cluster/objects.ts';
 import { Mistake } from '../driver/bugs.ts';
 import { CheckedClient } from '../driver/checked-client.ts';
 import type { KubeObject } from '../objects.ts';
 import type { Journal } from './journal.ts';
-import { isSame, type Node, type Pod, type PodStatus } from './objects.ts';
 import { expectPod } from './reader-files.ts';
 
 type WatchEvent = 'ADDED' | 'MODIFIED' | 'DELETED';

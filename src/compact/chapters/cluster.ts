@@ -1,4 +1,6 @@
 /** An API server, three nodes, and the reader's files. */
+
+import type { Pod } from '../cluster/objects.ts';
 import { CHAPTERS } from '../driver/bugs.ts';
 import { node } from '../driver/manifests.ts';
 import { Terminal, type Typed } from '../driver/terminal.ts';
@@ -7,7 +9,6 @@ import { Store } from '../store.ts';
 import { type Columns, columnsByKind } from '../tables.ts';
 import { ChapterClient } from './chapter-client.ts';
 import { Journal } from './journal.ts';
-import type { Pod } from './objects.ts';
 import { PodRegistry } from './pod-registry.ts';
 import { Runtime } from './pretend-runtime.ts';
 import { callExport, FunctionMistake, type ReaderFiles } from './reader-files.ts';

@@ -1,11 +1,12 @@
 /** Says where Kubernetes would have done something else. */
+
+import { imageOf, type Pod } from '../cluster/objects.ts';
 import type { Write } from '../driver/entries.ts';
 import type { Note } from '../driver/store-log.ts';
 import type { Typed } from '../driver/terminal.ts';
 import { hasLabels, type KubeObject } from '../objects.ts';
 import { roomOn } from '../scheduling.ts';
 import type { CompactCluster } from './cluster.ts';
-import { imageOf, type Pod } from './objects.ts';
 
 /** By a pattern for a failed command and its output. */
 const MISSING_FEATURES: [RegExp, string][] = [

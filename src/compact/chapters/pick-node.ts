@@ -1,8 +1,8 @@
 import { host } from '#engine';
+import type { Node, Pod } from '../cluster/objects.ts';
 import { roomOn } from '../scheduling.ts';
 import type { ChapterClient } from './chapter-client.ts';
 import type { NodeScore } from './chapter-log.ts';
-import type { Node, Pod } from './objects.ts';
 import { FunctionMistake, refusePromise } from './reader-files.ts';
 
 /**

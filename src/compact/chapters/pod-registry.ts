@@ -2,15 +2,16 @@
  * Admits a Pod in the order that Kubernetes uses: `mutate`, the
  * server's own rules, `validate`, and then the database.
  */
+
+import { checkPod } from '../cluster/check-pod.ts';
+import { isSame, type Pod } from '../cluster/objects.ts';
 import { NotingRegistry } from '../driver/network.ts';
 import type { KubeObject } from '../objects.ts';
 import { Status } from '../status.ts';
 import type { Store } from '../store.ts';
 import { update } from '../update.ts';
 import { changesBetween } from '../words.ts';
-import { checkPod } from './check-pod.ts';
 import { type Journal, senderOf } from './journal.ts';
-import { isSame, type Pod } from './objects.ts';
 import { callExport, FunctionMistake, type ReaderFiles, refusePromise } from './reader-files.ts';
 
 const FILE = 'admission.ts';

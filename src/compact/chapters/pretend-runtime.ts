@@ -3,11 +3,12 @@
  * records what the node has, and refuses calls that come too
  * early, as containerd would.
  */
+
+import { KNOWN_IMAGES, programIn, shortNameOf } from '../cluster/images.ts';
+import { imageOf, type Pod } from '../cluster/objects.ts';
 import { Mistake } from '../driver/bugs.ts';
 import type { ChapterEvent } from './chapter-log.ts';
-import { KNOWN_IMAGES, programIn, shortNameOf } from './images.ts';
 import type { Journal } from './journal.ts';
-import { imageOf, type Pod } from './objects.ts';
 import { expectPod } from './reader-files.ts';
 
 export interface Container {

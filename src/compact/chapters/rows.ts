@@ -1,4 +1,6 @@
 /** Turns what followed from a command into the log's rows. */
+
+import { isSame } from '../cluster/objects.ts';
 import type { Entry, Thrown, Write } from '../driver/entries.ts';
 import { rowOf } from '../driver/log-of.ts';
 import type { Bug, Column } from '../driver/store-log.ts';
@@ -6,7 +8,6 @@ import type { KubeObject } from '../objects.ts';
 import { wordsOf } from '../words.ts';
 import type { ChapterEvent, ChapterRow } from './chapter-log.ts';
 import { type EventEntry, senderOf } from './journal.ts';
-import { isSame } from './objects.ts';
 
 export const COLUMNS: Column[] = [
   { title: 'kubectl', tone: 'kubectl', file: 'run.ts' },

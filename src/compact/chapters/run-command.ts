@@ -1,9 +1,9 @@
 /** Reads the arguments of `kubectl run`, and calls run.ts. */
 import { Refused } from '../client.ts';
+import { findDecodingProblem } from '../cluster/check-pod.ts';
 import type { Typed } from '../driver/terminal.ts';
 import type { Labels } from '../objects.ts';
 import { ChapterClient } from './chapter-client.ts';
-import { findDecodingProblem } from './check-pod.ts';
 import type { CompactCluster } from './cluster.ts';
 import { type Journal, senderOf } from './journal.ts';
 import { callExport } from './reader-files.ts';

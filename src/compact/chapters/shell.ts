@@ -1,8 +1,9 @@
 /** The commands that a chapter's prompt takes. */
+
+import type { Pod } from '../cluster/objects.ts';
 import type { Typed } from '../driver/terminal.ts';
 import type { Columns } from '../tables.ts';
 import type { CompactCluster } from './cluster.ts';
-import type { Pod } from './objects.ts';
 import { CommandError, kubectlRun } from './run-command.ts';
 import { crash, curl } from './shortcuts.ts';
 

@@ -1,8 +1,9 @@
 /** `curl POD` and `crash POD`, which are our own shortcuts. */
+
+import { programIn } from '../cluster/images.ts';
+import { imageOf } from '../cluster/objects.ts';
 import type { ChapterEvent } from './chapter-log.ts';
 import type { CompactCluster } from './cluster.ts';
-import { programIn } from './images.ts';
-import { imageOf } from './objects.ts';
 import { CommandError } from './run-command.ts';
 
 type CurlResult = Extract<ChapterEvent, { type: 'curl' }>['result'];

@@ -8,18 +8,13 @@ export const CHAPTERS = 'run|admission|scheduler|sync|report';
 const NAMES = 'admission|update|schedule|reconcile|custom';
 /** loop.ts is only the reader's in its own exercise. */
 function ownFiles(own?: string): RegExp {
-  const names =
-    own === 'loop' || own === CHAPTERS ? own : NAMES;
-  return new RegExp(
-    String.raw`\b((?:${names})\.ts)[^:/]*:(\d+):\d+\)?$`,
-  );
+  const names = own === 'loop' || own === CHAPTERS ? own : NAMES;
+  return new RegExp(String.raw`\b((?:${names})\.ts)[^:/]*:(\d+):\d+\)?$`);
 }
 /** Safari's frames name the function, but not its file. */
-const OWN_FUNCTION =
-  /^(mutate|validate|update|schedule|reconcile)@/;
+const OWN_FUNCTION = /^(mutate|validate|update|schedule|reconcile)@/;
 /** Callers of the driver. A watch's callback has no name. */
-const CHAPTER_FUNCTION =
-  /^(run|start|placePods|sync|cleanUp|keepRunning|report|)@/;
+const CHAPTER_FUNCTION = /^(run|start|placePods|sync|cleanUp|keepRunning|report|)@/;
 
 /** A bug that JavaScript itself doesn't complain about. */
 export class Mistake extends Error {
@@ -31,26 +26,20 @@ export class Mistake extends Error {
   }
 }
 
-function ownFrameOf(
-  error: unknown,
-  own?: string,
-): string | undefined {
+function ownFrameOf(error: unknown, own?: string): string | undefined {
   const frames = `${Object(error).stack}`.split('\n');
   return (
     frames.find((frame) => ownFiles(own).test(frame)) ??
     frames.find(
       (frame) =>
         OWN_FUNCTION.test(frame) ||
-        (own === CHAPTERS &&
-          error instanceof Mistake &&
-          CHAPTER_FUNCTION.test(frame)),
+        (own === CHAPTERS && error instanceof Mistake && CHAPTER_FUNCTION.test(frame)),
     )
   );
 }
 
 export function placeOf(error: unknown, own?: string): Place {
-  const [, file, line] =
-    ownFiles(own).exec(ownFrameOf(error, own) ?? '') ?? [];
+  const [, file, line] = ownFiles(own).exec(ownFrameOf(error, own) ?? '') ?? [];
   return file ? { file, line: Number(line) } : {};
 }
 
@@ -59,15 +48,10 @@ const NO_TIMERS = {
   message: "You can't use a timer here.",
   hint: 'Wait for a change instead, which a watch reports.',
 };
-const ABOUT_TIMERS =
-  /waits in real time|\bclear(Timeout|Interval)\b/;
+const ABOUT_TIMERS = /waits in real time|\bclear(Timeout|Interval)\b/;
 
 export function bugOf(error: unknown, own?: string): Bug {
-  const {
-    name = 'Error',
-    message = error,
-    hint,
-  } = Object(error);
+  const { name = 'Error', message = error, hint } = Object(error);
   return {
     name: String(name),
     message: String(message),
@@ -78,24 +62,15 @@ export function bugOf(error: unknown, own?: string): Bug {
 }
 
 /** A bug as a check's verdict. */
-export function bugWords({
-  file,
-  line,
-  message,
-  hint,
-}: Bug): string {
+export function bugWords({ file, line, message, hint }: Bug): string {
   const place = file && `${file}, line ${line}:`;
   const sentence = message.replace(/[^.?!]$/, '$&.');
   return [place, sentence, hint].filter(Boolean).join(' ');
 }
 
 /** Has the page show the error, and mark its line. */
-export function report(
-  { sender, bug, error }: Thrown,
-  own?: string,
-): void {
+export function report({ sender, bug, error }: Thrown, own?: string): void {
   const part = (bug.file ?? sender).replace('.ts', '');
-  const stack =
-    ownFrameOf(error, own ?? part) ?? Object(error).stack;
+  const stack = ownFrameOf(error, own ?? part) ?? Object(error).stack;
   host.readerError(part, { ...bug, stack });
 }

@@ -2,15 +2,7 @@
 import type { KubeObject } from '../objects.ts';
 import { wordsOf } from '../words.ts';
 import type { Entry } from './entries.ts';
-import type {
-  Bug,
-  Column,
-  Command,
-  Note,
-  Row,
-  ShownPod,
-  StoreLog,
-} from './store-log.ts';
+import type { Bug, Column, Command, Note, Row, ShownPod, StoreLog } from './store-log.ts';
 
 /** A command, and what followed from it. */
 export interface Typed {
@@ -55,28 +47,20 @@ export const PARTS: readonly Column[] = [
 
 export function logOf(terminal: LogSource): StoreLog {
   const { typed, writers, options, bug } = terminal;
-  const senders = typed
-    .flatMap(({ entries }) => entries)
-    .map(({ sender }) => sender);
+  const senders = typed.flatMap(({ entries }) => entries).map(({ sender }) => sender);
   const names = [...new Set([...writers, ...senders])];
   const columns = [
     ...names
-      .filter((name) =>
-        PARTS.every(({ title }) => title !== name),
-      )
+      .filter((name) => PARTS.every(({ title }) => title !== name))
       .map((title) => ({ title, tone: 'kubectl' })),
     ...PARTS.filter(({ title }) => names.includes(title)),
   ];
   return {
     kind: 'store-log',
     columns: columns.map((column) =>
-      column.title === options.own
-        ? { title: `your ${column.title}`, tone: 'reader' }
-        : column,
+      column.title === options.own ? { title: `your ${column.title}`, tone: 'reader' } : column,
     ),
-    commands: fitted(
-      typed.map((each) => commandOf(each, columns, options)),
-    ),
+    commands: fitted(typed.map((each) => commandOf(each, columns, options))),
     folded: 0,
     ...nodesOf(terminal),
     ...(bug && { bug }),
@@ -105,9 +89,7 @@ function commandOf(
   const counts = { write: 0, refusal: 0, log: 0, error: 0 };
   for (const entry of entries) {
     const { kind, sender } = entry;
-    const column = columns.findIndex(
-      ({ title }) => title === sender,
-    );
+    const column = columns.findIndex(({ title }) => title === sender);
     const row = rowOf(entry, column, own);
     // A part runs into the same problem whenever it wakes.
     if (kind === 'refusal' || kind === 'error') {
@@ -116,8 +98,7 @@ function commandOf(
     }
     const count = ++counts[kind];
     if (count <= rowsShown) rows.push(row);
-    else if (kind === 'log' && count === rowsShown + 1)
-      rows.push({ ...row, words: '… and more lines' });
+    else if (kind === 'log' && count === rowsShown + 1) rows.push({ ...row, words: '… and more lines' });
   }
   const more = Math.max(counts.write - rowsShown, 0);
   return {
@@ -131,11 +112,7 @@ function commandOf(
   };
 }
 
-export function rowOf(
-  entry: Entry,
-  column: number,
-  own?: string,
-): Row {
+export function rowOf(entry: Entry, column: number, own?: string): Row {
   switch (entry.kind) {
     case 'write':
       return {
@@ -181,29 +158,19 @@ export function rowOf(
   }
 }
 
-export function nodesOf(
-  terminal: LogSource,
-): Pick<StoreLog, 'nodes' | 'waiting'> {
+export function nodesOf(terminal: LogSource): Pick<StoreLog, 'nodes' | 'waiting'> {
   const pods = terminal.objects('Pod').map(shownPod);
-  const nodes = terminal
-    .objects('Node')
-    .map(({ metadata: { name }, spec, status }) => ({
-      name,
-      places: Number(status?.allocatable?.pods) || 0,
-      isCordoned: spec?.unschedulable === true,
-      pods: pods.filter(({ node }) => node === name),
-    }));
-  const waiting = pods.filter(({ node }) =>
-    nodes.every(({ name }) => name !== node),
-  );
+  const nodes = terminal.objects('Node').map(({ metadata: { name }, spec, status }) => ({
+    name,
+    places: Number(status?.allocatable?.pods) || 0,
+    isCordoned: spec?.unschedulable === true,
+    pods: pods.filter(({ node }) => node === name),
+  }));
+  const waiting = pods.filter(({ node }) => nodes.every(({ name }) => name !== node));
   return { nodes, waiting };
 }
 
-const shownPod = ({
-  metadata,
-  spec,
-  status,
-}: KubeObject): ShownPod => ({
+const shownPod = ({ metadata, spec, status }: KubeObject): ShownPod => ({
   name: metadata.name,
   phase: status?.phase ?? '',
   image: spec?.containers?.[0]?.image,

@@ -23,11 +23,7 @@ export function replicaSet(
   };
 }
 
-export const node = (
-  name: string,
-  pods: number,
-  labels: Labels = {},
-): object => ({
+export const node = (name: string, pods: number, labels: Labels = {}): object => ({
   apiVersion: 'v1',
   kind: 'Node',
   metadata: { name, labels },

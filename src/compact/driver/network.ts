@@ -1,9 +1,5 @@
 /** Carries requests to the API server, and records writes. */
-import {
-  host,
-  type TextRequest,
-  type TextResponse,
-} from '#engine';
+import { host, type TextRequest, type TextResponse } from '#engine';
 import { apiServer, type Server } from '../api-server.ts';
 import type { KubeObject } from '../objects.ts';
 import { isWatch } from '../queries.ts';
@@ -52,10 +48,7 @@ export class Network {
   /** One request at a time, so each run has the same order. */
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    store: Store,
-    { own, columns = columnsByKind, registry }: NetworkOptions,
-  ) {
+  constructor(store: Store, { own, columns = columnsByKind, registry }: NetworkOptions) {
     this.own = own;
     this.store = store;
     this.#registry = registry ?? new NotingRegistry(store);
@@ -93,17 +86,14 @@ export class Network {
   }
 
   connect(sender: string): Server {
-    return (request) =>
-      this.#inTurn(() => this.#deliver(sender, request));
+    return (request) => this.#inTurn(() => this.#deliver(sender, request));
   }
 
   /** Most requests are lists, which are faster without HTTP. */
   list(sender: string, kind: string): Promise<KubeObject[]> {
     return this.#inTurn(async () => {
       this.sender = sender;
-      const items = this.store
-        .list()
-        .filter((object) => object.kind === kind);
+      const items = this.store.list().filter((object) => object.kind === kind);
       return JSON.parse(JSON.stringify(items));
     });
   }
@@ -125,13 +115,8 @@ export class Network {
   }
 
   /** Sends kubectl's request. A watch gets what's due now. */
-  async exchange(
-    sender: string,
-    { url, ...init }: TextRequest,
-  ): Promise<TextResponse> {
-    const response = await this.connect(sender)(
-      new Request(url, init),
-    );
+  async exchange(sender: string, { url, ...init }: TextRequest): Promise<TextResponse> {
+    const response = await this.connect(sender)(new Request(url, init));
     await this.rest();
     const { status, body } = response;
     if (!body || !staysOpen(url, response))
@@ -149,20 +134,12 @@ export class Network {
     }
   }
 
-  async #deliver(
-    sender: string,
-    request: Request,
-  ): Promise<Response> {
+  async #deliver(sender: string, request: Request): Promise<Response> {
     this.sender = sender;
-    const response = await this.#server(request).catch(
-      (error) => {
-        this.fail(sender, error);
-        return new Status(
-          'InternalError',
-          `${error}`,
-        ).toResponse();
-      },
-    );
+    const response = await this.#server(request).catch((error) => {
+      this.fail(sender, error);
+      return new Status('InternalError', `${error}`).toResponse();
+    });
     const byAdmission = this.#registry.noted.isRefused ?? false;
     this.#registry.noted = {};
     if (staysOpen(request.url, response)) return response;
@@ -184,5 +161,4 @@ export class Network {
   }
 }
 
-const staysOpen = (url: string, { ok }: Response): boolean =>
-  ok && isWatch(new URL(url).searchParams);
+const staysOpen = (url: string, { ok }: Response): boolean => ok && isWatch(new URL(url).searchParams);

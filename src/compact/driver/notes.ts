@@ -26,34 +26,22 @@ const PODS_STAY =
   'its owner, and a garbage collector deletes it with that ' +
   'owner. You could write one in `custom.ts`.';
 
-export function noteOn(
-  { printed, failed }: Typed,
-  terminal: Terminal,
-): Note | undefined {
+export function noteOn({ printed, failed }: Typed, terminal: Terminal): Note | undefined {
   const text = printed.join('\n');
-  if (failed && /only has Pods|have a resource type/.test(text))
-    return OTHER_KINDS;
+  if (failed && /only has Pods|have a resource type/.test(text)) return OTHER_KINDS;
   if (text.includes('unable to drain')) return { words: DRAIN };
-  if (/^\S+ unchanged$/m.test(text))
-    return { words: UNCHANGED };
+  if (/^\S+ unchanged$/m.test(text)) return { words: UNCHANGED };
   const sets = text.matchAll(/^replicaset\S* "(.+)" deleted/gm);
-  if ([...sets].some(([, name]) => hasPods(name, terminal)))
-    return { words: PODS_STAY };
+  if ([...sets].some(([, name]) => hasPods(name, terminal))) return { words: PODS_STAY };
   return undefined;
 }
 
 /** Whether a deleted ReplicaSet has left Pods behind. */
-function hasPods(
-  name: string | undefined,
-  terminal: Terminal,
-): boolean {
+function hasPods(name: string | undefined, terminal: Terminal): boolean {
   const set = terminal.typed
     .flatMap(({ entries }) => entries)
     .filter((entry) => entry.kind === 'write')
-    .findLast(({ key }) => key === `replicasets/${name}`)
-    ?.after as ReplicaSet | undefined;
+    .findLast(({ key }) => key === `replicasets/${name}`)?.after as ReplicaSet | undefined;
   const labels = set?.spec.selector.matchLabels;
-  return terminal
-    .objects('Pod')
-    .some((pod) => labels && hasLabels(pod, labels));
+  return terminal.objects('Pod').some((pod) => labels && hasLabels(pod, labels));
 }

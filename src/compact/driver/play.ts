@@ -1,16 +1,8 @@
 /** Runs an exercise's commands, and judges what happened. */
 import type { KubeObject } from '../objects.ts';
 import type { Entry } from './entries.ts';
-import {
-  findFailedRun,
-  RANDOM_COMMANDS,
-  type RandomRuns,
-} from './random-runs.ts';
-import {
-  type Judge,
-  type Problem,
-  tryCommands,
-} from './seen.ts';
+import { findFailedRun, RANDOM_COMMANDS, type RandomRuns } from './random-runs.ts';
+import { type Judge, type Problem, tryCommands } from './seen.ts';
 import type { Check } from './store-log.ts';
 import { type Options, Terminal } from './terminal.ts';
 
@@ -45,8 +37,7 @@ export interface Scenario extends Options {
 export async function play(scenario: Scenario): Promise<void> {
   const { own, files, setup = [], stages, random } = scenario;
   const terminal = new Terminal(scenario);
-  const entries = () =>
-    terminal.typed.flatMap((t) => t.entries);
+  const entries = () => terminal.typed.flatMap((t) => t.entries);
   if (scenario.nodes) await terminal.startAll(scenario.nodes);
   for (const line of setup) await terminal.type(line);
 
@@ -58,16 +49,11 @@ export async function play(scenario: Scenario): Promise<void> {
     if (scenario.showsOneStage) folded = start;
     const { commands, judge, judgesEach } = stage;
     const lines = commands(terminal.objects('Pod'));
-    const batches = judgesEach
-      ? lines.map((line) => [line])
-      : [lines];
+    const batches = judgesEach ? lines.map((line) => [line]) : [lines];
     let problem: Problem | undefined;
-    for (const batch of batches)
-      problem ??= await tryCommands(terminal, batch, judge);
+    for (const batch of batches) problem ??= await tryCommands(terminal, batch, judge);
     if (!problem) continue;
-    const words =
-      scenario.explain?.(problem.words, entries()) ??
-      problem.words;
+    const words = scenario.explain?.(problem.words, entries()) ?? problem.words;
     return terminal.show({
       folded,
       wrongRevision: problem.revision,
@@ -75,13 +61,10 @@ export async function play(scenario: Scenario): Promise<void> {
     });
   }
 
-  const failed =
-    random && (await findFailedRun(random, { own, files }));
+  const failed = random && (await findFailedRun(random, { own, files }));
   if (failed)
     return failed.terminal.show({
-      folded: random.setup.filter((line) =>
-        line.startsWith('start'),
-      ).length,
+      folded: random.setup.filter((line) => line.startsWith('start')).length,
       wrongRevision: failed.problem.revision,
       ...verdict(scenario, stages.length, failed.problem.words),
     });
@@ -96,13 +79,9 @@ function verdict(
   problem = '',
 ): { checks: Check[]; problem: string | undefined } {
   const goals = stages.map(({ goal }) => goal);
-  if (random)
-    goals.push(
-      `stays correct for ${RANDOM_COMMANDS} random commands`,
-    );
+  if (random) goals.push(`stays correct for ${RANDOM_COMMANDS} random commands`);
   const checks = [...new Set(goals)].map((goal): Check => {
-    if (goal === goals[failedAt])
-      return { passed: false, words: problem };
+    if (goal === goals[failedAt]) return { passed: false, words: problem };
     const at = goals.lastIndexOf(goal);
     if (at > failedAt)
       return {

@@ -1,10 +1,6 @@
 /** Looks for a short run in which an answer breaks a rule. */
 import type { KubeObject } from '../objects.ts';
-import {
-  type Judge,
-  type Problem,
-  tryCommands,
-} from './seen.ts';
+import { type Judge, type Problem, tryCommands } from './seen.ts';
 import { type Options, Terminal } from './terminal.ts';
 
 const RUNS = 4;
@@ -28,30 +24,14 @@ export interface FailedRun {
   seeds: number[];
 }
 
-export async function findFailedRun(
-  runs: RandomRuns,
-  options: Options,
-): Promise<FailedRun | undefined> {
-  async function run(
-    seeds: number[],
-  ): Promise<FailedRun | undefined> {
+export async function findFailedRun(runs: RandomRuns, options: Options): Promise<FailedRun | undefined> {
+  async function run(seeds: number[]): Promise<FailedRun | undefined> {
     const terminal = new Terminal(options);
-    const early = await tryCommands(
-      terminal,
-      runs.setup,
-      runs.judge,
-    );
+    const early = await tryCommands(terminal, runs.setup, runs.judge);
     if (early) return { terminal, problem: early, seeds: [] };
     for (const [at, seed] of seeds.entries()) {
-      const line = runs.next(
-        chooser(seed),
-        terminal.store.list(),
-      );
-      const problem = await tryCommands(
-        terminal,
-        [line],
-        runs.judge,
-      );
+      const line = runs.next(chooser(seed), terminal.store.list());
+      const problem = await tryCommands(terminal, [line], runs.judge);
       if (problem)
         return {
           terminal,
@@ -64,16 +44,12 @@ export async function findFailedRun(
 
   const seeds = [...Array(RANDOM_COMMANDS).keys()];
   let failed: FailedRun | undefined;
-  while (!failed && seeds.length > 0)
-    failed = await run(seeds.splice(0, COMMANDS_PER_RUN));
+  while (!failed && seeds.length > 0) failed = await run(seeds.splice(0, COMMANDS_PER_RUN));
   // A part that runs away takes too long to try many times.
-  if (!failed || failed.terminal.store.revision > 100)
-    return failed;
+  if (!failed || failed.terminal.store.revision > 100) return failed;
   // Leave out each command that the failure doesn't need.
   for (const seed of failed.seeds.slice(0, -1).reverse())
-    failed =
-      (await run(failed.seeds.filter((s) => s !== seed))) ??
-      failed;
+    failed = (await run(failed.seeds.filter((s) => s !== seed))) ?? failed;
   return failed;
 }
 
@@ -81,11 +57,7 @@ export async function findFailedRun(
 function chooser(seed: number): Choose {
   let state = seed;
   return (items) => {
-    for (let round = 0; round < 3; round++)
-      state = Math.imul(
-        (state ^ (state >>> 15)) + 1,
-        0x9e3779b1,
-      );
+    for (let round = 0; round < 3; round++) state = Math.imul((state ^ (state >>> 15)) + 1, 0x9e3779b1);
     return items[(state >>> 16) % items.length] as never;
   };
 }

@@ -9,16 +9,11 @@ const HELP =
   'put KEY PHASE, delete KEY, or watch REVISION.';
 
 /** @param help the error message for an unknown command */
-export async function runCommands(
-  terminal: Terminal,
-  help = HELP,
-): Promise<void> {
+export async function runCommands(terminal: Terminal, help = HELP): Promise<void> {
   const lines = readFile(FILE).split('\n');
   try {
     for (const [at, line] of lines.entries()) {
-      const command = line
-        .replace(/^\s*-|(^|\s)#.*/g, '')
-        .trim();
+      const command = line.replace(/^\s*-|(^|\s)#.*/g, '').trim();
       // Saved cards may say `draw`. Every run is drawn anyway.
       if (/^(draw\s.*)?$/.test(command)) continue;
       await terminal.type(command).catch((error) => {

@@ -30,14 +30,10 @@ export type Finding = Problem | string | undefined;
 
 export type Judge = (seen: Seen) => Finding;
 
-export const ofKind = (
-  kind: string,
-  objects: KubeObject[],
-): KubeObject[] =>
+export const ofKind = (kind: string, objects: KubeObject[]): KubeObject[] =>
   objects.filter((object) => object.kind === kind);
 
-export const namesOf = (objects: KubeObject[]): string[] =>
-  objects.map(({ metadata }) => metadata.name);
+export const namesOf = (objects: KubeObject[]): string[] => objects.map(({ metadata }) => metadata.name);
 
 /** A line such as `Ana$ kubectl …` says who types it. */
 export async function tryCommands(
@@ -56,9 +52,7 @@ export async function tryCommands(
       if (entry.kind === 'refusal') refusals.push(entry);
       if (entry.kind !== 'write') continue;
       writes.push({ ...entry, objects });
-      objects = objects
-        .filter((object) => object !== entry.before)
-        .concat(entry.after ?? []);
+      objects = objects.filter((object) => object !== entry.before).concat(entry.after ?? []);
     }
   }
   const pods = terminal.objects('Pod');

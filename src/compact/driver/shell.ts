@@ -11,17 +11,13 @@ start kubelet node-3 adds a node.
 clear folds the log, and keeps the cluster.`;
 
 const ALREADY_RUNNING =
-  'The scheduler and the controllers are already running. ' +
-  'To add a node, type start kubelet node-3.';
+  'The scheduler and the controllers are already running. ' + 'To add a node, type start kubelet node-3.';
 
 const NO_EDITOR =
   "There's no editor at this prompt. Use kubectl label, " +
   'scale, set image or patch, or change the tab web.yaml.';
 
-export async function shell(
-  typed: Typed,
-  terminal: Terminal,
-): Promise<void> {
+export async function shell(typed: Typed, terminal: Terminal): Promise<void> {
   const { line } = typed;
   const refuse = (words: string): void => {
     typed.printed = [words];
@@ -29,8 +25,7 @@ export async function shell(
   };
   if (line === 'clear') return;
   if (line === 'help') return void typed.printed.push(HELP);
-  if (/^start\s+kubelet\s+\S+$/.test(line))
-    return terminal.run(typed);
+  if (/^start\s+kubelet\s+\S+$/.test(line)) return terminal.run(typed);
   if (/^start\b/.test(line)) return refuse(ALREADY_RUNNING);
 
   const words = line.replace(/^(kubectl|k)(\s+|$)/, '');

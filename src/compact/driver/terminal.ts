@@ -14,16 +14,8 @@ import { CheckedClient } from './checked-client.ts';
 import { captureConsole } from './console.ts';
 import type { Thrown } from './entries.ts';
 import { logOf, PARTS, type Typed } from './log-of.ts';
-import {
-  Network,
-  type NetworkOptions,
-  URL_OF_SERVER,
-} from './network.ts';
-import {
-  type Bug,
-  type StoreLog,
-  textOf,
-} from './store-log.ts';
+import { Network, type NetworkOptions, URL_OF_SERVER } from './network.ts';
+import { type Bug, type StoreLog, textOf } from './store-log.ts';
 
 export class UnknownCommand extends Error {}
 
@@ -68,9 +60,7 @@ export class Terminal {
       host.files = Object.fromEntries(
         Object.entries(options.files).map(([name, objects]) => [
           name,
-          objects
-            .map((each) => JSON.stringify(each))
-            .join('\n'),
+          objects.map((each) => JSON.stringify(each)).join('\n'),
         ]),
       );
     this.#kubectl = kubectlAt(URL_OF_SERVER, (request) => {
@@ -112,10 +102,7 @@ export class Terminal {
     };
     this.typed.push(typed);
     for (const client of this.#clients) client.resetLimits();
-    await this.#settle(
-      () =>
-        this.options.shell?.(typed, this) ?? this.run(typed),
-    );
+    await this.#settle(() => this.options.shell?.(typed, this) ?? this.run(typed));
     typed.entries = this.network.take();
     return typed;
   }
@@ -123,9 +110,7 @@ export class Terminal {
   async #settle(act: () => Promise<void>): Promise<void> {
     const release = captureConsole((text) => {
       const place = placeOf(new Error(), this.options.own);
-      const part = PARTS.find(
-        ({ file }) => file && file === place.file,
-      );
+      const part = PARTS.find(({ file }) => file && file === place.file);
       const sender = part?.title ?? this.network.sender;
       this.network.add({
         kind: 'log',
@@ -152,17 +137,12 @@ export class Terminal {
     const { printed } = typed;
     const [verb, first = '', second] = line.split(/\s+/);
     if (verb === 'kubectl') {
-      const { stdout, stderr, exitCode } = await this.#kubectl(
-        withoutCache(line),
-      );
+      const { stdout, stderr, exitCode } = await this.#kubectl(withoutCache(line));
       printed.push((stdout + stderr).trimEnd());
       typed.failed = exitCode !== 0 && stderr !== '';
-    } else if (verb === 'start' && first === 'scheduler')
-      this.start(first, scheduler);
-    else if (verb === 'start' && first === 'controller')
-      this.start(first, controller);
-    else if (verb === 'start' && first === 'kubelet' && second)
-      this.#startKubelet(second);
+    } else if (verb === 'start' && first === 'scheduler') this.start(first, scheduler);
+    else if (verb === 'start' && first === 'controller') this.start(first, controller);
+    else if (verb === 'start' && first === 'kubelet' && second) this.#startKubelet(second);
     else if (verb === 'put' && second) {
       const metadata = { name: first.replace(/.*\//, '') };
       const status = { phase: second };
@@ -212,7 +192,4 @@ export class Terminal {
 
 /** Our kubectl has cached what `all` means in Kubernetes. */
 const withoutCache = (line: string): string =>
-  line.replace(
-    /^kubectl(?=.*[\s,]all\b)/,
-    '$& --cache-dir=empty',
-  );
+  line.replace(/^kubectl(?=.*[\s,]all\b)/, '$& --cache-dir=empty');

@@ -8,7 +8,6 @@ const terminal = await startCluster({
   shell,
 });
 for (const line of readFile('commands.yaml').split('\n'))
-  if (line.startsWith('- '))
-    await terminal.type(line.slice(2).trim());
+  if (line.startsWith('- ')) await terminal.type(line.slice(2).trim());
 const lines = terminal.typed.map(({ line }) => line);
 terminal.show({ folded: lines.lastIndexOf('clear') + 1 });

@@ -1,12 +1,16 @@
 /** The images that we pretend to have, and their tags. */
 const TAGS = new Map([
-  ['nginx', /^(latest|alpine|(stable|1|1\.[12]\d(\.\d)?)(-alpine)?)$/],
+  [
+    'nginx',
+    /^(latest|alpine|(stable|1|1\.[12]\d(\.\d)?)(-alpine)?)$/,
+  ],
   ['redis', /^(latest|alpine|[678](\.[02])?(-alpine)?)$/],
   ['miner', /^latest$/],
 ]);
 
 export const KNOWN_IMAGES =
-  'We only pretend to have `nginx`, `redis` and `miner`, ' + 'and some common tags, such as `nginx:1.29`.';
+  'We only pretend to have `nginx`, `redis` and `miner`, ' +
+  'and some common tags, such as `nginx:1.29`.';
 
 /** `docker.io/library/nginx:latest` becomes `nginx`. */
 export const shortNameOf = (image: string): string =>
@@ -14,6 +18,7 @@ export const shortNameOf = (image: string): string =>
 
 /** Returns the program in an image, if we have that image. */
 export function programIn(image: string): string | undefined {
-  const [name = '', tag = 'latest'] = shortNameOf(image).split(/:(.*)/);
+  const [name = '', tag = 'latest'] =
+    shortNameOf(image).split(/:(.*)/);
   return TAGS.get(name)?.test(tag) ? name : undefined;
 }

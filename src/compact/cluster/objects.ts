@@ -1,5 +1,9 @@
 /** Pods and nodes, as the chapters' files see them. */
-import type { Container, KubeObject, Labels } from '../objects.ts';
+import type {
+  Container,
+  KubeObject,
+  Labels,
+} from '../objects.ts';
 
 type Spec = NonNullable<KubeObject['spec']>;
 
@@ -34,7 +38,8 @@ export interface Node {
   taints: NonNullable<Spec['taints']>;
 }
 
-export const imageOf = (pod: KubeObject): string => pod.spec?.containers?.[0]?.image ?? '';
+export const imageOf = (pod: KubeObject): string =>
+  pod.spec?.containers?.[0]?.image ?? '';
 
 /** Compares as JSON, in which the order of keys is ignored. */
 export const isSame = (a: unknown, b: unknown): boolean =>
@@ -42,5 +47,9 @@ export const isSame = (a: unknown, b: unknown): boolean =>
 
 const sortKeys = (_key: string, value: unknown): unknown =>
   value && typeof value === 'object'
-    ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+    ? Object.fromEntries(
+        Object.entries(value).sort(([a], [b]) =>
+          a < b ? -1 : 1,
+        ),
+      )
     : value;

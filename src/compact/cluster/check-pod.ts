@@ -1,0 +1,134 @@
+/** The API server's own checks, which no hook can skip. */
+import { json, Status } from '../status.ts';
+import { check } from '../validation.ts';
+import { isSame, type Pod } from './objects.ts';
+
+const LABEL_KEY =
+  /^([a-z\d.-]+\/)?[a-z\d]([\w.-]{0,61}[a-z\d])?$/i;
+const LABEL_VALUE = /^([a-z\d]([\w.-]{0,61}[a-z\d])?)?$/i;
+
+class Invalid extends Status {
+  override toResponse(): Response {
+    const { message } = this;
+    const type = { apiVersion: 'v1', kind: 'Status' };
+    return json(
+      {
+        ...type,
+        status: 'Failure',
+        reason: 'Invalid',
+        message,
+        code: 422,
+      },
+      422,
+    );
+  }
+}
+
+/** @param old the stored Pod, if this is an update */
+export function checkPod(pod: Pod, old?: Pod): void {
+  const undecodable = findDecodingProblem(pod);
+  if (undecodable) throw new Status('BadRequest', undecodable);
+  check(pod, 'Pod');
+  const problem =
+    findProblem(pod) ?? (old && findForbiddenChange(pod, old));
+  if (problem)
+    throw new Invalid(
+      'BadRequest',
+      `Pod "${pod.metadata.name}" is invalid: ${problem}`,
+    );
+}
+
+/**
+ * Says why a real API server couldn't read this as a Pod in the
+ * namespace `default`.
+ */
+export function findDecodingProblem(
+  sent: object | undefined,
+): string | undefined {
+  const {
+    kind,
+    apiVersion = 'v1',
+    metadata,
+    spec,
+  } = Object(sent);
+  if (kind !== 'Pod') return undefined;
+  if (apiVersion !== 'v1')
+    return (
+      `there's no kind "Pod" ` +
+      `in the version "${apiVersion}"`
+    );
+  if (typeof (metadata ?? {}) !== 'object')
+    return 'metadata must be an object';
+  if ((metadata?.namespace || 'default') !== 'default')
+    return 'this cluster only has the namespace default';
+  const containers = spec?.containers ?? [];
+  const isList =
+    Array.isArray(containers) &&
+    containers.every(
+      (each) => each && typeof each === 'object',
+    );
+  return isList
+    ? undefined
+    : 'spec.containers must be a list of objects';
+}
+
+function findProblem({
+  metadata,
+  spec,
+}: Pod): string | undefined {
+  const { containers, nodeName = '' } = spec;
+  if (!Array.isArray(containers) || containers.length === 0)
+    return 'spec.containers: Required value';
+  for (const [at, container] of containers.entries()) {
+    const path = `spec.containers[${at}]`;
+    for (const field of ['name', 'image'] as const)
+      if (!matches(container?.[field], /./))
+        return `${path}.${field}: Required value`;
+    if (
+      containers
+        .slice(0, at)
+        .some(({ name }) => name === container.name)
+    )
+      return `${path}.name: Duplicate value: "${container.name}"`;
+  }
+  if (!matches(nodeName, /^[a-z\d.-]*$/))
+    return invalidValue('spec.nodeName', nodeName);
+  if (typeof metadata.labels !== 'object')
+    return invalidValue('metadata.labels', metadata.labels);
+  for (const [key, value] of Object.entries(metadata.labels)) {
+    if (!matches(key, LABEL_KEY))
+      return invalidValue('metadata.labels', key);
+    if (!matches(value, LABEL_VALUE))
+      return invalidValue('metadata.labels', value);
+  }
+  return undefined;
+}
+
+const matches = (value: unknown, pattern: RegExp): boolean =>
+  typeof value === 'string' && pattern.test(value);
+
+const invalidValue = (path: string, value: unknown): string =>
+  `${path}: Invalid value: ${JSON.stringify(value)}`;
+
+function findForbiddenChange(
+  pod: Pod,
+  old: Pod,
+): string | undefined {
+  if (pod.metadata.name !== old.metadata.name)
+    return 'metadata.name: field is immutable';
+  if (isSame(fixedPartOf(pod), fixedPartOf(old)))
+    return undefined;
+  return (
+    'spec: Forbidden: an update may only ' +
+    'change images and tolerations'
+  );
+}
+
+const fixedPartOf = ({ spec }: Pod): object => ({
+  ...spec,
+  tolerations: [],
+  containers: spec.containers.map((each) => ({
+    ...each,
+    image: '',
+  })),
+});
