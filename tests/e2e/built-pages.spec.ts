@@ -5,7 +5,7 @@ import { expect, test } from '@playwright/test';
 import { stepTitles } from '../../src/explain/step-titles.ts';
 import { guidePath, guides } from '../../src/generator/content/guides.ts';
 import { PACK_BYTES_MAX, readPackInfo } from '../../src/generator/pack/pack.ts';
-import { pages, readingOrder, referencePages, stepPages } from './fixtures.ts';
+import { chapterPages, pages, readingOrder, referencePages, stepPages } from './fixtures.ts';
 import { oldStepAnchors } from './old-step-anchors.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
@@ -27,8 +27,11 @@ test('the next and previous links connect the pages in reading order', () => {
     const [link = ''] = new RegExp(`<a\\b[^>]*\\brel="${direction}"[^>]*>`).exec(textOf(path)) ?? [];
     return new URL(/\bhref="([^"]*)"/.exec(link)?.[1] ?? '', baseUrl + path).pathname.slice(1);
   };
-  expect(readingOrder.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(readingOrder.slice(1));
-  expect(readingOrder.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(readingOrder.slice(0, -1));
+  for (const order of [chapterPages, readingOrder]) {
+    expect(order.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(order.slice(1));
+    expect(order.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(order.slice(0, -1));
+  }
+  expect(textOf('5-first-breath/').match(/rel="next" href="[^"]*\?short-path"/g)).toHaveLength(2);
 });
 
 test('the “short path” links lead from the title page through 13 steps to the epilogue', () => {

@@ -34,13 +34,16 @@ export const pages = [
   'playground/',
 ] as const;
 
-/** The pages that Next leads through: each chapter's own page, its steps, and its questions. */
+export const chapterPages: readonly string[] = pages.filter((path) => /^[1-5]-/.test(path));
+
+/** The pages that Next leads through from the prologue. They don't include the five chapters' own pages. */
 export const readingOrder: readonly string[] = pages
   .filter((path) => /^\d-/.test(path))
   .flatMap((chapter) => {
     const steps = stepPages.filter((step) => step.startsWith(chapter));
     return steps.length > 0 ? [chapter, ...steps, `${chapter}questions/`] : [chapter];
-  });
+  })
+  .filter((path) => !chapterPages.includes(path));
 
 /** One page of each kind. Some checks use this sample, and only cover every page in a soak run. */
 export const onePageOfEachKind: readonly string[] = [

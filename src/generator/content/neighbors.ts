@@ -1,6 +1,8 @@
-/** What comes before and after a page, for someone who reads the book from start to end. */
+/** Where a page's Back and Next lead. The five chapters are one sequence, and the rest of the book is another. */
+import { clusterChapters } from '../../explain/chapters/chapters.ts';
 import { COURSE, coursePages } from '../../explain/course.ts';
 import type { Chapter } from './outline.ts';
+import { shortPathStart } from './short-path.ts';
 
 export interface Neighbor {
   readonly path: string;
@@ -11,22 +13,25 @@ export interface Neighbor {
   readonly teaser?: string;
 }
 
-/**
- * Returns the previous and next page. A chapter's order is its opening page, its steps, and then its
- * questions.
- */
+const isClusterChapter = ({ path }: Pick<Neighbor, 'path'>): boolean =>
+  clusterChapters.some(({ slug }) => path === `${slug}/`);
+
+/** Returns the previous and next page. The last of the five chapters leads to the short path. */
 export function neighbors(
   chapters: readonly Chapter[],
   path: string,
 ): { readonly before: Neighbor | undefined; readonly after: Neighbor | undefined } {
-  const pages = chapters.flatMap(({ slug, title, steps, ending }): readonly Neighbor[] => [
+  const all = chapters.flatMap(({ slug, title, steps, ending }): readonly Neighbor[] => [
     { path: `${slug}/`, title },
     ...(slug === COURSE ? coursePages.slice(1) : []),
     ...steps,
     ...(ending
-      ? [{ path: ending.path, title: 'Three questions', teaser: 'three questions about this chapter' }]
+      ? [{ path: ending.path, title: 'Three questions', teaser: 'three questions about these steps' }]
       : []),
   ]);
+  const pages = isClusterChapter({ path })
+    ? [...all.filter(isClusterChapter), { path: shortPathStart(), title: 'The short path' }]
+    : all.filter((page) => !isClusterChapter(page));
   const at = pages.findIndex((page) => page.path === path);
   return { before: pages[at - 1], after: pages[at + 1] };
 }

@@ -23,7 +23,8 @@ const leaveOut = (part: Element | null, isLeftOut: boolean): void =>
 
 /** Returns a function that applies the instructor's choice to this page, replacing any earlier choice. */
 export function createChoiceApplier(): (choice: ContentChoice) => void {
-  const pages = queryAll<HTMLAnchorElement>('.steps section a').map(pageOf);
+  // The five chapters have their own Back and Next, so a detour neither skips one nor leads to one.
+  const pages = queryAll<HTMLAnchorElement>('.steps section a:not([data-to-chapter])').map(pageOf);
   const currentPage = pages.find(({ link }) => link.ariaCurrent && link.dataset['toStep']);
   const pageAt = ({ pathname }: HTMLAnchorElement): BookPage | undefined =>
     pages.find(({ link }) => link.pathname === pathname);
