@@ -196,6 +196,33 @@ describe('the webhook’s checkbox on step 14', () => {
     expect(teams).toEqual(['db', 'copy', 'shop', undefined]);
   });
 
+  test('brings back what was typed into the copy, even without the original, until a reset', async () => {
+    const { cell, box } = await open();
+    await box.toggle();
+    const fresh = cell.text.value;
+    const typed = fresh.replace("'db'", "'copy'");
+    await cell.write(typed, 'typed');
+    for (const original of [book(webhook), ofTeam('db')]) {
+      await box.toggle();
+      box.sourceDraft.write(original, 'typed');
+      expect([cell.text.value, box.isListed]).toEqual([book(score), true]);
+      await box.toggle();
+      expect([cell.text.value, cell.origin.value]).toEqual([typed, OWN]);
+    }
+    await cell.write(book(score), 'reset');
+    await box.toggle();
+    expect(cell.text.value).toBe(fresh);
+  });
+
+  test('copies the current rule again if the earlier copy wasn’t edited', async () => {
+    const { cell, box } = await open();
+    await box.toggle();
+    box.sourceDraft.write(ofTeam('shop'), 'typed');
+    await box.toggle();
+    await box.toggle();
+    expect(cell.text.value).toContain("'shop'");
+  });
+
   test.each([true, false])('copies the origin of a link’s code (waits for Run: %s)', async (waitsForRun) => {
     const { cell, box } = await open({ isFromOutside: true, waitsForRun });
     await box.toggle();
@@ -204,12 +231,15 @@ describe('the webhook’s checkbox on step 14', () => {
     expect(cell.origin.value).toEqual(OWN);
   });
 
-  test('lets Undo bring back a link’s copy, which still waits for Run', async () => {
+  test('lets Undo or a tick bring back a link’s copy, which still waits for Run', async () => {
     const { cell, box } = await open();
     const linked = tick(score, book(score), webhook, ofTeam('theirs'));
     cell.draft.show(linked, FROM_LINK);
     await box.toggle();
     await undo(cell);
+    expect([cell.text.value, cell.origin.value.waitsForRun]).toEqual([linked, true]);
+    await box.toggle();
+    await box.toggle();
     expect([cell.text.value, cell.origin.value.waitsForRun]).toEqual([linked, true]);
   });
 

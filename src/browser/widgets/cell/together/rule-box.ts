@@ -32,12 +32,26 @@ export class RuleBox {
     return code && code !== fileIn(this.#original, file) ? readRuleFiles(text, file) : undefined;
   });
 
+  /** The card's last text with a copy that has changes of its own, which ticking brings back until a reset. */
+  readonly #textWithEditedCopy = computed((): string | undefined => {
+    const history = this.#cell.draft.history.value;
+    const hasCopy = (text = ''): boolean => fileIn(text, this.rule.copy) !== undefined;
+    const last = history.findLast(({ text, reason }) => reason === 'reset' || hasCopy(text))?.text;
+    if (!last || !hasCopy(last)) return undefined;
+    const copy = this.#copyIn(last);
+    const at = history.findIndex(({ text }) => isSameRule(this.#copyIn(text), copy));
+    const reason = history[at]?.reason;
+    const isFromUpdateOrTick =
+      reason === 'restored' || (reason === 'typed' && !hasCopy(history[at - 1]?.text));
+    return isFromUpdateOrTick ? undefined : last;
+  });
+
   readonly isTicked: ReadonlySignal<boolean> = computed(() =>
     tickedRulesOf(this.#cell.source.key, this.#cell.text.value).includes(this.rule),
   );
 
   get isListed(): boolean {
-    return this.isTicked.value || this.#edited.value !== undefined;
+    return this.isTicked.value || (this.#edited.value ?? this.#textWithEditedCopy.value) !== undefined;
   }
 
   /** The other files that the reader has edited on the rule's own card, such as its program. They aren't copied. */
@@ -51,11 +65,11 @@ export class RuleBox {
 
   /** Why the box is disabled, if it is. */
   get obstacle(): string | undefined {
-    const text = this.#textWith(!this.isTicked.value);
+    const text = this.#textWith(this.isTicked.value ? undefined : (this.#edited.value ?? {}));
     return typeof text === 'string' ? undefined : text.message;
   }
 
-  /** Whether the rule has changed on its own card since it was copied. Edits to the copy don't count. */
+  /** Whether the rule on its own card differs from the copy as it was ticked. Later edits to the copy don't count. */
   get isOutdated(): boolean {
     if (!this.isTicked.value || !this.#edited.value || this.#hasSameRule(this.#cell.text.value)) return false;
     const history = this.#cell.draft.history.value;
@@ -67,13 +81,17 @@ export class RuleBox {
   }
 
   toggle(): Promise<void> {
-    if (!this.isTicked.peek()) return this.#write(true, 'typed', this.sourceDraft.origin.peek());
-    // The reason `restored` offers Undo, for a copy that ticking again wouldn't bring back.
-    return this.#write(false, this.#hasSameRule(this.#cell.text.peek()) ? 'typed' : 'restored');
+    // The reason `restored` offers Undo, for a copy that differs from the rule on its own card.
+    if (this.isTicked.peek())
+      return this.#write(undefined, this.#hasSameRule(this.#cell.text.peek()) ? 'typed' : 'restored');
+    const earlier = this.#textWithEditedCopy.peek();
+    return earlier
+      ? this.#write(this.#copyIn(earlier), 'typed', this.#cell.draft.originOf(earlier))
+      : this.#write(this.#edited.peek() ?? {}, 'typed', this.sourceDraft.origin.peek());
   }
 
   update(): Promise<void> {
-    return this.#write(true, 'restored', this.sourceDraft.origin.peek());
+    return this.#write(this.#edited.peek() ?? {}, 'restored', this.sourceDraft.origin.peek());
   }
 
   #copyIn(text: string): Files {
@@ -84,15 +102,16 @@ export class RuleBox {
     return isSameRule(this.#copyIn(text), this.#edited.value ?? {});
   }
 
-  #textWith(isTicked: boolean): string | AmbiguousSettingError {
+  /** Returns the card's text with this copy of the rule, or with the rule unticked. */
+  #textWith(copy: Files | undefined): string | AmbiguousSettingError {
     const [{ key }, text] = [this.#cell.source, this.#cell.text.value];
     return catchAmbiguity(() =>
-      isTicked ? tickRule(key, text, this.rule, this.#edited.value ?? {}) : untickRule(key, text, this.rule),
+      copy ? tickRule(key, text, this.rule, copy) : untickRule(key, text, this.rule),
     );
   }
 
-  async #write(isTicked: boolean, reason: RevisionReason, from?: Origin): Promise<void> {
-    const [{ draft }, text] = [this.#cell, this.#textWith(isTicked)];
+  async #write(copy: Files | undefined, reason: RevisionReason, from?: Origin): Promise<void> {
+    const [{ draft }, text] = [this.#cell, this.#textWith(copy)];
     if (typeof text !== 'string') return;
     // Save a link's text first, so that the history keeps its copy.
     if (draft.origin.peek().kind === 'link') draft.write(draft.text.peek(), 'link');
