@@ -6,6 +6,7 @@
  */
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
 import { withChangedFiles } from '../../../runtime/card-text.ts';
+import { combineEdits, withEditTimes } from './file-edits.ts';
 import { FileOrigins, marksOf, mirroredOrigin, savedOrigins, strictestOrigin } from './file-origins.ts';
 import { type Mirror, mirrorOf } from './mirrors.ts';
 import { afterRun, FROM_OUTSIDE, isForeign, type Origin, OWN } from './origin.ts';
@@ -150,7 +151,10 @@ export class Draft {
 
   async #open(work: PageWork): Promise<void> {
     const { key } = this.#source;
-    work.listen((message) => {
+    const loaded = this.load(work);
+    work.listen(async (message) => {
+      // A draft can only show a revision once it's open.
+      if (!this.isOpen) await loaded;
       if (message.type === 'replaced') {
         this.#history.value = [];
         void this.load(work);
@@ -158,7 +162,7 @@ export class Draft {
     });
     // A tab that was asleep may have missed an edit.
     document.addEventListener('visibilitychange', () => document.hidden || void this.load(work));
-    await this.load(work);
+    await loaded;
     // Earlier releases didn't save `waitsForRun`. If the card's last saved run has this text, the reader
     // already ran it.
     if (this.#origin.peek().waitsForRun && this.#history.peek().at(-1)?.waitsForRun === undefined) {
@@ -268,9 +272,9 @@ export class Draft {
     }
     this.#addToHistory(this.#importMirrorEdit(work));
     const newest = this.#history.peek().at(-1);
-    this.#saveRevision(
-      revise(newest, { ...change, cell: this.#source.key, tab: work.tab }, Date.now(), this.#isRevisionEnded),
-    );
+    const { key: cell, original, isShared } = this.#source;
+    const revision = revise(newest, { ...change, cell, tab: work.tab }, Date.now(), this.#isRevisionEnded);
+    this.#saveRevision(isShared ? withEditTimes(revision, newest, original) : revision);
     this.#isRevisionEnded = false;
     if (!this.#mirror || (this.#mirror.isTrusted && change.isFromOutside)) return;
     const isRefused = !this.#mirror.write(savedTextOf(change));
@@ -336,10 +340,22 @@ export class Draft {
     }
   }
 
+  /** Saves a revision with both tabs' edits, if one tab has saved without knowing the other's. */
+  #saveCombinedEdits(): void {
+    const [history, work] = [this.#history.peek(), this.#work.peek()];
+    const combined = combineEdits(history);
+    if (!combined || !work) return;
+    this.#origins.remember(this.#text.peek(), this.#origin.peek());
+    const marks = marksOf(this.#origins.of(combined.text, FROM_OUTSIDE));
+    const change = { ...combined, ...marks, cell: this.#source.key, tab: work.tab, reason: 'typed' } as const;
+    this.#saveRevision(revise(history.at(-1), change, Date.now(), true));
+  }
+
   /** Adds revisions from the database or from another tab, and shows the newest. */
   #merge(revisions: readonly Revision[]): void {
     const before = this.#history.peek().at(-1);
     this.#addToHistory(revisions);
+    this.#saveCombinedEdits();
     const newest = this.#history.peek().at(-1);
     if (!newest || (before && compareRevisions(newest, before) <= 0)) return;
     if (isForeign(this.#origin.peek()) || this.#pendingChanges.length > 0) return;

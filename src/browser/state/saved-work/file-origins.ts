@@ -3,8 +3,9 @@
  * and what it may do. So a restored file, as after Reset and Ctrl+Z, is trusted as much as before. A card's
  * text holds all of its files, and only gets the permissions that they all have.
  */
-import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
+import { isYaml } from '../../../runtime/card-text.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
+import { filesByName } from './file-edits.ts';
 import { FROM_OUTSIDE, type Origin, OWN } from './origin.ts';
 import { inferOutsideFlags } from './outside-text.ts';
 import type { OriginMarks, Revision } from './revision.ts';
@@ -40,10 +41,7 @@ export function strictestOrigin(...origins: readonly Origin[]): Origin {
 /** How much of a YAML file is hashed. A whole pasted cluster would be too slow to hash on every keystroke. */
 const YAML_CHARS_MAX = 10_000;
 
-function filesOf(text: string): [name: string, content: string][] {
-  const { first, others } = splitFiles(text);
-  return [['', first], ...Object.entries(others)];
-}
+const filesOf = (text: string): [name: string, content: string][] => Object.entries(filesByName(text));
 
 export class FileOrigins {
   readonly #bookFiles: readonly string[];

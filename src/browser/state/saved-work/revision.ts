@@ -24,6 +24,8 @@ export interface Revision extends OriginMarks {
   readonly tab: string;
   readonly reason: RevisionReason;
   readonly text: string;
+  /** In a shared draft, when each edited file last changed. A revision without this replaces all files. */
+  readonly editedAt?: Readonly<Record<string, number>>;
 }
 
 /** Typing starts a new revision once the current one reaches this age, or has been idle for `IDLE_MS`. */

@@ -12,8 +12,8 @@ const FORMAT = 'one-pod work';
 const VERSION = 2;
 
 export function writeWorkFile({ revisions: all, solved, read, images = [] }: ExportedWork): string {
-  // Omit the fields about trust, because all imported code is untrusted anyway.
-  const revisions = all.map(({ isFromOutside, waitsForRun, ...revision }) => revision);
+  // Omit the fields about trust, because all imported code is untrusted anyway. Only tabs need `editedAt`.
+  const revisions = all.map(({ isFromOutside, waitsForRun, editedAt, ...revision }) => revision);
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read, ...(images.length > 0 && { images }) }, null, 1)}\n`;
 }
 
