@@ -9,6 +9,8 @@ import { type CatalogTask, CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { BILL_RULES } from '../participant/bill-text.ts';
 import { MarkdownView } from '../slides/markdown-view.tsx';
 
+const urlOf = (path: string): string => `../../${path}`;
+
 export function PrintedHandout({ agenda: { title, rows } }: { readonly agenda: Agenda }): VNode {
   const taskRows = rows.filter(({ kind }) => kind === 'task');
   return (
@@ -23,7 +25,7 @@ export function PrintedHandout({ agenda: { title, rows } }: { readonly agenda: A
             {row.kind === 'task' && (
               <Task heading={`${taskRows.indexOf(row) + 1}. ${row.title}`} task={row.task} />
             )}
-            {row.handout && <MarkdownView markdown={row.handout} topHeading={3} />}
+            {row.handout && <MarkdownView markdown={row.handout} topHeading={3} urlOf={urlOf} />}
           </section>
         ))}
       <StepList rows={rows} />
@@ -39,7 +41,7 @@ function Task({ heading, task }: { readonly heading: string; readonly task: Cata
         <TextWithCode of={heading} />
       </h3>
       <p class="label">
-        It’s on the page <a href={`../../${path}`}>/{path}</a>
+        It’s on the page <a href={urlOf(path)}>/{path}</a>
       </p>
       {commands && (
         <pre>
@@ -66,7 +68,7 @@ function StepList({ rows }: { readonly rows: readonly AgendaRow[] }): VNode | nu
         {[...steps].map(({ number, title, path }) => (
           <li key={number}>
             Step {number}:{' '}
-            <a href={`../../${path}`}>
+            <a href={urlOf(path)}>
               <TextWithCode of={title} />
             </a>
           </li>

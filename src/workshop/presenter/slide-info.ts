@@ -3,10 +3,12 @@
  */
 
 import type { Agenda } from '../agenda/agenda.ts';
+import { listAllTokens } from '../agenda/markdown.ts';
 import { isCustom, toCustomQuestion } from '../agenda/questions.ts';
 import type { Slide } from '../agenda/slides.ts';
 import { formatOrdinal } from '../participant/bill-text.ts';
 import type { RoomMoment } from '../protocol/room.ts';
+import { parsePagePath } from '../slides/address.ts';
 import type { Slideshow } from './show.ts';
 import { progressOf } from './show-state.ts';
 import { voteIdOf } from './vote-id.ts';
@@ -29,6 +31,10 @@ export function momentOf({ row, slide, hintsShown, state }: Slideshow): RoomMome
       const isOpen = slide.kind !== 'answer' && !progressOf(state, row.key).isRevealed;
       if (!isCustom(question)) return { kind: 'question', id: question.id, isOpen };
       return { kind: 'question', id: voteIdOf(state, row.key), isOpen, custom: toCustomQuestion(question) };
+    }
+    case 'markdown': {
+      const links = listAllTokens(row.markdown).filter((token) => token.type === 'link');
+      return { kind: 'pause', path: links.flatMap(({ href }) => parsePagePath(href) ?? [])[0] };
     }
     default:
       return { kind: 'pause' };

@@ -4,8 +4,9 @@ import type { CustomQuestion } from '../agenda/questions.ts';
 
 /** The current agenda row. Anyone can fetch it, except for `custom`, which is the instructor's own text. */
 export type RoomMoment =
-  /** `pause` stands for any row in which the participants have nothing to open or do. */
-  | { readonly kind: 'pause' | 'story' | 'end' }
+  /** A row in which the participants have nothing to do. `path` is the page that its slide links to. */
+  | { readonly kind: 'pause'; readonly path?: string | undefined }
+  | { readonly kind: 'story' | 'end' }
   | { readonly kind: 'step'; readonly id: string }
   /** `hintsShown` is how many hints the instructor has revealed. The finale's last call has the contest's. */
   | { readonly kind: 'task'; readonly id: string; readonly hintsShown?: number | undefined }
@@ -17,6 +18,9 @@ export type RoomMoment =
       readonly isOpen: boolean;
       readonly custom?: CustomQuestion | undefined;
     };
+
+/** Matches a page's path, such as `3-handoff/#try-it`. No match can lead out of the book's folder. */
+export const PAGE_PATH = /^(?:[\w-]+\/)*(?:#[\w./-]+)?$/;
 
 export const withoutCustomText = (moment: RoomMoment): RoomMoment =>
   moment.kind === 'question' ? { kind: moment.kind, id: moment.id, isOpen: moment.isOpen } : moment;

@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { CHOICES_MAX, CHOICES_MIN, QUESTION_CHARS_MAX } from '../agenda/questions.ts';
-import type { RoomMoment } from '../protocol/room.ts';
+import { PAGE_PATH, type RoomMoment } from '../protocol/room.ts';
 import { CLUSTER_COUNT, ERROR_CHARS_MAX } from '../protocol/saved-ranking.ts';
 import { NAME_LETTERS_MAX, sanitizeName } from './participant-name.ts';
 
@@ -76,7 +76,8 @@ const customQuestion = z
 const hintsShown = z.int().min(0).optional();
 
 const momentSchema: z.ZodType<RoomMoment> = z.discriminatedUnion('kind', [
-  z.object({ kind: z.enum(['pause', 'story', 'end']) }),
+  z.object({ kind: z.literal('pause'), path: z.string().regex(PAGE_PATH).optional() }),
+  z.object({ kind: z.enum(['story', 'end']) }),
   z.object({ kind: z.literal('step'), id: z.string() }),
   z.object({ kind: z.literal('task'), id: z.string(), hintsShown }),
   z.object({ kind: z.literal('finale'), hintsShown }),

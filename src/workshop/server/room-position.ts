@@ -40,7 +40,7 @@ export class RoomPosition {
     if (source.isMove) return true;
     // Just opening the presenter only takes over if the room has no position yet, and if participants
     // wouldn't notice: the row is a pause, or nobody has joined.
-    return !this.#current && (moment.kind === 'pause' || this.#store.size === 0);
+    return !this.#current && (isDeepStrictEqual(moment, { kind: 'pause' }) || this.#store.size === 0);
   }
 
   set(moment: RoomMoment, source: MomentSource | undefined): void {

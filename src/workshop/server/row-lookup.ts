@@ -41,6 +41,8 @@ export class RowLookup {
 
   linkOf(moment: RoomMoment): RowLink | undefined {
     switch (moment.kind) {
+      case 'pause':
+        return moment.path === undefined ? undefined : { title: 'The page on the slide', path: moment.path };
       case 'story':
         return { title: 'The story', path: '' };
       case 'step': {

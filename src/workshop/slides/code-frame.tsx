@@ -4,9 +4,8 @@
  */
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { addIndexHtml } from '../../browser/base/dom/page-address.ts';
 import { type ForwardedKeyMessage, SLIDE_FRAME } from '../projector/slide-frame-name.ts';
-import { bookFolder } from './address.ts';
+import { pageUrlOf } from './address.ts';
 import { SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
 
@@ -34,6 +33,7 @@ export function CodeFrame(props: SlideProps & { readonly path: string }): VNode 
         <p>You can edit and run it in either window. Your changes aren’t saved.</p>
       </SlideFrame>
     );
-  const { href } = addIndexHtml(new URL(props.path, bookFolder));
-  return <iframe ref={frame} class="slide-code" name={SLIDE_FRAME} title="The code" src={href} />;
+  return (
+    <iframe ref={frame} class="slide-code" name={SLIDE_FRAME} title="The code" src={pageUrlOf(props.path)} />
+  );
 }

@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { CodeText } from '../../browser/base/code/code-text.tsx';
 import { Lines } from '../../browser/base/code/lines.tsx';
 import { parseMarkdown } from '../agenda/markdown.ts';
+import { audienceUrlOf, formatShortUrl, pageUrlOf } from './address.ts';
 import { MarkdownView } from './markdown-view.tsx';
 import { SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
@@ -21,10 +22,11 @@ export async function loadHighlighter(): Promise<void> {
 }
 
 export function MarkdownSlide({ markdown, ...props }: SlideProps & { readonly markdown: string }): VNode {
+  const address = formatShortUrl(audienceUrlOf(props) ?? '');
   return (
     <SlideFrame of={props} look={isTitleSlide(markdown) ? 'say' : 'markdown'}>
       <div class="slide-markdown">
-        <MarkdownView markdown={markdown} topHeading={1} drawCode={drawCode} />
+        <MarkdownView {...{ markdown, address, drawCode }} topHeading={1} urlOf={pageUrlOf} />
       </div>
     </SlideFrame>
   );

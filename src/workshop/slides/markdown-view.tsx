@@ -1,6 +1,6 @@
 /**
  * Draws an agenda's Markdown, on a slide or on the handout. Agendas get shared, so the text is untrusted: it's
- * never parsed as HTML, and none of its URLs becomes an attribute. An image's address only selects a saved image.
+ * never parsed as HTML, and can only link to the book's own pages. An image's address only selects a saved image.
  */
 import type { Token, Tokens } from 'marked';
 import { type ComponentChildren, h, type VNode } from 'preact';
@@ -8,6 +8,7 @@ import { type SavedImage, SVG_TYPE } from '../../browser/state/saved-work/image-
 import { imageNameOf } from '../../browser/state/saved-work/image-names.ts';
 import { savedImages } from '../../browser/state/saved-work/images.ts';
 import { decodeEntities, type MarkdownToken, parseMarkdown, plainTextOf } from '../agenda/markdown.ts';
+import { parsePagePath } from './address.ts';
 import { lightUrlOf } from './light-image.ts';
 
 /** Markup that's nested deeper than this is shown as it was typed. */
@@ -16,6 +17,10 @@ const DEPTH_MAX = 20;
 interface Options {
   /** The level of the heading that `#` makes. */
   readonly topHeading: number;
+  /** Returns the URL of one of the book's pages. Without this function, all links are text. */
+  urlOf?(path: string): string;
+  /** The book's address for the audience, without a trailing slash. */
+  readonly address?: string;
   /** Draws the contents of a code block. The default is plain text. */
   drawCode?(code: string, language: string): ComponentChildren;
 }
@@ -73,11 +78,7 @@ function drawToken(token: MarkdownToken, options: Options, depth: number): Compo
     case 'codespan':
       return <code translate={false}>{token.text}</code>;
     case 'link':
-      // An audience can't click a link, so show its address.
-      return [
-        draw(token.tokens),
-        token.raw.startsWith('[') && token.text !== token.href && ` (${decodeEntities(token.href)})`,
-      ];
+      return drawLink(token, draw, options);
     case 'image': {
       const image = findImage(token);
       // The whole room sees this, so a missing image leaves its description, and no warning.
@@ -94,6 +95,27 @@ function drawToken(token: MarkdownToken, options: Options, depth: number): Compo
     case 'space':
       return undefined;
   }
+}
+
+/** Draws a link along with its address, because an audience can't click it. */
+function drawLink(
+  link: Tokens.Link,
+  draw: DrawChildren,
+  { urlOf, address = '' }: Options,
+): ComponentChildren {
+  const path = parsePagePath(link.href);
+  const hasLabel = link.raw.startsWith('[') && link.text !== link.href;
+  if (path === undefined || !urlOf) return [draw(link.tokens), hasLabel && ` (${decodeEntities(link.href)})`];
+  const shown = `${address}/${path}`;
+  // Open a new tab, because navigating would close the slides.
+  return (
+    <>
+      <a href={urlOf(path)} target="_blank" rel="noopener">
+        {hasLabel ? draw(link.tokens) : shown}
+      </a>
+      {hasLabel && ` (${shown})`}
+    </>
+  );
 }
 
 const findImage = (token: MarkdownToken): SavedImage | undefined =>

@@ -7,7 +7,8 @@ import { MarkdownView } from '../../../src/workshop/slides/markdown-view.tsx';
 import { pngNamed } from '../../browser/state/saved-work/sample-images.ts';
 import { problemsOf, withRows } from '../agenda/agenda-text.ts';
 
-const render = (markdown: string): string => renderHtml(MarkdownView, { markdown, topHeading: 1 });
+const render = (markdown: string): string =>
+  renderHtml(MarkdownView, { markdown, topHeading: 1, address: 'class.test', urlOf: (path) => `../${path}` });
 
 test('MarkdownView draws headings, lists, tables and code', () => {
   expect(render('## A & *B*')).toBe('<h2>A &amp; <em>B</em></h2>');
@@ -16,10 +17,16 @@ test('MarkdownView draws headings, lists, tables and code', () => {
   expect(render('```yaml\na: <b>\n```')).toContain('<code>a: &lt;b></code>');
 });
 
-test('MarkdownView renders HTML and links as plain text', () => {
+test('MarkdownView renders HTML and links to other sites as plain text', () => {
   expect(render('<div>\n**a** <img src=x>')).toBe('<p>&lt;div>\n<strong>a</strong> &lt;img src=x></p>');
   expect(render('[Docs](https://example.com) https://example.org')).toBe(
     '<p>Docs (https://example.com) https://example.org</p>',
+  );
+});
+
+test('MarkdownView links to the book’s pages, and shows the address that the audience can type', () => {
+  expect(render('[Go](/2-gate#try-it)')).toBe(
+    '<p><a href="../2-gate/#try-it" target="_blank" rel="noopener">Go</a> (class.test/2-gate/#try-it)</p>',
   );
 });
 
