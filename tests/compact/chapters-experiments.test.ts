@@ -45,6 +45,16 @@ test.each<[string[], string | RegExp]>([
   [['k delete pod nginx', 'curl nginx'], "There's no Pod called nginx"],
   [['k delete pod nginx', 'curl http://10.244.1.2/'], 'Welcome to nginx!'],
   [['crash nginx', 'crash nginx'], "nginx isn't running"],
+  [['help'], /our own shortcuts.*stop scheduler/s],
+  [['stop scheduler', 'k run a --image nginx'], /\[stores a]\n/],
+  [['stop scheduler', ...runPods(2), 'start scheduler'], /\[starts]\[sees web-0]\[sees web-1].*starts web-1/],
+  [['stop kubelet', 'curl nginx'], 'Welcome to nginx!'],
+  [['stop kubelet node-1', 'k run a --image nginx'], /\[a → node-1]\n/],
+  [['stop kubelet node-1', 'crash nginx', 'k get pod nginx'], /nginx +Running/],
+  [['stop kubelet node-1', 'crash nginx', 'start kubelet'], /\[starts on node-1].*\[reports Error]/],
+  [['stop kubelet node-9'], 'Use node-1, node-2 or node-3'],
+  [['stop nginx'], 'Type stop scheduler'],
+  [['start scheduler'], 'already running'],
   [['ls'], 'Type help'],
 ])('the commands %j end with %s', async (commands, expected) => {
   const log = await runChapter(5, { commands });
@@ -60,13 +70,21 @@ test.each<[string, ChapterChanges, string | RegExp]>([
   ['asks for replicas', inSpec('replicas: 3'), 'no field `spec.replicas`'],
   ['adds a nodeSelector', inSpec("nodeSelector: { disk: 'ssd' }"), 'would have ruled out node-1'],
   ['names an unknown node', inSpec("nodeName: 'node-9'"), 'no Node called node-9'],
-  ['names the node in mutate', inMutate("pod.spec.nodeName = 'node-3';"), '[stores nginx][sandbox'],
+  [
+    'names the node in mutate',
+    inMutate("pod.spec.nodeName = 'node-3';"),
+    '[stores nginx][node-3 sees nginx][sandbox',
+  ],
   ['renames the Pod in mutate', inMutate("pod.metadata.name += '-x';"), /sets name=nginx-x.*starts nginx-x/],
   ['forges the status in mutate', inMutate("pod.status = { phase: 'Running' };"), '[drops the status]'],
   ['changes the Pod in validate', inValidate("pod.spec.nodeName = 'node-3';"), /→ node-1.*its own copy/s],
   ['logs in a hook', inMutate('console.log(pod.kind);'), '[Pod][adds team=web]'],
   ['filters out every node', edit('scheduler.ts', 'node.room > 0', 'false'), /\[no node fits nginx]\n/],
-  ['gives negative scores', edit('scheduler.ts', '10 *', '-10 *'), '[scores -50, -20, -30][nginx → node-2]'],
+  [
+    'gives negative scores',
+    edit('scheduler.ts', '10 *', '-10 *'),
+    '[scores node-1: -50, node-2: -20, node-3: -30][nginx → node-2]',
+  ],
   ['skips the sandbox', edit('sync.ts', 'runtime.runSandbox(pod)', '{}'), '[nginx has no sandbox]'],
   ['waits forever', edit('run.ts', 'await api', 'await new Promise(() => {}); await api'), "didn't finish"],
 ])('kubectl run gives a true answer after an edit that %s', async (_title, changes, expected) => {
@@ -127,7 +145,7 @@ describe('the compact cluster', () => {
   test('places a waiting Pod once there is room, and gives each node its own addresses', async () => {
     const log = await runChapter(5, { commands: [...runPods(9), 'k delete pod redis'] });
     expect(shown(log.commands.at(-2))).toContain('[no node fits web-8]');
-    expect(lastShown(log)).toContain('[scores 10, ✗, ✗][web-8 → node-1]');
+    expect(lastShown(log)).toContain('[scores node-1: 10, node-2: ✗, node-3: ✗][web-8 → node-1]');
     const { runtimes } = clusterAt(log);
     expect(runtimes.size).toBe(3);
     for (const [node, { sandboxes }] of runtimes)
@@ -166,6 +184,39 @@ describe('the compact cluster', () => {
     });
     expect(shown(log.commands.at(-2))).toContain('connection refused');
     expect(lastShown(log)).toMatch(/nginx +Running/);
+  });
+
+  test.each(["'/pods'", "'/pods?fieldSelector=spec.nodeName=' + node"])(
+    'lets an async start list %s, and catch up on a missed deletion',
+    async (path) => {
+      const catchUp = `const pods = await api.list(${path});
+        for (const { pod } of runtime.listSandboxes())
+          if (!pods.some(({ metadata }) => metadata.uid === pod.metadata.uid)) runtime.removePod(pod);`;
+      const log = await runChapter(5, {
+        edits: {
+          'sync.ts': [
+            ['function start', 'async function start'],
+            ['const mine', `${catchUp} const mine`],
+          ],
+        },
+        commands: ['stop kubelet node-1', 'k delete pod redis', 'start kubelet node-1'],
+      });
+      expect(lastShown(log)).toContain('[starts on node-1][removes redis][node-1 sees nginx]\n');
+      expect(log.bug).toBeUndefined();
+    },
+  );
+
+  test('keeps the log short when kubelets fight over a status, and blames the reader’s line', async () => {
+    const changes = edit('sync.ts', 'fieldSelector=', 'ignored=');
+    const { log, errors } = await runChapterWithErrors(4, {
+      ...changes,
+      commands: ['k run typo --image ngnix'],
+    });
+    expect(log.commands.at(-1)?.rows.length).toBeLessThan(25);
+    expect(lastShown(log)).toContain("[node-2: can't pull ngnix]");
+    expect(errors).toMatchObject([
+      { file: 'content/cells/cluster/sync.ts', line: 27, hint: expect.stringContaining("own node's Pods") },
+    ]);
   });
 
   test('stores at most 20 Pods', async () => {

@@ -59,8 +59,21 @@ describe('the plot', () => {
       ['node-1', 'node-2'],
     ]);
     expect(logs[2].commands.slice(0, 2).map(({ rows }) => rows.map(({ words }) => words))).toEqual([
-      ['adds team=web', 'stores nginx', 'scores 50, 20, 30', 'nginx → node-1'],
-      ['stores redis', 'scores 40, 70, 30', 'redis → node-2'],
+      [
+        'sends nginx',
+        'adds team=web',
+        'stores nginx',
+        'sees nginx',
+        'scores node-1: 50, node-2: 20, node-3: 30',
+        'nginx → node-1',
+      ],
+      [
+        'sends redis',
+        'stores redis',
+        'sees redis',
+        'scores node-1: 40, node-2: 70, node-3: 30',
+        'redis → node-2',
+      ],
     ]);
     expect(logs.flatMap(curlsIn)).toEqual(['no-address', 'no-address', 'no-address']);
   });

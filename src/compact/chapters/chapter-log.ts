@@ -31,7 +31,7 @@ export interface NodeScore {
 /** `pod` is the name of the Pod that the event is about. */
 export type ChapterEvent =
   /** run.ts has posted a Pod, which admission hasn't seen yet. */
-  | { type: 'sent'; pod: string }
+  | { type: 'sent'; pod: string; image: string }
   /** A copy has arrived through a watch. Only a part's first copy, and a kubelet's deletions, are logged. */
   | { type: 'watched'; pod: string; to: Sender; change: 'ADDED' | 'MODIFIED' | 'DELETED' }
   | { type: 'stopped'; part: Sender }

@@ -36,7 +36,8 @@ export class CompactCluster {
   readonly runtimes = new Map<string, Runtime>();
   /** The columns of kubectl's tables, by kind. */
   readonly columns: Record<string, Columns> = { ...columnsByKind };
-  #clients: ChapterClient[] = [];
+  /** The clients of each running part. A kubelet has the name of its node. */
+  #clients = new Map<string, ChapterClient[]>();
   #reporters: Kubelet[] = [];
 
   /** @param shell runs one command */
@@ -58,8 +59,9 @@ export class CompactCluster {
       columns: this.columns,
       registry: new PodRegistry(store, this),
       shell: async (typed, terminal) => {
-        if (terminal.typed.length === 1) await this.#startParts();
-        for (const limited of [...this.#clients, ...this.runtimes.values()]) limited.resetLimits();
+        if (terminal.typed.length === 1) await this.start(['scheduler', ...this.runtimes.keys()]);
+        for (const limited of [...[...this.#clients.values()].flat(), ...this.runtimes.values()])
+          limited.resetLimits();
         await shell(typed, this);
         await this.#relistUntilSettled();
       },
@@ -73,28 +75,37 @@ export class CompactCluster {
     return this.terminal.store.get(`pods/${name}`) as Pod | undefined;
   }
 
-  async #startParts(): Promise<void> {
-    const { files } = this;
-    if (files['scheduler.ts']) {
-      const api = this.#connect('scheduler', 'scheduler.ts');
-      this.#call('scheduler.ts', 'schedule', api).catch(api.onError);
+  isRunning(part: string): boolean {
+    return this.#clients.has(part);
+  }
+
+  /** @param parts `scheduler`, or the names of the kubelets' nodes */
+  async start(parts: string[]): Promise<void> {
+    const { network } = this.terminal;
+    const started = network.rest();
+    for (const node of parts) {
+      const runtime = this.runtimes.get(node);
+      const [file, name] = runtime ? ['sync.ts', 'start'] : ['scheduler.ts', 'schedule'];
+      if (!this.files[file]) continue;
+      const api = this.#connect(node, file);
+      api.lastReaction = started;
+      this.#call(file, name, runtime ? { api, node, runtime } : api).catch(api.onError);
+      if (runtime && this.files['report.ts'])
+        this.#reporters.push({ api: this.#connect(node, 'report.ts'), node, runtime });
     }
-    for (const [node, runtime] of this.runtimes) {
-      if (files['sync.ts']) {
-        const api = this.#connect(node, 'sync.ts');
-        this.#call('sync.ts', 'start', { api, node, runtime }).catch(api.onError);
-      }
-      if (files['report.ts']) {
-        const api = this.#connect(node, 'report.ts');
-        this.#reporters.push({ api, node, runtime });
-      }
-    }
-    await this.terminal.network.rest();
+    await started;
+    await network.rest();
+  }
+
+  stop(part: string): void {
+    for (const api of this.#clients.get(part) ?? []) api.stop();
+    this.#clients.delete(part);
+    this.#reporters = this.#reporters.filter(({ node }) => node !== part);
   }
 
   #connect(name: string, file: string): ChapterClient {
     const api = new ChapterClient(name, file, this.journal);
-    this.#clients.push(api);
+    this.#clients.set(name, [...(this.#clients.get(name) ?? []), api]);
     return api;
   }
 

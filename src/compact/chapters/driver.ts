@@ -7,7 +7,7 @@ import type { ChapterCommand, ChapterLog } from './chapter-log.ts';
 import { CompactCluster } from './cluster.ts';
 import { noteOn } from './notes.ts';
 import { FunctionMistake, type ReaderFiles } from './reader-files.ts';
-import { bugWithFile, COLUMNS, rowsOfEntries } from './rows.ts';
+import { bugWithFile, COLUMNS, foldRepeats, nameNodes, rowsOfEntries } from './rows.ts';
 import { shell } from './shell.ts';
 
 /** The page refuses a view that's much longer than this. */
@@ -62,8 +62,7 @@ async function runCommand(line: string, cluster: CompactCluster): Promise<Chapte
     printed: typed.printed.join('\n'),
     failed: typed.failed,
     note: typed.note ?? noteOn(typed, cluster),
-    rows: rowsOfEntries(typed.entries),
-    more: 0,
+    ...foldRepeats(nameNodes(rowsOfEntries(typed.entries))),
   };
 }
 

@@ -1,6 +1,8 @@
 /** Adds events, errors and notes to the current command. */
+import { CHAPTERS, placeOf } from '../driver/bugs.ts';
 import type { Logged } from '../driver/entries.ts';
 import type { Network } from '../driver/network.ts';
+import type { Place } from '../driver/store-log.ts';
 import type { Terminal } from '../driver/terminal.ts';
 import type { ChapterEvent, Sender } from './chapter-log.ts';
 
@@ -11,6 +13,12 @@ export interface EventEntry extends Logged {
 /** A kubelet's client has the name of its node. */
 export const senderOf = (client: string): Sender =>
   client === 'kubectl' || client === 'scheduler' ? { part: client } : { part: 'kubelet', node: client };
+
+/** Finds the reader's line in a stack, by default the current one. Without a line, it names `file`. */
+export const causeIn = (file: string, error: unknown = new Error()): Place => ({
+  file,
+  ...placeOf(error, CHAPTERS),
+});
 
 export class Journal {
   readonly network: Network;
@@ -24,8 +32,8 @@ export class Journal {
   }
 
   /** @param sender the title of a column in the log */
-  record(sender: string, text: string, event: ChapterEvent): void {
-    const entry: EventEntry = { kind: 'log', sender, text, event };
+  record(sender: string, text: string, event: ChapterEvent, cause?: Place): void {
+    const entry: EventEntry = { kind: 'log', sender, text, event, ...cause };
     this.lastEvent = event;
     this.network.add(entry);
   }

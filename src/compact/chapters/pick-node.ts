@@ -1,8 +1,10 @@
 import { host } from '#engine';
 import type { Node, Pod } from '../cluster/objects.ts';
+import type { Place } from '../driver/store-log.ts';
 import { roomOn } from '../scheduling.ts';
 import type { ChapterClient } from './chapter-client.ts';
 import type { NodeScore } from './chapter-log.ts';
+import { causeIn } from './journal.ts';
 import { FunctionMistake, refusePromise } from './reader-files.ts';
 
 /**
@@ -15,6 +17,7 @@ export async function pickNode(
   filter: (pod: Pod, node: Node) => boolean,
   score: (pod: Pod, node: Node) => number,
 ): Promise<Node | undefined> {
+  const cause = causeIn('scheduler.ts');
   const nodes = await listNodes(api);
   try {
     host.entering('filter');
@@ -25,7 +28,7 @@ export async function pickNode(
       const own = points[fitting.indexOf(node)];
       return own === undefined ? { node: node.name } : { node: node.name, points: own };
     });
-    recordScores(api, pod, scores);
+    recordScores(api, pod, scores, { ...cause, functionName: (fitting.length > 0 ? score : filter).name });
     return fitting[points.indexOf(Math.max(...points))];
   } catch (error) {
     // An error for one Pod doesn't hold up the other Pods.
@@ -70,10 +73,19 @@ function checkPoints(points: number, node: Node): number {
 const format = (value: unknown): string =>
   /string|object/.test(typeof value) ? JSON.stringify(value) : String(value);
 
-function recordScores({ journal }: ChapterClient, { metadata }: Pod, scores: NodeScore[]): void {
+function recordScores(
+  { journal }: ChapterClient,
+  { metadata }: Pod,
+  scores: NodeScore[],
+  cause: Place,
+): void {
   if (!journal.isNews(`scores ${metadata.uid}`, scores)) return;
   const pod = metadata.name;
-  const shown = scores.map(({ points }) => (points === undefined ? '✗' : Number(points.toFixed(2))));
-  const words = shown.every((each) => each === '✗') ? `no node fits ${pod}` : `scores ${shown.join(', ')}`;
-  journal.record('scheduler', words, { type: 'scored', pod, scores });
+  const shown = scores.map(
+    ({ node, points }) => `${node}: ${points === undefined ? '✗' : Number(points.toFixed(2))}`,
+  );
+  const words = scores.every(({ points }) => points === undefined)
+    ? `no node fits ${pod}`
+    : `scores ${shown.join(', ')}`;
+  journal.record('scheduler', words, { type: 'scored', pod, scores }, cause);
 }

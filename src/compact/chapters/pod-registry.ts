@@ -11,7 +11,7 @@ import { Status } from '../status.ts';
 import type { Store } from '../store.ts';
 import { update } from '../update.ts';
 import { changesBetween } from '../words.ts';
-import { type Journal, senderOf } from './journal.ts';
+import { causeIn, type Journal, senderOf } from './journal.ts';
 import { callExport, FunctionMistake, type ReaderFiles, refusePromise } from './reader-files.ts';
 
 const FILE = 'admission.ts';
@@ -62,7 +62,12 @@ export class PodRegistry extends NotingRegistry {
     const pod = this.#pass('mutate', sent.metadata.name, () => this.#mutate(withDefaults(sent)));
     const name = String(pod.metadata.name ?? sent.metadata.name);
     if (pod.status && !isSame(pod.status, old?.status ?? {}))
-      journal.record('API server', 'drops the status', { type: 'status-dropped', pod: name });
+      journal.record(
+        'API server',
+        'drops the status',
+        { type: 'status-dropped', pod: name },
+        isSame(pod.status, sent.status) ? journal.network.place : { file: FILE, functionName: 'mutate' },
+      );
     pod.status = old?.status ?? { phase: 'Pending' };
     pod.metadata.uid = old?.metadata.uid ?? `pod-${this.#created + 1}`;
     this.#pass('server', name, () => checkPod(pod, old));
@@ -81,11 +86,16 @@ export class PodRegistry extends NotingRegistry {
     const changes = changesBetween(sent, pod);
     const hasMoreContainers = pod.spec.containers?.length > sent.spec.containers?.length;
     if (changes)
-      journal.record('API server', hasMoreContainers ? 'adds a container' : describeChanges(changes), {
-        type: 'mutated',
-        pod: String(pod.metadata.name ?? sent.metadata.name),
-        by: senderOf(journal.network.sender),
-      });
+      journal.record(
+        'API server',
+        hasMoreContainers ? 'adds a container' : describeChanges(changes),
+        {
+          type: 'mutated',
+          pod: String(pod.metadata.name ?? sent.metadata.name),
+          by: senderOf(journal.network.sender),
+        },
+        { file: FILE, functionName: 'mutate' },
+      );
     return pod;
   }
 
@@ -119,13 +129,19 @@ export class PodRegistry extends NotingRegistry {
       const status = error instanceof Status ? error : new Status('InternalError', `${at} failed`);
       if (status !== error) journal.fail(FILE, error);
       this.noted = { isRefused: true };
-      journal.record('API server', `rejects ${pod}`, {
-        type: 'rejected',
-        pod,
-        by: senderOf(journal.network.sender),
-        at,
-        message: status.message,
-      });
+      const thrownAt = causeIn(FILE, error);
+      journal.record(
+        'API server',
+        `rejects ${pod}`,
+        {
+          type: 'rejected',
+          pod,
+          by: senderOf(journal.network.sender),
+          at,
+          message: status.message,
+        },
+        at === 'server' ? journal.network.place : thrownAt.line ? thrownAt : { file: FILE, functionName: at },
+      );
       throw status;
     }
   }

@@ -8,7 +8,7 @@ import { KNOWN_IMAGES, programIn, shortNameOf } from '../cluster/images.ts';
 import { imageOf, type Pod } from '../cluster/objects.ts';
 import { Mistake } from '../driver/bugs.ts';
 import type { ChapterEvent } from './chapter-log.ts';
-import type { Journal } from './journal.ts';
+import { causeIn, type Journal } from './journal.ts';
 import { expectPod } from './reader-files.ts';
 
 export interface Container {
@@ -93,7 +93,7 @@ export class Runtime {
       this.#record('pull', pod, `pulls image ${image}`);
       return true;
     }
-    if (this.#journal.isNews(`pull ${pod.metadata.uid}`, image)) {
+    if (this.#journal.isNews(`pull ${this.#node} ${pod.metadata.uid}`, image)) {
       this.#journal.note(KNOWN_IMAGES);
       this.#record('pull', pod, `can't pull ${image}`, `there's no image ${image}`);
     }
@@ -162,14 +162,20 @@ export class Runtime {
       ...(container && { container: container.state }),
       restarts: container?.restarts ?? 0,
     }));
-    this.#journal.record('runtime', words, {
-      type: 'runtime',
-      pod: podNameOf(pod),
-      node: this.#node,
-      action,
-      ...(refusal && { refusal }),
-      contents: { images: [...this.#images], sandboxes },
-    });
+    const cause = causeIn(action === 'start' ? 'report.ts' : 'sync.ts');
+    this.#journal.record(
+      'runtime',
+      words,
+      {
+        type: 'runtime',
+        pod: podNameOf(pod),
+        node: this.#node,
+        action,
+        ...(refusal && { refusal }),
+        contents: { images: [...this.#images], sandboxes },
+      },
+      action === 'exit' && !cause.line ? undefined : cause,
+    );
     if (++this.#changes > CHANGES_PER_COMMAND)
       throw new Mistake(
         `Stopped after ${CHANGES_PER_COMMAND} changes on ${this.#node} for one command.`,

@@ -3,7 +3,7 @@
 import { isSame } from '../cluster/objects.ts';
 import type { Entry, Thrown, Write } from '../driver/entries.ts';
 import { rowOf } from '../driver/log-of.ts';
-import type { Bug, Column } from '../driver/store-log.ts';
+import type { Bug, Column, Place } from '../driver/store-log.ts';
 import type { KubeObject } from '../objects.ts';
 import { wordsOf } from '../words.ts';
 import type { ChapterEvent, ChapterRow } from './chapter-log.ts';
@@ -18,6 +18,7 @@ export const COLUMNS: Column[] = [
 ];
 /** For each command. Rows with an event have no limit. */
 const CONSOLE_ROWS_MAX = 20;
+const REPEATS_MAX = 3;
 
 /** Finds a column by its title or file. Nodes are kubelets. */
 function columnOf(name: string): number {
@@ -35,7 +36,7 @@ export function rowsOfEntries(entries: Entry[]): ChapterRow[] {
   return entries.flatMap((entry) => {
     // These refusals already have an event, or are printed.
     if (entry.kind === 'refusal' && (entry.byAdmission || entry.sender === 'kubectl')) return [];
-    const row = rowOfEntry(entry);
+    const row = { ...rowOfEntry(entry), ...causeOf(entry) };
     if (row.event) return row;
     if (row.kind === 'log') {
       if (++consoleRows <= CONSOLE_ROWS_MAX) return row;
@@ -46,6 +47,55 @@ export function rowsOfEntries(entries: Entry[]): ChapterRow[] {
     problems.add(row.words);
     return row;
   });
+}
+
+function causeOf(entry: Entry): Place {
+  if (entry.kind === 'error') return { functionName: Object(entry.error).functionName };
+  const { file, line, functionName } = entry;
+  return { file, line, functionName };
+}
+
+/** Returns the node whose runtime or kubelet has acted. */
+function nodeOf({ event }: ChapterRow): string | undefined {
+  if (event?.type === 'runtime') return event.node;
+  return event && 'by' in event ? event.by.node : undefined;
+}
+
+/** If a command involves several nodes, starts each of their rows with the node's name. */
+export function nameNodes(rows: ChapterRow[]): ChapterRow[] {
+  const nodes = rows.flatMap((row) => {
+    const { event } = row;
+    return (
+      (event?.type === 'started'
+        ? event.part.node
+        : event?.type === 'watched'
+          ? event.to.node
+          : nodeOf(row)) ?? []
+    );
+  });
+  if (new Set(nodes).size < 2) return rows;
+  return rows.map((row) => (nodeOf(row) ? { ...row, words: `${nodeOf(row)}: ${row.words}` } : row));
+}
+
+/**
+ * Shortens the log of parts that never come to rest. An event that keeps repeating only appears the first and
+ * the last time, so that a replay still ends in the right state.
+ */
+export function foldRepeats(all: ChapterRow[]): { rows: ChapterRow[]; more: number } {
+  const repeats = new Map<string, ChapterRow[]>();
+  for (const row of all) {
+    const { event, words, object } = row;
+    if (!event) continue;
+    const key = `${words} ${'pod' in event ? event.pod : object?.metadata.name}`;
+    repeats.set(key, [...(repeats.get(key) ?? []), row]);
+  }
+  const folded = new Set(
+    [...repeats.values()].flatMap((rows) => (rows.length > REPEATS_MAX ? rows.slice(1, -1) : [])),
+  );
+  return {
+    rows: all.filter((row) => !folded.has(row)),
+    more: [...folded].filter(({ revision }) => revision).length,
+  };
 }
 
 function rowOfEntry(entry: Entry): ChapterRow {
@@ -59,7 +109,12 @@ function rowOfEntry(entry: Entry): ChapterRow {
 
 function styleOf(event: ChapterEvent): Partial<ChapterRow> {
   if (event.type === 'rejected') return { kind: 'refusal', tone: 'bad', detail: event.message };
-  if (event.type === 'runtime' && event.refusal) return { kind: 'refusal', tone: 'bad' };
+  if (event.type === 'runtime' && event.refusal)
+    return {
+      kind: 'refusal',
+      tone: 'bad',
+      detail: `The runtime on ${event.node} refuses, because ${event.refusal}.`,
+    };
   if (event.type === 'curl') return { kind: 'log', tone: event.result === 'welcome' ? 'good' : 'bad' };
   return { kind: 'log' };
 }

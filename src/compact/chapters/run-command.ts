@@ -1,11 +1,12 @@
 /** Reads the arguments of `kubectl run`, and calls run.ts. */
 import { Refused } from '../client.ts';
 import { findDecodingProblem } from '../cluster/check-pod.ts';
+import type { Place } from '../driver/store-log.ts';
 import type { Typed } from '../driver/terminal.ts';
 import type { Labels } from '../objects.ts';
 import { ChapterClient } from './chapter-client.ts';
 import type { CompactCluster } from './cluster.ts';
-import { type Journal, senderOf } from './journal.ts';
+import { causeIn, type Journal, senderOf } from './journal.ts';
 import { callExport } from './reader-files.ts';
 
 const FILE = 'run.ts';
@@ -19,33 +20,44 @@ class RunClient extends ChapterClient {
   #pod: string;
 
   constructor(typed: Typed, pod: string, journal: Journal) {
-    const server = journal.network.connect('kubectl');
     super('kubectl', FILE, journal, async (request) => {
       const { lastEvent } = journal;
-      const response = await server(request);
+      const cause = causeIn(FILE);
+      const response = await journal.network.connect('kubectl', cause)(request);
       const [, warning] = response.headers.get('Warning')?.split('"') ?? [];
       if (warning) typed.printed.push(`Warning: ${warning}`);
       if (response.ok) return response;
       const { reason, message } = await response.json();
       // A bad name or path fails before admission, which records its own rejections.
-      if (request.method !== 'GET' && journal.lastEvent === lastEvent) this.#recordRejection(message);
+      if (request.method !== 'GET' && journal.lastEvent === lastEvent) this.#recordRejection(message, cause);
       throw serverError(reason, message);
     });
     this.#pod = pod;
   }
 
   override send(method: string, path: string, object?: object): Promise<Response> {
+    if (/^post$/i.test(method) && /\/pods\/?(\?|$)/.test(path)) {
+      const { metadata, spec } = Object(object);
+      const pod = String(metadata?.name ?? this.#pod);
+      const image = String(spec?.containers?.[0]?.image ?? '');
+      this.journal.record('kubectl', `sends ${pod}`, { type: 'sent', pod, image }, causeIn(FILE));
+    }
     // The course's API server decodes any JSON, so we make this check on its behalf.
     const problem = findDecodingProblem(object);
     if (!problem) return this.follow('send', super.send(method, path, object));
-    this.#recordRejection(problem);
+    this.#recordRejection(problem, causeIn(FILE));
     return this.follow('send', Promise.reject(serverError('BadRequest', problem)));
   }
 
-  #recordRejection(message: string): void {
+  #recordRejection(message: string, cause: Place): void {
     const pod = this.#pod;
     const by = senderOf('kubectl');
-    this.journal.record('API server', `rejects ${pod}`, { type: 'rejected', pod, by, at: 'server', message });
+    this.journal.record(
+      'API server',
+      `rejects ${pod}`,
+      { type: 'rejected', pod, by, at: 'server', message },
+      cause,
+    );
   }
 }
 

@@ -5,15 +5,19 @@ import type { Typed } from '../driver/terminal.ts';
 import type { Columns } from '../tables.ts';
 import type { CompactCluster } from './cluster.ts';
 import { CommandError, kubectlRun } from './run-command.ts';
-import { crash, curl } from './shortcuts.ts';
+import { crash, curl, stopOrStart } from './shortcuts.ts';
 
 const HELP = `kubectl run NAME --image IMAGE
   [--labels team=data]
 kubectl get, describe, label, delete
   work for Pods and Nodes.
-curl POD asks a Pod for its web page.
-crash POD ends a Pod's process.
-clear folds the log.
+These are our own shortcuts:
+  curl POD asks a Pod for its web page.
+  crash POD ends a Pod's process.
+  stop scheduler, start scheduler
+  stop kubelet node-1, start kubelet node-1
+    Leave out the node for all three.
+  clear folds the log.
 The images are nginx, redis and miner.
 You can write k for kubectl.`;
 
@@ -38,6 +42,7 @@ export async function shell(typed: Typed, cluster: CompactCluster): Promise<void
     if (program === 'help') typed.printed.push(HELP);
     else if (program === 'curl') typed.printed.push(curl(rest, cluster));
     else if (program === 'crash') crash(rest, cluster);
+    else if (program === 'stop' || program === 'start') await stopOrStart(program, rest, cluster);
     else if (program !== 'clear') await kubectl(typed, cluster);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;

@@ -1,9 +1,10 @@
-/** `curl POD` and `crash POD`, which are our own shortcuts. */
+/** `curl`, `crash`, `stop` and `start`, which are our own shortcuts. */
 
 import { programIn } from '../cluster/images.ts';
 import { imageOf } from '../cluster/objects.ts';
 import type { ChapterEvent } from './chapter-log.ts';
 import type { CompactCluster } from './cluster.ts';
+import { senderOf } from './journal.ts';
 import { CommandError } from './run-command.ts';
 
 type CurlResult = Extract<ChapterEvent, { type: 'curl' }>['result'];
@@ -73,4 +74,40 @@ export function crash([name, ...others]: string[], cluster: CompactCluster): voi
   );
   if (!sandbox) throw new CommandError(stored ? `${name} isn't running.` : `There's no Pod called ${name}.`);
   sandbox.runtime.stopContainer(sandbox.pod);
+}
+
+/** Stops or starts the scheduler, one kubelet, or all kubelets. */
+export async function stopOrStart(
+  verb: 'stop' | 'start',
+  words: string[],
+  cluster: CompactCluster,
+): Promise<void> {
+  const [isValid, scheduler, node] = /^(?:(scheduler)|kubelets?(?: (\S+))?)$/.exec(words.join(' ')) ?? [];
+  if (!isValid)
+    throw new CommandError(
+      `Type ${verb} scheduler, ${verb} kubelet node-1, or ${verb} kubelet for all three.`,
+    );
+  const [column, file] = scheduler ? ['scheduler', 'scheduler.ts'] : ['kubelet', 'sync.ts'];
+  if (!cluster.files[file])
+    throw new CommandError(`There's no ${file} yet, so there's no ${column} to ${verb}.`);
+  if (node && !cluster.runtimes.has(node))
+    throw new CommandError(`There's no kubelet on ${node}. Use node-1, node-2 or node-3.`);
+
+  const named = scheduler ?? node;
+  const parts = (named ? [named] : [...cluster.runtimes.keys()]).filter(
+    (part) => cluster.isRunning(part) === (verb === 'stop'),
+  );
+  if (parts.length === 0)
+    throw new CommandError(
+      `${named ? 'The' : 'Each'} ${column} is already ${verb === 'stop' ? 'stopped' : 'running'}.`,
+    );
+  for (const part of parts) {
+    const type = verb === 'stop' ? 'stopped' : 'started';
+    cluster.journal.record(column, scheduler ? `${verb}s` : `${verb}s on ${part}`, {
+      type,
+      part: senderOf(part),
+    });
+    if (verb === 'stop') cluster.stop(part);
+    else await cluster.start([part]);
+  }
 }

@@ -89,7 +89,10 @@ function findProblem({
         .slice(0, at)
         .some(({ name }) => name === container.name)
     )
-      return `${path}.name: Duplicate value: "${container.name}"`;
+      return (
+        `${path}.name: Duplicate value: ` +
+        `"${container.name}"`
+      );
   }
   if (!matches(nodeName, /^[a-z\d.-]*$/))
     return invalidValue('spec.nodeName', nodeName);

@@ -6,15 +6,6 @@ import type { Bug, Place } from './store-log.ts';
 /** As `own`, this stands for the five chapters' files. */
 export const CHAPTERS = 'run|admission|scheduler|sync|report';
 const NAMES = 'admission|update|schedule|reconcile|custom';
-/** loop.ts is only the reader's in its own exercise. */
-function ownFiles(own?: string): RegExp {
-  const names = own === 'loop' || own === CHAPTERS ? own : NAMES;
-  return new RegExp(String.raw`\b((?:${names})\.ts)[^:/]*:(\d+):\d+\)?$`);
-}
-/** Safari's frames name the function, but not its file. */
-const OWN_FUNCTION = /^(mutate|validate|update|schedule|reconcile)@/;
-/** Callers of the driver. A watch's callback has no name. */
-const CHAPTER_FUNCTION = /^(run|start|placePods|sync|cleanUp|keepRunning|report|)@/;
 
 /** A bug that JavaScript itself doesn't complain about. */
 export class Mistake extends Error {
@@ -26,22 +17,21 @@ export class Mistake extends Error {
   }
 }
 
-function ownFrameOf(error: unknown, own?: string): string | undefined {
-  const frames = `${Object(error).stack}`.split('\n');
-  return (
-    frames.find((frame) => ownFiles(own).test(frame)) ??
-    frames.find(
-      (frame) =>
-        OWN_FUNCTION.test(frame) ||
-        (own === CHAPTERS && error instanceof Mistake && CHAPTER_FUNCTION.test(frame)),
-    )
-  );
+/** Finds the innermost stack frame in one of the reader's files. */
+function findOwnFrame(error: unknown, own?: string): { frame: string; place: Place } | undefined {
+  // loop.ts is only the reader's in its own exercise.
+  const names = (own === 'loop' || own === CHAPTERS ? own : NAMES).split('|');
+  for (const frame of `${Object(error).stack}`.split('\n')) {
+    // WebKit's frames have no file names, and a WebContainer shifts their lines.
+    const source = host.locate?.(frame);
+    const position = source ? `/${source.file}:${source.line}:1` : frame;
+    const [, name = '', line] = /[/\\](\w+)\.ts[^:/]*:(\d+):\d+\)?$/.exec(position) ?? [];
+    if (names.includes(name)) return { frame, place: { file: `${name}.ts`, line: Number(line) } };
+  }
+  return undefined;
 }
 
-export function placeOf(error: unknown, own?: string): Place {
-  const [, file, line] = ownFiles(own).exec(ownFrameOf(error, own) ?? '') ?? [];
-  return file ? { file, line: Number(line) } : {};
-}
+export const placeOf = (error: unknown, own?: string): Place => findOwnFrame(error, own)?.place ?? {};
 
 /** The sandbox's own advice is for the engine's cluster. */
 const NO_TIMERS = {
@@ -71,6 +61,7 @@ export function bugWords({ file, line, message, hint }: Bug): string {
 /** Has the page show the error, and mark its line. */
 export function report({ sender, bug, error }: Thrown, own?: string): void {
   const part = (bug.file ?? sender).replace('.ts', '');
-  const stack = ownFrameOf(error, own ?? part) ?? Object(error).stack;
+  // A chapter's reader only sees five files, so don't point at any other.
+  const stack = findOwnFrame(error, own ?? part)?.frame ?? (own === CHAPTERS ? '' : Object(error).stack);
   host.readerError(part, { ...bug, stack });
 }

@@ -121,13 +121,14 @@ export class CheckedClient extends Client {
   #count(what: keyof typeof LIMITS): void {
     if (++this.#sent[what] <= LIMITS[what] || this.#isStopped) return;
     this.#isStopped = true;
-    const message =
-      `Stopped after ${LIMITS[what]} ${what} for one ` + "command, because this part doesn't come to rest.";
+    const message = `Stopped after ${LIMITS[what]} ${what} for one command, because this part doesn't come to rest.`;
     let hint =
       what === 'writes'
         ? whyRestless(this.#network.store, this.#writesInARow)
         : "Don't wait in a loop. Return, and the next " + 'change wakes it again.';
     if (this.#network.own === 'loop') hint = LOOP_MUST_REST;
+    if (what === 'writes' && this.#name.startsWith('node-'))
+      hint += " Also check that each kubelet only watches its own node's Pods.";
     this.onError(new Mistake(message, hint));
   }
 

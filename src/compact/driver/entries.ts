@@ -2,7 +2,7 @@
 import type { Change } from '../store.ts';
 import type { Bug, Place } from './store-log.ts';
 
-export interface Write extends Change {
+export interface Write extends Change, Place {
   kind: 'write';
   sender: string;
   revision: number;
@@ -10,7 +10,7 @@ export interface Write extends Change {
   admission?: string;
 }
 
-export interface Refusal {
+export interface Refusal extends Place {
   kind: 'refusal';
   sender: string;
   reason: string;

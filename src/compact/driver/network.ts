@@ -10,6 +10,7 @@ import { type Columns, columnsByKind } from '../tables.ts';
 import { changesBetween } from '../words.ts';
 import { bugOf } from './bugs.ts';
 import type { Entry, Thrown } from './entries.ts';
+import type { Place } from './store-log.ts';
 
 export const URL_OF_SERVER = 'http://127.0.0.1:8080';
 
@@ -40,6 +41,8 @@ export class Network {
   readonly own: string | undefined;
   /** Whose request came last. */
   sender = 'you';
+  /** The reader's line that sent the request that the server is handling. */
+  place: Place | undefined;
   /** The first error. */
   thrown: Thrown | undefined;
   #entries: Entry[] = [];
@@ -63,6 +66,7 @@ export class Network {
         sender: this.sender,
         revision: store.revision,
         ...change,
+        ...this.place,
         ...(changes && { admission: changes }),
       });
     });
@@ -85,8 +89,8 @@ export class Network {
     return this.#entries.splice(0);
   }
 
-  connect(sender: string): Server {
-    return (request) => this.#inTurn(() => this.#deliver(sender, request));
+  connect(sender: string, place?: Place): Server {
+    return (request) => this.#inTurn(() => this.#deliver(sender, request, place));
   }
 
   /** Most requests are lists, which are faster without HTTP. */
@@ -134,8 +138,9 @@ export class Network {
     }
   }
 
-  async #deliver(sender: string, request: Request): Promise<Response> {
+  async #deliver(sender: string, request: Request, place?: Place): Promise<Response> {
     this.sender = sender;
+    this.place = place;
     const response = await this.#server(request).catch((error) => {
       this.fail(sender, error);
       return new Status('InternalError', `${error}`).toResponse();
@@ -154,6 +159,7 @@ export class Network {
         reason,
         message,
         byAdmission,
+        ...place,
       });
     return Object.defineProperty(response, 'json', {
       value: async () => body,

@@ -13,6 +13,8 @@ export interface Column {
 export interface Place {
   file?: string | undefined;
   line?: number | undefined;
+  /** A function whose whole body is meant, such as `score`. */
+  functionName?: string | undefined;
 }
 
 export interface Bug extends Place {

@@ -37,6 +37,8 @@ export interface Host {
    * events) only records a simplified error, because error messages differ between browsers.
    */
   readerError(name: string, error: unknown): void;
+  /** Finds the source of one line of a stack. Set this if the program's scripts have other names or lines. */
+  locate?(frame: string): { readonly file?: string | undefined; readonly line?: number | undefined };
   /** Called whenever the cluster's clock moves. Use it to report the progress of a long simulation. */
   clockMoved?(now: Micros): void;
   /**

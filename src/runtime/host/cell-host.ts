@@ -89,6 +89,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
     // A controller's error arrives after its simulated process has ended, so `thrownIn` names that process.
     withCallerHint(cellErrorFrom(thrown, locate), Object(thrown).thrownIn ?? wholeHost.simulation?.running);
   host.readerError = createReaderErrorHandler(output, calls, describeError);
+  host.locate = (frame) => positionOf(frame, locate);
   const progress = createProgressReporter(post, options.now, trace);
   const entering = announceEntering(post, options.now, () => {
     trace.flushIfOld();
