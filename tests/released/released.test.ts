@@ -47,5 +47,6 @@ test('no release’s list of exports, pages and programs was edited or deleted',
     '3dcb6a8f.txt': '6d4ca782a5f68d57',
     'd914606e.txt': '631a9558e1add52e',
     '97a88263.txt': 'f8cfb875799fc462',
+    '8dcd4cb2.txt': 'b929f47fba13d04a',
   });
 });
