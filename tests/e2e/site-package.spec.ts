@@ -1,12 +1,15 @@
 import { exec } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { unzipSync } from 'fflate';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
 import { app } from '../extras/rehearsal/core/manifests.ts';
+import { cell, clickTool } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
-test('the npx command on the rehearsal page installs the CLI from this site and runs it', async ({
+test('the rehearsal’s npx command and a chapter’s download install the package from this site, and run', async ({
   page,
   baseURL,
 }) => {
@@ -27,10 +30,32 @@ test('the npx command on the rehearsal page installs the CLI from this site and 
     npm_config_noproxy: new URL(page.url()).hostname,
   };
   const command = `${await line.textContent()} --quick`;
+  await page.goto('3-handoff/');
+  const card = cell(page, CHAPTERS_KEY);
+  await page.getByRole('button', { name: 'Make this change' }).click();
+  await expect(card.getByTitle('Changed')).toBeVisible();
+  const saved = page.waitForEvent('download');
+  await clickTool(card, 'Download');
+  const files = unzipSync(readFileSync(await (await saved).path()));
   await page.close();
   try {
     const { stdout } = await promisify(exec)(command, { cwd, env });
     expect(stdout).toContain('First start (ok)');
+
+    await test.step('chapter 3’s download runs with its README’s commands', async () => {
+      for (const [path, content] of Object.entries(files)) {
+        mkdirSync(dirname(join(cwd, path)), { recursive: true });
+        writeFileSync(join(cwd, path), content);
+      }
+      const project = join(cwd, 'cluster');
+      const read = (name: string): string => readFileSync(join(project, name), 'utf8');
+      expect(JSON.parse(read('package.json')).dependencies).toEqual({
+        'one-pod': new URL('one-pod.tgz', baseURL).href,
+      });
+      const commands = read('README.md').match(/^npm .*/gm) ?? [];
+      const started = await promisify(exec)(commands.join(' && '), { cwd: project, env });
+      expect(started.stdout).toMatch(/redis +Pending +0 +node-2/);
+    });
   } finally {
     rmSync(cwd, { recursive: true });
   }

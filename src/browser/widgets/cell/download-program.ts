@@ -1,40 +1,75 @@
-/** Saves a card's files as a zip. The program imports the installed package, so plain Node.js can run it. */
+/** Saves a card's files as a zipped npm project, which installs the engine from this site and runs in Node.js. */
 
 import { strToU8, zipSync } from 'fflate';
 import { CHAPTERS_FOLDER, WITHOUT_ENTRY } from '../../../explain/chapters/program.ts';
-import { isYaml } from '../../../runtime/card-text.ts';
+import { type Files, isYaml } from '../../../runtime/card-text.ts';
+import { outsideImports } from '../../../runtime/needs-node.ts';
+import { MIN_NODE_VERSION } from '../../../runtime/node-version.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import { withImportPaths } from '../../../runtime/scan-code.ts';
+import { scanCode, withImportPaths } from '../../../runtime/scan-code.ts';
+import { packagesOf } from '../../../runtime/webcontainer/install-packages.ts';
 import { downloadAs } from '../../base/dom/download.ts';
+
+/** The package is next to the folder of the site's scripts. */
+const PACKAGE_URL = new URL(/* @vite-ignore */ '../one-pod.tgz', import.meta.url).href;
+
+const README = `# Run your program
+
+You need Node.js ${MIN_NODE_VERSION} or later. In this folder, run:
+
+\`\`\`sh
+npm install --allow-remote=all
+npm start
+\`\`\`
+
+The first command installs the package \`one-pod\` from ${PACKAGE_URL}, so that copy of the book has to be reachable. If it has moved, change the address in \`package.json\`. npm 12 needs the flag to install from an address.
+
+Don't run \`npm install one-pod\`. The package isn't in npm's registry, so you could get someone else's.`;
+
+function formatPackageJson({ files, entry }: Program): string {
+  // By itself, Node.js only removes types, which isn't enough for an enum.
+  const hasEnum = Object.values(files).some((code) => /\benum \w+\s*\{/.test(scanCode(code).bare));
+  const imported = packagesOf(outsideImports(files)).map((name) => [name, '*']);
+  const manifest = {
+    private: true,
+    type: 'module',
+    scripts: { start: `node ${hasEnum ? '--experimental-transform-types ' : ''}${entry}` },
+    imports: { '#engine': 'one-pod' },
+    dependencies: { ...Object.fromEntries(imported), 'one-pod': PACKAGE_URL },
+  };
+  return JSON.stringify(manifest, null, 2);
+}
+
+function zipProject(program: Program, folder = ''): Uint8Array<ArrayBuffer> {
+  const files: Files = { ...program.files, 'README.md': README, 'package.json': formatPackageJson(program) };
+  return zipSync(
+    Object.fromEntries(Object.entries(files).map(([name, text]) => [folder + name, strToU8(`${text}\n`)])),
+  );
+}
 
 const rewriteImportsForNode = (code: string): string =>
   withImportPaths(code, (path) =>
     path === '#engine' ? 'one-pod' : path.replace(/^(\.\/[\w.-]+)\.ts$/, '$1.mts'),
   );
 
-export const zipProgram = ({ files }: Program): Uint8Array<ArrayBuffer> =>
-  zipSync(
-    Object.fromEntries(
-      Object.entries(files).map(([name, text]) => [
-        // Use .mts, because `npm init` creates a CommonJS package, in which a .ts file can't use `import`.
-        name.replace(/\.ts$/, '.mts'),
-        strToU8(`${isYaml(name) ? text : rewriteImportsForNode(text)}\n`),
-      ]),
-    ),
-  );
-
-/** Node.js looks for `one-pod` in the folders above, so this package needs no installation of its own. */
-const PACKAGE = { private: true, type: 'module', imports: { '#engine': 'one-pod' } };
+export function zipProgram({ files, entry }: Program): Uint8Array<ArrayBuffer> {
+  // Use .mts, so that the files also work in a CommonJS package, such as one that `npm init` creates.
+  const rename = (name: string): string => name.replace(/\.ts$/, '.mts');
+  const renamed = Object.entries(files).map(([name, text]) => [
+    rename(name),
+    isYaml(name) ? text : rewriteImportsForNode(text),
+  ]);
+  return zipProject({ files: Object.fromEntries(renamed), entry: rename(entry) });
+}
 
 /** Zips a chapter's program as the folder `cluster`. Its files keep their names, which errors refer to. */
-export const zipChapterProgram = ({ files }: Program): Uint8Array<ArrayBuffer> =>
-  zipSync(
-    Object.fromEntries(
-      Object.entries({ ...files, 'package.json': JSON.stringify(PACKAGE, null, 2) })
-        .filter(([path]) => path !== WITHOUT_ENTRY)
-        .map(([path, text]) => [`cluster/${path.replace(`${CHAPTERS_FOLDER}/`, '')}`, strToU8(`${text}\n`)]),
-    ),
-  );
+export function zipChapterProgram({ files, entry }: Program): Uint8Array<ArrayBuffer> {
+  const relative = (path: string): string => path.replace(`${CHAPTERS_FOLDER}/`, '');
+  const used = Object.entries(files)
+    .filter(([path]) => path !== WITHOUT_ENTRY)
+    .map(([path, text]) => [relative(path), text]);
+  return zipProject({ files: Object.fromEntries(used), entry: relative(entry) }, 'cluster/');
+}
 
 export const downloadChapterProgram = (program: Program): void =>
   downloadAs(new Blob([zipChapterProgram(program)], { type: 'application/zip' }), 'cluster.zip');

@@ -7,7 +7,7 @@ import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
 import { fileIn, isYaml, withFile } from '../../../runtime/card-text.ts';
 import { afterRun, FROM_OUTSIDE } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
-import { withDroppedCode } from './dropped-code.ts';
+import { isProjectFile, withDroppedCode } from './dropped-code.ts';
 import { fileNameOf } from './source.ts';
 
 export async function showDropped(cell: Cell, text: string, tab: string): Promise<void> {
@@ -26,7 +26,8 @@ export async function showDropped(cell: Cell, text: string, tab: string): Promis
 export async function dropFiles(cell: Cell, tab: string, files: readonly File[]): Promise<void> {
   const warn = (words: string): void => cell.notices.show('drop', { tone: 'warning', message: words });
   try {
-    if (files.every(({ name }) => /\.m?[jt]s$/.test(name))) {
+    const names = files.map(({ name }) => name).filter((name) => !isProjectFile(name));
+    if (names.length > 0 && names.every((name) => /\.m?[jt]s$/.test(name))) {
       const code = await Promise.all(files.map(async (file) => [file.name, await readManifestFiles([file])]));
       await cell.loadSavedDraft();
       const dropped = withDroppedCode(cell.source, cell.text.peek(), tab, Object.fromEntries(code));

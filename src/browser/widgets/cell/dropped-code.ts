@@ -4,6 +4,9 @@ import { importedTabs, parseCard } from '../../../runtime/parse-card.ts';
 import { scanCode, withImportPaths } from '../../../runtime/scan-code.ts';
 import { type CellSource, fileNameOf, firstFileOf } from './source.ts';
 
+/** Whether it's one of the two files that a download adds to a card's own. */
+export const isProjectFile = (name: string): boolean => name === 'README.md' || name === 'package.json';
+
 const tabNameOf = (file: string): string => file.replace(/\.m?[jt]s$/, '.ts');
 
 /**
@@ -34,7 +37,9 @@ export function withDroppedCode(
   const program = fileNameOf(firstFileOf(source, text));
   const { first, others, ruleFile } = parseCard(text);
   const files = Object.fromEntries(
-    Object.entries(dropped).map(([name, code]) => [tabNameOf(name), rewriteImportsForCard(code)]),
+    Object.entries(dropped)
+      .filter(([name]) => !isProjectFile(name))
+      .map(([name, code]) => [tabNameOf(name), rewriteImportsForCard(code)]),
   );
   const isSingle = Object.keys(files).length === 1;
   const all = { ...others, ...files };

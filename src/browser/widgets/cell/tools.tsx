@@ -2,7 +2,7 @@
 import type { FunctionComponent, VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { CHAPTERS_KEY } from '../../../explain/chapters/chapters.ts';
-import { codeIn, fileIn } from '../../../runtime/card-text.ts';
+import { fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import { canChooseEditor, chooseEditor, type EditorKind, editorKind } from '../editor/load-editor.ts';
@@ -100,16 +100,10 @@ function Download({ cell }: Props): VNode {
     else downloads?.downloadProgram(program);
   };
   useEffect(() => void save(), []);
-  // By itself, Node.js only removes types, which isn't enough for an enum.
-  const flag = /\benum \w+\s*\{/.test(codeIn(cell.text.value)) && '--experimental-transform-types ';
   return (
     <p>
-      Unzip the files in a folder where the <code>one-pod</code> package is installed, and run{' '}
-      <code>
-        node {flag}
-        {isChapter ? 'cluster/main.ts' : cell.program.entry.replace(/\.ts$/, '.mts')}
-      </code>
-      .
+      Unzip the files into an empty folder, and follow <code>README.md</code>. This site has to be reachable
+      while you install.
     </p>
   );
 }
