@@ -228,3 +228,45 @@ test('withSyntaxErrorPlace finds the line of a syntax error that only Node.js de
     output: { error: { file: 'cell.ts', line: expect.toSatisfy((line: number) => line > 65_000) } },
   });
 });
+
+const importingA = (b: string): Record<string, string> => ({
+  'cell.ts': "import { A } from './b.ts';",
+  'b.ts': b,
+  'types.ts': 'export interface A {}\nexport type B = 1;',
+  'values.ts': 'export const A = 1;\nexport default 2;',
+  'all.ts': "export * from './values.ts';\nexport * from '#engine';",
+});
+
+test.each([
+  "export type { A } from './types.ts';",
+  "\uFEFFexport type {\r\n  B, // b\r\n  A, // a\r\n} from './types.ts';",
+  "export { type B as A } from './types.ts';",
+  "export * from './types.ts';",
+  'interface A {}\nexport { A };',
+  'type B = 1; type C = 2; const d = 3; export { B as A, d, C };',
+  "import type { A } from './types.ts';\nexport { A };",
+])('importing the type of %j as a value suggests `import { type }`', (b) => {
+  expect(errorOf(importingA(b))).toMatchObject({ hint: "Write `import { type A } from './b.ts'`." });
+});
+
+test.each([
+  "export * from './all.ts';",
+  "export { Cluster as A } from './all.ts';",
+  'interface B {}\nconst A = 1;\nexport { B, A };',
+  'interface A {}\nconst A = 1;\nexport { A };',
+])('the value of %j can be imported', (b) => {
+  expect(errorOf(importingA(b))).toBeUndefined();
+});
+
+test.each([
+  ["export { default as A } from './all.ts';", "'./all.ts' doesn't export `default`."],
+  ["export * as all from './all.ts';", "'./b.ts' doesn't export `A`."],
+  ['export { A };', "Export 'A' is not defined"],
+  ['@sealed\nexport class A {}', "Decorators aren't supported here."],
+  ['export class A {\n  @logged() score(): void {}\n}', "Decorators aren't supported here."],
+  ['export class A {\n  constructor(@inject b: number) {}\n}', "Decorators aren't supported here."],
+  ['export class A {\n  static accessor b: number = 1;\n}', "The keyword accessor isn't supported here."],
+  ['export class A {\n  accessor #b;\n}', "The keyword accessor isn't supported here."],
+])('%j is refused with the reason', (b, message) => {
+  expect(errorOf(importingA(b))).toMatchObject({ message });
+});

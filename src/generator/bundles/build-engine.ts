@@ -13,7 +13,7 @@ import {
   PARTS_BY_PROGRAM,
   SEPARATE_PARTS,
 } from '../../runtime/assets.ts';
-import type { EngineNames } from '../../runtime/link/link.ts';
+import type { ExportedNames } from '../../runtime/link/exported-names.ts';
 import { readExportedTypeNames } from '../programs/engine-types.ts';
 import { runAtBuild } from '../programs/prerender.ts';
 import { buildEngineChunks, type ModulesByProgram } from './engine-chunks.ts';
@@ -111,7 +111,7 @@ export async function bundleRuntimeAssets({
   // Only one page needs each of the `SEPARATE_PARTS`, so leave them out of the files that every page fetches.
   const engineFiles = chunks.map(({ fileName }) => fileName).filter((name) => !SEPARATE_PARTS.includes(name));
 
-  const names: EngineNames = { values: exported, types: await readExportedTypeNames(engine) };
+  const names: ExportedNames = { values: exported, types: await readExportedTypeNames(engine) };
   const ENGINE_NAMES = JSON.stringify(names);
   const script = (input: string, options: BundleOptions) =>
     buildChunk(join(src, input), { minify: !readable, ...options });

@@ -8,7 +8,8 @@ import { type Context, constants, createContext, Script, SourceTextModule, Synth
 import { parentPort, workerData } from 'node:worker_threads';
 import { CellException } from '../../runtime/errors/errors.ts';
 import { withReaderCodePlace } from '../../runtime/errors/reader-code-place.ts';
-import { type EngineNames, link } from '../../runtime/link/link.ts';
+import type { ExportedNames } from '../../runtime/link/exported-names.ts';
+import { link } from '../../runtime/link/link.ts';
 import { type LinkedModule, withOriginalPosition } from '../../runtime/link/linked-module.ts';
 import { withSyntaxErrorPlace } from '../../runtime/link/syntax-error-in-node.ts';
 import type { Program, RunMessage } from '../../runtime/protocol.ts';
@@ -100,7 +101,7 @@ async function run({ program, listsModules }: ThreadRequest): Promise<void> {
   await hosted.run(async () => {
     try {
       modules = link(program, {
-        engine: { values: Object.keys(realm.engine), types } satisfies EngineNames,
+        engine: { values: Object.keys(realm.engine), types } satisfies ExportedNames,
       });
     } catch (error) {
       throw error instanceof CellException ? hosted.exception(error.cellError) : error;

@@ -11,7 +11,7 @@ import { fileText } from '../../engine/api/encoding/file-text.ts';
 import { filesNextTo } from '../../engine/workstation/program-files.ts';
 import { cellErrorFrom } from '../errors/errors.ts';
 import { simulateDateAndRandom } from '../host/program-date.ts';
-import type { EngineNames } from '../link/link.ts';
+import type { ExportedNames } from '../link/exported-names.ts';
 import { originalPosition } from '../link/linked-module.ts';
 import type { CellError } from '../protocol.ts';
 import { inWebContainer, noWebSockets } from '../webcontainer/in-webcontainer.ts';
@@ -20,7 +20,7 @@ import { DEFAULT_PORT, listen } from './http.ts';
 import { REPORTS_STATUS, type ServerStatus, statusLine } from './server-status.ts';
 
 /** The names that the engine exports. The build defines this constant. */
-declare const ENGINE_NAMES: EngineNames;
+declare const ENGINE_NAMES: ExportedNames;
 
 const folder = process.cwd();
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { port: { type: 'string' } } });

@@ -9,23 +9,19 @@ import { nearest } from '../../engine/api/validation/spelling.ts';
 import { isYaml } from '../card-text.ts';
 import { CellException, syntaxSentence } from '../errors/errors.ts';
 import type { CellError, Program } from '../protocol.ts';
+import { type ExportedNames, readExportedNames, withoutExportedType } from './exported-names.ts';
 import { type LinkedModule, originalPosition, resolve, type StrippedFile } from './linked-module.ts';
 import { type ImportStatement, type ParseError, readModule } from './module-syntax.ts';
 import {
   causeOfSyntaxError,
   findBadLiteral,
   findPastedManifest,
+  findUnsupportedSyntax,
   withoutParametersAt,
 } from './syntax-causes.ts';
 
-/** What '#engine' offers: names that exist when a program runs, and names that are types only. */
-export interface EngineNames {
-  values: readonly string[];
-  types: readonly string[];
-}
-
 export interface LinkOptions {
-  engine: EngineNames;
+  engine: ExportedNames;
   /** Whether a program may import this package or Node.js module. */
   allows?(specifier: string): boolean;
   /**
@@ -43,6 +39,7 @@ const NAMES_LISTED = 6;
  */
 export function link(program: Program, options: LinkOptions): LinkedModule[] {
   const linked = new Map<string, LinkedModule>();
+  const exported = new Map<string, ExportedNames | undefined>([[ENGINE, options.engine]]);
   const visiting: string[] = [];
 
   const visit = (file: string): LinkedModule => {
@@ -71,12 +68,15 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
         const circle = [...visiting.slice(visiting.indexOf(target)), target].join(' → ');
         throw fail('ImportError', `These files import each other: ${circle}.`);
       } else {
-        checkNames(module, statement, statement.specifier, namesOf(visit(target)));
+        const { source } = visit(target);
+        const names = exported.get(target);
+        if (names) checkNames(module, statement, statement.specifier, names, source);
       }
     }
     refuseMissingImports(module, options.engine);
     visiting.pop();
     linked.set(file, module);
+    exported.set(file, readExportedNames(module, exported));
     return module;
   };
 
@@ -101,11 +101,17 @@ export function readSource(source: string, file: string): LinkedModule {
   if (isTypeScript) refuseNamespaces(source, js, file);
   const mistake = findPastedManifest(js);
   if (mistake) throw new CellException({ name: 'SyntaxError', file, ...mistake });
-  const stripped = { file, source, js };
+  return parseStripped({ file, source, js });
+}
+
+function parseStripped(stripped: StrippedFile): LinkedModule {
   try {
-    return { ...stripped, ...readModule(js) };
+    return { ...stripped, ...readModule(stripped.js) };
   } catch (error) {
-    throw error instanceof SyntaxError ? explainParseError(error as ParseError, stripped) : error;
+    if (!(error instanceof SyntaxError)) throw error;
+    const js = withoutExportedType(stripped.source, stripped.js, error as ParseError);
+    if (js) return parseStripped({ ...stripped, js });
+    throw explainParseError(error as ParseError, stripped);
   }
 }
 
@@ -115,8 +121,8 @@ function explainParseError(
   stripped: StrippedFile,
 ): CellException {
   const { file, source, js } = stripped;
-  const literal = findBadLiteral(source, loc.line);
-  if (literal) return new CellException({ name: 'SyntaxError', file, ...literal });
+  const mistake = findBadLiteral(source, loc.line) ?? findUnsupportedSyntax(source, loc.line);
+  if (mistake) return new CellException({ name: 'SyntaxError', file, ...mistake });
   const reason = message.replace(/ \(\d+:\d+\)$/, '');
   const token = reason === 'Unexpected token' && js.slice(pos, raisedAt);
   return errorAt('SyntaxError', token ? `${reason} '${token}'` : reason, stripped, pos);
@@ -192,13 +198,15 @@ function importedNames({ js }: LinkedModule, statement: ImportStatement): Map<st
   return new Map([...names].flatMap(({ 1: name, index }) => (name ? [[name, start + index]] : [])));
 }
 
-/** Checks that each imported name is exported. */
+/** Checks that each imported name is exported. `source` is the imported file's text. */
 function checkNames(
   module: LinkedModule,
   statement: ImportStatement,
   from: string,
-  names: EngineNames,
+  names: ExportedNames,
+  source = '',
 ): void {
+  const keyword = module.js.startsWith('export', statement.start) ? 'export' : 'import';
   for (const [name, position] of importedNames(module, statement)) {
     if (names.values.includes(name)) continue;
     if (names.types.includes(name)) {
@@ -207,12 +215,13 @@ function checkNames(
         `${name} is a type, and types don't exist when the program runs.`,
         module,
         position,
-        `Write \`import { type ${name} } from '${from}'\`.`,
+        `Write \`${keyword} { type ${name} } from '${from}'\`.`,
       );
     }
     const near = nearest(name, [...names.values, ...names.types]);
-    const advice =
-      from === ENGINE ? undefined : `In that file, write \`export\` before the declaration of \`${name}\`.`;
+    const advice = source.split(/[^\w$]+/).includes(name)
+      ? `In that file, write \`export\` before the declaration of \`${name}\`.`
+      : undefined;
     const hint = near === undefined ? advice : `Did you mean \`${near}\`?`;
     throw errorAt('ImportError', `'${from}' doesn't export \`${name}\`.`, module, position, hint);
   }
@@ -222,20 +231,12 @@ function checkNames(
  * Throws if the module uses an export of the engine without importing it. Otherwise it would only fail when
  * that line runs, with no hint about the import.
  */
-function refuseMissingImports(module: LinkedModule, engine: EngineNames): void {
+function refuseMissingImports(module: LinkedModule, engine: ExportedNames): void {
   const missing = module.undeclared.find(({ name }) => engine.values.includes(name));
   if (!missing) return;
   const { name, start } = missing;
   const hint = `Add this line at the top: \`import { ${name} } from '${ENGINE}';\``;
   throw errorAt('ReferenceError', `${name} isn't imported.`, module, start, hint);
-}
-
-function namesOf(module: LinkedModule): EngineNames {
-  const types = module.source.matchAll(/^export\s+(?:declare\s+)?(?:type|interface)\s+([\w$]+)/gm);
-  return {
-    values: module.exports,
-    types: [...types].flatMap((match) => match[1] ?? []),
-  };
 }
 
 /** Creates an error from a position in the stripped text. */

@@ -17,6 +17,8 @@ export interface ImportStatement {
 export interface ModuleSyntax {
   imports: ImportStatement[];
   exports: string[];
+  /** The specifiers in `export * from`. */
+  starExports: string[];
   /** Each use of a name that's declared or imported nowhere in the module, such as `console`. */
   undeclared: Identifier[];
 }
@@ -52,6 +54,9 @@ export function readModule(js: string): ModuleSyntax {
   return {
     imports: imports.sort((a, b) => a.start - b.start),
     exports: program.body.flatMap(exportedNames),
+    starExports: program.body.flatMap((node) =>
+      node.type === 'ExportAllDeclaration' && !node.exported ? nodeText(node.source) : [],
+    ),
     undeclared: [...used].filter(({ name }) => !declared.has(name)),
   };
 }

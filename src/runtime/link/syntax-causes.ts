@@ -37,6 +37,7 @@ export function causeOfSyntaxError(source: string, reported: SyntaxMistake): Syn
     webhookConfigurationIn(source) ??
     yamlAround(lines, runaway?.line ?? line) ??
     runaway ??
+    findUnsupportedSyntax(source, line) ??
     findDanglingDot(tokens) ??
     findUnmatchedBracket(source, tokens) ??
     findExtraBrace(all, reported) ??
@@ -124,6 +125,24 @@ export function findBadLiteral(source: string, lastLine: number): SyntaxMistake 
   if (!match) return undefined;
   const message = `${match[0]} has a unit, so it has to be a string.`;
   return { line, column: match.index + 1, message, hint: `Put it in quotes: \`'${match[0]}'\`.` };
+}
+
+/** Finds a decorator or an `accessor` field on a line. Sucrase leaves both in, and browsers can't run them. */
+export function findUnsupportedSyntax(source: string, line: number): SyntaxMistake | undefined {
+  const { tokens, error } = tokenize(source);
+  if (
+    error?.loc.line === line &&
+    /(?<![\w$])@[a-z_$]/i.test(source.substring(error.pos - 1, error.pos + 2))
+  ) {
+    const message = "Decorators aren't supported here.";
+    return { line, column: error.loc.column + 1, message, hint: 'Call the function yourself instead.' };
+  }
+  const onLine = tokens.filter((token) => token.line === line);
+  const accessor = onLine.find(
+    ({ text }, at) => text === 'accessor' && /^[\w$#]/.test(onLine[at + 1]?.text ?? ''),
+  );
+  const hint = 'Write a plain field, or a getter and a setter.';
+  return accessor && causeAt(accessor, "The keyword accessor isn't supported here.", hint);
 }
 
 function findUnclosedTemplate(

@@ -11,7 +11,7 @@ import { CellException } from '../errors/errors.ts';
 import { type CellHost, startCellHost } from '../host/cell-host.ts';
 import { forbidGlobals } from '../host/forbidden-globals.ts';
 import { virtualizePorts } from '../host/own-ports.ts';
-import type { EngineNames } from '../link/link.ts';
+import type { ExportedNames } from '../link/exported-names.ts';
 import { type LinkedModule, withOriginalPosition } from '../link/linked-module.ts';
 import { withSyntaxErrorPlace } from '../link/syntax-error-in-node.ts';
 import { exitCodes, type RunMessage } from '../protocol.ts';
@@ -20,7 +20,7 @@ import { linkProgram, sourceOf } from './linked-program.ts';
 import { hideNodeGlobals, refuseNodeImports } from './without-node.ts';
 
 /** The names that the engine exports. The build defines this constant. */
-declare const ENGINE_NAMES: EngineNames;
+declare const ENGINE_NAMES: ExportedNames;
 
 type Send = (message: FromNode) => void;
 

@@ -4,7 +4,8 @@ import { isBuiltin } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseStack, type ShiftedFile } from '../errors/errors.ts';
-import { type EngineNames, link } from '../link/link.ts';
+import type { ExportedNames } from '../link/exported-names.ts';
+import { link } from '../link/link.ts';
 import { type LinkedModule, relink } from '../link/linked-module.ts';
 import type { Program } from '../protocol.ts';
 import { inWebContainer } from './in-webcontainer.ts';
@@ -26,7 +27,7 @@ function noteStart({ stack = '' }: Error): void {
 }
 
 /** Links a program and writes its modules to disk. Throws a CellException if linking fails. */
-export function linkProgram(folder: string, program: Program, engine: EngineNames): LinkedProgram {
+export function linkProgram(folder: string, program: Program, engine: ExportedNames): LinkedProgram {
   const modules = link(program, { engine, allows });
   const urls = new Map(modules.map(({ file }) => [file, pathToFileURL(builtPath(folder, file)).href]));
   if (inWebContainer) Object.assign(globalThis, { onePodModuleStarts: noteStart });

@@ -1,5 +1,6 @@
 /** Links a program for the sandbox, and adds a module for each part of Node.js that it imports. */
-import { type EngineNames, link, readSource } from '../../link/link.ts';
+import type { ExportedNames } from '../../link/exported-names.ts';
+import { link, readSource } from '../../link/link.ts';
 import type { LinkedModule } from '../../link/linked-module.ts';
 import type { Program } from '../../protocol.ts';
 import { describeMissing } from './missing.ts';
@@ -17,7 +18,7 @@ const SETUP = 'node:setup';
  */
 export async function linkWithNode(
   program: Program,
-  engine: EngineNames,
+  engine: ExportedNames,
   loadNode: () => Promise<string>,
 ): Promise<LinkedModule[]> {
   const modules = link(program, {
