@@ -131,13 +131,24 @@ export class CompactCluster {
       if (revision === store.revision && event === journal.lastEvent) return;
     }
     this.#reporters = [];
+    const uids = [...this.runtimes.values()]
+      .flatMap((runtime) => runtime.listContainers())
+      .map(({ pod }) => pod.metadata.uid);
+    if (new Set(uids).size < uids.length)
+      return journal.fail(
+        'sync.ts',
+        new FunctionMistake(
+          'start',
+          'Several kubelets run the same Pod, and keep overwriting its podIP, so we stopped their reports.',
+          "Each kubelet should only watch its own node's Pods.",
+        ),
+      );
     journal.fail(
       'report.ts',
       new FunctionMistake(
         'report',
         `report.ts never settles, so we stopped it after ${ROUNDS_MAX} rounds.`,
-        'Each round changed a container or a status. Check that report.ts and sync.ts leave a running ' +
-          "container alone, and that each kubelet only watches its own node's Pods.",
+        'Each round changed a container or a status. Check that report.ts and sync.ts leave a running container alone.',
       ),
     );
   }

@@ -2,10 +2,12 @@
 import { host, readFile } from '#engine';
 import { bugWords, CHAPTERS, report } from '../driver/bugs.ts';
 import { nodesOf } from '../driver/log-of.ts';
+import { noteOn } from '../driver/notes.ts';
 import { textOf } from '../driver/store-log.ts';
 import type { ChapterCommand, ChapterLog } from './chapter-log.ts';
 import { CompactCluster } from './cluster.ts';
-import { noteOn } from './notes.ts';
+import { askReferee } from './notes/ask-referee.ts';
+import { CHAPTER_NOTES } from './notes/rules.ts';
 import { FunctionMistake, type ReaderFiles } from './reader-files.ts';
 import { bugWithFile, COLUMNS, foldRepeats, nameNodes, rowsOfEntries } from './rows.ts';
 import { shell } from './shell.ts';
@@ -53,6 +55,7 @@ export async function runCluster(files: ReaderFiles, lines: string[]): Promise<v
     log.bug = bugWithFile(thrown);
   }
   host.output(log as never, formatLog(log));
+  await askReferee(log, terminal.typed);
 }
 
 async function runCommand(line: string, cluster: CompactCluster): Promise<ChapterCommand> {
@@ -61,7 +64,7 @@ async function runCommand(line: string, cluster: CompactCluster): Promise<Chapte
     line,
     printed: typed.printed.join('\n'),
     failed: typed.failed,
-    note: typed.note ?? noteOn(typed, cluster),
+    note: noteOn(typed, cluster, CHAPTER_NOTES),
     ...foldRepeats(nameNodes(rowsOfEntries(typed.entries))),
   };
 }

@@ -5,6 +5,7 @@ import { roomOn } from '../scheduling.ts';
 import type { ChapterClient } from './chapter-client.ts';
 import type { NodeScore } from './chapter-log.ts';
 import { causeIn } from './journal.ts';
+import { noteMissingFields } from './notes/left-out.ts';
 import { FunctionMistake, refusePromise } from './reader-files.ts';
 
 /**
@@ -19,6 +20,7 @@ export async function pickNode(
 ): Promise<Node | undefined> {
   const cause = causeIn('scheduler.ts');
   const nodes = await listNodes(api);
+  for (const node of nodes) noteMissingFields('node', node, api.journal);
   try {
     host.entering('filter');
     const fitting = nodes.filter((node) => checkVerdict(filter(pod, node), node));

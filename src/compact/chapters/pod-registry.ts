@@ -61,6 +61,7 @@ export class PodRegistry extends NotingRegistry {
     const { journal } = this.#owner;
     const pod = this.#pass('mutate', sent.metadata.name, () => this.#mutate(withDefaults(sent)));
     const name = String(pod.metadata.name ?? sent.metadata.name);
+    this.noted = { sent: structuredClone(pod) };
     if (pod.status && !isSame(pod.status, old?.status ?? {}))
       journal.record(
         'API server',

@@ -9,6 +9,7 @@ import { imageOf, type Pod } from '../cluster/objects.ts';
 import { Mistake } from '../driver/bugs.ts';
 import type { ChapterEvent } from './chapter-log.ts';
 import { causeIn, type Journal } from './journal.ts';
+import { noteMissingFields } from './notes/left-out.ts';
 import { expectPod } from './reader-files.ts';
 
 export interface Container {
@@ -70,7 +71,9 @@ export class Runtime {
 
   /** Lists the latest container of each sandbox. */
   listContainers(): Container[] {
-    return this.listSandboxes().flatMap(({ container }) => container ?? []);
+    return this.listSandboxes().flatMap(({ container }) =>
+      container ? noteMissingFields('container', container, this.#journal) : [],
+    );
   }
 
   /** Gives the Pod a place on the node, and an IP address. */

@@ -39,6 +39,10 @@ const NO_TIMERS = {
   hint: 'Wait for a change instead, which a watch reports.',
 };
 const ABOUT_TIMERS = /waits in real time|\bclear(Timeout|Interval)\b/;
+export const NO_CLOCK =
+  'This cluster has no clock. Count restarts, or the calls of your function, instead. Step 22 has real delays between restarts.';
+const NO_NETWORK =
+  'Our containers only pretend, so there is nothing to probe. Steps 22 and 23 have probes. To reach the API server, use api.send.';
 
 export function bugOf(error: unknown, own?: string): Bug {
   const { name = 'Error', message = error, hint } = Object(error);
@@ -47,6 +51,8 @@ export function bugOf(error: unknown, own?: string): Bug {
     message: String(message),
     ...(hint && { hint: String(hint) }),
     ...(ABOUT_TIMERS.test(message) && NO_TIMERS),
+    ...(own === CHAPTERS && ABOUT_TIMERS.test(message) && { hint: NO_CLOCK }),
+    ...(own === CHAPTERS && /programs have no network/.test(message) && { hint: NO_NETWORK }),
     ...placeOf(error, own),
   };
 }

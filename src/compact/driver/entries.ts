@@ -1,4 +1,5 @@
 /** What can follow from a command. */
+import type { KubeObject } from '../objects.ts';
 import type { Change } from '../store.ts';
 import type { Bug, Place } from './store-log.ts';
 
@@ -8,6 +9,8 @@ export interface Write extends Change, Place {
   revision: number;
   /** What `mutate` changed, such as `+team=web`. */
   admission?: string;
+  /** The Pod after `mutate`, before the server set its status, UID and version. */
+  sent?: KubeObject;
 }
 
 export interface Refusal extends Place {

@@ -8,6 +8,7 @@ import { Status } from '../status.ts';
 import type { Store } from '../store.ts';
 import { type Columns, columnsByKind } from '../tables.ts';
 import { changesBetween } from '../words.ts';
+import { withBufferedBody } from './buffered-response.ts';
 import { bugOf } from './bugs.ts';
 import type { Entry, Thrown } from './entries.ts';
 import type { Place } from './store-log.ts';
@@ -16,7 +17,7 @@ export const URL_OF_SERVER = 'http://127.0.0.1:8080';
 
 /** Notes what the hooks did with the last request. */
 export class NotingRegistry extends Registry {
-  noted: { changes?: string; isRefused?: true } = {};
+  noted: { changes?: string; isRefused?: true; sent?: KubeObject } = {};
 
   override admit(sent: KubeObject): void {
     const before = structuredClone(sent);
@@ -60,7 +61,7 @@ export class Network {
       registry: this.#registry,
     });
     store.watch(store.revision, (change) => {
-      const { changes } = this.#registry.noted;
+      const { changes, sent } = this.#registry.noted;
       this.add({
         kind: 'write',
         sender: this.sender,
@@ -68,6 +69,7 @@ export class Network {
         ...change,
         ...this.place,
         ...(changes && { admission: changes }),
+        ...(sent && { sent }),
       });
     });
   }
@@ -150,8 +152,8 @@ export class Network {
     if (staysOpen(request.url, response)) return response;
     // A browser takes its time to read a body. Read it now, or
     // `rest` would take a part that's reading for an idle one.
-    const body = JSON.parse((await response.text()) || '{}');
-    const { reason, message } = body;
+    const text = await response.text();
+    const { reason, message } = JSON.parse(text || '{}');
     if (!response.ok && request.method !== 'GET')
       this.add({
         kind: 'refusal',
@@ -161,9 +163,7 @@ export class Network {
         byAdmission,
         ...place,
       });
-    return Object.defineProperty(response, 'json', {
-      value: async () => body,
-    });
+    return withBufferedBody(response, text);
   }
 }
 

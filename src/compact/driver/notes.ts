@@ -1,47 +1,44 @@
-/** Explains the answers that differ from a real cluster's. */
-import { hasLabels } from '../objects.ts';
-import type { ReplicaSet } from '../replica-set.ts';
+/** Finds the note for a command whose answer differs from Kubernetes'. The chapters and the course bring rules. */
 import type { Note } from './store-log.ts';
-import type { Terminal, Typed } from './terminal.ts';
+import type { Typed } from './terminal.ts';
 
-const OTHER_KINDS = {
-  words: 'This cluster has just three kinds of objects.',
-  needsPlayground: true,
-};
+/** Returns a note or its text, if the rule applies to a finished command. */
+export type NoteRule<Cluster = unknown> = (
+  typed: Typed,
+  cluster: Cluster,
+) => Note | string | false | undefined;
 
-const DRAIN =
-  "`drain` refuses Pods that don't name an owner, and our " +
-  'controller only gives them labels. Our API server has no ' +
-  'evictions, either. The node is cordoned now, so use ' +
-  '`kubectl delete pod` for the rest.';
-
-const UNCHANGED =
-  'Did you edit the file? Each edit runs all your commands ' +
-  'again, so the first `apply` already had the new file. To ' +
-  'change a running ReplicaSet, use `kubectl scale`, or ' +
-  '`kubectl set image rs/web nginx=nginx:1.29`.';
-
-const PODS_STAY =
-  "The ReplicaSet's Pods stay. In Kubernetes, each Pod names " +
-  'its owner, and a garbage collector deletes it with that ' +
-  'owner. You could write one in `custom.ts`.';
-
-export function noteOn({ printed, failed }: Typed, terminal: Terminal): Note | undefined {
-  const text = printed.join('\n');
-  if (failed && /only has Pods|have a resource type/.test(text)) return OTHER_KINDS;
-  if (text.includes('unable to drain')) return { words: DRAIN };
-  if (/^\S+ unchanged$/m.test(text)) return { words: UNCHANGED };
-  const sets = text.matchAll(/^replicaset\S* "(.+)" deleted/gm);
-  if ([...sets].some(([, name]) => hasPods(name, terminal))) return { words: PODS_STAY };
-  return undefined;
+/** Returns the note that the command already has, followed by that of the first rule that applies. */
+export function noteOn<Cluster>(
+  typed: Typed,
+  cluster: Cluster,
+  rules: NoteRule<Cluster>[],
+): Note | undefined {
+  for (const rule of rules) {
+    const note = rule(typed, cluster);
+    if (note) return joinNotes(typed.note, typeof note === 'string' ? { words: note } : note);
+  }
+  return typed.note;
 }
 
-/** Whether a deleted ReplicaSet has left Pods behind. */
-function hasPods(name: string | undefined, terminal: Terminal): boolean {
-  const set = terminal.typed
-    .flatMap(({ entries }) => entries)
-    .filter((entry) => entry.kind === 'write')
-    .findLast(({ key }) => key === `replicasets/${name}`)?.after as ReplicaSet | undefined;
-  const labels = set?.spec.selector.matchLabels;
-  return terminal.objects('Pod').some((pod) => labels && hasLabels(pod, labels));
-}
+export const joinNotes = (first: Note | undefined, second: Note | undefined): Note | undefined =>
+  first && second ? { ...first, ...second, words: `${first.words} ${second.words}` } : (first ?? second);
+
+/** A rule for a pattern in the command's line or its output. */
+export const ifMatches =
+  (pattern: RegExp, words: string): NoteRule =>
+  (typed) =>
+    pattern.test(transcriptOf(typed)) && words;
+
+export const ifSucceeds =
+  (pattern: RegExp, words: string): NoteRule =>
+  (typed) =>
+    !typed.failed && pattern.test(transcriptOf(typed)) && words;
+
+/** A rule for a command that fails here, and works in the Playground. */
+export const ifFails =
+  (pattern: RegExp, words: string): NoteRule =>
+  (typed) =>
+    typed.failed && pattern.test(transcriptOf(typed)) && { words, needsPlayground: true };
+
+const transcriptOf = ({ line, printed }: Typed): string => [line, ...printed].join('\n');

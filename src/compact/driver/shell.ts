@@ -1,4 +1,5 @@
 /** The commands that the prompt of "Your cluster" takes. */
+import { COURSE_NOTES } from './course-notes.ts';
 import { noteOn } from './notes.ts';
 import type { Terminal, Typed } from './terminal.ts';
 
@@ -34,5 +35,5 @@ export async function shell(typed: Typed, terminal: Terminal): Promise<void> {
   if (error.includes('KUBE_EDITOR')) refuse(NO_EDITOR);
   else if (words === line && error.includes('unknown command'))
     refuse("There's no such command here. Type help.");
-  else typed.note = noteOn(typed, terminal);
+  else typed.note = noteOn(typed, terminal, COURSE_NOTES);
 }

@@ -22,6 +22,8 @@ export interface Host {
   note?(text: string): void;
   /** The clock of the cluster that was created or ran last. The engine sets it. */
   simulation?: { readonly now: number } | undefined;
+  /** The simulated time at which the program first read `Date`, if the host simulates `Date`. */
+  dateReadAt?: number | undefined;
   /** Called for each new Cluster. The textbook's web page shows the newest cluster. */
   clusterCreated(cluster: Cluster, options?: ClusterOptions): void;
   /** Called with a trace that isn't a cluster's, such as that of `compareSchedulers`. */

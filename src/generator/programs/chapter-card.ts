@@ -66,7 +66,7 @@ export async function prerenderChapter(
 }
 
 export function chapterLogIn(outputs: readonly Output[]): ChapterLog {
-  const view = outputs.find((output) => output.kind === 'view')?.view;
+  const view = outputs.findLast((output) => output.kind === 'view')?.view;
   if (!view) throw new Error("The chapter's program shows no log.");
   return view as unknown as ChapterLog;
 }

@@ -18,15 +18,34 @@ export const readLogOrError = (outputs: readonly Output[]): LogOrError => ({
   error: outputs.find((output) => output.kind === 'error')?.error,
 });
 
-export async function runInBackground(sandbox: CellRuntime, program: Program): Promise<LogOrError> {
+/**
+ * Resolves with the program's first log. A chapter may pause at a checkpoint, and then output that log again
+ * with the referee's notes. The program only goes on for those if there's an `onNotes`.
+ */
+export function runInBackground(
+  sandbox: CellRuntime,
+  program: Program,
+  onNotes?: (result: LogOrError) => void,
+): Promise<LogOrError> {
   const outputs: Output[] = [];
-  const run = sandbox.run(program, {
-    // Double the time limit, because the reader has no button to retry these runs with more time.
-    timeoutMs: 2 * runLimitMs(),
-    reusesWorker: true,
-    onMessage: (message) => message.type === 'output' && outputs.push(message.output),
+  let awaitsNotes = false;
+  return new Promise((resolve) => {
+    const run = sandbox.run(program, {
+      // Double the time limit, because the reader has no button to retry these runs with more time.
+      timeoutMs: 2 * runLimitMs(),
+      reusesWorker: true,
+      onMessage(message) {
+        if (message.type === 'output') outputs.push(message.output);
+        if (message.type !== 'checkpoint') return;
+        resolve(readLogOrError(outputs));
+        awaitsNotes = true;
+        if (!onNotes) run.kill();
+      },
+    });
+    void run.exit.then(() => {
+      run.kill();
+      if (awaitsNotes) onNotes?.(readLogOrError(outputs));
+      else resolve(readLogOrError(outputs));
+    });
   });
-  await run.exit;
-  run.kill();
-  return readLogOrError(outputs);
 }

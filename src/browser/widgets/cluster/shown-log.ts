@@ -29,6 +29,14 @@ function withPendingCommands<Log extends StoreLog>(log: Log, lines: readonly str
   return { ...log, commands: [...unchanged, ...rest], folded: Math.min(log.folded, unchanged.length) };
 }
 
+/** Copies the notes of the same commands in an earlier log, so that they don't flicker while the referee works. */
+const withNotesOf = <Log extends StoreLog>({ commands: old }: Log, log: Log): Log => ({
+  ...log,
+  commands: log.commands.map((command, at) =>
+    command.line === old[at]?.line ? { ...command, note: old[at].note } : command,
+  ),
+});
+
 /**
  * Returns a signal with the log to show for the cell. It starts as `built`, the prebuilt log of the book's
  * cluster. `commandsIn` returns the commands that a text runs.
@@ -63,7 +71,7 @@ export function followLog<Log extends StoreLog>(
       [shownCode, shownAt] = [code, performance.now()];
       shown.value = log
         ? {
-            log,
+            log: cell.store.isPending.peek() ? withNotesOf(last.log, log) : log,
             error: error && { ...error, message: log.bug?.message ?? error.message },
             before: error ? undefined : baseline,
           }
@@ -92,6 +100,14 @@ export function followLog<Log extends StoreLog>(
     } else if (result?.code === text && result.run === cell.store.latest.peek()?.id)
       return untracked(() => show(result));
     return undefined;
+  });
+  // A chapter outputs its log before it asks the referee, so draw that log without waiting for the result.
+  effect(() => {
+    const run = cell.store.latest.value;
+    const code = cell.text.value;
+    if (run?.status !== 'pending' || run.cell?.code !== code || !readLogOrError(run.outputs).log)
+      return undefined;
+    return untracked(() => show({ code, outputs: run.outputs, wasAskedFor: run.trigger === 'button' }));
   });
   return shown;
 }

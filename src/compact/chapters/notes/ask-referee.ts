@@ -1,0 +1,22 @@
+import { host } from '#engine';
+import { joinNotes } from '../../driver/notes.ts';
+import type { Typed } from '../../driver/terminal.ts';
+import type { ChapterLog } from '../chapter-log.ts';
+import { findUnusualWrites } from './pod-fields.ts';
+
+/** If a command stored an unusual Pod, loads the referee, and outputs the log again with its notes. */
+export async function askReferee(log: ChapterLog, typed: Typed[]): Promise<void> {
+  const unusual = typed.map(({ entries }) => findUnusualWrites(entries));
+  if (unusual.flat().length === 0) return;
+  // At a checkpoint, the page draws the log that it already has.
+  await host.checkpoint?.();
+  const { judgeWrites } = await import('./referee.ts');
+  let text = '';
+  for (const [at, command] of log.commands.entries()) {
+    const words = await judgeWrites(unusual[at] ?? []);
+    if (!words) continue;
+    command.note = joinNotes({ words }, command.note);
+    text += `\nAbout ${command.line}:\n${words}`;
+  }
+  host.output(log as never, text);
+}

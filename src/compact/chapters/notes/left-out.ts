@@ -1,0 +1,49 @@
+/** What the compact cluster leaves out, and the step that has it. */
+import type { Journal } from '../journal.ts';
+
+export const NO_CPU = 'Our nodes only have `room`, a number of Pods. Step 13 has CPU and memory.';
+export const NO_EVENTS = 'This cluster has no Events. Step 13 shows one.';
+export const NO_PROBES = 'This cluster has no probes or conditions. Steps 22 and 23 have them.';
+
+/** By a pattern for a field's path. */
+const TOPICS: [RegExp, string][] = [
+  [/cpu|memory|resources|allocatable|capacity/i, NO_CPU],
+  [/probe|ready|readiness|health|conditions/i, NO_PROBES],
+  [/Timestamp|Time$|Seconds$|At$|\b(age|uptime)$/, 'This cluster has no clock. Step 22 has one.'],
+  [/containerStatuses|exitCode|restartPolicy/, 'Step 22 shows how a real kubelet handles exits.'],
+  [/securityContext/, 'A real node enforces `securityContext`, and may refuse to start the container.'],
+  [/affinity|topologySpread/i, 'Steps 13 and 14 have the full scheduler.'],
+  [/containers\[[1-9]|initContainers/, "Our nodes only run the first of a Pod's `containers`."],
+  [/volume/, 'Step 16 has volumes.'],
+  [/finalizers/, 'Step 25 has finalizers.'],
+  [
+    /^node\.pod/,
+    "To find a node's Pods, call `api.list('/pods')` in `placePods`, and compare `spec.nodeName`.",
+  ],
+];
+
+/** Adds advice about these fields to a sentence. */
+export const withAdvice = (sentence: string, paths: string[]): string =>
+  [sentence, ...new Set(paths.flatMap((path) => TOPICS.find(([topic]) => topic.test(path))?.[1] ?? []))].join(
+    ' ',
+  );
+
+export const formatFields = (paths: string[]): string =>
+  paths
+    .map((path) => `\`${path}\``)
+    .join(', ')
+    .replace(/, (?=[^,]*$)/, ' and ');
+
+/** Makes `object` add a note when the reader's code reads a field that it lacks, such as `node.cpu`. */
+export function noteMissingFields<T extends object>(name: string, object: T, journal: Journal): T {
+  const get = (inherited: object, key: string | symbol): unknown => {
+    // `await` looks for `then`, and `JSON.stringify` for `toJSON`.
+    if (typeof key === 'string' && !(key in inherited) && key !== 'then' && key !== 'toJSON') {
+      const fields = formatFields(Object.keys(object));
+      journal.note(withAdvice(`Here, a ${name} has no \`${key}\`. It has ${fields}.`, [`${name}.${key}`]));
+    }
+    return Reflect.get(inherited, key);
+  };
+  // Only the prototype is a proxy, so that `structuredClone` still accepts the object.
+  return Object.setPrototypeOf(object, new Proxy({}, { get }));
+}

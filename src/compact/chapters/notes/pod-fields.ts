@@ -1,0 +1,61 @@
+/** The fields of a Pod that the compact cluster acts on. Any other field or value goes to the referee. */
+import { isSame } from '../../cluster/objects.ts';
+import type { Entry, Write } from '../../driver/entries.ts';
+
+const matches = (pattern: RegExp) => (value: unknown) => typeof value === 'string' && pattern.test(value);
+const isRecord = (value: unknown): value is object => Object(value) === value && !Array.isArray(value);
+const isName = matches(/^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/);
+const isText = matches(/^/);
+/** check-pod.ts checks all of a label but its prefix, as in `app.kubernetes.io/name`. */
+const hasPlainPrefix = matches(/^(([a-z\d]{1,40}[.-]){0,5}[a-z\d]{1,40}\/)?[^/]+$/);
+
+/** Each field has a test for plain values, which Kubernetes is sure to accept. */
+export const USED_FIELDS = new Map<string, (value: unknown) => boolean>([
+  ['apiVersion', isText],
+  ['kind', isText],
+  ['metadata.name', isName],
+  ['metadata.generateName', matches(/^[a-z\d][a-z\d-]{0,50}$/)],
+  ['metadata.namespace', isName],
+  ['metadata.labels', (labels) => isRecord(labels) && Object.keys(labels).every(hasPlainPrefix)],
+  ['metadata.uid', isText],
+  ['metadata.resourceVersion', matches(/^$/)],
+  ['spec.nodeName', isName],
+  ['spec.containers[0].name', isName],
+  ['spec.containers[0].image', matches(/^\S+$/)],
+  ['status.phase', isText],
+  ['status.reason', isText],
+  ['status.podIP', matches(/^10\.244(\.([1-9]?\d|1\d\d|2[0-4]\d)){2}$/)],
+  ['status.restarts', Number.isInteger],
+]);
+
+/** Lists a Pod's fields by path, down to the depth of `USED_FIELDS`. */
+export function listFields(value: unknown, path = ''): [path: string, value: unknown][] {
+  if (path === 'spec.containers' && Array.isArray(value))
+    return value.flatMap((container, at) => listFields(container, `${path}[${at}]`));
+  if (!isRecord(value) || !/^(|metadata|spec|status|spec\.containers\[0])$/.test(path))
+    return [[path, value]];
+  return Object.entries(value).flatMap(([key, field]) => listFields(field, path ? `${path}.${key}` : key));
+}
+
+/** A write of a Pod, with the fields that it changed to something other than a plain value. */
+export interface UnusualWrite extends Write {
+  paths: string[];
+}
+
+export function findUnusualWrites(entries: Entry[]): UnusualWrite[] {
+  const writes = new Map<string, UnusualWrite>();
+  for (const entry of entries) {
+    if (entry.kind !== 'write' || entry.after?.kind !== 'Pod') continue;
+    const old = new Map(listFields(entry.before ?? {}));
+    const fields = new Map(listFields(entry.sent ?? entry.after));
+    if (entry.before) fields.delete('metadata.resourceVersion');
+    const paths = [...fields]
+      .filter(([path, value]) => !USED_FIELDS.get(path)?.(value) && !isSame(value, old.get(path)))
+      .map(([path]) => path);
+    // Kubernetes also refuses to remove tolerations.
+    if (old.has('spec.tolerations') && !fields.has('spec.tolerations')) paths.push('spec.tolerations');
+    // A part that loops may write the same fields 100 times, so only keep the last write.
+    if (paths.length > 0) writes.set(`${entry.key} ${paths}`, { ...entry, paths });
+  }
+  return [...writes.values()];
+}

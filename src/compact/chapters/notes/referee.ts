@@ -1,0 +1,99 @@
+/** Repeats a write on the detailed engine, and says whether Kubernetes would refuse it or drop a field. */
+import { type ApiResponse, Cluster, host } from '#engine';
+import { isSame, type Pod } from '../../cluster/objects.ts';
+import type { Container, KubeObject } from '../../objects.ts';
+import { formatFields, withAdvice } from './left-out.ts';
+import { listFields, type UnusualWrite, USED_FIELDS } from './pod-fields.ts';
+
+const PODS = '/api/v1/namespaces/default/pods';
+const UNCHECKED = "Couldn't check whether Kubernetes accepts this Pod. Check your connection and run again.";
+
+/** The unused fields that readers can read without a type error. */
+const TYPED_FIELDS: string[] = [
+  'metadata.annotations',
+  'spec.nodeSelector',
+  'spec.restartPolicy',
+  'spec.tolerations',
+  'spec.containers[0].ports',
+] satisfies (
+  | `metadata.${keyof Pod['metadata']}`
+  | `spec.${keyof Pod['spec']}`
+  | `spec.containers[0].${keyof Container}`
+)[];
+
+/** Returns the text of a note about one command's writes. It's empty if there's nothing to say. */
+export async function judgeWrites(writes: UnusualWrite[]): Promise<string> {
+  const { clusterCreated, note } = host;
+  // Hide the referee's clusters from the page, which would show them as the reader's.
+  Object.assign(host, { clusterCreated() {}, note() {} });
+  try {
+    const sentences: string[] = [];
+    for (const write of writes) sentences.push(...describeAnswer(write, await repeatWrite(write)));
+    return [...new Set(sentences)].join(' ');
+  } catch {
+    return UNCHECKED;
+  } finally {
+    Object.assign(host, { clusterCreated, note });
+  }
+}
+
+async function repeatWrite({ before, after, sent, paths }: UnusualWrite): Promise<ApiResponse> {
+  const cluster = new Cluster({ nodes: [] });
+  const create = (body: unknown) => cluster.request({ method: 'POST', path: PODS, body });
+  if (!before) return create(sent);
+  const created = await create({ ...before, metadata: portableMetadataOf(before), status: {} });
+  if (created.status >= 400) return created;
+
+  // Send a patch, because a PUT would remove the defaults that the engine has added.
+  const pod = after as Pod;
+  const { restarts: _onlyOurs, ...status } = pod.status ?? {};
+  const isStatus = paths.every((path) => path.startsWith('status'));
+  const containers = pod.spec.containers.map(({ name, image }) => ({ name, image }));
+  const spec = { containers, tolerations: pod.spec.tolerations ?? [] };
+  return cluster.request({
+    method: 'PATCH',
+    path: `${PODS}/${pod.metadata.name}${isStatus ? '/status' : ''}`,
+    headers: { 'content-type': 'application/strategic-merge-patch+json' },
+    body: isStatus
+      ? { status: paths.includes('status') ? pod.status : status }
+      : { ...pod, metadata: portableMetadataOf(pod), spec, status: {} },
+  });
+}
+
+/** Leaves out the fields that each API server assigns by itself. */
+function portableMetadataOf(pod: KubeObject): object {
+  const { uid: _uid, resourceVersion: _version, ...metadata } = (pod as Pod).metadata;
+  return metadata;
+}
+
+function describeAnswer({ after, paths }: UnusualWrite, { status, headers, body }: ApiResponse): string[] {
+  if (status >= 400) {
+    // A 403 depends on the cluster's other objects, such as its ServiceAccounts.
+    const who = status === 403 ? 'A new Kubernetes cluster' : 'Kubernetes';
+    return [`${who} would refuse this: \`${shortenRefusal(Object(body).message)}\`.`];
+  }
+  const unknown = [headers['warning'] ?? []]
+    .flat()
+    .flatMap((text) => /unknown field \\"(.*)\\"/.exec(text)?.[1] ?? []);
+  const [ours, theirs] = [new Map(listFields(after)), new Map(listFields(body))];
+  const unused = paths.filter((path) => ours.has(path) && !USED_FIELDS.has(path) && !unknown.includes(path));
+  const dropped = unused.filter((path) => !theirs.has(path) && !isEmpty(ours.get(path)));
+  const typed = unused.filter((path) => TYPED_FIELDS.includes(path));
+  const ignored = unused.filter((path) => !dropped.includes(path) && !typed.includes(path));
+  return [
+    ...unknown.map((path) => `A Pod has no field \`${path}\`, so Kubernetes wouldn't store it.`),
+    dropped[0] && `Kubernetes wouldn't store ${formatFields(dropped)}.`,
+    ignored[0] && withAdvice(`The compact cluster doesn't act on ${formatFields(ignored)}.`, ignored),
+    typed[0] && withAdvice(`Here, it's up to your files to act on ${formatFields(typed)}.`, typed),
+  ].flatMap((sentence) => sentence || []);
+}
+
+/** Kubernetes omits empty values, which doesn't change their meaning. */
+const isEmpty = (value: unknown): boolean => !value || isSame(value, {});
+
+/** Leaves out the introduction, the examples and long values. */
+const shortenRefusal = (message: string): string =>
+  message
+    .replace(/^.*?(is invalid|cannot be handled as a Pod): | \((e\.g\.|regex used).*?'\)|`|\n.*/gs, '')
+    .replace(/"(?:[^"\\]|\\.)*"/g, (text) => (text.length > 80 ? '"…"' : text))
+    .replace(/(?<start>.{400}).+/, '$<start>…');

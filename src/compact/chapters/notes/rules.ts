@@ -1,0 +1,154 @@
+/** The chapters' notes, which say where Kubernetes would have done something else. */
+import { host } from '#engine';
+import { imageOf, isSame } from '../../cluster/objects.ts';
+import { NO_CLOCK } from '../../driver/bugs.ts';
+import { ifFails, ifSucceeds, type NoteRule } from '../../driver/notes.ts';
+import type { Typed } from '../../driver/terminal.ts';
+import type { ChapterEvent } from '../chapter-log.ts';
+import type { CompactCluster } from '../cluster.ts';
+import type { EventEntry } from '../journal.ts';
+import { NO_CPU, NO_EVENTS, NO_PROBES, withAdvice } from './left-out.ts';
+import { noteOnWrites } from './writes.ts';
+
+/** A command gets the first rule that applies. */
+export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
+  noteOnClock,
+  ifFails(
+    /^(\S+ +)?(logs|exec|attach|cp|port-forward|debug) /,
+    'Our runtime only pretends, so it has no processes, logs or files to look at.',
+  ),
+  ifFails(/^(\S+ +)?(top|set resources) /, NO_CPU),
+  ifFails(/^(\S+ +)?drain /, 'This API server has no evictions. Use `kubectl delete pod`.'),
+  ifFails(/^(\S+ +)?wait .*condition/, NO_PROBES),
+  ifFails(/^(\S+ +)?explain /, 'This API server publishes no schemas, which `explain` needs.'),
+  ifFails(/^sleep /, 'This cluster has no clock, so nothing changes between your commands. Step 22 has one.'),
+  ifFails(/the path .* does not exist/, 'This prompt has no files. To send another Pod, change `run.ts`.'),
+  ifFails(/\/events\b|resource type "ev(ents?)?"/, NO_EVENTS),
+  ifFails(
+    /only has Pods|have a resource type|^(\S+ +)?(scale|rollout|expose|autoscale) /,
+    'The compact cluster only runs Pods on Nodes, in one namespace. It has no Deployments, Services or Events.',
+  ),
+  ifFails(
+    /(activeDeadlineSeconds|schedulingGates).*may only change images/s,
+    'Kubernetes allows a few more changes, such as setting a deadline or removing a scheduling gate.',
+  ),
+  ({ entries }) =>
+    entries.some((entry) => entry.kind === 'refusal' && /\/events\b/.test(entry.message)) && NO_EVENTS,
+  noteOnRejection,
+  noteOnContainers,
+  noteOnWrites,
+  noteOnTie,
+  noteOnSidecar,
+  noteOnQueriedField,
+  ifSucceeds(
+    /^.* (-w|--watch)\b/,
+    'A real watch would stay open. Ours ends, because nothing changes between your commands.',
+  ),
+  ifSucceeds(
+    /^Node: +<none>/m,
+    'This cluster has no Events. If no node fits a Pod, a real scheduler says why in a FailedScheduling event, as in step 13.',
+  ),
+  ifSucceeds(/^.*\bdescribe +no/, `${NO_CPU} ${NO_EVENTS}`),
+  ifSucceeds(
+    /^.*\bdescribe /,
+    `Our status has no \`containerStatuses\`, where \`describe\` looks for a container's state and restarts. Use \`kubectl get pods\` to see ours. ${NO_EVENTS}`,
+  ),
+  ifSucceeds(
+    /^.*\bget .*(-o|--output)[ =]*(yaml|json)\b/,
+    "Our objects are simplified. Kubernetes adds defaults, timestamps and conditions, and keeps a container's state and restarts in `containerStatuses`.",
+  ),
+];
+
+const eventsOf = <Type extends ChapterEvent['type']>({ entries }: Typed, type: Type) =>
+  entries
+    .map((entry) => (entry as EventEntry).event)
+    .filter((event): event is ChapterEvent & { type: Type } => event?.type === type);
+
+function noteOnClock(): string | undefined {
+  if (host.dateReadAt === undefined) return undefined;
+  host.dateReadAt = undefined;
+  return `Your code read \`Date\`. ${NO_CLOCK}`;
+}
+
+function noteOnRejection(typed: Typed, cluster: CompactCluster): string | undefined {
+  const [rejection] = eventsOf(typed, 'rejected');
+  if (!rejection) return undefined;
+  const isEdit = cluster.storedPod(rejection.pod) && !/(^| )run /.test(typed.line);
+  if (isEdit && (rejection.at !== 'server' || eventsOf(typed, 'mutated').length > 0))
+    return '`mutate` and `validate` run for each edit of a Pod, too, so they can get the same Pod many times.';
+  const previous = cluster.terminal.typed.findLast((each) => each !== typed && each.entries.length > 0);
+  if (rejection.at !== 'server' && previous?.entries.some((entry) => entry.kind === 'write' && !entry.after))
+    return "Here, `validate` runs for new Pods and edits, but never for a deletion, and it can't list Pods. So it can't keep count. Kubernetes has ResourceQuota for that, in step 9.";
+  return undefined;
+}
+
+/** Notes a Pod that's on several nodes, or whose container has an outdated copy of it. */
+function noteOnContainers(typed: Typed, cluster: CompactCluster): string | undefined {
+  const events = eventsOf(typed, 'runtime').filter(({ refusal }) => !refusal);
+  for (const { pod: name, node, action } of events) {
+    if (
+      action === 'sandbox' &&
+      events.some((each) => each.action === action && each.pod === name && each.node !== node)
+    )
+      return `Several kubelets took ${name}, and they overwrite each other's \`podIP\`. In \`sync.ts\`, each kubelet should only watch its own node's Pods.`;
+    if (action !== 'exit' && action !== 'create') continue;
+    const container = cluster.runtimes
+      .get(node)
+      ?.listContainers()
+      .findLast(({ pod }) => pod.metadata.name === name);
+    if (!container || (action === 'create' && container.restarts === 0)) continue;
+    const { pod, state } = container;
+    const stored = cluster.storedPod(name);
+    const outdated = '`report.ts` gets the Pod as it was when its container was made';
+    if (state !== 'exited' && (!stored || stored.metadata.uid !== pod.metadata.uid))
+      return `${outdated}, so it restarted a deleted Pod. A real kubelet wouldn't.`;
+    if (!stored) continue;
+    if (state !== 'exited' && imageOf(stored) !== imageOf(pod))
+      return `${outdated}, so the restart used the old image, \`${imageOf(pod)}\`. A real kubelet would use the stored one, \`${imageOf(stored)}\`.`;
+    const changed = (['labels', 'annotations'] as const).find(
+      (key) => !isSame(stored.metadata[key], pod.metadata[key]),
+    );
+    if (changed) return `${outdated}, so it saw the old ${changed}. A real kubelet uses the latest copy.`;
+  }
+  return undefined;
+}
+
+function noteOnTie(typed: Typed, cluster: CompactCluster): string | undefined {
+  for (const { pod, scores } of eventsOf(typed, 'scored')) {
+    const points = scores.flatMap((score) => score.points ?? []);
+    const best = scores.filter((score) => score.points === Math.max(...points));
+    // Ties are common, so the chapters after the scheduler's only mention a score that decides nothing.
+    const matters = !cluster.files['sync.ts'] || best.length === points.length;
+    if (matters && best.length > 1 && cluster.storedPod(pod)?.spec.nodeName === best[0]?.node)
+      return `The best score for ${pod} is a tie, which the first node wins here. Step 14 shows how Kubernetes breaks ties.`;
+  }
+  return undefined;
+}
+
+function noteOnSidecar(typed: Typed, cluster: CompactCluster): string | undefined {
+  const refused = eventsOf(typed, 'curl').find(({ result }) => result === 'refused');
+  const second = refused && cluster.storedPod(refused.pod)?.spec.containers[1];
+  return (
+    second &&
+    `Our nodes only run a Pod's first container, so the second, \`${second.name}\`, was never started.`
+  );
+}
+
+/** Notes a field that no object has, in a flag such as `--sort-by` or `-o jsonpath`. */
+function noteOnQueriedField({ line }: Typed, { terminal }: CompactCluster): string | undefined {
+  const [, query] = /(?:sort-by|jsonpath|custom-columns|template|\| *jq)\b(.*)/.exec(line) ?? [];
+  const kind = / (no|nodes?)[ /]/.test(line) ? 'Node' : 'Pod';
+  const objects = terminal.objects(kind);
+  if (!query || objects.length === 0) return undefined;
+  const stored = JSON.stringify({ items: objects });
+  // A real object may lack these fields, too.
+  const optional = /\.(labels|annotations|nodeName|podIP|reason|taints|unschedulable)\b[\w.\\/-]*/g;
+  const keys = [...query.replace(optional, '').matchAll(/(?:\.|\[['"])([a-z]\w*)/gi)].map(([, key]) => key);
+  const missing = keys.find((key) => key !== 'spec' && !stored.includes(`"${key}":`));
+  return (
+    missing &&
+    withAdvice(`Our ${kind}s have no \`${missing}\`. Kubernetes fills in many fields that we leave out.`, [
+      missing,
+    ])
+  );
+}

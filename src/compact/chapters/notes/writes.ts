@@ -1,0 +1,57 @@
+/** Notes a write that would have other consequences in Kubernetes. */
+import { imageOf, isSame, type Pod } from '../../cluster/objects.ts';
+import type { Write } from '../../driver/entries.ts';
+import type { NoteRule } from '../../driver/notes.ts';
+import { hasLabels, type KubeObject } from '../../objects.ts';
+import { roomOn } from '../../scheduling.ts';
+import type { CompactCluster } from '../cluster.ts';
+
+export const noteOnWrites: NoteRule<CompactCluster> = ({ entries }, cluster) =>
+  entries.map((entry) => entry.kind === 'write' && noteOnWrite(entry, cluster)).find(Boolean);
+
+function noteOnWrite({ key, sender, before, after }: Write, cluster: CompactCluster): string | undefined {
+  if (key.startsWith('nodes/')) return noteOnNode(before, after);
+  if (!after) return undefined;
+  if (after.kind !== 'Pod') return 'This cluster has no controllers, so a ReplicaSet gets no Pods.';
+  const pod = after as Pod;
+  if (pod.spec.nodeName && !before?.spec?.nodeName) return noteOnPlacement(pod, !before, cluster);
+  if (!before) return undefined;
+  if (!cluster.runtimes.has(sender) && !isSame(before.status, pod.status))
+    return "`/status` is the subresource that kubelets report to. Kubernetes lets an admin write there, too. That only changes the record, and doesn't start or stop anything.";
+  if (pod.spec.nodeName && before.metadata.labels?.['team'] !== pod.metadata.labels['team'])
+    return 'The Pod stays on its node, as in Kubernetes. A scheduler only places Pods that have no node.';
+  const container = cluster.runtimes
+    .get(pod.spec.nodeName ?? '')
+    ?.listContainers()
+    .find((each) => each.pod.metadata.uid === pod.metadata.uid);
+  if (container && imageOf(before) !== imageOf(pod) && imageOf(container.pod) !== imageOf(pod))
+    return 'Only the record has the new image. A real kubelet would also replace the container.';
+  return undefined;
+}
+
+function noteOnNode(before?: KubeObject, after?: KubeObject): string | undefined {
+  if (!before) return 'This Node is only a record, with no machine behind it.';
+  if (!after)
+    return "That only deletes the Node's record. In Kubernetes, a controller would then delete its Pods.";
+  if (after.spec?.unschedulable && !before.spec?.unschedulable)
+    return "That only marks the Node. New Pods stay away if the scheduler's `filter` checks `node.unschedulable`, as a real one does.";
+  if ((after.spec?.taints?.length ?? 0) > (before.spec?.taints?.length ?? 0))
+    return "That only marks the Node. New Pods stay away if the scheduler's `filter` checks `node.taints`, as a real one does. Nothing here evicts Pods.";
+  return undefined;
+}
+
+function noteOnPlacement({ spec }: Pod, isNew: boolean, { terminal }: CompactCluster): string | undefined {
+  const name = spec.nodeName;
+  const node = terminal.store.get(`nodes/${name}`);
+  if (!node) return `There's no Node called ${name}. Kubernetes would soon delete this Pod.`;
+  if (roomOn(node, terminal.objects('Pod')) < 0)
+    return `${name} had no room. A real kubelet would reject this Pod with OutOfpods.`;
+  if (isNew) return 'This Pod already names its node, so it needs no scheduler.';
+  const skipped = (field: string): string =>
+    `A real scheduler would have ruled out ${name}. To do that here, check \`${field}\` in \`filter\`.`;
+  if (!hasLabels(node, spec.nodeSelector ?? {})) return skipped('pod.spec.nodeSelector');
+  if (spec.tolerations?.length) return undefined;
+  if (node.spec?.unschedulable) return skipped('node.unschedulable');
+  if (node.spec?.taints?.some(({ effect }) => effect !== 'PreferNoSchedule')) return skipped('node.taints');
+  return undefined;
+}
