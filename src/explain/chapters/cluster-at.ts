@@ -4,6 +4,7 @@ import type {
   ChapterLog,
   ChapterRow,
   RuntimeContents,
+  Sender,
 } from '../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../compact/objects.ts';
 
@@ -15,6 +16,7 @@ export interface ClusterState {
   readonly nodes: ReadonlyMap<string, KubeObject>;
   /** What each node's runtime has, by the node's name. An unused runtime is missing. */
   readonly runtimes: ReadonlyMap<string, RuntimeContents>;
+  readonly stopped: readonly Sender[];
   /** The events so far. */
   readonly events: readonly ChapterEvent[];
 }
@@ -33,7 +35,10 @@ export function clusterAt(log: ChapterLog, moment?: number): ClusterState {
   const pods = new Map<string, KubeObject>();
   const nodes = new Map(log.initialNodes.map((node) => [node.metadata.name, node]));
   const runtimes = new Map<string, RuntimeContents>();
+  const stopped = new Map<string, Sender>();
   for (const event of events) {
+    if (event.type === 'stopped') stopped.set(event.part.node ?? event.part.part, event.part);
+    if (event.type === 'started') stopped.delete(event.part.node ?? event.part.part);
     if (event.type === 'runtime') runtimes.set(event.node, event.contents);
     if (event.type !== 'stored' && event.type !== 'deleted') continue;
     const { kind, metadata } = event.object;
@@ -41,7 +46,7 @@ export function clusterAt(log: ChapterLog, moment?: number): ClusterState {
     if (event.type === 'stored') objects?.set(metadata.name, event.object);
     else objects?.delete(metadata.name);
   }
-  return { pods, nodes, runtimes, events };
+  return { pods, nodes, runtimes, stopped: [...stopped.values()], events };
 }
 
 export const eventsOfType = <Type extends ChapterEvent['type']>(

@@ -1,26 +1,43 @@
 /** Writes the caption of a chapter's picture: how far nginx got, and what the reader's edits changed. */
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../compact/objects.ts';
+import { code, formatList } from '../words.ts';
 import { CHAPTER_FILES, type ChapterFile } from './chapters.ts';
 import { type ClusterState, clusterAt, eventsOfType } from './cluster-at.ts';
-import { imageOf, type PodFacts, readPodFacts, subjectOf } from './pod-facts.ts';
+import { nameOfPart, withPeriod } from './describe-moment.ts';
+import { imageOf, type PodFacts, readPodFacts, statusOf, subjectOf } from './pod-facts.ts';
 
 /** How many Pods a caption names. */
 const PODS_MAX = 2;
 
-/** Says how far nginx is at the end of a run, or before there's a scheduler, which Pods are stored. */
+/** Says how a run ends, which parts are stopped, and whether nginx's stored status is misleading. */
 export function describeEnding(log: ChapterLog): string {
+  const cluster = clusterAt(log);
+  const { stored, sandbox } = readPodFacts(cluster, 'nginx');
+  const isMisleading = stored && (statusOf(stored) === 'Running') !== (sandbox?.container === 'running');
+  const status = isMisleading ? ` The database says ${code(statusOf(stored))}.` : '';
+  return describeStoppedParts(cluster) + describeProgress(log) + status;
+}
+
+function describeStoppedParts({ stopped }: ClusterState): string {
+  const kubelets = stopped.filter(({ node }) => node);
+  const names = stopped.filter(({ node }) => !node).map(nameOfPart);
+  names.push(...(kubelets.length > 1 ? [`${kubelets.length} kubelets`] : kubelets.map(nameOfPart)));
+  return names.length ? `${formatList(names)} ${stopped.length > 1 ? 'are' : 'is'} stopped. ` : '';
+}
+
+/** Says how far nginx is at the end of a run, or before there's a scheduler, which Pods are stored. */
+function describeProgress(log: ChapterLog): string {
   const cluster = clusterAt(log);
   if (log.fileCount < 3 && cluster.pods.size > 1) {
     const names = [...cluster.pods.keys()];
-    const pods =
-      names.length > 4 ? `${names.length} Pods` : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-    return `${pods} are stored. The nodes are idle.`;
+    return `${names.length > 4 ? `${names.length} Pods` : formatList(names)} are stored. The nodes are idle.`;
   }
-  const { stored, node, sandbox, answer } = readPodFacts(cluster, 'nginx');
+  const { stored, node, sandbox, hosts, answer } = readPodFacts(cluster, 'nginx');
   if (answer?.result === 'welcome') return `nginx answers from ${answer.node}.`;
   if (!stored && sandbox) return 'nginx is deleted, but it’s still on its node.';
   if (!stored) return cluster.pods.size > 0 ? 'The database has no nginx.' : 'The database has no Pods.';
+  if (hosts.length > 1) return `nginx has a sandbox on ${formatList(hosts)}.`;
   if (!node) return 'nginx is stored, but it has no node.';
   if (!sandbox) return `nginx belongs on ${node}, but nothing is there yet.`;
   if (!sandbox.container) return `nginx has a sandbox on ${node}, but no container.`;
@@ -42,23 +59,28 @@ export function describeEditedRun(
   const stop = describeEarlyStop(now, book, edited);
   if (stop) return stop;
   const names = new Set([...book.events, ...now.events].map(subjectOf));
+  const ownFile = CHAPTER_FILES[log.fileCount - 1];
+  const hasEarlierEdits = edited.some((file) => file !== ownFile);
+  // An earlier chapter's edit is only worth a sentence if it changes something that this chapter is about.
+  const comparisons = hasEarlierEdits && ownFile ? COMPARISONS[ownFile] : ALL_COMPARISONS;
   const changes = [...names].flatMap((name) => {
-    const change = describePodChange(readPodFacts(now, name), readPodFacts(book, name));
+    const [pod, expected] = [readPodFacts(now, name), readPodFacts(book, name)];
+    const change = [compareExistence, ...comparisons].map((compare) => compare(pod, expected)).find(Boolean);
     return change ? { name, change } : [];
   });
-  const cause = `With your ${edited.length === 1 ? `\`${edited[0]}\`` : 'edits'}`;
+  const cause = `With your ${edited.length === 1 ? code(edited[0]) : 'edits'}`;
   if (changes.length === 0) {
-    // An earlier chapter's edit is only worth a sentence if it changes a Pod.
-    const isOwnFileEdited = edited.some((file) => file === CHAPTER_FILES[log.fileCount - 1]);
-    return describeEnding(log) + (isOwnFileEdited ? ` ${cause}, ${describeSameEnding(log, original)}.` : '');
+    const sameEnding =
+      edited.some((file) => file === ownFile) && describeSameEnding(log, original, hasEarlierEdits);
+    return describeEnding(log) + (sameEnding ? ` ${cause}, ${sameEnding}.` : '');
   }
   const more = changes.length > PODS_MAX ? ' The log has more changes.' : '';
-  const ending = log.fileCount === 5 ? ` ${describeEnding(log)}` : more;
+  const ending = log.fileCount === 5 ? ` ${describeProgress(log)}` : more;
   const clauses = changes.slice(0, PODS_MAX).map(({ name, change }, at) => {
     if (change !== changes[at - 1]?.change) return `${name} ${change}`;
     return `so ${change.startsWith('is ') ? 'is' : 'does'} ${name}`;
   });
-  return `${cause}, ${clauses.join(', and ')}.${ending}`;
+  return `${describeStoppedParts(now)}${cause}, ${clauses.join(', and ')}.${ending}`;
 }
 
 /** Names the file in which nginx stops, if it gets further with the book's files. */
@@ -68,8 +90,7 @@ function describeEarlyStop(
   edited: readonly ChapterFile[],
 ): string | undefined {
   const [nginx, expected] = [readPodFacts(now, 'nginx'), readPodFacts(book, 'nginx')];
-  const stopsIn = (file: ChapterFile, why: string): string =>
-    `nginx stops in \`${file}\`${why.replace(/[^.!?]$/, '$&.')}`;
+  const stopsIn = (file: ChapterFile, why: string): string => `nginx stops in \`${file}\`${withPeriod(why)}`;
   if (!expected.stored) return undefined;
   if (!nginx.stored) {
     const { rejection } = nginx;
@@ -101,7 +122,6 @@ const CONTAINER_CHANGES = {
   exited: 'is dead',
 } as const;
 
-const statusOf = ({ status }: KubeObject): string => status?.reason ?? status?.phase ?? 'nothing';
 const labelsOf = ({ metadata }: KubeObject): string[] =>
   Object.entries(metadata.labels ?? {}).map(([key, value]) => `\`${key}=${value}\``);
 /** Returns the JSON of each field in a Pod's spec and metadata by its path, without the server's counters. */
@@ -114,18 +134,50 @@ function fieldsOf({ spec = {}, metadata }: KubeObject): Map<string, string> {
   );
 }
 
-/** Describes the most important difference in one Pod, such as "goes to node-2". */
-function describePodChange(now: PodFacts, book: PodFacts): string | undefined {
+/** Describes one kind of difference in a Pod, such as "goes to node-2". */
+type Comparison = (now: PodFacts, book: PodFacts) => string | undefined;
+
+/** The most important difference comes first. */
+const ALL_COMPARISONS = [compareNodes, compareSandboxes, compareContainers, compareStatuses, compareFields];
+
+/** The differences that each file's chapter is about. */
+const COMPARISONS: Readonly<Record<ChapterFile, readonly Comparison[]>> = {
+  'run.ts': ALL_COMPARISONS,
+  'admission.ts': [compareNodes, compareFields],
+  'scheduler.ts': [compareNodes],
+  'sync.ts': [compareSandboxes, compareContainers, compareStatuses],
+  'report.ts': [compareContainers, compareStatuses],
+};
+
+function compareExistence(now: PodFacts, book: PodFacts): string | undefined {
   if (!now.stored && now.rejection && !book.rejection) return 'is rejected';
-  if (!now.stored !== !book.stored) return now.stored ? 'is stored' : 'is missing from the database';
-  if (now.node !== book.node) return now.node ? `goes to ${now.node}` : 'stays without a node';
-  if (book.sandbox && !now.sandbox) return now.stored ? 'is missing from its node' : 'is gone from its node';
-  if (now.sandbox?.container !== book.sandbox?.container)
-    return now.sandbox?.restarts
-      ? 'gets a new container'
-      : CONTAINER_CHANGES[now.sandbox?.container ?? 'none'];
+  if (!now.stored === !book.stored) return undefined;
+  return now.stored ? 'is stored' : 'is missing from the database';
+}
+
+function compareNodes(now: PodFacts, book: PodFacts): string | undefined {
+  if (now.node === book.node) return undefined;
+  return now.node ? `goes to ${now.node}` : 'stays without a node';
+}
+
+function compareSandboxes(now: PodFacts, book: PodFacts): string | undefined {
+  if (now.hosts.length > Math.max(1, book.hosts.length)) return `is on ${now.hosts.length} nodes`;
+  if (!book.sandbox || now.sandbox) return undefined;
+  return now.stored ? 'is missing from its node' : 'is gone from its node';
+}
+
+function compareContainers({ sandbox }: PodFacts, book: PodFacts): string | undefined {
+  if (!sandbox || sandbox.container === book.sandbox?.container) return undefined;
+  return sandbox.restarts ? 'gets a new container' : CONTAINER_CHANGES[sandbox.container ?? 'none'];
+}
+
+function compareStatuses(now: PodFacts, book: PodFacts): string | undefined {
+  if (!now.stored || !book.stored || statusOf(now.stored) === statusOf(book.stored)) return undefined;
+  return `is reported as ${statusOf(now.stored)}`;
+}
+
+function compareFields(now: PodFacts, book: PodFacts): string | undefined {
   if (!now.stored || !book.stored) return undefined;
-  if (statusOf(now.stored) !== statusOf(book.stored)) return `is reported as ${statusOf(now.stored)}`;
   if (imageOf(now.stored) !== imageOf(book.stored)) return `has the image \`${imageOf(now.stored)}\``;
   const [has, had] = [labelsOf(now.stored), labelsOf(book.stored)];
   const gained = has.filter((label) => !had.includes(label));
@@ -137,14 +189,19 @@ function describePodChange(now: PodFacts, book: PodFacts): string | undefined {
   return path && (old.has(path) ? `differs in \`${path}\`` : `gets \`${path}\``);
 }
 
-/** Says what differs between two runs in which all Pods end up the same. */
-function describeSameEnding(log: ChapterLog, original: ChapterLog): string {
+/** Says what differs between two runs in which all Pods end up the same, as far as the chapter goes. */
+function describeSameEnding(
+  log: ChapterLog,
+  original: ChapterLog,
+  hasEarlierEdits: boolean,
+): string | undefined {
   const differs = (read: (each: ChapterLog) => unknown): boolean =>
     JSON.stringify(read(log)) !== JSON.stringify(read(original));
-  if (differs((each) => eventsOfType(clusterAt(each), 'scored')))
+  if (log.fileCount === 3 && differs((each) => eventsOfType(clusterAt(each), 'scored')))
     return 'the scores differ, but no Pod moves';
   if (log.fileCount === 1 && differs((each) => eventsOfType(clusterAt(each), 'status-dropped')))
     return 'the API server drops a status';
+  if (hasEarlierEdits) return undefined;
   if (differs(({ commands }) => commands.map(({ printed }) => printed))) return 'the output differs';
   return 'each Pod ends up as before';
 }

@@ -9,6 +9,8 @@ export interface PodFacts {
   readonly node: string | undefined;
   /** The Pod's latest sandbox. A deleted Pod can still have one. */
   readonly sandbox: Sandbox | undefined;
+  /** The nodes that have a sandbox for the Pod, whichever node it names. */
+  readonly hosts: readonly string[];
   readonly rejection: EventOf<'rejected'> | undefined;
   /** The runtime's first refusal to do something for the Pod. */
   readonly refusal: string | undefined;
@@ -29,6 +31,9 @@ export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
     stored,
     node,
     sandbox: runtimes.flatMap((runtime) => runtime?.sandboxes ?? []).findLast(({ pod }) => pod === name),
+    hosts: [...cluster.runtimes].flatMap(([host, { sandboxes }]) =>
+      sandboxes.some(({ pod }) => pod === name) ? host : [],
+    ),
     rejection: eventsOfType(own, 'rejected').at(-1),
     refusal: eventsOfType(own, 'runtime').find(({ refusal }) => refusal)?.refusal,
     answer: last?.type === 'curl' ? last : undefined,
@@ -36,3 +41,5 @@ export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
 }
 
 export const imageOf = (pod: KubeObject | undefined): string | undefined => pod?.spec?.containers?.[0]?.image;
+
+export const statusOf = ({ status }: KubeObject): string => `${status?.reason ?? status?.phase ?? 'Pending'}`;

@@ -12,7 +12,7 @@ export interface StoredObject {
 
 export function readStoredObject(log: ChapterLog, moment: number): StoredObject {
   const event = rowsOf(log)[moment - 1]?.event;
-  const name = event ? subjectOf(event) : 'nginx';
+  const name = event && !('part' in event) ? subjectOf(event) : 'nginx';
   const kind = event && 'object' in event && event.object.kind === 'Node' ? 'nodes' : 'pods';
   const [before = '', after = ''] = [moment - 1, moment].map((at) => {
     const object = clusterAt(log, at)[kind].get(name);

@@ -1,16 +1,15 @@
 /** Draws placed callouts, in the style of the story's labels. */
-import { clamp } from '../../clock/motion.ts';
 import { memo } from '../../shapes/memo.tsx';
 import { rounded } from '../../shapes/projection.ts';
-import { COLUMN_GAP, LINE_HEIGHT, PADDING, type PlacedCallout } from './place-callouts.ts';
+import { COLUMN_GAP, LINE_HEIGHT, leaderEndOf, PADDING, type PlacedCallout } from './place-callouts.ts';
 
 const SHORTEST_LEADER_PX = 9;
 
 /** Draws the line from a callout to the thing that it labels. */
 export const CalloutLeader = memo<PlacedCallout>(({ anchor, box, tone, isHeading }) => {
-  if (!anchor || isHeading) return null;
+  if (isHeading) return null;
   const [x, y] = [Math.round(anchor[0]), Math.round(anchor[1])];
-  const [toX, toY] = [clamp(x, box.left + 3, box.right - 3), clamp(y, box.top + 3, box.bottom - 3)];
+  const [toX, toY] = leaderEndOf([x, y], box);
   if (Math.hypot(toX - x, toY - y) < SHORTEST_LEADER_PX) return null;
   return (
     <g data-tone={tone}>

@@ -1,38 +1,21 @@
 /** Chooses what a chapter's picture labels. The most important callouts come first, and get the best spots. */
 import type { KubeObject } from '../../../../compact/objects.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../../../explain/chapters/chapters.ts';
+import { statusOf } from '../../../../explain/chapters/pod-facts.ts';
 import { type Point, RISE, shifted } from '../../shapes/projection.ts';
-import { MACHINE_HEIGHT } from '../../shapes/small-node.tsx';
 import { onScreen, type ScreenBox } from '../camera.ts';
-import { CONTAINERD, inPlot, middleOf, placeOf } from '../floor-plan.ts';
+import { CONTAINERD, imageAt, inPlot, middleOf, placeOf } from '../floor-plan.ts';
 import { truncateLabel } from '../labels.ts';
-import { DISK, ETCD, GATES, LAPTOP, NODES_V } from '../layout.ts';
+import { DISK, ETCD, GATES, LAPTOP } from '../layout.ts';
 import { signAt, TOWER_TOP } from '../scenery/api-server.tsx';
-import type { ScoreStack } from '../state.ts';
-import {
-  describeAnswer,
-  formatContainer,
-  formatImage,
-  formatNode,
-  formatStatus,
-  formatTeam,
-} from './describe.ts';
-import { type ChapterFrame, KEYBOARD } from './frame.ts';
+import { formatImage, formatName, formatNode, formatTeam } from './describe.ts';
+import { labelLastEvent, restingPlaceOf } from './event-callouts.ts';
+import type { ChapterFrame } from './frame.ts';
+import { labelCloseUp, labelNodes } from './node-callouts.ts';
 import { type Callout, type PlacedCallout, placeCallouts } from './place-callouts.ts';
-import { lookOf, sandboxAt } from './runtimes.ts';
-import {
-  ADMISSION_GATES,
-  type ChapterStage,
-  type ChapterView,
-  PLATFORM,
-  rejectedAt,
-  STACK_SCALE,
-  stackAt,
-} from './stage.ts';
-
-import { stopOf } from './writes.ts';
-
-type Shown = ChapterStage & ChapterFrame & ChapterView;
+import { heightOf, labelScores, stackPointAt } from './score-callouts.ts';
+import { ADMISSION_GATES, type ChapterStage, rejectedAt, STACK_SCALE } from './stage.ts';
+import type { ChapterView, Shown } from './view.ts';
 
 export function layOutCallouts(
   stage: ChapterStage,
@@ -41,80 +24,67 @@ export function layOutCallouts(
   edited: readonly ChapterFile[],
 ): PlacedCallout[] {
   const shown = { ...stage, ...frame, ...view };
-  const scores = labelScores(shown);
-  const files = labelFiles(shown, edited);
-  const nodes = labelNodes(shown);
+  const event = labelLastEvent(shown);
   const callouts = [
-    ...(view.chapter === 3 ? scores : []),
-    ...files,
-    labelDatabase(shown),
-    ...nodes.filter(({ isEssential }) => isEssential),
-    ...labelLastEvent(shown),
-    ...labelRejections(shown),
-    ...nodes.filter(({ isEssential }) => !isEssential),
+    ...(view.crop === 'node'
+      ? labelCloseUp(shown)
+      : [...labelScores(shown), labelDatabase(shown), ...labelNodes(shown), ...labelRejections(shown)]),
+    ...(event ? [{ ...event, isLoud: true, isEssential: true }] : []),
+    ...labelWatchers(shown),
     ...labelServer(shown),
-    ...labelNodeParts(shown),
-    ...(view.chapter === 5 && !view.isSmall ? scores : []),
-  ];
+    ...labelFiles(shown, edited),
+  ].toSorted((a, b) => Number(!a.isEssential) - Number(!b.isEssential));
   return placeCallouts(callouts, view, findObstacles(shown));
 }
 
-const shorten = (text: string, { isSmall }: ChapterView, length: number): string =>
-  truncateLabel(text, isSmall ? length : length + 4);
-
-/** Shortens a Pod's name in the middle, because similar names tend to differ at the end. */
-function formatName(name: string, { isSmall }: ChapterView): string {
-  const length = isSmall ? 9 : 12;
-  return name.length > length ? `${name.slice(0, length - 4)}…${name.slice(-3)}` : name;
-}
-
 function labelFiles(
-  { files, chapter, isSmall, scheduler }: Shown,
+  { files, chapter, crop, isSmall, scheduler, plots, followed }: Shown,
   edited: readonly ChapterFile[],
 ): Callout[] {
-  const kubelet: Point = [20, NODES_V + 24, 70];
+  const plot = plots.get(followed.node ?? '') ?? [...plots.values()][0];
+  const kubelet = shifted(plot?.kubelet.at ?? DISK, 0, 14, 66);
   const places: Record<ChapterFile, Omit<Callout, 'title'>> = {
     'run.ts': { tone: 'kubectl', at: shifted(LAPTOP, 70, 0, 108), gap: [0, -0.9] },
     'admission.ts': {
       tone: 'server',
-      ...(chapter === 2
+      ...(crop === 'admission'
         ? { at: signAt(3), gap: [-1.6, -3.1], isHeading: true }
-        : { at: [GATES[3], 60, 14], gap: [0, 0] }),
+        : { at: [GATES[1], -56, 60], gap: [-0.3, -0.3] }),
     },
     'scheduler.ts': {
       tone: 'scheduler',
       at: shifted(scheduler?.roof ?? DISK, 30, 14, -10),
       gap: [0.8, -0.1],
     },
-    'sync.ts': { tone: 'kubelet', at: kubelet, gap: [-0.8, files.includes('report.ts') ? -1.5 : -0.1] },
-    'report.ts': { tone: 'kubelet', at: kubelet, gap: [-0.8, 0] },
+    'sync.ts': { tone: 'kubelet', at: kubelet, gap: [-1, 0] },
+    'report.ts': { tone: 'kubelet', at: kubelet, gap: [-1, 0] },
   };
+  const newest = CHAPTER_FILES[chapter - 1];
+  const main = {
+    laptop: 'run.ts',
+    kubectl: 'run.ts',
+    admission: 'admission.ts',
+    scheduler: 'scheduler.ts',
+    node: undefined,
+    whole: newest,
+  }[crop];
   return files.flatMap((file) => {
-    const isNewest = file === CHAPTER_FILES[chapter - 1];
-    const isEdited = edited.includes(file);
-    if (isSmall && chapter > 2 && !isNewest && !isEdited) return [];
-    const tone = isEdited ? 'reader' : places[file].tone;
-    return { ...places[file], title: file, file, tone, isLoud: isNewest || isEdited, isEssential: isNewest };
+    if (file !== main && (isSmall || crop !== 'whole')) return [];
+    const tone = edited.includes(file) ? 'reader' : places[file].tone;
+    return { ...places[file], title: file, file, tone, isEssential: file === main };
   });
 }
 
-/** Returns the fields of a stored Pod that a chapter is about. */
-function columnsOf({ chapter, isSmall }: ChapterView): ((pod: KubeObject) => string)[] {
-  if (chapter === 1) return isSmall ? [formatStatus] : [formatImage, formatStatus];
-  if (chapter === 2) return isSmall ? [formatTeam] : [formatTeam, formatImage];
-  if (chapter === 3) return [formatTeam, formatNode];
-  return isSmall ? [chapter === 4 ? formatNode : formatStatus] : [formatNode, formatStatus];
-}
-
-function databaseGapOf({ chapter, isSmall }: ChapterView): Callout['gap'] {
-  if (chapter === 2) return [0.1, 1.2];
-  if (chapter === 3) return [0, isSmall ? 4.5 : 3.5];
-  return [chapter === 4 && isSmall ? -0.1 : 2, -0.1];
+/** Returns the fields of a stored Pod that a shot is about, the most important one last. */
+function columnsOf({ crop, files }: Shown): ((pod: KubeObject) => string)[] {
+  if (crop === 'admission') return [formatImage, formatTeam];
+  if (crop === 'scheduler') return [formatTeam, formatNode];
+  return [files.includes('scheduler.ts') ? formatNode : formatImage, statusOf];
 }
 
 function labelDatabase(shown: Shown): Callout {
-  const { facts, lastRow } = shown;
-  const columns = columnsOf(shown);
+  const { facts, lastRow, isSmall, crop } = shown;
+  const columns = columnsOf(shown).slice(isSmall ? -1 : 0);
   const written = lastRow?.event?.type === 'stored' ? lastRow.event.object : undefined;
   return {
     title: 'database',
@@ -127,210 +97,90 @@ function labelDatabase(shown: Shown): Callout {
       isCurrent: pod === written,
     })),
     tone: 'server',
-    at: [ETCD, 40, 14],
-    gap: databaseGapOf(shown),
+    // In the whole cluster, a table below the database would seem to belong to a node.
+    ...(crop === 'whole'
+      ? { at: [ETCD + 24, 18, 50], gap: [1.4, -0.1] }
+      : { at: [ETCD, 40, 14], gap: [0, 1.4] }),
     isEssential: true,
   };
 }
 
-function labelNodes(shown: Shown): Callout[] {
-  const { chapter, facts, plots, lastRow, isSmall } = shown;
-  if (chapter === 2 || chapter === 3) return [];
-  const event = lastRow?.event;
-  return facts.nodes.flatMap(({ name, traits, sandboxes }, index) => {
-    const plot = plots.get(name);
-    if (!plot) return [];
-    const isBusy = sandboxes.length > 0;
-    const current =
-      event?.type === 'runtime' && event.node === name
-        ? sandboxes.findLast(({ pod }) => pod === event.pod)
-        : undefined;
-    return {
-      title: name,
-      aside: isSmall && !isBusy ? '' : truncateLabel(traits.join(', '), 16),
-      rows: sandboxes.map((sandbox) => ({
-        cells: [
-          formatName(sandbox.pod, shown),
-          sandbox.isOrphan ? (isSmall ? 'left behind' : 'deleted, still here') : formatContainer(sandbox),
-        ],
-        tone: lookOf(sandbox).tone,
-        isCurrent: sandbox === current,
-      })),
-      tone: 'quiet',
-      at: inPlot(plot, [130, plot.depth, -4]),
-      gap: [0.9, 0.4],
-      isEssential: isBusy,
-    };
+function labelRejections(shown: Shown): Callout[] {
+  const { facts, crop, isSmall, lastRow } = shown;
+  if (!facts.rejected.length) return [];
+  const gate = lastRow?.event?.type === 'rejected' ? restingPlaceOf(shown, 'write') : undefined;
+  const rows = facts.rejected.map((event) => ({
+    cells: [formatName(event.pod, shown), truncateLabel(event.message, isSmall ? 28 : 36)],
+    isCurrent: event === lastRow?.event,
+  }));
+  const isEssential = crop === 'admission' || gate !== undefined;
+  return [{ title: 'rejected', rows, tone: 'bad', at: gate ?? rejectedAt(0), gap: [0, 1.6], isEssential }];
+}
+
+/** Labels the stopped parts, and the pipe that a copy is using. */
+function labelWatchers(shown: Shown): Callout[] {
+  const { scheduler, plots, state, crop } = shown;
+  const watchers = [scheduler ?? [], [...plots.values()].map(({ kubelet }) => kubelet)].flat();
+  return watchers.flatMap(({ id, roof, pipe, tone }): Callout[] => {
+    if (state.stopped.has(id))
+      return [{ title: 'stopped', tone: 'bad', at: roof, gap: [0, -1], isEssential: true }];
+    return shown.hasEffect && state.pipes[id] && crop !== 'node'
+      ? [{ title: 'watch', tone, at: pipe.at(0.5), gap: [0.6, -1] }]
+      : [];
   });
 }
 
-/** Names a kubelet and a runtime, in the chapter that introduces them. */
-function labelNodeParts({ chapter, isSmall, plots, facts }: Shown): Callout[] {
-  const plot = plots.get(facts.nodes.find(({ sandboxes }) => sandboxes.length)?.name ?? '');
-  if (chapter !== 4 || isSmall || !plot) return [];
-  return [
-    { title: 'kubelet', tone: 'kubelet', at: plot.kubelet.roof, gap: [-0.1, -1.2] },
-    { title: 'runtime', tone: 'runtime', at: inPlot(plot, shifted(CONTAINERD, 30, 10, 50)), gap: [0, -1.2] },
-  ];
-}
-
-const stackPointAt = (index: number, height: number): Point =>
-  shifted(stackAt(index), 19 * STACK_SCALE, 19 * STACK_SCALE, height * STACK_SCALE);
-
-const heightOf = (stack: ScoreStack | undefined): number =>
-  stack?.bricks.reduce((top, { height }) => top + height, MACHINE_HEIGHT + (stack.isRefused ? 10 : 0)) ?? 0;
-
-/** Formats points in a few characters, such as `33.33` or `1.2e9`. */
-function formatPoints(points: number): string {
-  if (`${points}`.length <= 6) return `${points}`;
-  const rounded = `${Number(points.toPrecision(4))}`;
-  return rounded.length <= 7 ? rounded : points.toExponential(1).replace(/\.0|\+/g, '');
-}
-
-function labelScores(shown: Shown): Callout[] {
-  const {
-    facts: { scoring },
-    state,
-    chapter,
-  } = shown;
-  if (chapter === 3 && !shown.scheduler)
-    return [{ title: 'no scheduler', tone: 'quiet', at: middleOf(PLATFORM), gap: [0, 0] }];
-  if (!scoring) return [];
-  const isEssential = chapter === 3;
-  const fits = scoring.scores.some(({ points }) => points !== undefined);
-  return [
-    ...scoring.scores.flatMap(({ node, points, traits, isChosen }, index): Callout[] => {
-      const tone = points === undefined ? 'bad' : isChosen ? 'good' : 'quiet';
-      const title = points === undefined ? 'no' : formatPoints(points);
-      const total: Callout = {
-        title,
-        tone,
-        isLoud: isChosen,
-        at: stackPointAt(index, heightOf(state.scores[index]) + 18),
-        gap: [0, -0.15],
-        isEssential,
-      };
-      if (!isEssential) return [total];
-      const notes = traits.map((trait) => truncateLabel(trait, 8));
-      return [
-        total,
-        {
-          title: truncateLabel(node, 8),
-          notes,
-          tone,
-          at: stackPointAt(index, -22),
-          gap: [0, 0.15],
-          isEssential,
-        },
-      ];
-    }),
-    {
-      title: `${fits ? 'points' : 'no node'} for ${formatName(scoring.pod, shown)}`,
-      tone: fits ? 'scheduler' : 'bad',
-      ...(isEssential
-        ? { at: stackPointAt(1, Math.max(0, ...state.scores.map(heightOf)) + 18), gap: [0, -2.1] }
-        : { at: stackPointAt(1, -22), gap: [0, 0.15] }),
-      isHeading: true,
-      isEssential,
-    },
-  ];
-}
-
-function labelRejections(shown: Shown): Callout[] {
-  const { facts, chapter, isSmall, lastRow } = shown;
-  if (!facts.rejected.length) return [];
-  const at: Point = lastRow?.event?.type === 'rejected' ? [stopOf(lastRow.event), 14, 14] : rejectedAt(0);
-  const rows = facts.rejected.map((event) => ({
-    cells: [formatName(event.pod, shown), truncateLabel(event.message, isSmall || chapter > 2 ? 20 : 36)],
-    isCurrent: event === lastRow?.event,
-  }));
-  return [
-    {
-      title: 'rejected',
-      rows,
-      tone: 'bad',
-      at,
-      gap: [1, 0.6],
-      isEssential: true,
-    },
-  ];
-}
-
-/** Labels the latest event, unless a table already shows its result. */
-function labelLastEvent(shown: Shown): Callout[] {
-  const { lastRow, plots, state, chapter, isSmall } = shown;
-  const event = lastRow?.event;
-  const title = shorten(lastRow?.words ?? '', shown, 26);
-  if (event?.type === 'mutated')
-    return [
-      { title, tone: 'server', isLoud: true, at: [GATES[ADMISSION_GATES.mutate], 56, 30], gap: [0.8, 0.8] },
-    ];
-  if (event?.type === 'deleted')
-    return [{ title, tone: 'bad', isLoud: true, at: [ETCD - 40, 40, 0], gap: [0, 0.8] }];
-  if (event?.type !== 'runtime' && event?.type !== 'curl') return [];
-  const plot = plots.get(event.node ?? '');
-  const sandbox = plot && sandboxAt(plot, state.nodes[event.node ?? ''], event.pod);
-  if (event.type === 'runtime') {
-    const tone = event.refusal || event.action === 'exit' ? 'bad' : 'runtime';
-    return sandbox
-      ? [{ title, tone, isLoud: true, at: shifted(sandbox, -24, 0), gap: [-1.5, 0.3], isEssential: !isSmall }]
-      : [];
-  }
-  if (chapter === 2 || chapter === 3) return [];
-  const isWelcome = event.result === 'welcome';
-  return [
-    {
-      title: shorten(`${isWelcome ? '' : 'curl: '}${describeAnswer(event)}`, shown, 28),
-      notes: event.node ? [`${isWelcome ? 'from' : 'on'} ${event.node}`] : [],
-      tone: isWelcome ? 'good' : 'bad',
-      isLoud: chapter === 5,
-      at: shifted(KEYBOARD, 0, 34),
-      // Chapter 4's laptop is outside the picture, so the answer goes below the request's trail.
-      gap: [0, chapter === 4 ? 3 : 1.4],
-      isEssential: true,
-    },
-  ];
-}
-
-function labelServer({ chapter, files, facts, isSmall }: Shown): Callout[] {
+function labelServer({ chapter, crop, files, facts, isSmall, lastRow }: Shown): Callout[] {
+  if (crop === 'node') return [];
+  if (crop === 'laptop') return [{ title: 'API server', tone: 'server', at: [60, -56, 60], gap: [-1, -1] }];
   const callouts: Callout[] = [];
-  if (chapter === 1 && facts.hasDroppedStatus)
-    callouts.push({
-      title: 'status dropped',
-      tone: 'bad',
-      isLoud: true,
-      at: [GATES[3], -56, 96],
-      gap: [-0.5, -1],
-    });
-  if (chapter === 2 && files.includes('admission.ts'))
+  if (chapter === 1 && facts.hasDroppedStatus && lastRow?.event?.type !== 'status-dropped')
+    callouts.push({ title: 'status dropped', tone: 'bad', at: [GATES[3], -56, 70], gap: [-0.5, -1] });
+  if (crop === 'admission' && files.includes('admission.ts'))
     for (const [title, gate] of Object.entries(ADMISSION_GATES))
-      callouts.push({ title, tone: 'server', at: shifted(signAt(gate), -14, -12, 6), gap: [-0.8, -0.1] });
+      callouts.push({
+        title,
+        tone: 'server',
+        at: shifted(signAt(gate), -14, -12, 6),
+        gap: [-0.8, -0.1],
+        isEssential: true,
+      });
   if (chapter < 3 || !isSmall)
     callouts.push({ title: 'API server', tone: 'server', at: TOWER_TOP, gap: [0, -0.3] });
   return callouts;
 }
 
-/** Returns the areas that callouts must not cover: the database, the laptop, the stacks, kubelets and Pods. */
-function findObstacles({ camera, plots, state, chapter, hasKubelets }: Shown): ScreenBox[] {
-  const around = (at: Point, side: number, above: number, below: number): ScreenBox => {
+/** Returns the areas that callouts must not cover, such as the buildings and the Pods. */
+function findObstacles(shown: Shown): ScreenBox[] {
+  const { camera, plots, state, crop, hasKubelets, scheduler, followed } = shown;
+  const around = (at: Point | undefined, side: number, above: number, below: number): ScreenBox[] => {
+    if (!at) return [];
     const [x, y] = onScreen(camera, at);
     const { zoom } = camera;
-    return { left: x - side * zoom, top: y - above * zoom, right: x + side * zoom, bottom: y + below * zoom };
+    return [
+      { left: x - side * zoom, top: y - above * zoom, right: x + side * zoom, bottom: y + below * zoom },
+    ];
   };
+  const nodes = [...plots].filter(([name]) => (crop === 'node' ? name === followed.node : crop === 'whole'));
   return [
     around(DISK, 50, 60, 70),
+    around(TOWER_TOP, 60, 0, 130),
     around(shifted(LAPTOP, 70, 20), 70, 100, 40),
-    ...(chapter === 3
-      ? state.scores.map((stack, index) =>
-          around(stackPointAt(index, 0), 30, heightOf(stack) * STACK_SCALE * RISE, 10),
-        )
-      : []),
-    ...(hasKubelets ? [...plots] : []).flatMap(([name, plot]) => {
+    around(scheduler?.roof, 34, 10, 70),
+    around(restingPlaceOf(shown, 'write'), 26, 70, 0),
+    around(restingPlaceOf(shown, 'copy'), 24, 66, 0),
+    ...(crop === 'scheduler' ? state.scores : []).map((stack, index) =>
+      around(stackPointAt(index, 0), 30, heightOf(stack) * STACK_SCALE * RISE, 10),
+    ),
+    ...nodes.flatMap(([name, plot]) => {
       const node = state.nodes[name];
-      const pods = node?.pods.map(({ place }) =>
-        around(inPlot(plot, middleOf(placeOf(plot, name, node, place))), 30, 46, 14),
-      );
-      return [around(plot.kubelet.roof, 34, 10, 60), ...(pods ?? [])];
+      if (!node || !hasKubelets) return [];
+      const things = node.pods.map(({ place }) => middleOf(placeOf(plot, name, node, place)));
+      if (crop === 'node') things.push(shifted(CONTAINERD, 26, 26), imageAt(0));
+      return [
+        around(plot.kubelet.roof, 34, 10, 60),
+        ...things.map((at) => around(inPlot(plot, at), 36, 46, 20)),
+      ];
     }),
-  ];
+  ].flat();
 }

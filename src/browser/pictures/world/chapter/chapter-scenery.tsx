@@ -16,14 +16,8 @@ import { Laptop, LaptopIsland, Screen } from '../scenery/outside.tsx';
 import { isInTower } from '../traffic.ts';
 import { pathAlong } from '../way.ts';
 import type { ChapterFrame } from './frame.ts';
-import {
-  ADMISSION_GATES,
-  type ChapterStage,
-  type ChapterView,
-  PLATFORM,
-  STACK_SCALE,
-  stackAt,
-} from './stage.ts';
+import { ADMISSION_GATES, type ChapterStage, PLATFORM, STACK_SCALE, stackAt } from './stage.ts';
+import type { ChapterView } from './view.ts';
 
 interface ChapterSceneryProps {
   readonly stage: ChapterStage;
@@ -42,8 +36,17 @@ export function ChapterScenery({
     ? Object.values(ADMISSION_GATES).map((gate) => GATES[gate])
     : [];
   const plots = [...stage.plots].toReversed();
-  const drawPipe = ({ id, pipe, tone }: Station): ComponentChildren => (
-    <Pipe key={id} way={pipe} tone={tone} lit={state.pipes[id] ?? 0} />
+  const drawPipe = ({ id, pipe, tone }: Station): ComponentChildren =>
+    !state.stopped.has(id) && <Pipe way={pipe} tone={tone} lit={state.pipes[id] ?? 0} />;
+  /** Fades a node's drawing in the close-up of another node. */
+  const fadeNeighbor = (node: string, drawing: ComponentChildren): ComponentChildren => (
+    <g
+      key={node}
+      class="chapter-world-node"
+      opacity={view.crop === 'node' && node !== view.followed.node ? 0.3 : 1}
+    >
+      {drawing}
+    </g>
   );
   const drawMovers = (isBehind: boolean): ComponentChildren =>
     state.movers
@@ -73,6 +76,7 @@ export function ChapterScenery({
             at={scheduler.at}
             tone={state.readers.has(scheduler.id) ? 'reader' : scheduler.tone}
             awake={state.awake[scheduler.id] ?? 0}
+            isStopped={state.stopped.has(scheduler.id)}
           />
           {drawPipe(scheduler)}
           {state.scores.map((stack, index) => (
@@ -87,18 +91,21 @@ export function ChapterScenery({
       <LitTrack to={Math.round(state.checkedTo)} />
       <TowerAndGates gates={gates} />
       <GateSigns gates={gates} passed={passedGates} rejecting={state.rejectingGate} />
-      {hasKubelets && plots.map(([, { kubelet }]) => drawPipe(kubelet))}
-      {plots.map(([name, plot]) => (
-        <NodePlot
-          key={name}
-          plot={plot}
-          states={[state.nodes[name]]}
-          awake={state.awake[plot.kubelet.id] ?? 0}
-          hasKubelet={hasKubelets}
-        />
-      ))}
+      {hasKubelets && plots.map(([name, { kubelet }]) => fadeNeighbor(name, drawPipe(kubelet)))}
+      {plots.map(([name, plot]) =>
+        fadeNeighbor(
+          name,
+          <NodePlot
+            plot={plot}
+            states={[state.nodes[name]]}
+            awake={state.awake[plot.kubelet.id] ?? 0}
+            hasKubelet={hasKubelets}
+            isKubeletStopped={state.stopped.has(plot.kubelet.id)}
+          />,
+        ),
+      )}
       <Laptop />
-      <Screen lines={state.screen} isReadable={false} />
+      <Screen lines={state.screen} isReadable={view.crop === 'laptop' && zoom > 1.2} />
       {state.trails.map(({ way, share, tone }, index) => (
         <g key={index} data-tone={tone}>
           <Line d={pathAlong(way, share)} color="var(--solid)" width={8} dashes=".1 16" />

@@ -3,60 +3,61 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { ChapterLog } from '../../../../compact/chapters/chapter-log.ts';
 import type { ChapterFile } from '../../../../explain/chapters/chapters.ts';
-import type { Shot } from '../../../../explain/chapters/shot.ts';
 import { CalloutBox, CalloutLeader } from './callout-shapes.tsx';
 import { layOutCallouts } from './callouts.ts';
 import { ChapterScenery } from './chapter-scenery.tsx';
 import { describePicture } from './describe.ts';
 import { buildChapterFrame } from './frame.ts';
-import { buildStage, buildView } from './stage.ts';
+import { buildStage } from './stage.ts';
+import { useGlide } from './use-glide.ts';
+import { buildView, type ViewOptions } from './view.ts';
 
-export interface ChapterWorldProps {
+export interface ChapterWorldProps extends ViewOptions {
   readonly log: ChapterLog;
-  /** The chapter whose part the camera frames, from 1 to 5. */
-  readonly chapter: number;
-  /** What the camera shows. By default, that's the part that the chapter adds. */
-  readonly shot?: Shot | undefined;
   /** Leaves out curl's trail and its answer. */
   readonly hidesCurl?: boolean | undefined;
   /** The number of rows that have played. At 3.4, the fourth row is 40% played. */
   readonly time: number;
   readonly edited: readonly ChapterFile[];
-  /** The size to lay the picture out for, in px. It scales to fill a parent of another size. */
-  readonly width: number;
-  readonly height: number;
   /** Makes the files' names buttons. */
   readonly onOpenFile?: ((file: ChapterFile) => void) | undefined;
 }
 
-export function ChapterWorld({
-  log,
-  chapter,
-  time,
-  edited,
-  width,
-  height,
-  onOpenFile,
-}: ChapterWorldProps): ComponentChildren {
+export function ChapterWorld(props: ChapterWorldProps): ComponentChildren {
+  const { log, chapter, shot, time, edited, hidesCurl, width, height, onOpenFile } = props;
   const stage = useMemo(() => buildStage(log), [log]);
-  const view = buildView(chapter, width, height);
-  const frame = buildChapterFrame(stage, time, edited);
+  const frame = buildChapterFrame(stage, time, edited, hidesCurl);
+  const view = buildView(stage, frame, props);
+  const gliding = useGlide(view);
   // Placing callouts is the slowest step, and they only change when a row starts, takes effect or ends.
   const callouts = useMemo(
     () => layOutCallouts(stage, frame, view, edited),
-    [stage, chapter, width, height, edited.join(), Math.ceil(time), frame.hasEffect, Math.floor(time)],
+    [
+      stage,
+      chapter,
+      shot,
+      hidesCurl,
+      width,
+      height,
+      edited.join(),
+      frame.moment,
+      frame.hasEffect,
+      Math.floor(time),
+    ],
   );
   const viewBox = `0 0 ${width} ${height}`;
   return (
     <div class="chapter-world">
       <svg viewBox={viewBox} font-size={view.fontSize} aria-hidden="true">
-        <ChapterScenery stage={stage} frame={frame} view={view} />
-        {callouts.map((callout, index) => (
-          <CalloutLeader key={index} {...callout} />
-        ))}
-        {callouts.map((callout, index) => (
-          <CalloutBox key={index} {...callout} fontSize={view.fontSize} />
-        ))}
+        <ChapterScenery stage={stage} frame={frame} view={{ ...view, camera: gliding ?? view.camera }} />
+        <g class="chapter-world-callouts" opacity={gliding ? 0 : 1}>
+          {callouts.map((callout, index) => (
+            <CalloutLeader key={index} {...callout} />
+          ))}
+          {callouts.map((callout, index) => (
+            <CalloutBox key={index} {...callout} fontSize={view.fontSize} />
+          ))}
+        </g>
       </svg>
       <ul class="visually-hidden" aria-label="What the picture shows">
         {describePicture(stage, frame).map((sentence, index) => (

@@ -1,9 +1,18 @@
 /** Puts the facts of a chapter's picture into words, for its labels and for screen readers. */
 import type { KubeObject } from '../../../../compact/objects.ts';
 import type { EventOf } from '../../../../explain/chapters/cluster-at.ts';
+import { nameOfPart } from '../../../../explain/chapters/describe-moment.ts';
+import { statusOf } from '../../../../explain/chapters/pod-facts.ts';
 import type { SandboxFacts } from './facts.ts';
 import type { ChapterFrame } from './frame.ts';
 import type { ChapterStage } from './stage.ts';
+import type { ChapterView } from './view.ts';
+
+/** Shortens a Pod's name in the middle, because similar names tend to differ at the end. */
+export function formatName(name: string, { isSmall }: ChapterView): string {
+  const length = isSmall ? 9 : 12;
+  return name.length > length ? `${name.slice(0, length - 4)}…${name.slice(-3)}` : name;
+}
 
 export const formatTeam = ({ metadata }: KubeObject): string =>
   metadata.labels?.team === undefined ? 'no team' : `team=${metadata.labels.team}`;
@@ -13,9 +22,6 @@ export const formatImage = ({ spec }: KubeObject): string =>
 
 export const formatNode = ({ spec }: KubeObject): string => `${spec?.nodeName ?? 'no node'}`;
 
-export const formatStatus = ({ status }: KubeObject): string =>
-  `${status?.reason ?? status?.phase ?? 'Pending'}`;
-
 export const formatContainer = ({ container, restarts }: SandboxFacts): string =>
   `${container ?? 'no container'}${restarts ? `, ${restarts} restart${restarts > 1 ? 's' : ''}` : ''}`;
 
@@ -24,23 +30,29 @@ export const describeAnswer = ({ pod, result }: EventOf<'curl'>): string =>
     'no-pod': `no Pod called ${pod}`,
     'no-address': `${pod} has no address`,
     unreachable: `${pod} is unreachable`,
-    refused: 'refused',
+    refused: 'connection refused',
     welcome: 'Welcome to nginx!',
   })[result];
 
 /** Returns the picture's text alternative, with one entry for each part of the cluster. */
-export function describePicture({ files }: ChapterStage, { facts, lastRow }: ChapterFrame): string[] {
+export function describePicture(
+  { files }: ChapterStage,
+  { facts, lastRow, outgoing }: ChapterFrame,
+): string[] {
   const { pods, rejected, scoring, nodes } = facts;
   const event = lastRow?.event;
   const stored = pods.map(
     (pod) =>
-      `${pod.metadata.name} (${formatImage(pod)}, ${formatTeam(pod)}, ${formatNode(pod)}, ${formatStatus(pod)})`,
+      `${pod.metadata.name} (${formatImage(pod)}, ${formatTeam(pod)}, ${formatNode(pod)}, ${statusOf(pod)})`,
   );
   const points = scoring?.scores.map(
     ({ node, points }) => `${node} ${points === undefined ? 'was filtered out' : `got ${points}`}`,
   );
   return [
     `The cluster has an API server, and runs ${files.join(', ') || 'none of your files'}.`,
+    ...facts.stopped.map((part) => `${nameOfPart(part)} is stopped.`),
+    outgoing && `kubectl has written the Pod ${outgoing.pod} (image ${outgoing.image || 'missing'}).`,
+    event?.type === 'watched' && `${nameOfPart(event.to)} has a copy of ${event.pod} from its watch.`,
     `The database has ${stored.join(', ') || 'no Pods'}.`,
     facts.hasDroppedStatus && 'The API server dropped the status that kubectl sent.',
     ...rejected.map(({ pod, message }) => `The API server rejected ${pod}: ${message}`),

@@ -1,5 +1,5 @@
 /** Reads the facts that a chapter's picture shows at one moment. The labels and the text alternative share them. */
-import type { ChapterLog, NodeScore, Sandbox } from '../../../../compact/chapters/chapter-log.ts';
+import type { ChapterLog, NodeScore, Sandbox, Sender } from '../../../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../../../compact/objects.ts';
 import { roomOn } from '../../../../compact/scheduling.ts';
 import {
@@ -16,7 +16,7 @@ export interface SandboxFacts extends Sandbox {
 
 export interface NodeFacts {
   readonly name: string;
-  /** For example, `['room 2', 'ssd']`. */
+  /** For example, `['room for 2', 'ssd']`. */
   readonly traits: readonly string[];
   readonly isCordoned: boolean;
   readonly images: readonly string[];
@@ -24,7 +24,7 @@ export interface NodeFacts {
 }
 
 export interface ScoreFacts extends NodeScore {
-  /** The node's traits when it was scored, before the Pod took up room. */
+  /** The node's traits, with the room that it had when it was scored. */
   readonly traits: readonly string[];
   /** Whether the Pod was then bound to this node. */
   readonly isChosen: boolean;
@@ -36,6 +36,7 @@ export interface ChapterFacts {
   /** Each Pod's latest rejection, unless the same client has since stored that Pod. */
   readonly rejected: readonly EventOf<'rejected'>[];
   readonly hasDroppedStatus: boolean;
+  readonly stopped: readonly Sender[];
   /** The scheduler's latest decision. */
   readonly scoring: { readonly pod: string; readonly scores: readonly ScoreFacts[] } | undefined;
 }
@@ -54,9 +55,18 @@ export function readFacts(log: ChapterLog, moment: number): ChapterFacts {
     pods: [...cluster.pods.values()],
     nodes: log.initialNodes.map(({ metadata }) => readNode(cluster, metadata.name)),
     rejected: [...rejected.values()],
-    hasDroppedStatus: cluster.events.some(({ type }) => type === 'status-dropped'),
-    scoring: readScoring(log, moment),
+    hasDroppedStatus: log.fileCount === 1 && cluster.events.some(({ type }) => type === 'status-dropped'),
+    stopped: cluster.stopped,
+    scoring: readScoring(log, cluster),
   };
+}
+
+/** Returns the node that a Pod is or was bound to at a moment, or else the first node that it will get. */
+export function findNodeOf(log: ChapterLog, pod: string, moment: number): string | undefined {
+  const nodes = rowsOf(log).map(({ event }) =>
+    event?.type === 'stored' && event.object.metadata.name === pod ? event.object.spec?.nodeName : undefined,
+  );
+  return nodes.slice(0, moment).findLast(Boolean) ?? nodes.find(Boolean);
 }
 
 function readNode(cluster: ClusterState, name: string): NodeFacts {
@@ -88,24 +98,24 @@ function readTraits({ nodes, pods }: ClusterState, name: string): string[] {
   const node = nodes.get(name);
   if (!node) return ['deleted'];
   const disk = node.metadata.labels?.disk;
-  return [`room ${roomOn(node, [...pods.values()])}`, ...(disk ? [`${disk}`] : [])];
+  const room = roomOn(node, [...pods.values()]);
+  return [room > 0 ? `room for ${room}` : 'full', ...(disk ? [`${disk}`] : [])];
 }
 
-function readScoring(log: ChapterLog, moment: number): ChapterFacts['scoring'] {
-  const events = rowsOf(log)
-    .slice(0, moment)
-    .map(({ event }) => event);
-  const index = events.findLastIndex((event) => event?.type === 'scored');
+function readScoring(log: ChapterLog, cluster: ClusterState): ChapterFacts['scoring'] {
+  const { events } = cluster;
+  const index = events.findLastIndex((event) => event.type === 'scored');
   const scored = events[index];
   if (scored?.type !== 'scored') return undefined;
-  const cluster = clusterAt(log, index);
+  const { pods } = clusterAt(
+    log,
+    rowsOf(log).findIndex(({ event }) => event === scored),
+  );
   const binding = events
     .slice(index)
     .find(
       (event): event is EventOf<'stored'> =>
-        event?.type === 'stored' &&
-        event.by.part === 'scheduler' &&
-        event.object.metadata.name === scored.pod,
+        event.type === 'stored' && event.by.part === 'scheduler' && event.object.metadata.name === scored.pod,
     );
   const rank = ({ points }: NodeScore): number => points ?? -Number.MAX_VALUE;
   const best = scored.scores.toSorted((a, b) => rank(b) - rank(a)).slice(0, MAX_STACKS);
@@ -115,7 +125,7 @@ function readScoring(log: ChapterLog, moment: number): ChapterFacts['scoring'] {
       .filter((score) => best.includes(score))
       .map((score) => ({
         ...score,
-        traits: readTraits(cluster, score.node),
+        traits: readTraits({ ...cluster, pods }, score.node),
         isChosen: score.node === binding?.object.spec?.nodeName,
       })),
   };

@@ -2,27 +2,32 @@
 import type { ChapterEvent, ChapterRow } from '../../../../compact/chapters/chapter-log.ts';
 import type { ChapterFile } from '../../../../explain/chapters/chapters.ts';
 import { clusterAt, type EventOf, rowsOf } from '../../../../explain/chapters/cluster-at.ts';
+import { subjectOf } from '../../../../explain/chapters/pod-facts.ts';
 import { between, clamp, eased } from '../../clock/motion.ts';
 import { type Point, shifted, sideways } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
-import { DISK, GATES, LAPTOP, type Station } from '../layout.ts';
+import { DISK, GATES, LAPTOP } from '../layout.ts';
 import { wrapForScreen } from '../scenery/outside.tsx';
 import { emptyState, type ScoreStack, type WorldState } from '../state.ts';
 import { sendCopy } from '../traffic.ts';
 import { arcBetween, wayThrough } from '../way.ts';
 import { type ChapterFacts, readFacts, type ScoreFacts } from './facts.ts';
 import { buildNodeState, sandboxAt } from './runtimes.ts';
-import { type ChapterStage, rejectedAt } from './stage.ts';
+import { type ChapterStage, rejectedAt, stationOf } from './stage.ts';
 import { barsOf, drawWrite, REJECTED_BARS } from './writes.ts';
 
 export interface ChapterFrame {
   readonly state: WorldState;
+  /** The number of the row that's playing, or that has just ended. */
+  readonly moment: number;
+  /** The Pod that kubectl is sending, or that it's about to send at time 0. */
+  readonly outgoing: EventOf<'sent'> | undefined;
   /** How many of `GATES` have admitted the write. A binding, a status or a deletion skips the hooks. */
   readonly passedGates: number;
   /** The facts to label. They change when the playing row takes effect. */
   readonly facts: ChapterFacts;
   readonly hasEffect: boolean;
-  /** The command's latest row that has taken effect. */
+  /** The command's latest row that has taken effect, unless that's a hidden `curl`. */
   readonly lastRow: ChapterRow | undefined;
 }
 
@@ -37,73 +42,75 @@ export function buildChapterFrame(
   stage: ChapterStage,
   time: number,
   edited: readonly ChapterFile[],
+  hidesCurl = false,
 ): ChapterFrame {
   const { log } = stage;
   const rows = rowsOf(log);
   const moment = clamp(Math.ceil(time), 0, rows.length);
-  const share = clamp(time - moment + 1);
+  const share = moment ? clamp(time - moment + 1) : 0;
   const row = rows[moment - 1];
-  const event = row?.event;
+  const command = log.commands.find((each) => !row || each.rows.includes(row));
+  // A run can end with commands that have no rows, such as `kubectl get pods`.
+  const typed = time >= rows.length ? log.commands.at(-1) : command;
+  const isShown = (each: ChapterRow | undefined): boolean =>
+    each?.event?.type === 'curl' ? !hidesCurl && typed === command : each?.event !== undefined;
+  const event = isShown(row) ? row?.event : undefined;
+  const next = row ? event : rows.find((each) => each.event)?.event;
+  const outgoing = next?.type === 'sent' ? next : undefined;
   const [before, after] = [readFacts(log, Math.max(0, moment - 1)), readFacts(log, moment)];
-  const kubelet = notifiedKubelet(stage, event);
-  // A row takes effect before its end, which leaves time for the watch event, or for reading the result.
-  const effectAt = kubelet ? 0.6 : event?.type === 'runtime' ? 0.3 : event?.type === 'scored' ? 0.5 : 0.85;
+  // A row takes effect before its end, which leaves time for reading the result.
+  const effectAt = event?.type === 'runtime' || event?.type === 'scored' ? 0.3 : 0.75;
   const hasEffect = share >= effectAt;
   const facts = hasEffect ? after : before;
-  const command = log.commands.find((each) => row && each.rows.includes(row));
-  const lastRow = command?.rows
-    .slice(0, command.rows.indexOf(row as ChapterRow) + Number(hasEffect))
-    .findLast((each) => each.event);
+  const lastRow =
+    row && command?.rows.slice(0, command.rows.indexOf(row) + Number(hasEffect)).findLast(isShown);
 
   const state = emptyState();
-  state.screen = wrapForScreen(command?.line ?? '');
+  state.screen = wrapForScreen(typed?.line ?? '');
   if (edited.includes('scheduler.ts')) state.readers.add('scheduler');
   state.scores = buildStacks(
-    facts.scoring?.scores ?? [],
+    facts.scoring?.scores ?? facts.nodes.map(() => ({ points: 0 })),
     state.readers.has('scheduler') ? 'reader' : 'scheduler',
     event?.type === 'scored' && hasEffect ? between(share, effectAt, 0.95) : 1,
   );
+  for (const { id } of facts.stopped.flatMap((part) => stationOf(stage, part) ?? [])) state.stopped.add(id);
   for (const [index, node] of (event?.type === 'runtime' ? after : facts).nodes.entries())
     state.nodes[node.name] = buildNodeState(before.nodes[index] ?? node, node, share);
   drawDocuments(state, facts, event);
 
-  if (event?.type === 'curl') drawCurl(state, stage, event, between(share, 0, effectAt));
+  const travel = between(share, 0, effectAt);
+  if (outgoing) drawWrite(state, stage, { event: outgoing, earlier: [], isNew: true, share: travel });
+  else if (event?.type === 'curl') drawCurl(state, stage, event, travel);
   else if (event?.type === 'runtime') drawRuntimeCall(state, stage, event, share);
-  else if (event && event.type !== 'sent' && event.type !== 'watched' && !('part' in event)) {
-    const name = 'pod' in event ? event.pod : event.object.metadata.name;
-    const stored = before.pods.find(({ metadata }) => metadata.name === name);
-    const pod = 'object' in event ? event.object : stored;
-    const travel = between(share, 0, effectAt);
-    if (event.type !== 'scored') {
-      const isNew = !stored && (pod?.kind ?? 'Pod') === 'Pod';
-      drawWrite(state, stage, { event, earlier: clusterAt(log, moment - 1).events, isNew, share: travel });
-    }
-    const watcher = event.type === 'scored' ? stage.scheduler : kubelet;
-    if (watcher && pod)
-      sendCopy(state, watcher, {
-        key: 'copy',
-        cargo: { shape: 'copy', bars: event.type === 'deleted' ? REJECTED_BARS : barsOf(pod) },
-        share: kubelet ? between(share, effectAt, 1) : travel,
-        isLit: true,
-        pile: 0,
-      });
+  else if (event?.type === 'watched') drawCopy(state, stage, event, facts, travel);
+  else if (event?.type === 'scored') state.awake.scheduler = 1;
+  else if (event && !('part' in event)) {
+    const { pods, events } = clusterAt(log, moment - 1);
+    const isNew = !pods.has(subjectOf(event)) && ('pod' in event || event.object.kind === 'Pod');
+    drawWrite(state, stage, { event, earlier: events, isNew, share: travel });
   }
   const isPodWrite = event?.type === 'stored' ? event.object.kind === 'Pod' : event?.type !== 'deleted';
   const passedGates = isPodWrite && state.roads.kubectl ? GATES.filter((u) => u < state.checkedTo).length : 0;
-  return { state, passedGates, facts, hasEffect, lastRow };
+  return { state, moment, outgoing, passedGates, facts, hasEffect, lastRow };
 }
 
-/** Returns the kubelet that learns of another client's write through its watch. */
-function notifiedKubelet(
-  { hasKubelets, plots }: ChapterStage,
-  event: ChapterEvent | undefined,
-): Station | undefined {
-  if (!hasKubelets || !event || !('object' in event) || event.by.part === 'kubelet') return undefined;
-  return plots.get(event.object.spec?.nodeName ?? '')?.kubelet;
+/** Draws a watch event on its way down a pipe. It comes to rest on the watcher's roof. */
+function drawCopy(
+  state: WorldState,
+  stage: ChapterStage,
+  event: EventOf<'watched'>,
+  { pods }: ChapterFacts,
+  share: number,
+): void {
+  const watcher = stationOf(stage, event.to);
+  const pod = pods.find(({ metadata }) => metadata.name === event.pod);
+  const bars = pod && event.change !== 'DELETED' ? barsOf(pod) : REJECTED_BARS;
+  if (watcher)
+    sendCopy(state, watcher, { key: 'copy', cargo: { shape: 'copy', bars }, share, isLit: true, pile: 0 });
 }
 
 /** Builds stacks that shrink to fit. If there are negative scores, the lowest one is at ground level. */
-function buildStacks(scores: readonly ScoreFacts[], tone: Tone, grown: number): ScoreStack[] {
+function buildStacks(scores: readonly Pick<ScoreFacts, 'points'>[], tone: Tone, grown: number): ScoreStack[] {
   const values = scores.map(({ points = 0 }) => clamp(points, -1e300, 1e300));
   const ground = Math.min(0, ...values);
   const perBrick = Math.max(POINTS_PER_BRICK, (Math.max(...values) - ground) / MAX_BRICKS);

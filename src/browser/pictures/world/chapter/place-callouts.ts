@@ -3,12 +3,12 @@
  * they grow with the reader's Pods, so a callout that doesn't fit loses rows, or is left out.
  */
 import type { ChapterFile } from '../../../../explain/chapters/chapters.ts';
-import { clamp } from '../../clock/motion.ts';
+import { clamp, mix } from '../../clock/motion.ts';
 import type { Point, ScreenPoint } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 import { onScreen, type ScreenBox } from '../camera.ts';
 import { estimateEmWidth, overlap } from '../labels.ts';
-import type { ChapterView } from './stage.ts';
+import type { ChapterView } from './view.ts';
 
 export interface CalloutRow {
   readonly cells: readonly string[];
@@ -24,6 +24,8 @@ export interface Callout {
   /** Centered lines below the title. */
   readonly notes?: readonly string[];
   readonly rows?: readonly CalloutRow[];
+  /** Whether the table keeps all of its rows when space runs out. */
+  readonly hasFixedRows?: boolean;
   readonly tone: Tone;
   /** Whether it's filled with its tone. */
   readonly isLoud?: boolean;
@@ -33,14 +35,14 @@ export interface Callout {
   readonly at: Point;
   /** The preferred gap from `at`, in em. For example, `[0, -1]` is centered, and ends 1 em above `at`. */
   readonly gap: ScreenPoint;
-  /** Whether to show it even if `at` is outside the picture, or there's only room far from `at`. */
+  /** Whether to show it even if there's only room far from `at`. */
   readonly isEssential?: boolean;
 }
 
 export interface PlacedCallout extends Callout {
   readonly box: ScreenBox;
-  /** Where `at` appears, unless it's outside the picture. */
-  readonly anchor: ScreenPoint | undefined;
+  /** Where `at` appears. */
+  readonly anchor: ScreenPoint;
   /** The left edge of each column of `rows`, in px from the callout's left edge. */
   readonly columns: readonly number[];
 }
@@ -56,6 +58,8 @@ const MARGIN_PX = 4;
 /** What a layout loses by cutting a table to one line, or hiding an essential callout, as a distance in em. */
 const CUT_TABLE_COST = 10;
 const MISSING_COST = 100;
+/** How far a callout moves, in em, so that no line passes behind a callout. */
+const CROSSING_COST = 8;
 
 /** Places callouts, and shortens their tables if that keeps them much closer to the things that they label. */
 export function placeCallouts(
@@ -81,8 +85,10 @@ function placeInOrder(
   rowLimit: number,
 ): { placed: PlacedCallout[]; cost: number } {
   const { fontSize } = view;
-  const taken = [...obstacles];
+  const anchors = callouts.filter(({ isEssential, isHeading }) => isEssential && !isHeading);
+  const taken = [...obstacles, ...anchors.map(({ at }) => dotAt(onScreen(view.camera, at)))];
   const placed: PlacedCallout[] = [];
+  const leaders: ScreenBox[] = [];
   let cost = 0;
   const startOf = (anchor: number, gap: number, length: number, end: number): number =>
     clamp(anchor + gap * fontSize + ((Math.sign(gap) - 1) * length) / 2, 0, end - length);
@@ -90,28 +96,43 @@ function placeInOrder(
     const { rows = [], gap, isEssential } = callout;
     const [x, y] = onScreen(view.camera, callout.at);
     const isVisible = x > 0 && x < view.width && y > 0 && y < view.height;
-    if (!isVisible && !isEssential) continue;
-    const shown = { ...callout, rows: limitRows(rows, rowLimit) };
+    if (!isVisible) continue;
+    const shown = { ...callout, rows: callout.hasFixedRows ? rows : limitRows(rows, rowLimit) };
     const { size, columns } = measure(shown, fontSize);
     const [left, top] = [startOf(x, gap[0], size[0], view.width), startOf(y, gap[1], size[1], view.height)];
-    const box = findFreeBox(
-      [left, top],
-      size,
-      view,
-      taken,
-      isEssential ? Infinity : FARTHEST_MOVE * fontSize,
-    );
+    const leaderTo = (box: ScreenBox): ScreenBox[] => (callout.isHeading ? [] : traceLeader([x, y], box));
+    // A line that passes behind another callout would seem to start there.
+    const crosses = (box: ScreenBox): boolean =>
+      leaders.some((dot) => overlap(dot, box)) ||
+      leaderTo(box).some((dot) => placed.some((other) => overlap(dot, other.box)));
+    const farthest = isEssential ? Infinity : FARTHEST_MOVE * fontSize;
+    const box = findFreeBox([left, top], size, view, taken, farthest, crosses);
     if (!box) {
       if (isEssential) cost += MISSING_COST;
       continue;
     }
     cost += Math.max(0, Math.hypot(box.left - left, box.top - top) / fontSize - FARTHEST_MOVE);
     // The first rows matter most, so hiding them costs more.
-    if (rows.length > rowLimit) cost += CUT_TABLE_COST / rowLimit;
+    if (shown.rows !== rows) cost += CUT_TABLE_COST / rowLimit;
     taken.push(box);
-    placed.push({ ...shown, box, columns, anchor: isVisible ? [x, y] : undefined });
+    leaders.push(...leaderTo(box));
+    placed.push({ ...shown, box, columns, anchor: [x, y] });
   }
   return { placed, cost };
+}
+
+/** Returns where the line from `anchor` ends, just inside its callout's box. */
+export const leaderEndOf = ([x, y]: ScreenPoint, box: ScreenBox): ScreenPoint => [
+  clamp(x, box.left + 3, box.right - 3),
+  clamp(y, box.top + 3, box.bottom - 3),
+];
+
+const dotAt = ([x, y]: ScreenPoint): ScreenBox => ({ left: x, top: y, right: x, bottom: y });
+
+/** Returns a few points along a callout's line, as empty boxes. */
+function traceLeader(anchor: ScreenPoint, box: ScreenBox): ScreenBox[] {
+  const [x, y] = leaderEndOf(anchor, box);
+  return [0, 0.2, 0.4, 0.6, 0.8].map((share) => dotAt([mix(anchor[0], x, share), mix(anchor[1], y, share)]));
 }
 
 /** Shortens a table to `limit` lines. It prefers the current row, then problems, the newest and the oldest. */
@@ -157,6 +178,7 @@ function findFreeBox(
   view: ChapterView,
   taken: readonly ScreenBox[],
   farthest: number,
+  crosses: (box: ScreenBox) => boolean,
 ): ScreenBox | undefined {
   // On each axis, the nearest free spot is either at the wanted position, or next to another box.
   const within = (starts: number[], last: number): Set<number> =>
@@ -175,8 +197,9 @@ function findFreeBox(
     for (const top of tops) {
       const distance = Math.hypot(left - x, top - y);
       const box = { left, top, right: left + width, bottom: top + height };
-      if (distance < shortest && !taken.some((other) => overlap(box, other)))
-        [best, shortest] = [box, distance];
+      if (distance >= shortest || taken.some((other) => overlap(box, other))) continue;
+      const cost = distance + (crosses(box) ? CROSSING_COST * view.fontSize : 0);
+      if (cost < shortest) [best, shortest] = [box, cost];
     }
   return best;
 }

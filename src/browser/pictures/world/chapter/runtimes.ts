@@ -6,7 +6,7 @@ import type { Plot } from '../layout.ts';
 import type { NodeState, SmallPod } from '../state.ts';
 import type { NodeFacts, SandboxFacts } from './facts.ts';
 
-const MAX_IMAGES = 4;
+export const MAX_IMAGES = 4;
 const MIN_PLACES = 3;
 
 const LOOKS = {

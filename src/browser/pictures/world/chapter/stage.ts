@@ -1,9 +1,7 @@
-/** The parts of a chapter's picture that don't change during a run: what exists, where, and the camera. */
-import type { ChapterLog } from '../../../../compact/chapters/chapter-log.ts';
+/** The parts of a chapter's picture that don't change during a run: what exists, and where. */
+import type { ChapterLog, Sender } from '../../../../compact/chapters/chapter-log.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../../../explain/chapters/chapters.ts';
-
-import { type Point, RISE, sideways } from '../../shapes/projection.ts';
-import { type Camera, fitCamera } from '../camera.ts';
+import { type Point, sideways } from '../../shapes/projection.ts';
 import type { FloorArea } from '../floor-plan.ts';
 import { buildStation, buildWorldLayout, FLOOR, type Plot, type Station, type Writer } from '../layout.ts';
 
@@ -28,7 +26,8 @@ export const ADMISSION_GATES = { mutate: 2, validate: 4 } as const;
 /** The scheduler's platform and stacks are larger than in the story, so that each stack has room for labels. */
 export const PLATFORM: FloorArea = { at: [-10, -430, 0], width: 460, depth: 216 };
 export const STACK_SCALE = 1.4;
-export const stackAt = (index: number): Point => sideways([6, -417, FLOOR], index * 112);
+export const STACK_GAP = 120;
+export const stackAt = (index: number): Point => sideways([6, -417, FLOOR], index * STACK_GAP);
 
 /** Returns where a rejected Pod comes to rest, beside the API server. */
 export const rejectedAt = (index: number): Point => [270 - index * 44, 112, 0];
@@ -56,35 +55,8 @@ export function buildStage(log: ChapterLog): ChapterStage {
   };
 }
 
-export interface ChapterView {
-  readonly chapter: number;
-  readonly width: number;
-  readonly height: number;
-  /** Whether the picture only has room for the most important labels. */
-  readonly isSmall: boolean;
-  readonly fontSize: number;
-  readonly camera: Camera;
-}
-
-/** A part of the picture, in projected coordinates at zoom 1. */
-type Crop = readonly [left: number, top: number, right: number, bottom: number];
-
-const WHOLE: Crop = [-310, -460, 1120, 295];
-
-/** What each chapter shows. The crops include room for the labels. */
-const CROPS: readonly { wide: Crop; small: Crop }[] = [
-  { wide: WHOLE, small: [-290, -450, 1000, 290] },
-  { wide: [-90, -450, 900, 50], small: [-60, -440, 760, 60] },
-  { wide: [-310, -500, 700, -50], small: [-275, -490, 500, -60] },
-  { wide: [-60, -290, 1080, 295], small: [-20, -270, 950, 295] },
-  { wide: WHOLE, small: [-290, -440, 1010, 330] },
-];
-
-export function buildView(chapter: number, width: number, height: number): ChapterView {
-  const isSmall = width < 560 || height < 280;
-  const [left, top, right, bottom] = CROPS[chapter - 1]?.[isSmall ? 'small' : 'wide'] ?? WHOLE;
-  const shot = [sideways([0, 0, -top / RISE], left), sideways([0, 0, -bottom / RISE], right)];
-  const camera = fitCamera(shot, { left: 0, top: 0, right: width, bottom: height });
-  const fontSize = isSmall ? 13 : Math.round(Math.max(14, Math.min(width / 62, height / 34)));
-  return { chapter, width, height, isSmall, fontSize, camera };
-}
+/** Returns the scheduler's tower or a kubelet's. kubectl has none. */
+export const stationOf = (
+  { scheduler, plots }: ChapterStage,
+  { part, node = '' }: Sender,
+): Station | undefined => (part === 'scheduler' ? scheduler : plots.get(node)?.kubelet);

@@ -4,21 +4,23 @@ import type { ChapterRow } from '../../../../compact/chapters/chapter-log.ts';
 export function rowDurationMs({ event }: ChapterRow): number {
   switch (event?.type) {
     case undefined:
+      return 60;
     case 'sent':
-    case 'watched':
     case 'stopped':
     case 'started':
-      return 60;
+      return 500;
+    case 'watched':
+      return 1000;
     case 'status-dropped':
     case 'mutated':
+    case 'scored':
       return 700;
     case 'rejected':
-    case 'scored':
       return 1200;
     case 'stored':
-      return { kubectl: 800, scheduler: 1300, kubelet: 850 }[event.by.part];
+      return { kubectl: 800, scheduler: 1000, kubelet: 850 }[event.by.part];
     case 'deleted':
-      return 1600;
+      return 1000;
     case 'runtime':
       return 400;
     case 'curl':

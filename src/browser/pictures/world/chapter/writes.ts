@@ -2,14 +2,14 @@
 import type { ChapterEvent } from '../../../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../../../compact/objects.ts';
 import type { EventOf } from '../../../../explain/chapters/cluster-at.ts';
-import { between, clamp, ease, mix } from '../../clock/motion.ts';
+import { clamp, ease, mix } from '../../clock/motion.ts';
 import type { Tone } from '../../shapes/tone.ts';
-import { GATES, type Writer } from '../layout.ts';
+import { GATES } from '../layout.ts';
 import type { Cargo, WorldState } from '../state.ts';
 import { STOPPING_DISTANCE } from '../traffic.ts';
-import { ADMISSION_GATES, type ChapterStage } from './stage.ts';
+import { ADMISSION_GATES, type ChapterStage, stationOf } from './stage.ts';
 
-type WriteEvent = EventOf<'status-dropped' | 'mutated' | 'rejected' | 'stored' | 'deleted'>;
+type WriteEvent = EventOf<'sent' | 'status-dropped' | 'mutated' | 'rejected' | 'stored' | 'deleted'>;
 
 const MUTATE = GATES[ADMISSION_GATES.mutate];
 const SENT_BARS: readonly Tone[] = ['kubectl', 'kubectl', 'kubectl'];
@@ -25,22 +25,18 @@ export function barsOf({ spec, status }: KubeObject): Tone[] {
 
 /** Returns how far into the API server's hall a write has come after an event. */
 export function stopOf(event: ChapterEvent): number {
+  if (event.type === 'sent') return -30;
   if (event.type === 'status-dropped') return GATES[3];
   if (event.type === 'mutated') return MUTATE + 44;
   if (event.type !== 'rejected') return Infinity;
   return GATES[event.at === 'server' ? 3 : ADMISSION_GATES[event.at]] - STOPPING_DISTANCE;
 }
 
-function writerOf({ kubectl, scheduler, plots }: ChapterStage, event: WriteEvent): Writer {
-  if (!('by' in event)) return kubectl;
-  return (event.by.part === 'scheduler' ? scheduler : plots.get(event.by.node ?? '')?.kubelet) ?? kubectl;
-}
-
 interface WriteProgress {
   readonly event: WriteEvent;
   /** The events before `event`. */
   readonly earlier: readonly ChapterEvent[];
-  /** Whether the write creates a Pod, and so carries a whole document. */
+  /** Whether the write is about a Pod that isn't stored. */
   readonly isNew: boolean;
   readonly share: number;
 }
@@ -50,9 +46,10 @@ export function drawWrite(
   stage: ChapterStage,
   { event, earlier, isNew, share }: WriteProgress,
 ): void {
-  const { id, tone, road, write } = writerOf(stage, event);
+  const { id, tone, road, write } = ('by' in event && stationOf(stage, event.by)) || stage.kubectl;
   const passed = earlier.slice(
-    earlier.findLastIndex(({ type }) => type !== 'mutated' && type !== 'status-dropped') + 1,
+    earlier.findLastIndex(({ type }) => type !== 'sent' && type !== 'mutated' && type !== 'status-dropped') +
+      1,
   );
   const distanceAfter = (events: readonly ChapterEvent[]): number =>
     clamp(road.length + Math.max(...events.map(stopOf)), 0, write.length);
@@ -71,11 +68,13 @@ export function drawWrite(
   const isRejected = event.type === 'rejected' && share >= 1;
   if (isRejected && event.at !== 'server') state.rejectingGate = ADMISSION_GATES[event.at];
   const isMutated = state.checkedTo > MUTATE && [...passed, event].some(({ type }) => type === 'mutated');
-  const cargo: Cargo = isNew
-    ? {
-        shape: 'document',
-        bars: isRejected ? REJECTED_BARS : isMutated ? [...SENT_BARS, 'server'] : SENT_BARS,
-      }
-    : { shape: 'slip', tone: isRejected || event.type === 'deleted' ? 'bad' : tone };
-  state.movers.push({ key: 'write', at, cargo, size: 1.25 * between(distance, 0, 30) });
+  // A POST carries a whole document, even if its name is taken.
+  const cargo: Cargo =
+    isNew || (passed[0] ?? event).type === 'sent'
+      ? {
+          shape: 'document',
+          bars: isRejected ? REJECTED_BARS : isMutated ? [...SENT_BARS, 'server'] : SENT_BARS,
+        }
+      : { shape: 'slip', tone: isRejected || event.type === 'deleted' ? 'bad' : tone };
+  state.movers.push({ key: 'write', at, cargo, size: 1.25 });
 }

@@ -35,14 +35,17 @@ interface PlotProps {
   readonly states: readonly (NodeState | undefined)[];
   readonly awake: number;
   readonly hasKubelet?: boolean;
+  /** Whether the kubelet is stopped on a machine that's still up. */
+  readonly isKubeletStopped?: boolean;
 }
 
-export const NodePlot = memo<PlotProps>(({ plot, states, awake, hasKubelet = true }) => {
+export const NodePlot = memo<PlotProps>(({ plot, states, awake, hasKubelet = true, isKubeletStopped }) => {
   const { width, depth, nodes } = plot;
   const state = states[0] ?? CLOSED;
   const isGroup = nodes.length > 1;
   const open = isGroup ? 1 : ease(state.open);
   const isStopped = states.every((each) => each?.isDown);
+  const kubelet = { at: KUBELET, tone: 'kubelet', awake, isStopped: isStopped || isKubeletStopped } as const;
   return (
     <g
       data-tone={isStopped ? 'bad' : 'quiet'}
@@ -52,7 +55,7 @@ export const NodePlot = memo<PlotProps>(({ plot, states, awake, hasKubelet = tru
       <Shadow at={[0, 0, -FLOOR]} of={[width, depth, 10]} length={mix(24, 10, open)} />
       <Block material="base" at={[0, 0, -FLOOR]} size={[width, depth, FLOOR]} radius={8} />
       {open > 0 && !isGroup && <Inside state={state} wall={mix(CASE_HEIGHT, 30, open)} />}
-      {open > 0 && hasKubelet && <Watcher at={KUBELET} tone="kubelet" awake={awake} isStopped={isStopped} />}
+      {open > 0 && hasKubelet && <Watcher {...kubelet} />}
       {open > 0 && !isGroup && <Workload plot={plot} node={nodes[0] ?? ''} state={state} />}
       {isGroup &&
         farthestFirst(nodes, (node) => floorOf(plot, node)).map((node) => (
@@ -62,9 +65,7 @@ export const NodePlot = memo<PlotProps>(({ plot, states, awake, hasKubelet = tru
         <g transform={facing([0, 0, open * 70])}>
           <Case width={width} depth={depth} isOn={!isStopped} />
         </g>
-        {hasKubelet && (
-          <Watcher at={KUBELET} tone="kubelet" awake={awake} above={CASE_HEIGHT} isStopped={isStopped} />
-        )}
+        {hasKubelet && <Watcher {...kubelet} above={CASE_HEIGHT} />}
       </Fade>
       {state.isCordoned && !isGroup && <Cordon at={[-4, -4, -FLOOR]} width={width + 8} depth={depth + 8} />}
     </g>

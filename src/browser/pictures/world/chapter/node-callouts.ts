@@ -1,0 +1,118 @@
+/** Labels the nodes: from afar with a table each, and in a close-up thing by thing. */
+import { shifted, sideways } from '../../shapes/projection.ts';
+import { CONTAINERD, imageAt, inPlot, middleOf, placeOf } from '../floor-plan.ts';
+import { truncateLabel } from '../labels.ts';
+import { formatContainer, formatName } from './describe.ts';
+import type { Callout } from './place-callouts.ts';
+import { lookOf, MAX_IMAGES } from './runtimes.ts';
+import type { Shown } from './view.ts';
+
+export function labelNodes(shown: Shown): Callout[] {
+  const { crop, facts, plots, lastRow, isSmall } = shown;
+  if (crop !== 'whole') return [];
+  const event = lastRow?.event;
+  return facts.nodes.flatMap(({ name, traits, sandboxes }) => {
+    const plot = plots.get(name);
+    if (!plot) return [];
+    const isBusy = sandboxes.length > 0;
+    const current =
+      event?.type === 'runtime' && event.node === name
+        ? sandboxes.findLast(({ pod }) => pod === event.pod)
+        : undefined;
+    return {
+      title: name,
+      aside: isSmall ? '' : truncateLabel(traits.join(', '), 18),
+      rows: sandboxes.map((sandbox) => ({
+        cells: [
+          formatName(sandbox.pod, shown),
+          sandbox.isOrphan ? (isSmall ? 'left behind' : 'deleted, still here') : formatContainer(sandbox),
+        ],
+        tone: lookOf(sandbox).tone,
+        isCurrent: sandbox === current,
+      })),
+      tone: 'quiet',
+      at: inPlot(plot, [130, plot.depth - 4, 0]),
+      gap: [0.9, 0.7],
+      isEssential: isBusy,
+    };
+  });
+}
+
+/** Labels what's in the followed Pod's node. The thing that the runtime has just made stands out. */
+export function labelCloseUp(shown: Shown): Callout[] {
+  const { followed, facts, plots, state, lastRow, hasKubelets } = shown;
+  const name = followed.node ?? '';
+  const [plot, drawn, node] = [
+    plots.get(name),
+    state.nodes[name],
+    facts.nodes.find((each) => each.name === name),
+  ];
+  if (!plot || !drawn || !node) return [];
+  const event = lastRow?.event;
+  const call = event?.type === 'runtime' && event.node === name && !event.refusal ? event : undefined;
+  const own = node.sandboxes.findLast(({ pod }) => pod === followed.pod);
+  const callouts = node.sandboxes.flatMap((sandbox, index): Callout[] => {
+    const place = placeOf(plot, name, drawn, index);
+    const middle = inPlot(plot, middleOf(place));
+    const [pod, { tone }] = [formatName(sandbox.pod, shown), lookOf(sandbox)];
+    const action = call?.pod === sandbox.pod ? call.action : undefined;
+    const tray = {
+      tone,
+      at: shifted(middle, 0, place.width * 0.43, 4),
+      gap: [1.6, 1.4],
+      isEssential: sandbox === own,
+    } as const;
+    if (sandbox.isOrphan) return [{ ...tray, title: pod, notes: ['deleted, still here'], isLoud: true }];
+    if (sandbox !== own) return [{ ...tray, title: pod }];
+    const labels: Callout[] = [
+      {
+        ...tray,
+        title: `${pod}’s sandbox`,
+        notes: [sandbox.address],
+        tone: 'runtime',
+        isLoud: action === 'sandbox',
+      },
+    ];
+    // The first Pod has free space to its left, and the others to their right.
+    const side = index ? 1 : -1;
+    if (sandbox.container)
+      labels.push({
+        title: `${pod}’s container`,
+        notes: [formatContainer(sandbox)],
+        tone,
+        isLoud: action !== undefined && action !== 'pull',
+        at: sideways(shifted(middle, 0, 0, place.width * 0.33), side * place.width * 0.28),
+        gap: [side * 3, 0],
+        isEssential: true,
+      });
+    return labels;
+  });
+  for (const [index, image] of node.images.slice(0, MAX_IMAGES).entries()) {
+    const isNew = call?.action === 'pull' && index === node.images.length - 1;
+    callouts.push({
+      title: 'image',
+      notes: [truncateLabel(image, 14)],
+      tone: 'runtime',
+      isLoud: isNew,
+      at: inPlot(plot, shifted(imageAt(index), 4, 0, index ? 18 : 32)),
+      gap: index ? [5, -1] : [1.5, -1.8],
+      isEssential: isNew,
+    });
+  }
+  const tower = shifted(plot.kubelet.at, 0, 14, 66);
+  callouts.push({
+    title: hasKubelets ? `${name}’s kubelet` : name,
+    tone: 'kubelet',
+    at: tower,
+    gap: [-1.4, 0],
+    isEssential: true,
+  });
+  if (node.sandboxes.length + node.images.length > 0)
+    callouts.push({
+      title: 'runtime',
+      tone: 'runtime',
+      at: inPlot(plot, shifted(CONTAINERD, 42, 6, 46)),
+      gap: [0, -1.6],
+    });
+  return callouts;
+}
