@@ -3,11 +3,9 @@
  * works without threads and without stdin.
  */
 import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
+import { KilledRuns } from './killed-runs.ts';
 import { type FromNode, lineToNode, messageFile, type ToNode } from './lines.ts';
 import { type NodeRunMessage, type NodeRunner, type ProcessExit, readMessages } from './node-path.ts';
-
-/** How long a process gets to end. A WebContainer may never report that for one in an endless loop. */
-const END_MS = 1_000;
 
 interface Spawned {
   readonly process: Promise<WebContainerProcess>;
@@ -19,10 +17,7 @@ interface Spawned {
 export function startPlainPath(container: WebContainer, onStuck?: () => void): NodeRunner {
   const listeners = new Map<number, (message: NodeRunMessage) => void>();
   const spawned = new Map<number, Spawned>();
-  /** Resolves when the processes that were killed are gone, and with them the ports that they listened on. */
-  let gone: Promise<unknown> = Promise.resolve();
-  /** Whether a killed process failed to end. It may still hold its ports, so later runs get virtual ones. */
-  let isStuck = false;
+  const killed = new KilledRuns();
 
   const write = (message: ToNode, number: number): Promise<void> =>
     container.fs.writeFile(messageFile(message.run, number), lineToNode(message));
@@ -33,23 +28,23 @@ export function startPlainPath(container: WebContainer, onStuck?: () => void): N
 
   const start = (message: Extract<ToNode, { type: 'run' }>): void => {
     const { run } = message;
-    const process = gone
-      .then(() => write({ ...message, isBeside: message.isBeside || isStuck }, 1))
+    const process = killed
+      .waitForPorts()
+      .then((areFree) => write({ ...message, isBeside: message.isBeside || !areFree }, 1))
       .then(() => container.spawn('node', ['engine/one-program.js', String(run)]));
     const receive = (received: FromNode): void => void ('run' in received && listeners.get(run)?.(received));
     const exit = readMessages(process, receive).then((ended) => exited(run, ended));
     spawned.set(run, { process, exit, messages: 1 });
   };
 
-  const end = async (run: number): Promise<void> => {
+  const end = (run: number): void => {
     const running = spawned.get(run);
-    (await running?.process.catch(() => undefined))?.kill();
-    await Promise.race([running?.exit, new Promise((resolve) => setTimeout(resolve, END_MS))]);
-    if (spawned.has(run)) {
-      isStuck = true;
-      onStuck?.();
-    }
-    exited(run, { exitCode: 1, printed: '' });
+    if (!running) return;
+    void running.process.catch(() => undefined).then((process) => process?.kill());
+    void killed.track(running.exit, () => {
+      if (spawned.has(run)) onStuck?.();
+      exited(run, { exitCode: 1, printed: '' });
+    });
   };
 
   return {
@@ -59,12 +54,12 @@ export function startPlainPath(container: WebContainer, onStuck?: () => void): N
     send(message) {
       const running = spawned.get(message.run);
       if (message.type === 'run') start(message);
-      else if (message.type === 'kill') gone = Promise.all([gone, end(message.run)]);
+      else if (message.type === 'kill') end(message.run);
       // Ignore a failed write, since the run's folder is deleted when the run ends.
       else if (running) write(message, ++running.messages).catch(() => {});
     },
     kill() {
-      for (const run of spawned.keys()) void end(run);
+      for (const run of spawned.keys()) end(run);
     },
     exit: new Promise(() => {}),
   };
