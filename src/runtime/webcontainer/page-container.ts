@@ -37,7 +37,9 @@ export type ContainerState =
 interface Boot {
   readonly container: Promise<WebContainer>;
   /** Like `container`, but rejects if the boot times out. */
-  readonly inTime: Promise<WebContainer>;
+  inTime: Promise<WebContainer>;
+  /** Starts the time limits of a late boot over. */
+  resume(): void;
 }
 
 const BOOT_TIMEOUT_MS = 60_000;
@@ -68,6 +70,13 @@ export const isContainerRunning = (): boolean => state.kind === 'running';
 export function restartContainer(options: ContainerOptions = {}): Promise<WebContainer> {
   tearDown();
   return pageContainer(options);
+}
+
+/** Lets the next call of `pageContainer` try again after a timeout or an internal error. */
+export function allowRetry(): void {
+  if (state.kind === 'broken') tearDown();
+  // StackBlitz's client can't cancel a boot, and a second one would wait for the first.
+  else if (state.kind === 'late') current?.resume();
 }
 
 /** Tears down the container if `isUnused` returns true. If it's still booting, waits for that first. */
@@ -144,18 +153,28 @@ function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: Co
       throw error;
     },
   );
-  const late = Promise.race([
-    after(bootTimeoutMs).then(() => `The WebContainer didn’t start within ${bootTimeoutMs / 1000} s.`),
-    facts.silent.then(() => 'StackBlitz didn’t answer, so the WebContainer hasn’t started.'),
-  ]).then((what) => {
-    const words = `${what} ${facts.cause}`;
-    if (state.kind === 'starting') change({ kind: 'late', words });
-    throw new Error(words);
-  });
-  const inTime = Promise.race([container, late]);
-  for (const promise of [container, late, inTime]) promise.catch(() => {});
+  const limitTime = (): Promise<WebContainer> => {
+    const late = Promise.race([
+      after(bootTimeoutMs).then(() => `The WebContainer didn’t start within ${bootTimeoutMs / 1000} s.`),
+      facts.waitForSilence().then(() => 'StackBlitz didn’t answer, so the WebContainer hasn’t started.'),
+    ]).then((what) => {
+      const words = `${what} ${facts.cause}`;
+      if (state.kind === 'starting') change({ kind: 'late', words });
+      throw new Error(words);
+    });
+    const inTime = Promise.race([container, late]);
+    inTime.catch(() => {});
+    return inTime;
+  };
+  const resume = (): void => {
+    boot.inTime = limitTime();
+    change({ kind: 'starting', words: 'Starting a WebContainer.' });
+    // Reload a frame that was blocked. The client is still listening for its first message.
+    const frame = document.querySelector<HTMLIFrameElement>(`iframe[src^="${frameOrigin()}/"]`);
+    if (!isConnected) frame?.replaceWith(frame.cloneNode());
+  };
   void container.catch(() => {}).then(() => facts.stop());
-  const boot: Boot = { container, inTime };
+  const boot: Boot = { container, inTime: limitTime(), resume };
   return boot;
 }
 
@@ -185,10 +204,6 @@ class BootObserver {
   #browser: BootFacts['browser'] = 'other';
   #warning: string | undefined;
   #resolveSilent = (): void => {};
-  /** Resolves if StackBlitz's frame has loaded and doesn't answer. */
-  readonly silent = new Promise<void>((resolve) => {
-    this.#resolveSilent = resolve;
-  });
 
   constructor(hasKey: boolean, onStatus: (words: string) => void) {
     this.#hasKey = hasKey;
@@ -206,6 +221,13 @@ class BootObserver {
       SLOW_MS,
     );
     signal.addEventListener('abort', () => clearTimeout(slow));
+  }
+
+  /** Resolves if StackBlitz's frame has loaded and doesn't answer. */
+  waitForSilence(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#resolveSilent = resolve;
+    });
   }
 
   stop(): void {

@@ -28,7 +28,10 @@ interface Attempt {
   readonly held: RunMessage[];
 }
 
-/** Combines the two runtimes. Aborting `health` abandons the container, and ends every run in it. */
+/**
+ * Combines the two runtimes. Aborting `health` abandons the container, and ends every run in it. The abort
+ * reason is a message for the reader.
+ */
 export function withFallback(
   container: CellRuntime,
   sandbox: CellRuntime,
@@ -49,7 +52,10 @@ export function withFallback(
 
     // Abandon the container if it stops answering the terminal. The store then replays the run in the
     // sandbox.
-    const terminal = watchTerminal(silentMs, () => answering === first && health.abort());
+    const terminal = watchTerminal(
+      silentMs,
+      () => answering === first && health.abort('The WebContainer stopped answering.'),
+    );
     const watch = (message?: RunMessage): void => {
       terminal.handleActivity(message);
       clearTimeout(silence);
@@ -86,7 +92,8 @@ export function withFallback(
       const onlyWorksHere = exitCode === exitCodes.ok && !hasError(first, 'UsesNode');
       const hasFailed = hasEnded && !hasError(first, 'TimedOut');
       const isUnfit = onlyWorksHere && (hasFailed || ++slowRunsInARow >= SLOW_RUNS_MAX);
-      if (isUnfit || hasError(first, 'WebContainerError')) health.abort();
+      if (isUnfit || hasError(first, 'WebContainerError'))
+        health.abort(`The WebContainer ${hasFailed ? 'couldn’t run your program' : 'was too slow'}.`);
       answerWith(second);
     };
 

@@ -6,18 +6,14 @@ import type { CellRuntime } from '../../../runtime/protocol.ts';
 import { PACK_ATTRIBUTE, START_MARK } from '../../../runtime/site-marks.ts';
 import { hasPublisherOptedIn, offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { hasFailedLately } from './container-failure.ts';
 
 export type RuntimeChoice = CellRuntime['kind'] | 'automatic';
 
-/** The localStorage keys for the reader's choice, and for the time of the last WebContainer failure. */
+/** The localStorage key for the reader's choice. */
 export const RUNTIME_KEY = 'one-pod.runtime';
-export const FAILURE_KEY = 'one-pod.container-failed';
-const DAY_MS = 86_400_000;
 
 export const savedRuntime = (): string | undefined => browserStorage()?.getItem(RUNTIME_KEY) ?? undefined;
-
-export const hasFailedLately = (): boolean =>
-  Math.abs(Date.now() - Number(browserStorage()?.getItem(FAILURE_KEY))) < DAY_MS;
 
 export function chosenRuntime(): RuntimeChoice {
   const saved = savedRuntime();
@@ -37,10 +33,12 @@ const mayStartUnasked = (): boolean =>
   !matchMedia('(pointer: coarse)').matches &&
   !document.documentElement.hasAttribute(PACK_ATTRIBUTE);
 
-/** Whether a WebContainer is likely to work here. Only Chromium has `userAgentData`. */
-export const shouldTryWebContainer = (): boolean =>
+/** Whether this site starts WebContainers by itself in this browser. Only Chromium has `userAgentData`. */
+export const usesWebContainers = (): boolean =>
+  offersWebContainer &&
   globalThis.crossOriginIsolated &&
   'userAgentData' in navigator &&
   (hasPublisherOptedIn || document.cookie.includes(START_MARK)) &&
-  mayStartUnasked() &&
-  !hasFailedLately();
+  mayStartUnasked();
+
+export const shouldTryWebContainer = (): boolean => usesWebContainers() && !hasFailedLately();

@@ -18,12 +18,14 @@ export class Runtimes {
    * Run uses.
    */
   readonly automatic = signal<'untried' | 'unavailable' | 'trying' | 'failed' | CellRuntime>('untried');
+  /** Why the last WebContainer failed, as a message for the reader. */
+  readonly failure = signal<string | undefined>(undefined);
   /** The WebContainer, once a program has asked for it. */
   node: WebContainerRuntime | undefined;
   /** Whether pressing Run has requested the WebContainer as the runtime for all programs. */
   isNodeWanted = false;
-  /** Whether the WebContainer has booted as the runtime for all programs. */
-  isNodeReady = false;
+  /** How far the WebContainer has booted as the runtime for all programs. */
+  readonly chosenBoot = signal<'off' | 'starting' | 'ready'>('off');
   /** Aborting this closes the WebContainer's open shell, whose servers would block the next run's ports. */
   shell: AbortController | undefined;
   #choice = new AbortController();

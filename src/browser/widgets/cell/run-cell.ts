@@ -8,7 +8,7 @@ import { idle } from '../../base/dom/first-interaction.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 import { loadScanner, scanner } from './load-scanner.ts';
-import { bootInBackground, isLessonCard, needsConsent, runtimeChoiceFor } from './node/card-runtime.ts';
+import { bootInBackground, needsConsent, readyContainerFor, runtimeChoiceFor } from './node/card-runtime.ts';
 import type { RunOptions } from './runs.ts';
 import { buildCardProgram, fileNameOf, isStepProgram, suggestedText, yamlExerciseOf } from './source.ts';
 
@@ -80,13 +80,13 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   runtimes.isNodeWanted ||= choice === 'webcontainer' && isPressed;
   const inSandbox = !isNode && !(choice === 'webcontainer' && runtimes.isNodeWanted);
   const mustAsk = needsConsent(cell);
-  const isAutomatic = inSandbox && choice === 'automatic' && isPressed && isLessonCard(cell) && !mustAsk;
+  const wantsContainer = inSandbox && choice !== 'sandbox' && (isPressed || options.prefersContainer);
+  const shouldBoot = wantsContainer && isPressed && runtimes.automatic.peek() === 'untried';
   const node = inSandbox ? undefined : await cell.load('Node.js', loadNodeRuntime);
-  const proven = isAutomatic && runtimes.automatic.peek();
   const place =
     node || isNode
       ? await node?.prepareNode(cell, signal, () => void cell.run(), isPressed, mustAsk)
-      : { container: typeof proven === 'object' ? proven : undefined };
+      : { container: wantsContainer ? readyContainerFor(cell) : undefined };
   if (!place) return undefined;
   // End the previous run to reuse its warmed-up worker. That's safe, because changing only settings always
   // yields a new cluster.
@@ -104,7 +104,7 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   );
   const run = await ended;
   if (run.runtime && isPressed) node?.offerShell(cell);
-  if (proven === 'untried') bootInBackground(cell);
+  if (shouldBoot) bootInBackground(cell);
   return run;
 }
 

@@ -42,6 +42,8 @@ export interface CardResultData {
 export interface RunOptions {
   /** What started the run. Defaults to the Run button. */
   readonly trigger?: Trigger;
+  /** Uses the WebContainer if it's ready, as Run does, but without approving code from a link. */
+  readonly prefersContainer?: boolean;
   /** The event of the book's run after which the reader's program takes over. */
   readonly from?: number;
   readonly timeoutMs?: number | undefined;

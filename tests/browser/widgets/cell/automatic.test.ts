@@ -12,10 +12,12 @@ async function openPageWithBootingContainer() {
   const [client, setItem] = [new FakeClient(), vi.fn()];
   await setUpFakePage(client);
   vi.doMock(PROOF, () => ({ verifyContainer: async () => {} }));
-  vi.stubGlobal('localStorage', { setItem });
+  vi.stubGlobal('localStorage', { setItem, removeItem() {} });
   vi.stubGlobal('console', { ...console, info() {} });
-  Object.assign(document, { cookie: '' });
-  const { tryContainer } = await import('../../../../src/browser/widgets/cell/node/automatic.ts');
+  Object.assign(document, { cookie: '', querySelector: () => null });
+  const { retryContainer, tryContainer } = await import(
+    '../../../../src/browser/widgets/cell/node/automatic.ts'
+  );
   const { claimContainer } = await import('../../../../src/browser/widgets/cell/node/container.ts');
   const { Runtimes } = await import('../../../../src/browser/state/run/runtimes.ts');
   const runtimes = new Runtimes(async () => '{ "engine": [] }', 'automatic');
@@ -25,7 +27,7 @@ async function openPageWithBootingContainer() {
     const isFailureSaved = setItem.mock.calls.length > 0;
     return { state: runtimes.automatic.value, isTornDown: client.booted[0]?.isTornDown, isFailureSaved };
   };
-  return { client, runtimes, outcome, tryContainer, claimContainer };
+  return { client, runtimes, outcome, retryContainer, tryContainer, claimContainer };
 }
 
 test.each([false, true])(
@@ -38,6 +40,26 @@ test.each([false, true])(
     expect(await outcome()).toEqual({ state: 'failed', isTornDown: !isClaimed, isFailureSaved: true });
   },
 );
+
+test('each failure has its reason, and trying again continues a late boot or replaces a broken container', async () => {
+  const { client, runtimes, outcome, retryContainer } = await openPageWithBootingContainer();
+  for (let tries = 0; tries < 2; tries++) {
+    await vi.advanceTimersByTimeAsync(59_000);
+    expect(runtimes.failure.value).toBeUndefined();
+    await vi.advanceTimersByTimeAsync(2_000);
+    expect(runtimes.failure.value).toContain('didn’t start within 60 s');
+    void retryContainer(runtimes);
+  }
+  await client.finishBoot();
+  expect(await outcome()).toMatchObject({ state: { kind: 'webcontainer' }, isTornDown: false });
+
+  client.booted[0]?.fail({ message: 'The kernel is gone' });
+  expect(runtimes.failure.value).toContain('The kernel is gone');
+  void retryContainer(runtimes);
+  await client.finishBoot();
+  expect(await outcome()).toMatchObject({ state: { kind: 'webcontainer' }, isTornDown: true });
+  expect(client.booted).toHaveLength(2);
+});
 
 test('a WebContainer stuck in the reader’s endless loop is replaced, without recording a runtime failure', async () => {
   const { client, runtimes, outcome, tryContainer } = await openPageWithBootingContainer();

@@ -3,12 +3,13 @@
  * same result as in the sandbox.
  */
 import { START_MARK } from '../../../../runtime/site-marks.ts';
-import { followContainer } from '../../../../runtime/webcontainer/page-container.ts';
+import { allowRetry, followContainer } from '../../../../runtime/webcontainer/page-container.ts';
 import { verifyContainer } from '../../../../runtime/webcontainer/proof.ts';
 import { withFallback } from '../../../../runtime/webcontainer/with-fallback.ts';
+import { chosenRuntime } from '../../../state/run/chosen-runtime.ts';
+import { forgetFailure, rememberFailure } from '../../../state/run/container-failure.ts';
 import type { Runtimes } from '../../../state/run/runtimes.ts';
-import { rememberFailure } from './choose-runtime.ts';
-import { containerOf, freeUnlessClaimed } from './container.ts';
+import { bootForAll, containerOf, freeUnlessClaimed } from './container.ts';
 
 /**
  * The abort reason for a container that was torn down to stop the reader's endless loop. This doesn't count
@@ -20,41 +21,63 @@ const READERS_LOOP = 'loop';
 export async function prepareContainer(runtimes: Runtimes): Promise<void> {
   if (runtimes.kind.peek() !== 'webcontainer') return tryContainer(runtimes);
   // If the boot fails, Run says why.
-  await containerOf(runtimes)
-    .boot(runtimes.choice)
-    .catch(() => {});
+  await bootForAll(runtimes, runtimes.choice).catch(() => {});
+}
+
+/** Forgets the last failure, so that the page may start a WebContainer again. */
+export function clearFailure(runtimes: Runtimes): void {
+  forgetFailure();
+  allowRetry();
+  runtimes.failure.value = undefined;
+  if (runtimes.automatic.peek() === 'failed') runtimes.automatic.value = 'untried';
+}
+
+export async function retryContainer(runtimes: Runtimes): Promise<void> {
+  clearFailure(runtimes);
+  // If the reader had chosen WebContainer, its failure switched the page to the sandbox.
+  if (runtimes.kind.peek() === 'sandbox') runtimes.choose(chosenRuntime());
+  await prepareContainer(runtimes);
 }
 
 /**
  * Boots and tests a WebContainer, once per page and again after an endless loop. Never rejects: the outcome
- * only appears in the "Runs in" menu.
+ * is in `runtimes.automatic` and `runtimes.failure`.
  */
 export async function tryContainer(runtimes: Runtimes): Promise<void> {
   const { automatic, sandbox } = runtimes;
   if (automatic.peek() !== 'untried' || runtimes.kind.peek() !== 'automatic') return;
   automatic.value = 'trying';
+  runtimes.failure.value = undefined;
   if (await hasStrayCookie()) {
     automatic.value = 'unavailable';
     return;
   }
   const health = new AbortController();
+  let isBoot = true;
   health.signal.addEventListener('abort', () => {
-    const hasFailed = health.signal.reason !== READERS_LOOP;
+    const { reason } = health.signal;
+    const hasFailed = reason !== READERS_LOOP;
     automatic.value = hasFailed ? 'failed' : 'untried';
-    if (hasFailed) rememberFailure();
+    if (hasFailed) {
+      runtimes.failure.value = reason;
+      rememberFailure({ reason, isBoot });
+    }
     freeUnlessClaimed(runtimes);
   });
-  followContainer(({ kind }) => kind === 'broken' && health.abort(), health.signal);
+  followContainer((state) => state.kind === 'broken' && health.abort(state.words), health.signal);
   try {
     const container = containerOf(runtimes);
     await container.boot(health.signal);
+    isBoot = false;
     await verifyContainer(container, sandbox);
     container.onStuck = () => health.abort(READERS_LOOP);
     if (!health.signal.aborted)
       automatic.value = withFallback(container, sandbox, health, document.runLimitMs);
   } catch (error) {
     console.info('Programs stay in a Web Worker.', error);
-    health.abort();
+    health.abort(
+      isBoot ? (error as Error).message : 'The WebContainer gave the wrong result for a test program.',
+    );
   }
 }
 

@@ -1,6 +1,7 @@
 /** Decides which cards may use a WebContainer, and when one starts in the background. */
 
 import { withFile } from '../../../../runtime/card-text.ts';
+import type { CellRuntime } from '../../../../runtime/protocol.ts';
 import { type RuntimeChoice, shouldTryWebContainer } from '../../../state/run/chosen-runtime.ts';
 import type { Cell } from '../cell.ts';
 
@@ -24,6 +25,14 @@ export const isLessonCard = ({ step, source }: Cell): boolean =>
 export function runtimeChoiceFor(cell: Cell): RuntimeChoice {
   const kind = cell.store.runtimes.kind.value;
   return kind === 'webcontainer' && needsConsent(cell) ? 'sandbox' : kind;
+}
+
+/** Returns the page's WebContainer, if this card's code may run there now, without waiting for a boot. */
+export function readyContainerFor(cell: Cell): CellRuntime | undefined {
+  const { kind, automatic, chosenBoot, node } = cell.store.runtimes;
+  if (kind.value === 'sandbox' || !isLessonCard(cell) || needsConsent(cell)) return undefined;
+  if (kind.value === 'webcontainer') return chosenBoot.value === 'ready' ? node : undefined;
+  return typeof automatic.value === 'object' ? automatic.value : undefined;
 }
 
 /** Starts the page's WebContainer in the background, if this card's next Run could use it. */

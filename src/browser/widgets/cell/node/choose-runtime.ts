@@ -1,32 +1,22 @@
 /** Changes where programs run: from a card's menu, or from a link that asks for a WebContainer. */
-import { FAILURE_KEY, RUNTIME_KEY, type RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
+import { RUNTIME_KEY, type RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
+import { forgetFailure } from '../../../state/run/container-failure.ts';
 import type { PageStore } from '../../../state/run/page-store.ts';
 
 /** Switches the page's runtime and saves the choice. A WebContainer only boots on the next edit or run. */
 export function chooseRuntime(store: PageStore, kind: RuntimeChoice): void {
   rememberRuntime(kind);
   store.end();
+  store.runtimes.failure.value = undefined;
   store.runtimes.choose(kind);
 }
 
 /** Saves the runtime choice for later page loads. Choosing WebContainer also clears any saved failure. */
 export function rememberRuntime(kind: RuntimeChoice): void {
   try {
-    if (kind === 'webcontainer') localStorage.removeItem(FAILURE_KEY);
+    if (kind === 'webcontainer') forgetFailure();
     localStorage.setItem(RUNTIME_KEY, kind);
   } catch {
     // Without storage, the choice only holds for this page.
-  }
-}
-
-/**
- * Records that a WebContainer failed, so that pages use the sandbox for a day. Failures while offline don't
- * count.
- */
-export function rememberFailure(): void {
-  try {
-    if (navigator.onLine) localStorage.setItem(FAILURE_KEY, String(Date.now()));
-  } catch {
-    // Without storage, the next page tries again.
   }
 }

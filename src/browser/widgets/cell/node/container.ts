@@ -1,5 +1,9 @@
 /** The page's WebContainer, as a runtime that all of its programs share. */
-import { freeContainer, restartContainer } from '../../../../runtime/webcontainer/page-container.ts';
+import {
+  freeContainer,
+  isContainerRunning,
+  restartContainer,
+} from '../../../../runtime/webcontainer/page-container.ts';
 import {
   createWebContainer,
   type WebContainerRuntime,
@@ -23,16 +27,26 @@ export function claimContainer(runtimes: Runtimes): WebContainerRuntime {
   return containerOf(runtimes);
 }
 
-export const freeUnlessClaimed = (runtimes: Runtimes): void => freeContainer(() => !claimed.has(runtimes));
+/** Frees the container once it has booted, unless the reader has claimed it or is trying again by then. */
+export const freeUnlessClaimed = (runtimes: Runtimes): void =>
+  freeContainer(() => !claimed.has(runtimes) && runtimes.automatic.peek() !== 'trying');
 
 /**
  * Boots the container as the runtime for all programs. Rejects with a message that can be shown to the
  * reader.
  */
 export async function bootForAll(runtimes: Runtimes, signal: AbortSignal): Promise<void> {
-  runtimes.isNodeReady = false;
-  await claimContainer(runtimes).boot(signal);
-  runtimes.isNodeReady = true;
+  const { chosenBoot, failure } = runtimes;
+  if (!isContainerRunning()) chosenBoot.value = 'starting';
+  failure.value = undefined;
+  try {
+    await claimContainer(runtimes).boot(signal);
+    chosenBoot.value = 'ready';
+  } catch (error) {
+    chosenBoot.value = 'off';
+    if (!signal.aborted) failure.value = (error as Error).message;
+    throw error;
+  }
 }
 
 /** Restarts the container. Never rejects, because failures are reported through the container's state. */

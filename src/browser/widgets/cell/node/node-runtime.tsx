@@ -18,10 +18,11 @@ import {
   rejectIfContainerLost,
 } from '../../../../runtime/webcontainer/page-container.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
+import { rememberFailure } from '../../../state/run/container-failure.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
 import { needsConsent } from './card-runtime.ts';
-import { chooseRuntime, rememberFailure } from './choose-runtime.ts';
+import { chooseRuntime } from './choose-runtime.ts';
 import { bootForAll, claimContainer, tryRestartContainer } from './container.ts';
 import { canSimulate, closeSandboxNotice, describeNodeImports, showSandboxNotice } from './sandbox-notice.ts';
 
@@ -69,7 +70,7 @@ async function waitForChosenContainer(cell: Cell, runSignal: AbortSignal): Promi
     cell.notices.show('runtime', { message: words, tone: 'plain', actions });
     cell.showStatusText('Waiting for Node.js…', 'running');
   };
-  if (!runtimes.isNodeReady) showProgress('Starting Node.js in a WebContainer.');
+  if (runtimes.chosenBoot.peek() !== 'ready') showProgress('Starting Node.js in a WebContainer.');
   followContainer((state) => state.kind === 'starting' && showProgress(state.words), waiting.signal);
   const failure = await bootForAll(runtimes, waiting.signal).catch((error: Error) => error.message);
   const hasFailed = failure && !waiting.signal.aborted;
@@ -84,7 +85,7 @@ async function waitForChosenContainer(cell: Cell, runSignal: AbortSignal): Promi
       : undefined,
   );
   if (hasFailed) {
-    rememberFailure();
+    rememberFailure({ reason: failure, isBoot: true });
     runtimes.choose('sandbox');
   }
   const hasChosenAgain = choice.aborted && !runSignal.aborted && runtimes.kind.peek() === 'webcontainer';

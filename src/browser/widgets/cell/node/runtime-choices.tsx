@@ -8,14 +8,11 @@ import { needsNode, outsideImports } from '../../../../runtime/needs-node.ts';
 import { simulatedModule } from '../../../../runtime/sandbox/node/module-names.ts';
 import { untriedNote } from '../../../../runtime/webcontainer/untried-note.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
-import {
-  hasFailedLately,
-  type RuntimeChoice,
-  shouldTryWebContainer,
-} from '../../../state/run/chosen-runtime.ts';
+import { type RuntimeChoice, shouldTryWebContainer } from '../../../state/run/chosen-runtime.ts';
 import { checkIsolation, type Isolation, isolateByWorker, stopIsolating } from '../../offline/isolation.ts';
 import type { Cell } from '../cell.ts';
-import { isLessonCard, needsConsent, runtimeChoiceFor } from './card-runtime.ts';
+import { clearFailure } from './automatic.ts';
+import { bootInBackground, isLessonCard, needsConsent, runtimeChoiceFor } from './card-runtime.ts';
 import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';
 
 export interface RuntimeChoicesProps {
@@ -46,7 +43,12 @@ export function RuntimeChoices({ cell, button, close }: RuntimeChoicesProps): VN
   const choose = (kind: RuntimeChoice): void => {
     leave();
     if (imported) return;
-    if (kind === current) return rememberRuntime(kind);
+    const hadFailed = cell.store.runtimes.failure.peek() !== undefined;
+    if (kind !== 'sandbox') clearFailure(cell.store.runtimes);
+    if (kind === current) {
+      if (hadFailed) bootInBackground(cell);
+      return rememberRuntime(kind);
+    }
     cell.runs.noteRuntime(undefined);
     if (kind === 'webcontainer') cell.draft.allowNetwork();
     chooseRuntime(cell.store, kind);
@@ -110,8 +112,9 @@ function describeNextRun(cell: Cell): string {
   if (kind === 'webcontainer') return '';
   if (needsNode(cell.program.files))
     return kind === 'sandbox' ? 'The Web Worker simulates what this program imports from Node.js.' : '';
-  if (automatic === 'failed' || (typeof automatic === 'string' && hasFailedLately()))
-    return 'A WebContainer didn’t work in this browser, so programs stay in a Web Worker for up to a day.';
+  const failure = cell.store.runtimes.failure.value;
+  if (failure)
+    return `A WebContainer didn’t work in this browser, so programs stay in a Web Worker for up to a day. ${failure} To try again, choose Automatic.`;
   if (kind === 'sandbox' || !isLessonCard(cell)) return '';
   if (automatic === 'trying') return 'A WebContainer is starting in the background.';
   if (typeof automatic === 'object')

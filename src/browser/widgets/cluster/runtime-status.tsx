@@ -1,0 +1,45 @@
+/** The line next to a chapter's log that says where its run happened, and how the WebContainer is doing. */
+import type { VNode } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { CellRuntime } from '../../../runtime/protocol.ts';
+import { usesWebContainers } from '../../state/run/chosen-runtime.ts';
+import type { Cell } from '../cell/cell.ts';
+import { needsConsent, readyContainerFor } from '../cell/node/card-runtime.ts';
+
+interface Props {
+  readonly cell: Cell;
+  /** Where the shown run happened. Undefined for a run from the build. */
+  readonly ranIn: CellRuntime['kind'] | undefined;
+}
+
+export function RuntimeStatus({ cell, ranIn }: Props): VNode | null {
+  const line = useRef<HTMLParagraphElement>(null);
+  const { runtimes } = cell.store;
+  const isAutomatic = usesWebContainers() && runtimes.automatic.value !== 'unavailable';
+  if (!isAutomatic && runtimes.kind.value !== 'webcontainer') return null;
+  const failure = needsConsent(cell) ? undefined : runtimes.failure.value;
+  const retry = async (): Promise<void> => {
+    // Move the focus away, because the button is about to disappear.
+    line.current?.focus({ preventScroll: true });
+    cell.notices.show('runtime', undefined);
+    const automatic = await cell.load('Node.js', () => import('../cell/node/automatic.ts'));
+    await automatic?.retryContainer(runtimes);
+  };
+  return (
+    <p ref={line} class="runtime-status" tabIndex={-1}>
+      {ranIn && `Ran in ${ranIn === 'sandbox' ? 'a Web Worker' : 'a WebContainer'}. `}
+      <span role="status">{failure ?? (ranIn !== 'webcontainer' && describeContainer(cell))}</span>{' '}
+      {failure && (
+        <button type="button" onClick={retry}>
+          Try again
+        </button>
+      )}
+    </p>
+  );
+}
+
+function describeContainer(cell: Cell): string {
+  const { automatic, chosenBoot } = cell.store.runtimes;
+  if (readyContainerFor(cell)) return 'A WebContainer is ready for your next command.';
+  return automatic.value === 'trying' || chosenBoot.value === 'starting' ? 'A WebContainer is starting…' : '';
+}
