@@ -13,15 +13,17 @@ export function withBufferedBody(response: Response, text: string): Response {
     bytes: async () => bytes(),
     arrayBuffer: async () => bytes().buffer,
   };
-  const overrides = {
+  return override(response, {
     ...readers,
     json: async () => JSON.parse(text || '{}'),
-    blob: async () => Object.assign(new Blob([text]), readers),
+    blob: async () => override(new Blob([text]), readers),
     clone: () => response,
     bodyUsed: false,
     get body() {
       return new ReadableStream({ start });
     },
-  };
-  return Object.defineProperties(response, Object.getOwnPropertyDescriptors(overrides));
+  });
 }
+
+const override = <T>(object: T, members: object): T =>
+  Object.defineProperties(object, Object.getOwnPropertyDescriptors(members));

@@ -39,7 +39,7 @@ const NO_TIMERS = {
   hint: 'Wait for a change instead, which a watch reports.',
 };
 const ABOUT_TIMERS = /waits in real time|\bclear(Timeout|Interval)\b/;
-export const NO_CLOCK =
+const NO_CLOCK =
   'This cluster has no clock. Count restarts, or the calls of your function, instead. Step 22 has real delays between restarts.';
 const NO_NETWORK =
   'Our containers only pretend, so there is nothing to probe. Steps 22 and 23 have probes. To reach the API server, use api.send.';

@@ -21,8 +21,15 @@ export function noteOn<Cluster>(
   return typed.note;
 }
 
-export const joinNotes = (first: Note | undefined, second: Note | undefined): Note | undefined =>
-  first && second ? { ...first, ...second, words: `${first.words} ${second.words}` } : (first ?? second);
+/** Joins two notes, without repeating a sentence. */
+export function joinNotes(first: Note | undefined, second: Note | undefined): Note | undefined {
+  if (!first || !second) return first ?? second;
+  const added = second.words
+    .replaceAll('. ', '.\n')
+    .split('\n')
+    .filter((sentence) => !first.words.includes(sentence));
+  return { ...first, ...second, words: [first.words, ...added].join(' ') };
+}
 
 /** A rule for a pattern in the command's line or its output. */
 export const ifMatches =

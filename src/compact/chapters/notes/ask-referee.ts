@@ -13,9 +13,10 @@ export async function askReferee(log: ChapterLog, typed: Typed[]): Promise<void>
   const { judgeWrites } = await import('./referee.ts');
   let text = '';
   for (const [at, command] of log.commands.entries()) {
-    const words = await judgeWrites(unusual[at] ?? []);
+    const { words, isRefused } = await judgeWrites(unusual[at] ?? []);
     if (!words) continue;
-    command.note = joinNotes({ words }, command.note);
+    // A refusal replaces the rules' note, which assumes that Kubernetes would store the Pod.
+    command.note = joinNotes({ words }, isRefused ? typed[at]?.note : command.note);
     text += `\nAbout ${command.line}:\n${words}`;
   }
   host.output(log as never, text);

@@ -1,17 +1,19 @@
 /** What the compact cluster leaves out, and the step that has it. */
 import type { Journal } from '../journal.ts';
 
-export const NO_CPU = 'Our nodes only have `room`, a number of Pods. Step 13 has CPU and memory.';
+export const NO_CLOCK = 'This cluster has no clock. Step 22 has one.';
+export const NO_CPU = 'Our nodes only count Pods. Step 13 has CPU and memory.';
 export const NO_EVENTS = 'This cluster has no Events. Step 13 shows one.';
 export const NO_PROBES = 'This cluster has no probes or conditions. Steps 22 and 23 have them.';
 
-/** By a pattern for a field's path. */
+/** By a pattern for the name of a field or a function. */
 const TOPICS: [RegExp, string][] = [
-  [/cpu|memory|resources|allocatable|capacity/i, NO_CPU],
+  [/cpu|memory|resources|requests|limits|allocatable|capacity/i, NO_CPU],
   [/probe|ready|readiness|health|conditions/i, NO_PROBES],
-  [/Timestamp|Time$|Seconds$|At$|\b(age|uptime)$/, 'This cluster has no clock. Step 22 has one.'],
+  [/Timestamp|Time$|Seconds$|At$|\b(age|uptime|sleep|wait|delay)$/, NO_CLOCK],
+  [/events$|Event/, NO_EVENTS],
   [/containerStatuses|exitCode|restartPolicy/, 'Step 22 shows how a real kubelet handles exits.'],
-  [/securityContext/, 'A real node enforces `securityContext`, and may refuse to start the container.'],
+  [/securityContext/, 'A real node may refuse to start a container that breaks its `securityContext`.'],
   [/affinity|topologySpread/i, 'Steps 13 and 14 have the full scheduler.'],
   [/containers\[[1-9]|initContainers/, "Our nodes only run the first of a Pod's `containers`."],
   [/volume/, 'Step 16 has volumes.'],
@@ -22,11 +24,11 @@ const TOPICS: [RegExp, string][] = [
   ],
 ];
 
+export const adviceOn = (name: string): string | undefined => TOPICS.find(([topic]) => topic.test(name))?.[1];
+
 /** Adds advice about these fields to a sentence. */
 export const withAdvice = (sentence: string, paths: string[]): string =>
-  [sentence, ...new Set(paths.flatMap((path) => TOPICS.find(([topic]) => topic.test(path))?.[1] ?? []))].join(
-    ' ',
-  );
+  [sentence, ...new Set(paths.flatMap((path) => adviceOn(path) ?? []))].join(' ');
 
 export const formatFields = (paths: string[]): string =>
   paths

@@ -21,17 +21,22 @@ const TYPED_FIELDS: string[] = [
   | `spec.containers[0].${keyof Container}`
 )[];
 
-/** Returns the text of a note about one command's writes. It's empty if there's nothing to say. */
-export async function judgeWrites(writes: UnusualWrite[]): Promise<string> {
+/** Judges one command's writes. `words` is empty if there's nothing to say. */
+export async function judgeWrites(writes: UnusualWrite[]): Promise<{ words: string; isRefused?: true }> {
   const { clusterCreated, note } = host;
   // Hide the referee's clusters from the page, which would show them as the reader's.
   Object.assign(host, { clusterCreated() {}, note() {} });
   try {
     const sentences: string[] = [];
-    for (const write of writes) sentences.push(...describeAnswer(write, await repeatWrite(write)));
-    return [...new Set(sentences)].join(' ');
+    for (const write of writes) {
+      const response = await repeatWrite(write);
+      if (response.status >= 400) return { words: describeRefusal(response), isRefused: true };
+      sentences.push(...describeFields(write, response));
+    }
+    return { words: [...new Set(sentences)].join(' ') };
   } catch {
-    return UNCHECKED;
+    // A part of the engine couldn't be downloaded.
+    return { words: UNCHECKED };
   } finally {
     Object.assign(host, { clusterCreated, note });
   }
@@ -66,12 +71,13 @@ function portableMetadataOf(pod: KubeObject): object {
   return metadata;
 }
 
-function describeAnswer({ after, paths }: UnusualWrite, { status, headers, body }: ApiResponse): string[] {
-  if (status >= 400) {
-    // A 403 depends on the cluster's other objects, such as its ServiceAccounts.
-    const who = status === 403 ? 'A new Kubernetes cluster' : 'Kubernetes';
-    return [`${who} would refuse this: \`${shortenRefusal(Object(body).message)}\`.`];
-  }
+function describeRefusal({ status, body }: ApiResponse): string {
+  // A 403 depends on the cluster's other objects, such as its ServiceAccounts.
+  const who = status === 403 ? 'A new Kubernetes cluster' : 'Kubernetes';
+  return `${who} would refuse this: \`${shortenRefusal(Object(body).message)}\`.`;
+}
+
+function describeFields({ after, paths }: UnusualWrite, { headers, body }: ApiResponse): string[] {
   const unknown = [headers['warning'] ?? []]
     .flat()
     .flatMap((text) => /unknown field \\"(.*)\\"/.exec(text)?.[1] ?? []);
@@ -83,7 +89,8 @@ function describeAnswer({ after, paths }: UnusualWrite, { status, headers, body 
   return [
     ...unknown.map((path) => `A Pod has no field \`${path}\`, so Kubernetes wouldn't store it.`),
     dropped[0] && `Kubernetes wouldn't store ${formatFields(dropped)}.`,
-    ignored[0] && withAdvice(`The compact cluster doesn't act on ${formatFields(ignored)}.`, ignored),
+    ignored[0] &&
+      withAdvice(`Kubernetes uses ${formatFields(ignored)}, but the compact cluster doesn't.`, ignored),
     typed[0] && withAdvice(`Here, it's up to your files to act on ${formatFields(typed)}.`, typed),
   ].flatMap((sentence) => sentence || []);
 }

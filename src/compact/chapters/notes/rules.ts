@@ -1,18 +1,16 @@
 /** The chapters' notes, which say where Kubernetes would have done something else. */
 import { host } from '#engine';
 import { imageOf, isSame } from '../../cluster/objects.ts';
-import { NO_CLOCK } from '../../driver/bugs.ts';
 import { ifFails, ifSucceeds, type NoteRule } from '../../driver/notes.ts';
 import type { Typed } from '../../driver/terminal.ts';
 import type { ChapterEvent } from '../chapter-log.ts';
 import type { CompactCluster } from '../cluster.ts';
 import type { EventEntry } from '../journal.ts';
-import { NO_CPU, NO_EVENTS, NO_PROBES, withAdvice } from './left-out.ts';
+import { adviceOn, NO_CLOCK, NO_CPU, NO_EVENTS, NO_PROBES, withAdvice } from './left-out.ts';
 import { noteOnWrites } from './writes.ts';
 
 /** A command gets the first rule that applies. */
 export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
-  noteOnClock,
   ifFails(
     /^(\S+ +)?(logs|exec|attach|cp|port-forward|debug) /,
     'Our runtime only pretends, so it has no processes, logs or files to look at.',
@@ -21,7 +19,7 @@ export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
   ifFails(/^(\S+ +)?drain /, 'This API server has no evictions. Use `kubectl delete pod`.'),
   ifFails(/^(\S+ +)?wait .*condition/, NO_PROBES),
   ifFails(/^(\S+ +)?explain /, 'This API server publishes no schemas, which `explain` needs.'),
-  ifFails(/^sleep /, 'This cluster has no clock, so nothing changes between your commands. Step 22 has one.'),
+  ifFails(/^sleep /, NO_CLOCK),
   ifFails(/the path .* does not exist/, 'This prompt has no files. To send another Pod, change `run.ts`.'),
   ifFails(/\/events\b|resource type "ev(ents?)?"/, NO_EVENTS),
   ifFails(
@@ -32,8 +30,7 @@ export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
     /(activeDeadlineSeconds|schedulingGates).*may only change images/s,
     'Kubernetes allows a few more changes, such as setting a deadline or removing a scheduling gate.',
   ),
-  ({ entries }) =>
-    entries.some((entry) => entry.kind === 'refusal' && /\/events\b/.test(entry.message)) && NO_EVENTS,
+  noteOnError,
   noteOnRejection,
   noteOnContainers,
   noteOnWrites,
@@ -57,12 +54,24 @@ export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
     /^.*\bget .*(-o|--output)[ =]*(yaml|json)\b/,
     "Our objects are simplified. Kubernetes adds defaults, timestamps and conditions, and keeps a container's state and restarts in `containerStatuses`.",
   ),
+  noteOnClock,
 ];
 
 const eventsOf = <Type extends ChapterEvent['type']>({ entries }: Typed, type: Type) =>
   entries
     .map((entry) => (entry as EventEntry).event)
     .filter((event): event is ChapterEvent & { type: Type } => event?.type === type);
+
+/** Notes an error that comes from something that we leave out, such as `runtime.probe is not a function`. */
+function noteOnError({ entries }: Typed): string | undefined {
+  const missingName = /\w+(?= is not (a function|defined)|'\)$)|\/events\b/;
+  return entries
+    .map(
+      (entry) => (entry.kind === 'error' && entry.bug.message) || (entry.kind === 'refusal' && entry.message),
+    )
+    .map((message) => adviceOn(missingName.exec(message || '')?.[0] ?? ''))
+    .find(Boolean);
+}
 
 function noteOnClock(): string | undefined {
   if (host.dateReadAt === undefined) return undefined;

@@ -18,6 +18,9 @@ function noteOnWrite({ key, sender, before, after }: Write, cluster: CompactClus
   if (!before) return undefined;
   if (!cluster.runtimes.has(sender) && !isSame(before.status, pod.status))
     return "`/status` is the subresource that kubelets report to. Kubernetes lets an admin write there, too. That only changes the record, and doesn't start or stop anything.";
+  const phase = pod.status?.phase ?? '';
+  if (phase !== before.status?.phase && !/^(Pending|Running|Succeeded|Failed|Unknown|)$/.test(phase))
+    return `Kubernetes has no phase \`${phase}\`. To show that in \`kubectl get pods\`, report it as the \`reason\`.`;
   if (pod.spec.nodeName && before.metadata.labels?.['team'] !== pod.metadata.labels['team'])
     return 'The Pod stays on its node, as in Kubernetes. A scheduler only places Pods that have no node.';
   const container = cluster.runtimes

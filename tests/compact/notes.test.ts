@@ -1,0 +1,211 @@
+/** Tests that the compact cluster says so when it differs from Kubernetes. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { storeLogIn } from '../../src/compact/driver/check.ts';
+import { CHAPTER_FILES, type ChapterFile } from '../../src/explain/chapters/chapters.ts';
+import { runAtBuild } from '../../src/generator/programs/prerender.ts';
+import { buildChapterProgram, type ChapterChanges, runChapter } from './run-chapter.ts';
+
+const insert = (file: ChapterFile, anchor: string, code: string): ChapterChanges => ({
+  edits: { [file]: [[anchor, `${code}\n${anchor}`]] },
+});
+const inMutate = (code: string) =>
+  insert('admission.ts', '// This is', `const { metadata, spec } = pod, [first] = spec.containers; ${code};`);
+const inScore = (code: string) => insert('scheduler.ts', 'return points', code);
+const inReport = (code: string) => insert('report.ts', '// This only', code);
+const inStatus = (code: string) => insert('report.ts', 'restarts,\n', code);
+const patch = (changes: object): string => `k patch pod nginx -p '${JSON.stringify(changes)}'`;
+
+/** Returns the note of the reader's last command, or else of `kubectl run nginx`. */
+async function readNote(changes: ChapterChanges, chapter = 5): Promise<string | undefined> {
+  const { commands } = await runChapter(chapter, changes);
+  return commands.at(changes.commands ? -1 : 0)?.note?.words;
+}
+
+describe('the referee', () => {
+  test.each<[string, string | RegExp]>([
+    ['metadata.annotations = { checked: true }', /refuse.*unmarshal bool.*annotations/],
+    ["pod.status = 'Running'", /refuse.*Pod.status/],
+    ["spec.nodeSelector = 'ssd'", /^Kubernetes would refuse this: `[^`]+`\.$/],
+    ["spec.serviceAccountName = 'shop'", /^A new Kubernetes cluster would refuse.*"shop" not found/],
+    ["spec.nodename = 'node-3'", /^A Pod has no field `spec.nodename`, so Kubernetes wouldn't store it.$/],
+    ['first.resources = { cpu: 1 }', /no field `spec.containers\[0].resources.cpu`.*Step 13/],
+    ["metadata.deletionTimestamp = '2020-01-01T00:00:00Z'", "wouldn't store `metadata.deletionTimestamp`"],
+    ['spec.securityContext = { runAsNonRoot: true }', /^Kubernetes uses `spec.securityContext`.*may refuse/],
+    ['first.livenessProbe = { httpGet: { port: 80 } }', /^Kubernetes uses.*no probes.*22/],
+    ["spec.restartPolicy = 'Never'", 'up to your files'],
+  ])('answers %s with %s', async (code, expected) => {
+    expect(await readNote(inMutate(code))).toMatch(expected);
+  });
+
+  test('objects to a stored random Pod if, and only if, the engine refuses it or drops a field', async () => {
+    const fields = {
+      '': 'apiVersion status labels',
+      metadata: 'name generateName namespace labels annotations uid resourceVersion finalizers label',
+      spec: 'nodeName nodename nodeSelector tolerations restartPolicy hostname priority containers',
+      container: 'name image ports port env command resources',
+      status: 'phase reason podIP ready',
+    };
+    const place = fc.constantFrom(
+      ...Object.entries(fields).flatMap(([part, keys]) => keys.split(' ').map((key) => ({ part, key }))),
+    );
+    const text = fc.oneof(
+      fc.stringMatching(/^[abA1./_ -]{0,4}$/),
+      fc.constantFrom('a.b', 'A/b', 'a'.repeat(64)),
+    );
+    const scalar = fc.oneof(text, text, fc.constantFrom(null, true, 0, 80));
+    const record = fc.dictionary(text, scalar, { maxKeys: 1 });
+    const value = fc.oneof(scalar, scalar, record, fc.array(fc.oneof(scalar, record), { maxLength: 1 }));
+    const pods = fc.sample(fc.tuple(place, value), 380).map(([{ part, key }, changed], at) => {
+      const container = { name: 'web', image: 'nginx' };
+      const parts = { metadata: { name: `web-${at}` }, spec: { containers: [container] }, status: {} };
+      const pod = { apiVersion: 'v1', kind: 'Pod', ...parts };
+      Reflect.get({ '': pod, ...parts, container }, part)[key] = changed;
+      return JSON.stringify(pod);
+    });
+    const request = {
+      method: 'POST',
+      path: '/api/v1/namespaces/default/pods',
+      query: { fieldValidation: 'Strict' },
+    } as const;
+    const verdicts = new Set<boolean>();
+    while (pods.length > 0) {
+      // The compact cluster stores 20 Pods, and one is the book's.
+      const batch = pods.splice(0, 19);
+      const { commands } = await runChapter(1, {
+        edits: { 'run.ts': [["pods', pod)", `pods', [${batch}][name] ?? pod)`]] },
+        commands: batch.map((_, at) => `k run ${at} --image nginx`),
+      });
+      for (const [at, { failed, note }] of commands.slice(-batch.length).entries()) {
+        if (failed) continue;
+        const { status } = await new Cluster({ nodes: [] }).request({
+          ...request,
+          body: JSON.parse(batch[at] ?? ''),
+        });
+        const objects = /would refuse|has no field/.test(note?.words ?? '');
+        expect(objects, `${batch[at]}: ${note?.words}`).toBe(status >= 400);
+        verdicts.add(objects);
+      }
+    }
+    expect(verdicts.size).toBe(2);
+  });
+
+  /** Runs a chapter with a referee that throws as soon as it's loaded. */
+  function runWithoutReferee(chapter: number, changes: ChapterChanges) {
+    const { entry, files } = buildChapterProgram(chapter, changes);
+    const path = Object.keys(files).find((name) => name.endsWith('/referee.ts')) ?? '';
+    return runAtBuild(entry, {
+      program: { entry, files: { ...files, [path]: "throw new Error('loaded');" } },
+    });
+  }
+
+  test('doesn’t load for the book’s runs, the warm-ups, the tasks or the guesses', async () => {
+    const images = ['miner:latest', 'docker.io/library/miner', 'evil.example/nginx', 'nginx:1.29'];
+    const commands = [
+      ...images.map((image, at) => `k run web-${at} --image ${image} -l app.kubernetes.io/name=web`),
+      'k run nginx --image nginx',
+      'k label pod nginx team=data --overwrite',
+      'stop scheduler',
+      'start scheduler',
+      'crash nginx',
+    ];
+    for (const chapter of [1, 2, 3, 4, 5])
+      for (const warmUps of [[], CHAPTER_FILES]) await runWithoutReferee(chapter, { warmUps, commands });
+    await runWithoutReferee(3, { warmUps: CHAPTER_FILES, edits: { 'admission.ts': [["'web'", "'data'"]] } });
+    await runWithoutReferee(4, { edits: { 'sync.ts': [['fieldSelector=', 'unused=']] } });
+    await expect(runWithoutReferee(2, inMutate('spec.a = 1'))).rejects.toThrow('loaded');
+  });
+
+  test('answers in a second log with the same rows, and leaves no trace', async () => {
+    const program = buildChapterProgram(2, inMutate('spec.a = 1'));
+    const { outputs, trace } = await runAtBuild(program.entry, { program });
+    const [first, second] = outputs.map((output) => storeLogIn(output)?.commands[0]);
+    expect(first?.note).toBeUndefined();
+    expect(second).toEqual({ ...first, note: { words: expect.stringContaining('spec.a') } });
+    expect(trace).toEqual([]);
+  });
+});
+
+test.each<[string[], string | RegExp]>([
+  [['k run nginx-1.29 --image nginx:1.29'], /containers\[0].name.*must not contain dots/],
+  [[patch({ metadata: { lables: {} } })], 'no field `metadata.lables`'],
+  [
+    [[{ operator: 'Exists' }], null].map((tolerations) => patch({ spec: { tolerations } })),
+    'existing toleration',
+  ],
+  [['k get pods --sort-by=.metadata.creationTimestamp'], 'Our Pods have no `creationTimestamp`'],
+  [["k get nodes -o jsonpath='{..allocatable.cpu}'"], /Our Nodes have no `cpu`.*Step 13/],
+  [['k get events'], /no Events.*Step 13/],
+  [['k set image pod/nginx nginx=redis', 'crash nginx'], 'the restart used the old image, `nginx`'],
+  [['k label pod nginx a=b', 'crash nginx'], 'the old labels'],
+  [['k delete pod nginx', 'crash nginx'], 'restarted a deleted Pod'],
+])('the commands %j get the note %s', async (commands, expected) => {
+  expect(await readNote({ commands, warmUps: ['report.ts'] })).toMatch(expected);
+});
+
+test.each([
+  'crash nginx',
+  'k get pods --sort-by .metadata.name',
+  'k get pods -o custom-columns=A:.metadata.labels.a',
+])('%s gets no note', async (line) => {
+  expect(await readNote({ commands: [line], warmUps: CHAPTER_FILES })).toBeUndefined();
+});
+
+const sidecar = inMutate("spec.containers.push({ name: 'cache', image: 'redis' })");
+const quota = insert(
+  'admission.ts',
+  '// The Pod',
+  "if ((validate.calls = (validate.calls ?? 0) + 1) > 2) throw new Status('Forbidden', 'full');",
+);
+
+test.each<[string | RegExp, ChapterChanges]>([
+  [
+    'subresource',
+    insert('run.ts', 'return `', "await api.send('PUT', '/pods/nginx/status', { status: {} });"),
+  ],
+  ['for each edit', { ...quota, commands: ['k label pod nginx a=b'] }],
+  ['never for a deletion', { ...quota, commands: ['k delete pod redis', 'k run blog --image nginx'] }],
+  ['run for each edit', { ...sidecar, commands: ['k label pod nginx a=b'] }],
+  ['`cache`, was never started', { ...sidecar, commands: ['curl nginx:6379'] }],
+  ["api.list('/pods')", inScore('node.pods.length;')],
+  [/no `cpu`.*Step 13/, inScore('node.cpu;')],
+  [/a tie.*Step 14/, inScore('points = 0;')],
+  [
+    'FailedScheduling',
+    { ...insert('scheduler.ts', '// `room`', 'return false;'), commands: ['k describe pod nginx'] },
+  ],
+  ['no `exitCode`', inReport('container.exitCode;')],
+  ['no probes', inReport('runtime.probe(pod);')],
+  ['no Events', inReport("await api.list('/events');")],
+  ['no clock', inReport('Date.now();')],
+  ['no field `status.ready`', inStatus('ready: true,')],
+  ['no phase `CrashLoopBackOff`', inStatus("phase: 'CrashLoopBackOff',")],
+])('an edit gets the note %s', async (expected, changes) => {
+  expect(await readNote(changes)).toMatch(expected);
+});
+
+test('a timer’s error says that there is no clock', async () => {
+  const { bug } = await runChapter(5, inReport('setTimeout(() => {}, 1000);'));
+  expect(bug?.hint).toMatch(/no clock.*Step 22/);
+});
+
+test('kubelets that fight over a Pod are blamed on sync.ts', async () => {
+  const { bug } = await runChapter(5, { edits: { 'sync.ts': [['fieldSelector=', 'unused=']] } });
+  expect(bug).toMatchObject({ file: 'sync.ts', message: expect.stringContaining('podIP') });
+});
+
+test.each([
+  'answer.text()',
+  'answer.clone().json()',
+  '(await answer.blob()).text()',
+  'new TextDecoder().decode(await answer.arrayBuffer())',
+  'new TextDecoder().decode((await answer.body.getReader().read()).value)',
+])('the answer of api.send can be read with %s', async (code) => {
+  const changes = insert(
+    'run.ts',
+    'await api',
+    `const answer = await api.send('POST', '/pods', pod); return ${code};`,
+  );
+  expect((await runChapter(1, changes)).commands[0]?.printed).toContain('"phase":"Pending"');
+});
