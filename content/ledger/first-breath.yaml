@@ -7,11 +7,16 @@ claims:
   whole-story:
     - { claim: story/no-orders }
     - { claim: first-breath/whole-run }
+  starts:
+    - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.startContainer }
+    - { claim: pleg/round }
+  status:
+    - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.PrepareForCreate }
+    - { claim: story/reports }
+  disagree:
+    - { cell: cluster/report.ts, whatIf: Never report, holds: [ContainerCreating, 'Welcome to nginx!'] }
   real:
     - { claim: pleg/liveness }
     - { claim: pleg/back-off }
   only-stored:
     - { claim: story/only-stored }
-waived:
-  direction:
-    - Try it with our shortcut

@@ -4,7 +4,18 @@ claims:
   hooks:
     - { claim: small/admission }
   stored:
-    - { cell: cluster/admission.ts, holds: [adds team=web, stores redis, Forbidden, stores helper] }
+    - { cell: cluster/admission.ts, holds: [adds team=web, stores helper] }
+  default-team:
+    - { cell: cluster/admission.ts, holds: [adds team=web, stores redis] }
+  yes-or-no:
+    - { claim: gate/hooks }
+  turned-away:
+    - { cell: cluster/admission.ts, holds: [rejects miner, Forbidden] }
+    - { claim: gate/hooks }
+  edits:
+    - { cell: cluster/admission.ts, whatIf: Relabel nginx, holds: rejects nginx }
+  operations:
+    - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/rules/rules.go, function: Matcher.operation }
   real:
     - { claim: story/who }
     - { claim: story/adds }

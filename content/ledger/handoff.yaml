@@ -3,11 +3,21 @@ claims:
     - { claim: story/watches }
   three-moves:
     - { claim: story/filter-and-score }
-    - { claim: story/binding }
   misses-ssd:
     - { cell: cluster/scheduler.ts, holds: [nginx → node-1, redis → node-1] }
   bound:
     - { cell: cluster/scheduler.ts, holds: [Pending, node-1, no address] }
+  field:
+    - { claim: story/binding }
+  room:
+    - { cell: cluster/scheduler.ts, holds: [50, nginx → node-1] }
+  binds:
+    - { claim: story/binding }
+  catches-up:
+    - { cell: cluster/scheduler.ts, whatIf: Stop the scheduler, holds: [blog → node-1, shop → node-3] }
   real:
     - { claim: filter/requests }
     - { claim: score/who-scores }
+waived:
+  direction:
+    - To try it yourself

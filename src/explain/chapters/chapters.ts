@@ -13,19 +13,22 @@ export interface ClusterChapter {
   readonly file: ChapterFile;
   /** The book's commands. The reader's own follow them. */
   readonly commands: readonly string[];
+  /** How many of those commands the opening shows, without the chapter's file. */
+  readonly openingCommands: number;
 }
 
-const NGINX = 'kubectl run nginx --image nginx';
+export const NGINX = 'kubectl run nginx --image nginx';
 const REDIS = 'kubectl run redis --image redis --labels team=data';
-const GET = 'kubectl get pods';
-const CURL = 'curl nginx';
+export const GET = 'kubectl get pods';
+export const CURL = 'curl nginx';
 
 export const clusterChapters: readonly ClusterChapter[] = [
-  { number: 1, slug: '1-client', file: 'run.ts', commands: [NGINX, GET, CURL] },
+  { number: 1, slug: '1-client', file: 'run.ts', openingCommands: 1, commands: [NGINX, GET, CURL] },
   {
     number: 2,
     slug: '2-gate',
     file: 'admission.ts',
+    openingCommands: 4,
     commands: [
       NGINX,
       REDIS,
@@ -34,14 +37,27 @@ export const clusterChapters: readonly ClusterChapter[] = [
       CURL,
     ],
   },
-  { number: 3, slug: '3-handoff', file: 'scheduler.ts', commands: [NGINX, REDIS, GET, CURL] },
+  {
+    number: 3,
+    slug: '3-handoff',
+    file: 'scheduler.ts',
+    openingCommands: 3,
+    commands: [NGINX, REDIS, GET, CURL],
+  },
   {
     number: 4,
     slug: '4-node',
     file: 'sync.ts',
+    openingCommands: 2,
     commands: [NGINX, REDIS, 'kubectl run blog --image nginx', 'kubectl delete pod blog', GET, CURL],
   },
-  { number: 5, slug: '5-first-breath', file: 'report.ts', commands: [NGINX, REDIS, GET, CURL] },
+  {
+    number: 5,
+    slug: '5-first-breath',
+    file: 'report.ts',
+    openingCommands: 3,
+    commands: [NGINX, REDIS, GET, CURL],
+  },
 ];
 
 /** Returns the name of the draft's hidden file with the commands that the reader typed in a chapter. */

@@ -27,6 +27,29 @@ export const rowsOf = (log: ChapterLog): ChapterRow[] => log.commands.flatMap(({
 export const momentAfter = (log: ChapterLog, count: number): number =>
   log.commands.slice(0, count).flatMap(({ rows }) => rows).length;
 
+/** Returns the log of a run's first commands. */
+export const firstCommands = (log: ChapterLog, count: number): ChapterLog => ({
+  ...log,
+  commands: log.commands.slice(0, count),
+  folded: log.folded < count ? log.folded : 0,
+});
+
+/** Returns the log as it was at a moment. A command that has no rows, such as `get`, takes no time. */
+export function logUntil(log: ChapterLog, moment: number): ChapterLog {
+  let end = 0;
+  const commands = log.commands.flatMap((command, at) => {
+    const start = end;
+    end += command.rows.length;
+    if (end <= moment) return command;
+    if (start >= moment && at > 0) return [];
+    const rows = command.rows.slice(0, moment - start);
+    // kubectl prints its answer as soon as its write is stored.
+    const isAnswered = rows.some(({ revision }) => revision !== undefined);
+    return { ...command, rows, note: undefined, printed: isAnswered ? command.printed : '' };
+  });
+  return firstCommands({ ...log, commands }, commands.length);
+}
+
 /** Returns the cluster at a moment, by default at the end. */
 export function clusterAt(log: ChapterLog, moment?: number): ClusterState {
   const events = rowsOf(log)

@@ -1,7 +1,6 @@
 /** Each chapter's warm-up, as edits of its file. The anchors are short, so that they survive other edits. */
 import type { ChapterFile } from './chapters.ts';
-
-type Edit = readonly [text: string, replacement: string];
+import type { Edit } from './files.ts';
 
 const insertBefore = (anchor: string, lines: string): Edit => [anchor, lines + anchor];
 

@@ -1,6 +1,7 @@
 /** Builds the card of one of the five chapters, which share a program, and runs it for the page's HTML. */
 import { posix } from 'node:path';
 import { buildCardProgram, type CellSource } from '../../browser/widgets/cell/source.ts';
+import { withCommands } from '../../browser/widgets/cluster/commands-text.ts';
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import {
   CHAPTER_FILES,
@@ -9,6 +10,8 @@ import {
   clusterChapters,
   commandsFileOf,
 } from '../../explain/chapters/chapters.ts';
+import { applyEdits, filesIn, withFiles } from '../../explain/chapters/files.ts';
+import { cutToGuess, guesses } from '../../explain/chapters/guesses.ts';
 import {
   CHAPTERS_FOLDER,
   MAIN_ENTRY,
@@ -63,6 +66,15 @@ export async function prerenderChapter(
   const run = async (each: Program): Promise<ChapterLog> =>
     chapterLogIn((await prerender(each.entry, { program: each })).outputs);
   return { source, without: await run(withoutChapterFile(program, chapter)), log: await run(program) };
+}
+
+/** Runs a chapter's guess on the book's files. The commands before the guess are folded. */
+export async function prerenderGuess(chapter: ClusterChapter): Promise<ChapterLog> {
+  const [source, guess] = [readChapterCard(chapter), guesses[chapter.file]];
+  const code = applyEdits(filesIn(source.original, chapter.number)[chapter.file] ?? '', guess.edits);
+  const text = withFiles(source.original, { [chapter.file]: code });
+  const program = buildCardProgram(source, withCommands(text, guess.commands, commandsFileOf(chapter)));
+  return cutToGuess(chapterLogIn((await prerender(program.entry, { program })).outputs), guess);
 }
 
 export function chapterLogIn(outputs: readonly Output[]): ChapterLog {

@@ -80,7 +80,9 @@ export function openProjector(
     const picture = cell?.closest('.lesson')?.querySelector('one-pod-close-up');
     const log = cell?.closest('.lesson')?.querySelector('#log');
     whatIfs =
-      picture && !singleCard ? [...document.querySelectorAll<HTMLElement>('.what-if .ask button')] : [];
+      picture && !singleCard
+        ? [...document.querySelectorAll<HTMLElement>('.what-if .ask button:last-of-type')]
+        : [];
     const others = document.querySelectorAll(
       '.findings, .running-cluster, .cluster-download, one-pod-column, one-pod-terminal',
     );

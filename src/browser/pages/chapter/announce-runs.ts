@@ -4,22 +4,27 @@ import { announce } from '../../base/dom/announce.ts';
 import { TYPING_PAUSE_MS } from '../../widgets/cell/extensions.ts';
 import { describeRun } from './chapter-picture.tsx';
 import type { ShownRun } from './chapter-runs.ts';
+import type { TaskVerdict } from './chapter-tasks.ts';
 
 export function announceRuns(
   shown: ReadonlySignal<ShownRun>,
-  outcome: ReadonlySignal<string | undefined>,
+  verdict: ReadonlySignal<TaskVerdict | undefined>,
+  bookCommandCount: number,
 ): void {
-  let commandCount = shown.peek().log.commands.length;
+  let commandCount = bookCommandCount;
   let lastResult = describeRun(shown.peek());
   effect(() => {
-    const [run, task = ''] = [shown.value, outcome.value];
+    const [run, task = ''] = [shown.value, verdict.value?.text];
     const pause = setTimeout(() => {
-      if (run.isStarting) return;
-      const printed = run.log.commands.slice(commandCount).map((command) => command.printed);
+      // The text describes its own runs.
+      if (run.isStarting || (run.kind !== 'card' && run.kind !== 'guess')) return;
+      const printed = (run.kind === 'card' ? run.log.commands.slice(commandCount) : []).map(
+        (command) => command.printed,
+      );
       const result = `${describeRun(run)} ${task}`.trim();
       // The card's alert already reads an error.
       const news = [...printed, result === lastResult || run.error ? '' : result.replaceAll('`', '')];
-      commandCount = run.log.commands.length;
+      if (run.kind === 'card') commandCount = run.log.commands.length;
       lastResult = result;
       if (news.some(Boolean)) announce(news.join('\n'));
     }, TYPING_PAUSE_MS);

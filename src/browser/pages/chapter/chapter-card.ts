@@ -1,14 +1,18 @@
 /** Adapts a card to the draft that the five chapters share: its Reset, its warm-up, and the reader's commands. */
-import { computed, effect, type ReadonlySignal, untracked } from '@preact/signals';
+import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
+import { type ChapterFile, type ClusterChapter, commandsFileOf } from '../../../explain/chapters/chapters.ts';
 import {
-  CHAPTER_FILES,
-  type ChapterFile,
-  type ClusterChapter,
-  commandsFileOf,
-} from '../../../explain/chapters/chapters.ts';
+  applyEdits,
+  type ChapterFiles,
+  editedFiles,
+  filesIn,
+  nameInText,
+} from '../../../explain/chapters/files.ts';
 import { CRASH_COMMANDS } from '../../../explain/chapters/tasks.ts';
 import { warmUpEdits } from '../../../explain/chapters/warm-ups.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
+import { readMarker } from '../../state/saved-work/marker.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { announceChange } from '../../widgets/cell/announce-change.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
@@ -16,24 +20,24 @@ import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
 import type { CardAction } from '../../widgets/cell/notices.tsx';
 import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
 
-/** In a card's text, the first file has no name. */
-const nameInText = (file: ChapterFile): string | undefined => (file === CHAPTER_FILES[0] ? undefined : file);
-
 export class ChapterCard {
   readonly cell: Cell;
   readonly chapter: ClusterChapter;
-  /** The files of this chapter and the earlier ones that differ from the book's. */
-  readonly edited: ReadonlySignal<ChapterFile[]> = computed(() =>
-    CHAPTER_FILES.slice(0, this.chapter.number).filter(
-      (file) =>
-        fileIn(this.cell.text.value, nameInText(file)) !==
-        fileIn(this.cell.source.original, nameInText(file)),
-    ),
+  readonly bookFiles: ChapterFiles;
+  /** The reader's files of this chapter and the earlier ones. */
+  readonly files: ReadonlySignal<ChapterFiles> = computed(() =>
+    filesIn(this.cell.text.value, this.chapter.number),
   );
+  readonly edited: ReadonlySignal<ChapterFile[]> = computed(() =>
+    editedFiles(this.files.value, this.bookFiles),
+  );
+  /** Whether the reader has a saved draft that's still loading. */
+  readonly isOpening = signal(false);
 
   constructor(cell: Cell, chapter: ClusterChapter) {
     this.cell = cell;
     this.chapter = chapter;
+    this.bookFiles = filesIn(cell.source.original, chapter.number);
     cell.extensions.add({ ...QUICK_RERUNS, resetAction: () => this.#resetAction() });
     // The text also changes without an edit: when saved work opens, or another browser tab edits it.
     cell.text.subscribe((text) => {
@@ -43,6 +47,15 @@ export class ChapterCard {
       const isUnsaved = cell.draft.isTryingLink;
       untracked(() => this.#offerToKeepLink(isUnsaved));
     });
+  }
+
+  /** Opens the saved draft right away, if there is one. */
+  openSavedDraft(): void {
+    const { cell } = this;
+    if (!readMarker().texts.includes(cell.source.key)) return;
+    this.isOpening.value = true;
+    const opened = cell.loadSavedDraft().finally(() => (this.isOpening.value = false));
+    void whileOpening(opened.then(() => cell.runs.settled()));
   }
 
   /** Returns the commands that the reader has typed in this chapter. */
@@ -75,9 +88,9 @@ export class ChapterCard {
     const own = fileIn(cell.text.peek(), name) ?? '';
     const missing = warmUpEdits[chapter.file].filter(([, replacement]) => !own.includes(replacement));
     const fits = missing.every(([anchor]) => own.includes(anchor));
-    let code = fits ? own : (fileIn(cell.source.original, name) ?? '');
-    for (const [anchor, replacement] of fits ? missing : warmUpEdits[chapter.file])
-      code = code.replace(anchor, () => replacement);
+    const code = fits
+      ? applyEdits(own, missing)
+      : applyEdits(this.bookFiles[chapter.file] ?? '', warmUpEdits[chapter.file]);
     let text = withFile(cell.text.peek(), name, code);
     const typed = this.typedIn(text);
     if (chapter.file === 'report.ts' && !typed.some((line) => line === CRASH_COMMANDS[0]))

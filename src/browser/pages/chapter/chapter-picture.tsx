@@ -1,18 +1,21 @@
-/** A chapter's picture, in the frame of a step's close-up: the run's name, the world, and a caption. */
+/** A chapter's picture, in the frame of a step's close-up: the run's name, the world, a caption and a slider. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { ChapterFile, ClusterChapter } from '../../../explain/chapters/chapters.ts';
-import { momentAfter, rowsOf } from '../../../explain/chapters/cluster-at.ts';
+import { rowsOf } from '../../../explain/chapters/cluster-at.ts';
+import { describeMoment } from '../../../explain/chapters/describe-moment.ts';
 import { describeEditedRun, describeEnding } from '../../../explain/chapters/describe-run.ts';
+import { type CauseLines, quoteCause, shotOf } from '../../../explain/chapters/trip.ts';
 import { unbroken } from '../../base/dom/unbroken.tsx';
 import { useSize } from '../../base/dom/use-size.ts';
+import { PlayButton, StopBar } from '../../pictures/clock/clock-bar.tsx';
 import { ChapterWorld } from '../../pictures/world/chapter/chapter-world.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import type { ChapterPlayback } from './chapter-playback.ts';
 import type { ShownRun } from './chapter-runs.ts';
 
 /** The sizes of the pictures that the build draws. */
-const STILL_SIZES = { wide: { width: 688, height: 340 }, narrow: { width: 380, height: 340 } } as const;
+const STILL_SIZES = { wide: { width: 688, height: 420 }, narrow: { width: 380, height: 340 } } as const;
 
 interface Props {
   readonly chapter: ClusterChapter;
@@ -26,7 +29,7 @@ interface Props {
 }
 
 /** Returns the picture's caption, in which backticks mark code. */
-export function describeRun({ log, original, edited, error, isOld, isStarting }: ShownRun): string {
+export function describeRun({ log, original, edited, error, isOld, isStarting, summary }: ShownRun): string {
   if (isStarting) return 'Running your cluster…';
   if (error) {
     // The card has the message and its line.
@@ -34,48 +37,104 @@ export function describeRun({ log, original, edited, error, isOld, isStarting }:
     return `${cause} ${isOld ? 'This picture is from an earlier run.' : describeEnding(log)}`;
   }
   if (isOld) return 'This code hasn’t run yet.';
+  if (summary) return summary;
   return original ? describeEditedRun(log, original, edited) : describeEnding(log);
 }
 
+/** Returns the reader's lines that caused the event in the picture, unless the text has chosen that event. */
+export const causeInPicture = (
+  { log, files = {} }: ShownRun,
+  playback: ChapterPlayback,
+): CauseLines | undefined =>
+  playback.isLed.value ? undefined : quoteCause(rowsOf(log)[(playback.current.value ?? 0) - 1], files);
+
+/** Describes the event at a moment, or the whole run at its end. */
+const describeAt = (run: ShownRun, moment: number | undefined): string =>
+  moment === undefined || moment > rowsOf(run.log).length
+    ? describeRun(run)
+    : describeMoment(run.log, moment);
+
 export function ChapterPicture(props: Props): VNode {
   const { chapter, run, playback, children } = props;
-  const isAdded = run.log.fileCount === chapter.number;
   const moment = playback?.current.value;
-  const command =
-    moment !== undefined && run.log.commands.find((_, at) => momentAfter(run.log, at + 1) >= moment);
+  const cause = playback && !run.isOld && causeInPicture(run, playback);
+  const release = (): void => playback?.release();
   return (
     <>
       <div class="close-up-top">
-        <div class="close-up-name" data-run={isAdded ? undefined : 'what-if'}>
-          <p>
-            {isAdded ? 'With' : 'Without'} <code>{chapter.file}</code>
-          </p>
-          {children}
+        <div
+          class="close-up-name"
+          data-run={run.kind === 'opening' || run.kind === 'guess' ? 'what-if' : undefined}
+        >
+          {run.kind === 'guess' ? (
+            <p>What if</p>
+          ) : (
+            <p>
+              {run.kind === 'opening' ? 'Without' : 'With'} <code>{chapter.file}</code>
+            </p>
+          )}
+          {!cause && children}
         </div>
       </div>
       <div class="close-up-picture" data-old={run.isOld || undefined}>
         <Stage {...props} />
       </div>
-      <p class="close-up-caption" data-failed={run.error && ''}>
-        {command ? <code>$ {command.line}</code> : <Caption text={describeRun(run)} />}
-      </p>
+      <div class="close-up-caption" data-failed={run.error && moment === undefined ? '' : undefined}>
+        <p>
+          <Caption text={describeAt(run, moment)} />
+        </p>
+        {cause && <Cause {...cause} isMarked={run.kind !== 'passage'} />}
+        {run.note && (
+          <p class="whose">
+            <Caption text={run.note} />
+          </p>
+        )}
+      </div>
+      <div
+        class="close-up-clock"
+        onPointerDownCapture={release}
+        onKeyDownCapture={({ key }) => key === 'Tab' || release()}
+      >
+        {playback && (
+          <div class="clock">
+            <PlayButton clock={playback.clock} />
+            <StopBar clock={playback.clock} describe={(stop) => describeAt(run, stop).replaceAll('`', '')} />
+          </div>
+        )}
+      </div>
     </>
   );
 }
+
+const Cause = ({ file, lines, isMarked }: CauseLines & { readonly isMarked: boolean }): VNode => (
+  <p class="cause" translate={false} data-marked={isMarked || undefined}>
+    {lines[0] ? `${file}:${lines[0].number}` : file}{' '}
+    <code>{lines.map(({ text }) => text.trim()).join(' ')}</code>
+  </p>
+);
 
 /** Draws the code in a caption, and keeps a name such as node-2 on one line. */
 const Caption = ({ text }: { readonly text: string }): ComponentChildren =>
   text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : unbroken(part)));
 
 /** Only this component reads the clock, so nothing else renders on each frame. */
-function Stage({ chapter, run: { log, edited }, stillSize = 'wide', playback, onOpenFile }: Props): VNode {
+function Stage({ chapter, run, stillSize = 'wide', playback, onOpenFile }: Props): VNode {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage) ?? STILL_SIZES[stillSize];
-  const time = playback?.clock.time.value ?? rowsOf(log).length;
+  const { log, edited, kind } = run;
+  const rows = rowsOf(log);
+  const time = Math.min(playback?.clock.time.value ?? rows.length, rows.length);
+  const moment = playback?.current.value;
+  const row = moment === undefined ? undefined : rows[Math.max(0, moment - 1)];
+  const shot =
+    kind === 'trip' ? row && shotOf(row) : run.range && !playback?.isLed.value ? undefined : run.shot;
+  // The book's last command is a curl, but only chapter 5's card is about that.
+  const hidesCurl =
+    moment === undefined && chapter.file !== 'report.ts' && log.commands.length <= chapter.commands.length;
   return (
     <div ref={stage} class="chapter-stage">
       <ChapterWorld
-        {...{ log, edited, time, ...size, ...(onOpenFile && { onOpenFile }) }}
+        {...{ log, edited, time, shot, hidesCurl, ...size, ...(onOpenFile && { onOpenFile }) }}
         chapter={chapter.number}
       />
     </div>

@@ -1,4 +1,4 @@
-/** The result at the bottom of a chapter's card: an error, or what a finished task has shown. */
+/** The result at the bottom of a chapter's card: an error, or the verdict on a task. */
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useRepairAnnouncement } from '../../base/dom/announce.ts';
@@ -6,14 +6,15 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { cursorIn } from '../../widgets/cell/cursor.ts';
 import { ClusterError } from '../../widgets/cluster/cluster-error.tsx';
 import type { ShownLog } from '../../widgets/cluster/shown-log.ts';
+import type { TaskVerdict } from './chapter-tasks.ts';
 
 interface Props {
   readonly cell: Cell;
   readonly run: ShownLog;
-  readonly outcome: string | undefined;
+  readonly verdict: TaskVerdict | undefined;
 }
 
-export function ChapterResult({ cell, run: { error, isOld }, outcome }: Props): VNode {
+export function ChapterResult({ cell, run: { error, isOld }, verdict }: Props): VNode {
   useRepairAnnouncement(error !== undefined, !isOld);
   const actions = {
     goToLine: (line: number, column: number, file?: string) => void cell.editors.open(line, column, file),
@@ -22,9 +23,9 @@ export function ChapterResult({ cell, run: { error, isOld }, outcome }: Props): 
   return (
     <div class="chapter-result" ref={keepCursorAbove}>
       {error && <ClusterError error={error} isOld={isOld} actions={actions} />}
-      {outcome && (
-        <p class="outcome">
-          <TextWithCode of={outcome} />
+      {verdict && (
+        <p class={verdict.isDone ? 'outcome' : 'not-yet'}>
+          <TextWithCode of={verdict.text} />
         </p>
       )}
     </div>

@@ -1,92 +1,182 @@
 /**
- * Decides which run a chapter shows: with or without the chapter's file, and on the reader's files or the
- * book's. The card makes the reader's whole run. The others come from the build, or run in the background.
+ * Decides which run a chapter shows for the section that the reader is at. The card makes the run of all of
+ * the reader's files and commands. The others come from the build, or run in the background.
  */
-import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
-import { withoutChapterFile } from '../../../explain/chapters/program.ts';
-import { buildCardProgram } from '../../widgets/cell/source.ts';
-import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
+import { firstCommands, momentAfter } from '../../../explain/chapters/cluster-at.ts';
+import { type ChapterFiles, editedFiles } from '../../../explain/chapters/files.ts';
+import { type GuessResult, guesses, judgeGuess } from '../../../explain/chapters/guesses.ts';
+import type { Shot } from '../../../explain/chapters/shot.ts';
+import {
+  type ChapterStop,
+  chapterStops,
+  findStop,
+  type MomentRange,
+} from '../../../explain/chapters/stops.ts';
+import { runGuess, runWalk, type TextRun, type Workspace } from '../../../explain/chapters/text-runs.ts';
 import { followLog, type ShownLog } from '../../widgets/cluster/shown-log.ts';
+import { type BuiltLogs, computeInBackground, runFiles } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
-
-/** The build's runs of the book's files and commands. */
-export interface BuiltLogs {
-  readonly log: ChapterLog;
-  readonly without: ChapterLog;
-}
+import type { Section } from './follow-chapter.ts';
 
 export interface ShownRun extends ShownLog<ChapterLog> {
+  /** `card` is the run with the reader's commands. The others belong to a section of the text. */
+  readonly kind: Section['kind'];
+  /** The files that ran. The build leaves them out. */
+  readonly files?: ChapterFiles;
+  /** The files in this run that have the reader's edits. */
+  readonly edited: readonly ChapterFile[];
   /** The run of the same commands on the book's files, if this one is edited. */
   readonly original?: ChapterLog | undefined;
-  /** The files in this run that differ from the book's. */
-  readonly edited: readonly ChapterFile[];
+  /** Says which of the reader's files didn't run, and why. */
+  readonly note?: string | undefined;
+  /** Replaces the caption at the end of the run. */
+  readonly summary?: string | undefined;
+  /** The moments that the text is about. Without them, the picture shows the end of the run. */
+  readonly range?: MomentRange | undefined;
+  readonly shot?: Shot | undefined;
 }
 
+const BROKEN = 'Your files don’t run. The card shows the error.';
+
 export class ChapterRuns {
-  /** Whether the shown run has the chapter's own file. */
-  readonly isAdded = signal(false);
+  /** Whether the card and the guess show the reader's files, or the book's. */
   readonly showsEdited = signal(true);
+  /** Whether the guess's answer is uncovered. Until then, its section shows the card's run. */
+  readonly isGuessed = signal(false);
   /** The card's run, whichever one is shown. */
-  readonly own: ReadonlySignal<ShownLog<ChapterLog>>;
+  readonly own: ReadonlySignal<ShownRun>;
   readonly shown: ReadonlySignal<ShownRun>;
+  /** Undefined while the guess isn't shown, or is still running. */
+  readonly guessResult: ReadonlySignal<GuessResult | undefined>;
   /** Whether there's an edit, so that the reader can choose between their run and the book's. */
   readonly hasSides: ReadonlySignal<boolean>;
   readonly #card: ChapterCard;
   readonly #built: BuiltLogs;
+  readonly #empty: ChapterLog;
+  readonly #walk: ReadonlySignal<TextRun | undefined>;
+  readonly #book: ReadonlySignal<TextRun | undefined>;
 
-  constructor(card: ChapterCard, built: BuiltLogs) {
-    const { cell, chapter } = card;
+  constructor(card: ChapterCard, built: BuiltLogs, section: ReadonlySignal<Section>) {
+    const { cell, chapter, bookFiles } = card;
+    const { file } = chapter;
     this.#card = card;
     this.#built = built;
-    this.own = followLog(cell, built.log, (text) => [...chapter.commands, ...card.typedIn(text)]);
-    const edited = computed(() =>
-      card.edited.value.filter((file) => this.isAdded.value || file !== chapter.file),
+    this.#empty = firstCommands(built.log, 0);
+    const kind = computed(() => section.value.kind);
+    // Code from a link doesn't run until the reader presses Run.
+    const files = computed(() => (cell.origin.value.waitsForRun ? bookFiles : card.files.value));
+    this.hasSides = computed(() => editedFiles(files.value, bookFiles).length > 0);
+    const ownLog = followLog(cell, built.log, (text) => [...chapter.commands, ...card.typedIn(text)]);
+    // Only read the files when a log arrives, so that its line numbers refer to them.
+    this.own = computed(() => ({
+      ...ownLog.value,
+      kind: 'card',
+      files: card.files.peek(),
+      edited: card.edited.peek(),
+    }));
+
+    const opening = computeInBackground(
+      () => kind.value === 'opening' && withoutFile(files.value, file),
+      async (earlier) => {
+        const run = await this.#run(earlier);
+        const cut = (log: ChapterLog): ChapterLog => firstCommands(log, chapter.openingCommands);
+        return {
+          ...run,
+          log: run.log && cut(run.log),
+          original: run.edited.length > 0 ? cut(built.without) : undefined,
+        };
+      },
     );
-    this.hasSides = computed(() => edited.value.length > 0 && !cell.origin.value.waitsForRun);
-    const bookText = (): string => card.withTyped(cell.source.original, card.typedIn(cell.text.value));
-    const book = this.#follow('log', () => this.isAdded.value && this.hasSides.value && bookText());
-    const bookWithout = this.#follow('without', () => !this.isAdded.value && bookText());
-    const ownWithout = this.#follow(
-      'without',
-      () => !this.isAdded.value && this.hasSides.value && cell.text.value,
+    this.#walk = computeInBackground(
+      () =>
+        (opening.value !== undefined || section.value.stop !== undefined) && {
+          ...files.value,
+          [file]: bookFiles[file],
+        },
+      (own) => runWalk(this.#workspace(own)),
     );
+    this.#book = computeInBackground(
+      () => this.hasSides.value && kind.value !== 'opening' && card.typedIn(cell.text.value),
+      (commands) => this.#run(bookFiles, commands),
+    );
+    const isAtGuess = computed(() => kind.value === 'guess' && this.isGuessed.value);
+    const guess = computeInBackground(
+      () => isAtGuess.value && (this.showsEdited.value ? files.value : bookFiles),
+      (own) => runGuess(this.#workspace(own)),
+    );
+    this.guessResult = computed(() => {
+      const run = guess.value;
+      return run && (run.log ? judgeGuess(run.log, guesses[file]) : { agrees: false, summary: BROKEN });
+    });
+    const trip = computed(() => firstCommands(this.own.value.log, 1));
 
     this.shown = computed(() => {
-      const original = (this.isAdded.value ? book : bookWithout).value;
-      const own = (this.isAdded.value ? this.own : ownWithout).value;
-      const showsOwn = this.hasSides.value ? this.showsEdited.value : this.isAdded.value;
-      if (!showsOwn) return { ...original, edited: [] };
-      const isComparable = this.hasSides.value && linesOf(original.log) === linesOf(own.log);
-      return { ...own, original: isComparable ? original.log : undefined, edited: edited.value };
+      const stop = chapterStops[file][section.value.stop ?? ''];
+      if (card.isOpening.value) return this.#showText(kind.value, undefined);
+      if (stop) return this.#showStop(kind.value, stop);
+      if (kind.value === 'opening') return this.#showText('opening', opening.value);
+      if (kind.value === 'trip')
+        return { ...this.own.value, kind: 'trip', log: trip.value, before: undefined };
+      if (!isAtGuess.value) return this.#showCard();
+      const run = this.#showText('guess', guess.value);
+      const range = { from: momentAfter(run.log, run.log.folded), to: Number.POSITIVE_INFINITY };
+      return { ...run, range, shot: guesses[file].shot, summary: this.guessResult.value?.summary };
     });
   }
 
-  /** Runs a text in the background whenever it changes. `readText` returns false while its log isn't needed. */
-  #follow(kind: keyof BuiltLogs, readText: () => string | false): ReadonlySignal<ShownLog<ChapterLog>> {
-    const { cell, chapter } = this.#card;
-    const built = this.#built[kind];
-    const shown = signal<ShownLog<ChapterLog>>({ log: built });
-    let latest = cell.source.original;
-    const run = async (text: string): Promise<ShownLog<ChapterLog>> => {
-      if (text === cell.source.original) return { log: built };
-      if (shown.peek().log === built) shown.value = { log: built, isStarting: true, isOld: true };
-      const whole = buildCardProgram(cell.source, text);
-      const program = kind === 'without' ? withoutChapterFile(whole, chapter) : whole;
-      const { log, error } = await runInBackground(cell.store.runtimes.sandbox, program);
-      return log ? { log: log as ChapterLog, error } : { log: built, error, isOld: true };
+  #showCard(): ShownRun {
+    const [own, book] = [this.own.value, this.#book.value];
+    if (!this.hasSides.value) return own;
+    if (!this.showsEdited.value) return this.#showText('card', book);
+    // Until the reader's first run ends, the card's log is still the book's.
+    if (own.isStarting && own.log === this.#built.log) return this.#showText('card', undefined);
+    return { ...own, original: book?.log && linesOf(book.log) === linesOf(own.log) ? book.log : undefined };
+  }
+
+  #showStop(kind: Section['kind'], stop: ChapterStop): ShownRun {
+    const { cell, chapter, edited } = this.#card;
+    const [own, { shot, asksFor }] = [this.own.value, stop];
+    if (asksFor && this.#card.typedIn(cell.text.value).includes(asksFor)) return { ...own, shot };
+    const ownRange = kind === 'closing' && !own.isOld && !own.error && findStop(own.log, stop);
+    if (ownRange) return { ...own, kind, shot, range: ownRange };
+    const walk = this.#showText(kind, this.#walk.value);
+    const quoted =
+      edited.value.includes(chapter.file) &&
+      `This run has the book’s \`${chapter.file}\`, without your edits.`;
+    const note = [walk.note, quoted].filter(Boolean).join(' ');
+    return { ...walk, shot, note, range: findStop(walk.log, stop) };
+  }
+
+  /** Shows a background run. While it's pending, the cluster is empty, because the book's Pods could mislead. */
+  #showText(kind: Section['kind'], run: TextRun | undefined): ShownRun {
+    if (!run) return { kind, log: this.#empty, edited: [], isStarting: true };
+    if (run.log && !run.log.bug) return { ...run, kind, log: run.log };
+    const { error } = this.own.value;
+    return run.log
+      ? { ...run, kind, log: run.log, error }
+      : { ...run, kind, log: this.#empty, error, summary: BROKEN };
+  }
+
+  async #run(files: ChapterFiles, commands?: readonly string[]): Promise<TextRun> {
+    const log = await runFiles(this.#card, this.#built, files, commands);
+    return { log, files, edited: editedFiles(files, this.#card.bookFiles) };
+  }
+
+  #workspace(own: ChapterFiles): Workspace {
+    const { chapter, bookFiles: book } = this.#card;
+    return {
+      file: chapter.file,
+      own,
+      book,
+      run: (files, commands) => runFiles(this.#card, this.#built, files, commands),
     };
-    effect(() => {
-      const text = !cell.origin.value.waitsForRun && readText();
-      if (text === false || text === latest) return;
-      latest = text;
-      void run(text).then((result) => {
-        if (text === latest) shown.value = result;
-      });
-    });
-    return shown;
   }
 }
 
 const linesOf = ({ commands }: ChapterLog): string => commands.map(({ line }) => line).join('\n');
+
+const withoutFile = (files: ChapterFiles, file: ChapterFile): ChapterFiles =>
+  Object.fromEntries(Object.entries(files).filter(([name]) => name !== file));

@@ -3,10 +3,11 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { ClusterChapter } from '../../../explain/chapters/chapters.ts';
-import { rowsOf } from '../../../explain/chapters/cluster-at.ts';
+import { logUntil, rowsOf } from '../../../explain/chapters/cluster-at.ts';
 import { readStoredObject } from '../../../explain/chapters/stored-object.ts';
 import { suggestCommands } from '../../../explain/chapters/tasks.ts';
 import { useAnnouncement } from '../../base/dom/announce.ts';
+import { useSize } from '../../base/dom/use-size.ts';
 import { LogSheet, RowsCanOpen } from '../../pictures/output/store-log.tsx';
 import { drawNote } from '../../widgets/cluster/note.tsx';
 import { Prompt } from '../../widgets/cluster/prompt.tsx';
@@ -16,6 +17,8 @@ import type { ShownRun } from './chapter-runs.ts';
 interface Props {
   readonly chapter: ClusterChapter;
   readonly run: ShownRun;
+  /** The card's log, to which the prompt adds its commands. The default is the shown log. */
+  readonly cardLog?: ChapterLog;
   readonly playback?: ChapterPlayback;
   /** Leave it undefined to disable the prompt. */
   readonly onCommands?: ((change: (typed: string[]) => string[]) => void) | undefined;
@@ -29,6 +32,19 @@ function scrollWithin(box: HTMLElement | null, selector: string): void {
   box.scrollTop += Math.min(part.top - top, Math.max(0, part.bottom - bottom + 4));
 }
 
+/** Scrolls the log to as many of its last commands as fit whole, so that no line is cut in half at the top. */
+function scrollToEnd(log: HTMLElement): void {
+  const sheet = log.firstElementChild as HTMLElement;
+  const commands = [...sheet.children] as HTMLElement[];
+  const last = commands.at(-1);
+  if (!last) return;
+  const end = last.offsetTop + last.offsetHeight;
+  const first = commands.find(({ offsetTop }) => end - offsetTop <= log.clientHeight) ?? last;
+  sheet.style.minBlockSize = first.offsetTop > 0 ? `${first.offsetTop + log.clientHeight}px` : '';
+  log.scrollTop = first.offsetTop;
+  if (last.querySelector('[aria-current]')) scrollWithin(log, '[aria-current]');
+}
+
 export const StillLog = ({ log }: { readonly log: ChapterLog }): VNode => (
   <RowsCanOpen.Provider value={false}>
     <LogSheet log={log} />
@@ -37,18 +53,30 @@ export const StillLog = ({ log }: { readonly log: ChapterLog }): VNode => (
 
 export function ChapterTerminal({
   chapter,
-  run: { log, before, isOld },
+  run: { kind, log, before, isOld, range },
+  cardLog = log,
   playback,
   onCommands,
 }: Props): VNode {
   const scroller = useRef<HTMLElement>(null);
   const [current, selected] = [playback?.current.value, playback?.selected.value];
   const fixed = chapter.commands.length;
+  // Hide what hasn't happened yet, but keep the log still while the reader selects its entries.
+  const until = selected === undefined ? current : range && Math.max(range.to, selected);
+  const height = useSize(scroller)?.height;
   // Follow the entry that's playing, and end on the last command's answer.
   useLayoutEffect(() => {
-    if (selected === undefined && scroller.current?.querySelector('.row:focus')) return;
-    scrollWithin(scroller.current, current === undefined ? '.sheet > :last-child' : '[aria-current]');
-  }, [current, log.commands.length, log.fileCount]);
+    if (selected !== undefined) scrollWithin(scroller.current, '[aria-current]');
+    else if (scroller.current && !scroller.current.querySelector('.row:focus')) scrollToEnd(scroller.current);
+  }, [
+    current,
+    selected,
+    log.commands.length,
+    log.commands.at(-1)?.note?.words,
+    rowsOf(log).length,
+    kind,
+    height,
+  ]);
 
   const remove = (index: number): void => {
     scroller.current?.focus({ preventScroll: true });
@@ -73,10 +101,10 @@ export function ChapterTerminal({
         data-old={isOld || undefined}
       >
         <LogSheet
-          log={log}
+          log={until === undefined ? log : logUntil(log, until)}
           before={before}
           fixed={fixed}
-          onRemove={onCommands && remove}
+          onRemove={kind === 'card' && onCommands ? remove : undefined}
           drawNote={(note) => drawNote(note, '../')}
           current={rows[(current ?? 0) - 1]}
           onSelect={(row) =>
@@ -86,12 +114,13 @@ export function ChapterTerminal({
       </section>
       {selected !== undefined && <StoredPod log={log} moment={selected} onClose={close} />}
       <Prompt
-        log={log}
-        suggestions={suggestCommands(chapter, log)}
+        log={cardLog}
+        suggestions={suggestCommands(chapter, cardLog)}
         onType={onCommands && ((lines) => onCommands((typed) => [...typed, ...lines]))}
       />
       <p class="rerun-note">
-        Select an entry to see the stored Pod. Each edit runs all commands again on a new cluster.
+        Select an entry to see its line and the stored Pod. Each edit runs all commands again on a new
+        cluster.
       </p>
     </>
   );

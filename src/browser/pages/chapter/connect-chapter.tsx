@@ -1,35 +1,39 @@
 /** Connects a chapter's card, picture, log and buttons. The build has drawn them all (components/ChapterCard.astro). */
-import { batch, computed, effect } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import type { ChapterFile, ClusterChapter } from '../../../explain/chapters/chapters.ts';
-import { CRASH_COMMANDS, countDoneTasks } from '../../../explain/chapters/tasks.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
-import { whileOpening } from '../../base/dom/opening.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
-import { readMarker } from '../../state/saved-work/marker.ts';
 import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.tsx';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
 import { pinPicture } from '../../widgets/close-up/pinned.ts';
 import { warmProgram } from '../../widgets/close-up/warm-program.ts';
-import { connectAddButton } from './add-file.ts';
 import { announceRuns } from './announce-runs.ts';
+import type { BuiltLogs } from './background-runs.ts';
 import { ChapterCard } from './chapter-card.ts';
-import { ChapterPicture } from './chapter-picture.tsx';
+import { ChapterPicture, causeInPicture } from './chapter-picture.tsx';
 import { ChapterPlayback } from './chapter-playback.ts';
 import { ChapterResult } from './chapter-result.tsx';
-import { type BuiltLogs, ChapterRuns, type ShownRun } from './chapter-runs.ts';
+import { ChapterRuns, type ShownRun } from './chapter-runs.ts';
+import { judgeTasks } from './chapter-tasks.ts';
 import { ChapterTerminal } from './chapter-terminal.tsx';
+import { connectEnding } from './connect-ending.tsx';
+import { connectGuess } from './connect-guess.tsx';
+import { followChapter } from './follow-chapter.ts';
+import { connectTaskButtons } from './task-buttons.ts';
 
 /** What the build puts into the card's `data-chapter`. */
 export interface BuiltChapter extends BuiltLogs {
   readonly chapter: ClusterChapter;
-  /** A sentence for each of the chapter's tasks, shown once a run has done it. */
-  readonly outcomes: readonly string[];
+  /** What the card says once a task is done, by the task's ID. */
+  readonly outcomes: Readonly<Record<string, string>>;
 }
 
 const SLOW_RUN_MS = 400;
+/** A constant, so that the editor isn't redrawn for each run. */
+const NO_HIGHLIGHTS = [] as const;
 
 const part = <Part extends HTMLElement>(selector: string): Part => document.querySelector(selector) as Part;
 
@@ -39,21 +43,19 @@ export function connectChapter(): void {
   const { chapter } = built;
   const cell = cellOf(element);
   const card = new ChapterCard(cell, chapter);
-  const runs = new ChapterRuns(card, built);
-  const playback = new ChapterPlayback(computed(() => runs.shown.value.log));
-  const outcome = computed(() => {
-    const { log, isOld, error } = runs.own.value;
-    return isOld || error ? undefined : built.outcomes[countDoneTasks(chapter, log) - 1];
-  });
+  const reading = followChapter(element);
+  const runs = new ChapterRuns(card, built, reading.section);
+  const playback = new ChapterPlayback(runs.shown);
+  const tasks = judgeTasks(card, built, runs.own, built.outcomes);
   const showCode = pinPicture(part('.close-up-place'), element, cell.store);
 
-  const showOwnRun = (): void =>
-    batch(() => {
-      runs.isAdded.value = true;
-      runs.showsEdited.value = true;
-    });
+  const showOwnRun = (): void => {
+    reading.use(element);
+    runs.showsEdited.value = true;
+  };
   const changeCommands = (change: (typed: string[]) => string[]): void => {
-    playback.expectCommands();
+    showOwnRun();
+    playback.expectCommands(runs.own.peek().log.commands.length);
     void card.changeCommands(change);
   };
   const openFile = (file: ChapterFile): void => {
@@ -66,10 +68,24 @@ export function connectChapter(): void {
   /** Returns the shown run. It's marked as outdated if the next one takes a while, as on a slow connection. */
   const useShownRun = (): ShownRun => {
     const isSlow = useDelayedFlag(cell.runs.running.value !== undefined, SLOW_RUN_MS);
-    return isSlow ? { ...runs.shown.value, isOld: true, isStarting: true } : runs.shown.value;
+    return isSlow && runs.shown.value.kind === 'card'
+      ? { ...runs.shown.value, isOld: true, isStarting: true }
+      : runs.shown.value;
   };
-  const Result = (): VNode => <ChapterResult cell={cell} run={runs.own.value} outcome={outcome.value} />;
+  const Result = (): VNode => (
+    <ChapterResult cell={cell} run={runs.own.value} verdict={tasks.verdict.value} />
+  );
   cell.extensions.add({
+    highlights: computed(() => {
+      const run = runs.shown.value;
+      const cause = run.kind !== 'passage' && !run.isOld && causeInPicture(run, playback);
+      if (!cause || run.files?.[cause.file] !== cell.tabs.openText.value) return NO_HIGHLIGHTS;
+      return cause.lines.map(({ number, text }) => ({
+        line: number,
+        from: text.search(/\S/),
+        to: text.length,
+      }));
+    }),
     view: (colors) => (
       <>
         <CardText cell={cell} colors={colors} />
@@ -82,25 +98,19 @@ export function connectChapter(): void {
   customElements.define('one-pod-cell', CellElement);
   const Picture = (): VNode => (
     <ChapterPicture chapter={chapter} run={useShownRun()} playback={playback} onOpenFile={openFile}>
-      {runs.hasSides.value && (
+      {runs.hasSides.value && ['card', 'guess'].includes(reading.section.value.kind) && (
         <SideSwitch
           showsEdited={runs.showsEdited.value}
           choose={(isEdited) => (runs.showsEdited.value = isEdited)}
         />
       )}
-      <button
-        type="button"
-        class="tool"
-        onClick={() => (playback.clock.isPlaying.value ? playback.select() : playback.play())}
-      >
-        {playback.clock.isPlaying.value ? 'Skip' : 'Replay'}
-      </button>
     </ChapterPicture>
   );
   const Terminal = (): VNode => (
     <ChapterTerminal
       chapter={chapter}
       run={useShownRun()}
+      cardLog={runs.own.value.log}
       playback={playback}
       onCommands={cell.origin.value.waitsForRun ? undefined : changeCommands}
     />
@@ -113,35 +123,26 @@ export function connectChapter(): void {
     render(<View />, place);
   }
 
-  const [add, warmUp, crash] = ['add', 'warm-up', 'crash'].map((action) =>
-    document.querySelector<HTMLButtonElement>(`[data-action="${action}"]`),
-  );
-  if (add) connectAddButton(add, runs.isAdded, () => playback.autoplay(0));
-  warmUp?.addEventListener('click', async () => {
-    if (outcome.peek()) return;
-    await card.makeWarmUp();
-    // The button can be at the bottom of the window, with the changed lines out of view.
-    element.scrollIntoView({ block: 'start' });
-  });
-  effect(() => {
-    warmUp?.setAttribute('aria-disabled', `${outcome.value !== undefined}`);
-    warmUp?.replaceChildren(outcome.value ? '✓ Done' : 'Make this change');
-  });
-  crash?.addEventListener('click', () => {
-    runs.isAdded.value = true;
-    changeCommands((typed) => [...typed, ...CRASH_COMMANDS]);
-  });
-  for (const button of [add, warmUp, crash]) button?.removeAttribute('disabled');
+  connectGuess(part('.what-if'), runs, playback, reading);
+  connectEnding(card, runs, playback, reading);
+  connectTaskButtons(card, tasks, (lines) => changeCommands((typed) => [...typed, ...lines]));
+  for (const button of document.querySelectorAll('.chapter-button button'))
+    button.removeAttribute('disabled');
   for (const type of ['click', 'keydown', 'input'])
     element.addEventListener(type, showOwnRun, { capture: true });
-  addEventListener('projected', showOwnRun);
+  reading.section.subscribe(() => (runs.showsEdited.value = true));
+  // An edit shows its result, even if it leaves the log as it was.
+  cell.text.subscribe(() => playback.select());
+  effect(() => {
+    const isWalking = ['opening', 'passage'].includes(reading.section.value.kind);
+    part('main').toggleAttribute('data-full-log', !isWalking || playback.selected.value !== undefined);
+  });
 
-  announceRuns(runs.shown, outcome);
+  announceRuns(runs.shown, tasks.verdict, chapter.commands.length);
   followKeyboard();
   cell.runs.running.subscribe((running) => (part('#picture').ariaBusy = running ? 'true' : null));
   part('#picture').setAttribute('data-ready', '');
-  if (readMarker().texts.includes(cell.source.key))
-    void whileOpening(cell.loadSavedDraft().then(() => cell.runs.settled()));
+  card.openSavedDraft();
   void waitUntilReading()
     .then(() => cell.loadSavedDraft())
     .then(() => warmProgram(cell));

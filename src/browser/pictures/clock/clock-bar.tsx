@@ -59,7 +59,14 @@ export function PlayButton({
   );
 }
 
-export function StopBar({ clock }: { readonly clock: Clock }): ComponentChildren {
+export function StopBar({
+  clock,
+  describe,
+}: {
+  readonly clock: Clock;
+  /** Describes a stop for a screen reader. The default is the stop's name. */
+  readonly describe?: (stop: number) => string;
+}): ComponentChildren {
   const track = useRef<HTMLDivElement>(null);
   const press = useRef<{ x: number; isDrag: boolean } | undefined>(undefined);
   const stops = clock.stops.value;
@@ -88,7 +95,7 @@ export function StopBar({ clock }: { readonly clock: Clock }): ComponentChildren
       aria-valuemin={0}
       aria-valuemax={clock.end.value}
       aria-valuenow={nearest}
-      aria-valuetext={stops[nearest]?.name}
+      aria-valuetext={describe?.(nearest) ?? stops[nearest]?.name}
       data-crowded={stops.length > LABELED_STOPS_MAX ? '' : undefined}
       onKeyDown={(event) => onKey(clock, event)}
       onPointerDown={(event) => {

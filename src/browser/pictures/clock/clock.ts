@@ -9,6 +9,8 @@ export interface Stop {
   readonly name: string;
   /** How long the move from the previous stop takes. The default is one second. */
   readonly seconds?: number;
+  /** How long Play waits at this stop, if that's longer than at the others. */
+  readonly restSeconds?: number;
   /** Whether the run ended before this stop. The timeline shows such a stop crossed out. */
   readonly isMissed?: boolean;
 }
@@ -32,8 +34,8 @@ export interface Clock {
    */
   autoplay(): void;
   pause(): void;
-  /** Animates to a stop, taking at most two seconds. */
-  goTo(stop: number): void;
+  /** Animates to a stop, by default in under two seconds. */
+  goTo(stop: number, longestSeconds?: number): void;
   /** Jumps to a time, or with reduced motion to the nearest stop. */
   seek(time: number): void;
 }
@@ -127,7 +129,7 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
     const rest = reducesMotion ? Math.max(restSeconds, CUT_SECONDS) : restSeconds;
     const segments = segmentsTo(end.peek()).flatMap(({ to, seconds }) => [
       { to, seconds: reducesMotion ? 0 : seconds },
-      { to, seconds: rest },
+      { to, seconds: Math.max(rest, stops.peek()[to]?.restSeconds ?? 0) },
     ]);
     isPlaying.value = true;
     // Wait before the first move, so that there's time to read the first caption.
@@ -154,7 +156,7 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
         isAutoplaying = true;
       }),
     pause: () => pauseAt(time.peek()),
-    goTo: (stop) =>
+    goTo: (stop, longestSeconds = LONGEST_TRIP_SECONDS) =>
       batch(() => {
         const to = clamp(stop, 0, end.peek());
         if (display.prefersReducedMotion()) return pauseAt(to);
@@ -164,7 +166,7 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
         const segments = segmentsTo(to);
         const pace = Math.min(
           1,
-          LONGEST_TRIP_SECONDS / segments.reduce((sum, segment) => sum + segment.seconds, 0),
+          longestSeconds / segments.reduce((sum, segment) => sum + segment.seconds, 0),
         );
         animate(segments.map((segment) => ({ to: segment.to, seconds: segment.seconds * pace })));
       }),

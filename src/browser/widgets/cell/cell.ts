@@ -55,9 +55,12 @@ export class Cell {
   /** Where the text came from, such as the reader or a link, and what it's allowed to do. */
   readonly origin: ReadonlySignal<Origin>;
   readonly status: ReadonlySignal<CardStatus | undefined> = this.#status;
-  /** The positions of the values in the open file that the picture's controls edit. */
+  /** The highlighted code in the open file. On a step, that's the values that the picture's controls edit. */
   readonly settings: ReadonlySignal<readonly LineSpan[]> = computed(
-    () => this.extensions.get('controls')?.spansIn(this.text.value, this.tabs.open.value) ?? [],
+    () =>
+      this.extensions.get('controls')?.spansIn(this.text.value, this.tabs.open.value) ??
+      this.extensions.get('highlights')?.value ??
+      [],
   );
   readonly #onEdit: CellOptions['onEdit'];
   #savedWorkPromise: Promise<PageWork | undefined> | undefined;

@@ -7,7 +7,7 @@ import type { VNode } from 'preact';
 import type { Output } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
-import type { EditorProblem } from '../editor/editor.ts';
+import type { EditorProblem, LineSpan } from '../editor/editor.ts';
 import type { CardControls } from './card-controls.ts';
 import type { TokensByLine } from './code-lines.tsx';
 import type { CardAction } from './notices.tsx';
@@ -29,6 +29,8 @@ export interface CardExtension {
   readonly resetAction?: () => CardAction | undefined;
   /** The errors to mark in the open file, instead of those in the card's result. */
   readonly errors?: () => readonly EditorProblem[];
+  /** The code to highlight in the open file, on a card without controls. */
+  readonly highlights?: ReadonlySignal<readonly LineSpan[]>;
   /** The program's output, to show in the call panel. Set this on a card that doesn't draw its own result. */
   readonly outputs?: ReadonlySignal<readonly Output[]>;
 

@@ -16,7 +16,8 @@ export interface ReadingTracker {
 /** How far into a paragraph the line starts, in px, so that a small accidental scroll doesn't move it out. */
 const INSIDE = 12;
 
-export function trackReading(isCardInUse: () => boolean): ReadingTracker {
+/** @param mayLeaveAnswer whether the line may move on while a what-if's answer is still on the screen */
+export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
   const readingLine = new ReadingLine();
   let last = { line: 0, scrolled: scrollY };
   let isPaging = false;
@@ -26,7 +27,7 @@ export function trackReading(isCardInUse: () => boolean): ReadingTracker {
 
   /** Keeps the line in a what-if while its answer is on the screen, so that the picture doesn't contradict it. */
   const holdInAnswer = (line: number, moved: number): number => {
-    const answer = !isCardInUse() && !isJump(moved) && findVisibleAnswer(line, coveredHeight());
+    const answer = !mayLeaveAnswer() && !isJump(moved) && findVisibleAnswer(line, coveredHeight());
     if (!answer) return line;
     const wasInside = last.line - moved < answer.end;
     const isReturning = moved < 0 && answer.isWhole && !answer.isBeforeCue;

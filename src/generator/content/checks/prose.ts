@@ -97,7 +97,7 @@ function paragraphsIn(text: string): Paragraph[] {
     const inside: WalkContext = {
       isTask:
         isTask ||
-        ['Cell', 'ChapterCard', 'Exercise'].includes(name ?? '') ||
+        ['Cell', 'ChapterCard', 'ChapterTask', 'Exercise'].includes(name ?? '') ||
         task.test(attribute(node, 'title') ?? ''),
       proven: proven || componentsWithEvidence.includes(name ?? ''),
     };

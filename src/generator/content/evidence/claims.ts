@@ -11,7 +11,7 @@ import { parse } from 'yaml';
 import { textOf } from '../../../compact/driver/store-log.ts';
 import { CHAPTERS_KEY, chapterOfFile } from '../../../explain/chapters/chapters.ts';
 import { fileOfCell } from '../../programs/card-files.ts';
-import { prerenderChapter } from '../../programs/chapter-card.ts';
+import { prerenderChapter, prerenderGuess } from '../../programs/chapter-card.ts';
 import { runAtBuild } from '../../programs/prerender.ts';
 import { cacheUntilFilesChange } from '../../until-files-change.ts';
 import { releases, type UpstreamProject, upstreamUrl } from '../links.ts';
@@ -124,9 +124,10 @@ async function resolvePiece(piece: Exclude<LedgerEvidence, { claim: string }>): 
     return { words: statement, name: `claims.json, ${piece.ledger}` };
   }
   if ('cell' in piece && dirname(piece.cell) === dirname(CHAPTERS_KEY)) {
-    const { log } = await prerenderChapter(chapterOfFile(basename(piece.cell)));
+    const chapter = chapterOfFile(basename(piece.cell));
+    const log = piece.whatIf ? await prerenderGuess(chapter) : (await prerenderChapter(chapter)).log;
     assertContains(textOf(log), piece.holds, `what ${piece.cell} shows`);
-    return { words: 'shown by', name: piece.cell };
+    return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };
   }
   if ('cell' in piece) {
     const text = piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);

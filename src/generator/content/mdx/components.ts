@@ -5,6 +5,7 @@ import Belief from '../../../../components/Belief.astro';
 import BookLink from '../../../../components/BookLink.astro';
 import Cell from '../../../../components/Cell.astro';
 import ChapterCard from '../../../../components/ChapterCard.astro';
+import ChapterTask from '../../../../components/ChapterTask.astro';
 import Claim from '../../../../components/Claim.astro';
 import CrashButton from '../../../../components/CrashButton.astro';
 import Cue from '../../../../components/Cue.astro';
@@ -18,6 +19,8 @@ import More from '../../../../components/More.astro';
 import MoreGroup from '../../../../components/MoreGroup.astro';
 import Mystery from '../../../../components/Mystery.astro';
 import OnePodCommand from '../../../../components/OnePodCommand.astro';
+import PodTrip from '../../../../components/PodTrip.astro';
+import Quote from '../../../../components/Quote.astro';
 import Region from '../../../../components/Region.astro';
 import RunOnOnePage from '../../../../components/RunOnOnePage.astro';
 import SmallDownload from '../../../../components/SmallDownload.astro';
@@ -29,6 +32,7 @@ import CloseUp from '../../../../components/StillPlace.astro';
 import ToWorkbench from '../../../../components/ToWorkbench.astro';
 import TrueOrFalse from '../../../../components/TrueOrFalse.astro';
 import Upstream from '../../../../components/Upstream.astro';
+import WelcomePage from '../../../../components/WelcomePage.astro';
 import WhatIf from '../../../../components/WhatIf.astro';
 import WhereTheTimeGoes from '../../../../components/WhereTheTimeGoes.astro';
 
@@ -38,6 +42,7 @@ export const components = {
   Belief,
   Cell,
   ChapterCard,
+  ChapterTask,
   Claim,
   CloseUp,
   CrashButton,
@@ -52,6 +57,8 @@ export const components = {
   More,
   MoreGroup,
   Mystery,
+  PodTrip,
+  Quote,
   Region,
   RunOnOnePage,
   SmallDownload,
@@ -62,6 +69,7 @@ export const components = {
   ToWorkbench,
   TrueOrFalse,
   Upstream,
+  WelcomePage,
   WhatIf,
   WhereTheTimeGoes,
 };

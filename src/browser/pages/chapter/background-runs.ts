@@ -1,0 +1,58 @@
+/** Runs a chapter on other files or commands than its card's. These runs save nothing. */
+import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
+import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
+import { type ChapterFiles, editedFiles, withFiles } from '../../../explain/chapters/files.ts';
+import { withoutChapterFile } from '../../../explain/chapters/program.ts';
+import { buildCardProgram } from '../../widgets/cell/source.ts';
+import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
+import type { ChapterCard } from './chapter-card.ts';
+
+/** The build's runs of the book's files and commands. */
+export interface BuiltLogs {
+  readonly log: ChapterLog;
+  readonly without: ChapterLog;
+}
+
+/** Runs the book's commands, and then `commands`. `files` may leave out the chapter's own file. */
+export async function runFiles(
+  card: ChapterCard,
+  built: BuiltLogs,
+  files: ChapterFiles,
+  commands: readonly string[] = [],
+): Promise<ChapterLog | undefined> {
+  const { cell, chapter, bookFiles } = card;
+  const isWhole = chapter.file in files;
+  if (commands.length === 0 && editedFiles(files, bookFiles).length === 0)
+    return isWhole ? built.log : built.without;
+  const whole = buildCardProgram(
+    cell.source,
+    card.withTyped(withFiles(cell.source.original, files), commands),
+  );
+  const program = isWhole ? whole : withoutChapterFile(whole, chapter);
+  return (await runInBackground(cell.store.runtimes.sandbox, program)).log as ChapterLog | undefined;
+}
+
+/**
+ * Computes a result whenever its input changes, one at a time. The signal is undefined until the result for
+ * the current input is there.
+ * @param readInput returns JSON data, or false while the result isn't needed
+ */
+export function computeInBackground<Input, Result>(
+  readInput: () => Input | false,
+  compute: (input: Input) => Promise<Result>,
+): ReadonlySignal<Result | undefined> {
+  const input = computed(readInput);
+  const key = computed(() => JSON.stringify(input.value));
+  const latest = signal<{ key: string; result: Result } | undefined>(undefined);
+  let isBusy = false;
+  effect(() => {
+    const [wanted, done, value] = [key.value, latest.value?.key, input.peek()];
+    if (value === false || wanted === done || isBusy) return;
+    isBusy = true;
+    void untracked(() => compute(value)).then((result) => {
+      isBusy = false;
+      latest.value = { key: wanted, result };
+    });
+  });
+  return computed(() => (latest.value?.key === key.value ? latest.value.result : undefined));
+}

@@ -1,0 +1,56 @@
+/** Connects the parts that only chapter 5 has: nginx's welcome page, and its trip through the reader's files. */
+import { render, type VNode } from 'preact';
+import { CURL } from '../../../explain/chapters/chapters.ts';
+import type { ChapterCard } from './chapter-card.ts';
+import type { ChapterPlayback } from './chapter-playback.ts';
+import type { ChapterRuns } from './chapter-runs.ts';
+import type { ChapterReading } from './follow-chapter.ts';
+import { PodTrip } from './pod-trip.tsx';
+import { WelcomePage } from './welcome-page.tsx';
+
+export function connectEnding(
+  card: ChapterCard,
+  runs: ChapterRuns,
+  playback: ChapterPlayback,
+  reading: ChapterReading,
+): void {
+  const [welcome, trip] = ['.welcome-page', '.pod-trip'].map((selector) => document.querySelector(selector));
+  if (!welcome || !trip) return;
+
+  const send = (): void => {
+    reading.use(welcome);
+    playback.expectCommands(runs.own.peek().log.commands.length);
+    void card.changeCommands((typed) => [...typed, CURL]);
+  };
+  const Welcome = (): VNode => {
+    const { log, isOld } = runs.own.value;
+    const wasSent = log.commands.slice(card.chapter.commands.length).some(({ line }) => line === CURL);
+    const isAnswered = wasSent && !isOld && !playback.clock.isPlaying.value;
+    return (
+      <WelcomePage
+        log={isAnswered ? log : undefined}
+        onSend={card.cell.origin.value.waitsForRun ? undefined : send}
+      />
+    );
+  };
+
+  const play = (moment?: number): void => {
+    reading.use(trip);
+    if (moment === undefined) playback.play();
+    else playback.playRange({ from: moment - 1, to: moment });
+  };
+  const Trip = (): VNode => {
+    const { log, files = {}, isOld } = runs.own.value;
+    if (isOld) return <p>Your lines will appear here once your files have run.</p>;
+    const moment = runs.shown.value.kind === 'trip' ? playback.current.value : undefined;
+    return <PodTrip log={log} files={files} book={card.bookFiles} moment={moment} onPlay={play} />;
+  };
+
+  for (const [View, place] of [
+    [Welcome, welcome],
+    [Trip, trip],
+  ] as const) {
+    place.replaceChildren();
+    render(<View />, place);
+  }
+}

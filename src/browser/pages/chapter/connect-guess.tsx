@@ -1,0 +1,73 @@
+/** Connects a chapter's `<WhatIf>`. Its printed answer only shows if the run in the picture agrees with it. */
+import { batch, effect, signal } from '@preact/signals';
+import { render, type VNode } from 'preact';
+import type { GuessResult } from '../../../explain/chapters/guesses.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
+import { announce } from '../../base/dom/announce.ts';
+import type { ChapterPlayback } from './chapter-playback.ts';
+import type { ChapterRuns } from './chapter-runs.ts';
+import type { ChapterReading } from './follow-chapter.ts';
+
+export function connectGuess(
+  whatIf: HTMLElement,
+  runs: ChapterRuns,
+  playback: ChapterPlayback,
+  reading: ChapterReading,
+): void {
+  const buttons = [...whatIf.querySelectorAll('button')];
+  const told = whatIf.querySelector('.told') as HTMLElement;
+  const play = (showsEdited: boolean): void => {
+    whatIf.classList.add('asked');
+    told.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+    batch(() => {
+      reading.use(whatIf);
+      runs.isGuessed.value = true;
+    });
+    runs.showsEdited.value = showsEdited;
+    playback.playGuess();
+  };
+  for (const button of buttons)
+    button.addEventListener('click', () => {
+      for (const each of buttons.filter(({ ariaPressed }) => ariaPressed))
+        each.ariaPressed = `${each === button}`;
+      play(true);
+    });
+  // Scrolling, Page Down and find in page uncover the answer, too (reveal-answers.ts).
+  const noteReveal = (): void => void (runs.isGuessed.value ||= whatIf.classList.contains('revealed'));
+  new MutationObserver(noteReveal).observe(whatIf, { attributeFilter: ['class'] });
+  noteReveal();
+
+  /** The last result, which stays when the reader moves on. */
+  const result = signal<GuessResult | undefined>(undefined);
+  effect(() => {
+    const isShown = runs.shown.value.kind === 'guess';
+    if (isShown) result.value = runs.guessResult.value;
+    const isPending = isShown && !result.value && runs.hasSides.value;
+    whatIf.dataset['result'] = isPending ? 'pending' : result.value?.agrees === false ? 'differs' : 'agrees';
+  });
+  result.subscribe((now) => {
+    if (now && whatIf.classList.contains('asked'))
+      announce(
+        now.agrees ? told.textContent.replaceAll('†', '') : 'With your files, this comes out differently.',
+      );
+  });
+  const showBookRun = (): void => {
+    buttons.at(-1)?.focus({ preventScroll: true });
+    play(false);
+  };
+  const Difference = (): VNode | false =>
+    result.value?.agrees === false && (
+      <>
+        <p>
+          With your files, this comes out differently. <TextWithCode of={result.value.summary} />
+        </p>
+        <button type="button" class="plain-button" onClick={showBookRun}>
+          Show the book’s run
+        </button>
+      </>
+    );
+  render(
+    <Difference />,
+    whatIf.appendChild(Object.assign(document.createElement('div'), { className: 'difference' })),
+  );
+}

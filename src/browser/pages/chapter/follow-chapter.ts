@@ -1,0 +1,107 @@
+/** Finds the section of a chapter that the reader is at, with the steps' cues and their reading line. */
+import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import { middleOfText } from '../../widgets/close-up/middle-of-text.ts';
+import { pageToAnswer } from '../../widgets/close-up/page-to-answer.ts';
+import { queryAll, topOf } from '../../widgets/close-up/reading-position.ts';
+import { revealAnswersAbove, revealAnswersWhenFound } from '../../widgets/close-up/reveal-answers.ts';
+import { trackReading } from '../../widgets/close-up/track-reading.ts';
+
+/** A part of the text that has its own picture. It runs from a cue or a heading to the next one. */
+export interface Section {
+  /** A `passage` has a cue above the card, and a `closing` has one below it. */
+  readonly kind: 'opening' | 'passage' | 'card' | 'guess' | 'closing' | 'trip';
+  /** The name in the section's cue. */
+  readonly stop: string | undefined;
+  readonly elements: readonly HTMLElement[];
+}
+
+export interface ChapterReading {
+  readonly section: ReadonlySignal<Section>;
+  /** Shows the section that contains an element, until the reader scrolls to another one. */
+  use(element: Element): void;
+}
+
+/** How far the reading line has to be inside an answer to uncover it, in px. That's one notch of a mouse wheel. */
+const GUESS_GRACE = 100;
+/** Scrolling by up to this many px doesn't leave a section that the reader has just used. */
+const SCROLL_TOLERANCE = 24;
+
+const root = document.documentElement;
+
+function readSections(): Section[] {
+  const groups: HTMLElement[][] = [[]];
+  for (const element of queryAll('.lesson > :not(one-pod-close-up, #log, noscript, script)'))
+    if (element.matches('h2, [data-cue]')) groups.push([element]);
+    else groups.at(-1)?.push(element);
+  const cardAt = groups.findIndex(([first]) => first?.id === 'try-it');
+  return groups.map((elements, at) => {
+    const stop = elements[0]?.dataset['cue'];
+    const has = (selector: string): boolean => elements.some((element) => element.matches(selector));
+    const late = has('.what-if') ? 'guess' : has('.pod-trip') ? 'trip' : stop ? 'closing' : 'card';
+    return { kind: at === 0 ? 'opening' : at < cardAt ? 'passage' : late, stop, elements };
+  });
+}
+
+/** Returns a section's first visible element. A cue has no height. */
+const startOf = ({ elements, stop }: Section): HTMLElement | undefined => elements[stop ? 1 : 0];
+
+export function followChapter(card: HTMLElement): ChapterReading {
+  const sections = readSections();
+  const [opening, firstPassage] = sections as [Section, Section];
+  const tracker = trackReading(() => true);
+  const reading = signal(opening);
+  const used = signal<Section | undefined>(undefined);
+  const section = computed(() => used.value ?? reading.value);
+  /** Where the used section was on the screen when the reader used it. */
+  let usedTop = 0;
+
+  const use = (element: Element): void => {
+    const target = sections.find(({ elements }) => elements.some((each) => each.contains(element)));
+    usedTop = topOf(target && startOf(target));
+    used.value = target;
+  };
+  const follow = (): void => {
+    // The projector and a phone's enlarged picture hide the text.
+    if (root.hasAttribute('data-projector') || root.dataset['picture'] === 'large') return;
+    const line = tracker.line();
+    revealAnswersAbove(line - GUESS_GRACE);
+    // The gap above a section belongs half to that section.
+    const now = sections.findLast((each) => topOf(startOf(each)) - 20 <= line) ?? opening;
+    const held = used.peek();
+    const top = topOf(held && startOf(held));
+    const isApproaching = top < usedTop && top > line && top < innerHeight;
+    batch(() => {
+      reading.value = now;
+      if (Math.abs(top - usedTop) > SCROLL_TOLERANCE && !isApproaching) used.value = undefined;
+    });
+  };
+  const followProjector = (): void => (root.hasAttribute('data-projector') ? use(card) : follow());
+
+  addEventListener('scroll', follow, { passive: true });
+  addEventListener('resize', follow);
+  addEventListener('projected', followProjector);
+  addEventListener('keydown', (event) => {
+    const answer = !root.hasAttribute('data-projector') && pageToAnswer(event);
+    if (!answer) return;
+    revealAnswersAbove(topOf(answer));
+    use(answer);
+  });
+  for (const cue of queryAll('.lesson > [data-cue]')) cue.addEventListener('click', () => use(cue));
+  document.querySelector('[data-action="add"]')?.addEventListener('click', () => {
+    const start = startOf(firstPassage) as HTMLElement;
+    scrollBy({ top: topOf(start) - 0.75 * middleOfText(), behavior: 'instant' });
+    use(start);
+  });
+  revealAnswersWhenFound();
+  followProjector();
+
+  section.subscribe((current) => {
+    for (const [at, each] of sections.entries()) {
+      for (const element of each.elements) element.toggleAttribute('data-pale', each !== current);
+      const cue = each.stop ? each.elements[0] : undefined;
+      cue?.toggleAttribute('data-followed', each === current);
+      cue?.toggleAttribute('data-reached', at <= sections.indexOf(current));
+    }
+  });
+  return { section, use };
+}

@@ -1,0 +1,218 @@
+/** Checks the chapters' passages, guesses and tasks against real runs. */
+import { describe, expect, test } from 'vitest';
+import {
+  CHAPTER_FILES,
+  type ChapterFile,
+  chapterOfFile,
+  clusterChapters,
+} from '../../../src/explain/chapters/chapters.ts';
+import { firstCommands, logUntil, rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
+import {
+  applyEdits,
+  type ChapterFiles,
+  type Edit,
+  editedFiles,
+  filesIn,
+} from '../../../src/explain/chapters/files.ts';
+import { guesses, judgeGuess } from '../../../src/explain/chapters/guesses.ts';
+import { chapterStops, findStop } from '../../../src/explain/chapters/stops.ts';
+import { chapterTasks, countDoneTasks, judgeTrial, taskWithId } from '../../../src/explain/chapters/tasks.ts';
+import { runGuess, runWalk, type Workspace } from '../../../src/explain/chapters/text-runs.ts';
+import { quoteCause, readTrip } from '../../../src/explain/chapters/trip.ts';
+import { warmUpEdits } from '../../../src/explain/chapters/warm-ups.ts';
+import { readChapterText } from '../../../src/generator/content/chapter-text.ts';
+import { readChapterCard } from '../../../src/generator/programs/chapter-card.ts';
+import { runChapter } from '../../compact/run-chapter.ts';
+
+type Edits = Partial<Record<ChapterFile, readonly Edit[]>>;
+
+function openChapter(file: ChapterFile, edits: Edits): Workspace {
+  const chapter = chapterOfFile(file);
+  const book = filesIn(readChapterCard(chapter).original, chapter.number);
+  const own = Object.fromEntries(
+    CHAPTER_FILES.slice(0, chapter.number).map((each) => [
+      each,
+      applyEdits(book[each] ?? '', edits[each] ?? []),
+    ]),
+  );
+  const run = (files: ChapterFiles, commands: readonly string[] = []) => {
+    const whole = editedFiles(files, book).map((each) => [each, [[book[each], files[each]]]]);
+    return runChapter(chapter.number, { commands, edits: Object.fromEntries(whole) }).catch(() => undefined);
+  };
+  return { file, book, own, run };
+}
+
+function defined<Value>(value: Value | undefined): Value {
+  expect(value).toBeDefined();
+  return value as Value;
+}
+
+const ALL_TASKS: Edits = Object.fromEntries(
+  CHAPTER_FILES.map((file) => [
+    file,
+    chapterTasks.filter((task) => task.file === file).flatMap(({ edits }) => edits),
+  ]),
+);
+
+/** The entry of the log at which each passage rests, and what happens in the guess. */
+const EXPECTED: Record<ChapterFile, { entries: string[]; guess: RegExp }> = {
+  'run.ts': { entries: ['', 'stores nginx', 'no address'], guess: /taken.* 1 Pod/ },
+  'admission.ts': { entries: ['adds team=web', 'rejects miner', 'stores helper'], guess: /rejected/ },
+  'scheduler.ts': {
+    entries: ['sees nginx', 'node-1: 50', 'nginx → node-1', 'redis → node-1'],
+    guess: /blog gets node-\d, and shop gets node-\d/,
+  },
+  'sync.ts': {
+    entries: [
+      'sees nginx',
+      'sandbox for nginx',
+      'pulls image nginx',
+      'container for nginx',
+      'ContainerCreating',
+      'blog deleted',
+    ],
+    guess: /node-1, node-2 and node-3/,
+  },
+  'report.ts': {
+    entries: ['starts nginx', 'reports Running', 'reports Running'],
+    guess: /ContainerCreating.* the page/,
+  },
+};
+
+describe.each<[string, Edits]>([
+  ['the book’s files', {}],
+  ['all warm-ups', warmUpEdits],
+  ['all tasks', ALL_TASKS],
+])('with %s', (_, edits) => {
+  test.each(clusterChapters)(
+    'each passage of chapter $number rests at the event that its lines cause',
+    async (chapter) => {
+      const workspace = openChapter(chapter.file, edits);
+      const { log, files, note } = await runWalk(workspace);
+      expect(note).toBeUndefined();
+      expect(files).toEqual({ ...workspace.own, [chapter.file]: workspace.book[chapter.file] });
+      const entries = readChapterText(chapter).passages.map(({ stop, quote }) => {
+        const { to } = defined(findStop(defined(log), defined(chapterStops[chapter.file][stop])));
+        const row = rowsOf(defined(log))[to - 1];
+        if (row && quote) expect(quote.code).toContain(defined(quoteCause(row, files)?.lines[0]).text.trim());
+        return row?.words ?? '';
+      });
+      expect(entries).toEqual(EXPECTED[chapter.file].entries.map((words) => expect.stringContaining(words)));
+    },
+  );
+
+  test.each(clusterChapters)('the guess of chapter $number comes out as its answer says', async (chapter) => {
+    const { log, note } = await runGuess(openChapter(chapter.file, edits));
+    expect([note, log?.bug]).toEqual([undefined, undefined]);
+    expect(judgeGuess(defined(log), guesses[chapter.file])).toEqual({
+      agrees: true,
+      summary: expect.stringMatching(EXPECTED[chapter.file].guess),
+    });
+    const { options, answer } = readChapterText(chapter).guess;
+    expect(options).toContain(answer);
+  });
+});
+
+test.each<[string, Edit]>([
+  ['rejects nginx', ["team: 'web'", "team: 'ops'"]],
+  ['has a syntax error', ['const { team }', 'const { team']],
+])('the walk only replaces the earlier file that %s, and names it', async (_, edit) => {
+  const { edited, note } = await runWalk(openChapter('sync.ts', { ...warmUpEdits, 'admission.ts': [edit] }));
+  expect(edited).toEqual(['run.ts', 'scheduler.ts']);
+  expect(note).toContain('your `admission.ts`,');
+});
+
+test.each<[ChapterFile, Edit, string]>([
+  ['run.ts', ['{ name, labels }', "{ name: name + (await api.list('/pods')).length, labels }"], 'has 2 Pods'],
+  ['admission.ts', ["team !== 'web' && ", 'false && '], 'accepted, and nginx has `team=nobody`'],
+  ['scheduler.ts', ['node.room > 0', 'node.room > 3'], 'blog gets no node'],
+  ['sync.ts', ['const reason', 'if (pod.spec.nodeName !== node) return;\nconst reason'], 'on node-1.'],
+  ['report.ts', ['runtime.startContainer(pod)', 'return'], 'no page'],
+])(
+  'a guess that comes out differently on the reader’s %s says what happened',
+  async (file, edit, summary) => {
+    const { log } = await runGuess(openChapter(file, { [file]: [edit] }));
+    expect(judgeGuess(defined(log), guesses[file])).toEqual({
+      agrees: false,
+      summary: expect.stringContaining(summary),
+    });
+  },
+);
+
+test('a guess whose change doesn’t fit the reader’s file uses the book’s, and says so', async () => {
+  const { log, note } = await runGuess(
+    openChapter('report.ts', { 'report.ts': [['state !== ', 'state != ']] }),
+  );
+  expect(note).toContain('doesn’t fit your `report.ts`');
+  expect(judgeGuess(defined(log), guesses['report.ts']).agrees).toBe(true);
+});
+
+describe('a second task', () => {
+  const judge = async (id: string, edits: readonly Edit[]): Promise<string> => {
+    const { chapter, file, trial } = taskWithId(id);
+    const { commands } = defined(trial);
+    const log = await runChapter(chapter, { commands, warmUps: [file], edits: { [file]: edits } });
+    return judgeTrial(defined(trial), log) ?? 'done';
+  };
+  const rejectIf = (condition: string): Edit[] => [
+    [
+      'const { team }',
+      `const { image } = pod.spec.containers[0]; if (${condition}) throw new Status('Forbidden', 'no'); const { team }`,
+    ],
+  ];
+  const removeIf = (condition: string): Edit[] => [
+    [
+      'const mine',
+      `api.list('/pods').then((pods) => { for (const { pod } of runtime.listSandboxes()) if (${condition}) cleanUp(pod, runtime); }); const mine`,
+    ],
+  ];
+
+  test.each<[string, readonly Edit[], string]>([
+    ['the book’s answer', taskWithId('chapter-2-images').edits, 'done'],
+    ['a pattern that allows tags', rejectIf('!/^(nginx|redis)(:[\\w.-]+)?$/.test(image)'), 'done'],
+    ['the warm-up alone', [], '`miner:latest`'],
+    ['a list of forbidden words', rejectIf('/miner|evil/.test(image)'), '`redis-coins`'],
+    ['a prefix', rejectIf('!/^(nginx|redis)/.test(image)'), '`nginx-miner`'],
+    ['the Pod’s name', rejectIf('!/^(nginx|redis)$/.test(pod.metadata.name)'), 'blog'],
+  ])('of chapter 2 judges %s', async (_, edits, verdict) => {
+    expect(await judge('chapter-2-images', edits)).toContain(verdict);
+  });
+
+  test.each<[string, readonly Edit[], string]>([
+    ['the book’s answer', taskWithId('chapter-4-catch-up').edits, 'done'],
+    [
+      'a comparison by name',
+      removeIf('!pods.some((each) => each.metadata.name === pod.metadata.name)'),
+      'done',
+    ],
+    ['the warm-up alone', [], 'redis is deleted'],
+    ['removing everything', removeIf('true'), 'removed nginx'],
+    ['only removing redis', removeIf("pod.metadata.name === 'redis'"), 'cache'],
+  ])('of chapter 4 judges %s', async (_, edits, verdict) => {
+    expect(await judge('chapter-4-catch-up', edits)).toContain(verdict);
+  });
+
+  test('of chapter 3 is done by the book’s answer', async () => {
+    expect(countDoneTasks(chapterOfFile('scheduler.ts'), await runChapter(3, { edits: ALL_TASKS }))).toBe(2);
+  });
+});
+
+test('chapter 1 doesn’t say that nginx is still Pending after a PUT to its status', async () => {
+  const put = "await api.send('PUT', '/namespaces/default/pods/nginx/status', pod);\n  return `";
+  const log = await runChapter(1, { warmUps: ['run.ts'], edits: { 'run.ts': [['return `', put]] } });
+  expect(log.commands[1]?.printed).toContain('Running');
+  expect(countDoneTasks(chapterOfFile('run.ts'), log)).toBe(0);
+});
+
+test('the log at a moment has no later entry or answer', async () => {
+  const { commands } = logUntil(await runChapter(3), 2);
+  expect(commands.map(({ printed, rows }) => [printed, rows.length])).toEqual([['', 2]]);
+});
+
+test('the trip goes through the five files in order, with the lines that the reader wrote', async () => {
+  const { own, run } = openChapter('report.ts', ALL_TASKS);
+  const trip = readTrip(firstCommands(defined(await run(own)), 1), own);
+  expect([...new Set(trip.map(({ file }) => file))]).toEqual(CHAPTER_FILES);
+  const code = trip.flatMap(({ lines }) => lines.map(({ text }) => text)).join('\n');
+  for (const written of ["team: 'data'", 'points += 50']) expect(code).toContain(written);
+});
