@@ -30,12 +30,13 @@ export async function judgeWrites(writes: UnusualWrite[]): Promise<{ words: stri
     const sentences: string[] = [];
     for (const write of writes) {
       const response = await repeatWrite(write);
+      // The engine's API server answers like this if it can't download one of its parts.
+      if (Object(response.body).reason === 'InternalError') return { words: UNCHECKED };
       if (response.status >= 400) return { words: describeRefusal(response), isRefused: true };
       sentences.push(...describeFields(write, response));
     }
     return { words: [...new Set(sentences)].join(' ') };
   } catch {
-    // A part of the engine couldn't be downloaded.
     return { words: UNCHECKED };
   } finally {
     Object.assign(host, { clusterCreated, note });
