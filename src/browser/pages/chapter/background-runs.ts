@@ -19,6 +19,7 @@ export async function runFiles(
   built: BuiltLogs,
   files: ChapterFiles,
   commands: readonly string[] = [],
+  onNotes?: (log: ChapterLog) => void,
 ): Promise<ChapterLog | undefined> {
   const { cell, chapter, bookFiles } = card;
   const isWhole = chapter.file in files;
@@ -29,17 +30,18 @@ export async function runFiles(
     card.withTyped(withFiles(cell.source.original, files), commands),
   );
   const program = isWhole ? whole : withoutChapterFile(whole, chapter);
-  return (await runInBackground(cell.store.runtimes.sandbox, program)).log as ChapterLog | undefined;
+  return (await runInBackground(cell.store.runtimes.sandbox, program, onNotes)).log as ChapterLog | undefined;
 }
 
 /**
  * Computes a result whenever its input changes, one at a time. The signal is undefined until the result for
  * the current input is there.
  * @param readInput returns JSON data, or false while the result isn't needed
+ * @param compute may call `update` later, to replace its result
  */
 export function computeInBackground<Input, Result>(
   readInput: () => Input | false,
-  compute: (input: Input) => Promise<Result>,
+  compute: (input: Input, update: (result: Result) => void) => Promise<Result>,
 ): ReadonlySignal<Result | undefined> {
   const input = computed(readInput);
   const key = computed(() => JSON.stringify(input.value));
@@ -49,7 +51,10 @@ export function computeInBackground<Input, Result>(
     const [wanted, done, value] = [key.value, latest.value?.key, input.peek()];
     if (value === false || wanted === done || isBusy) return;
     isBusy = true;
-    void untracked(() => compute(value)).then((result) => {
+    const update = (result: Result): void => {
+      if (latest.peek()?.key === wanted) latest.value = { key: wanted, result };
+    };
+    void untracked(() => compute(value, update)).then((result) => {
       isBusy = false;
       latest.value = { key: wanted, result };
     });

@@ -98,9 +98,9 @@ export class ChapterRuns {
         },
       (own) => runWalk(this.#workspace(own)),
     );
-    this.#book = computeInBackground(
+    this.#book = computeInBackground<string[], TextRun>(
       () => this.hasSides.value && kind.value !== 'opening' && card.typedIn(cell.text.value),
-      (commands) => this.#run(bookFiles, commands),
+      (commands, update) => this.#run(bookFiles, commands, update),
     );
     const isAtGuess = computed(() => kind.value === 'guess' && this.isGuessed.value);
     const guess = computeInBackground(
@@ -160,9 +160,19 @@ export class ChapterRuns {
       : { ...run, kind, log: this.#empty, error, summary: BROKEN };
   }
 
-  async #run(files: ChapterFiles, commands?: readonly string[]): Promise<TextRun> {
-    const log = await runFiles(this.#card, this.#built, files, commands);
-    return { log, files, edited: editedFiles(files, this.#card.bookFiles) };
+  async #run(
+    files: ChapterFiles,
+    commands?: readonly string[],
+    onNotes?: (run: TextRun) => void,
+  ): Promise<TextRun> {
+    const runOf = (log?: ChapterLog): TextRun => ({
+      log,
+      files,
+      edited: editedFiles(files, this.#card.bookFiles),
+    });
+    return runOf(
+      await runFiles(this.#card, this.#built, files, commands, onNotes && ((log) => onNotes(runOf(log)))),
+    );
   }
 
   #workspace(own: ChapterFiles): Workspace {

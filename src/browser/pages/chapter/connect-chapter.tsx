@@ -67,7 +67,9 @@ export function connectChapter(): void {
 
   /** Returns the shown run. It's marked as outdated if the next one takes a while, as on a slow connection. */
   const useShownRun = (): ShownRun => {
-    const isSlow = useDelayedFlag(cell.runs.running.value !== undefined, SLOW_RUN_MS);
+    // A pending run that has output its log only lacks the referee's notes.
+    const hasLog = cell.store.isPending.value && cell.store.latest.value?.outputs.length;
+    const isSlow = useDelayedFlag(cell.runs.running.value !== undefined && !hasLog, SLOW_RUN_MS);
     return isSlow && runs.shown.value.kind === 'card'
       ? { ...runs.shown.value, isOld: true, isStarting: true }
       : runs.shown.value;

@@ -22,10 +22,10 @@ export const readLogOrError = (outputs: readonly Output[]): LogOrError => ({
  * Resolves with the program's first log. A chapter may pause at a checkpoint, and then output that log again
  * with the referee's notes. The program only goes on for those if there's an `onNotes`.
  */
-export function runInBackground(
+export function runInBackground<Log extends StoreLog>(
   sandbox: CellRuntime,
   program: Program,
-  onNotes?: (result: LogOrError) => void,
+  onNotes?: (log: Log) => void,
 ): Promise<LogOrError> {
   const outputs: Output[] = [];
   let awaitsNotes = false;
@@ -44,8 +44,9 @@ export function runInBackground(
     });
     void run.exit.then(() => {
       run.kill();
-      if (awaitsNotes) onNotes?.(readLogOrError(outputs));
-      else resolve(readLogOrError(outputs));
+      const result = readLogOrError(outputs);
+      resolve(result);
+      if (awaitsNotes && result.log) onNotes?.(result.log as Log);
     });
   });
 }
