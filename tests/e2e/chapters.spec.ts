@@ -36,6 +36,9 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
   await page.waitForURL('1-client/');
   await expect(caption).toHaveText('The database has no Pods.');
   await press(page, 'Add run.ts');
+  await expect(page.locator('.quote:not([data-pale])')).toContainText('const pod');
+  await expect(log).not.toContainText('pod/nginx created');
+  await page.getByRole('button', { name: 'Show “The request” in the picture' }).press('Enter');
   await expect(log).toContainText('pod/nginx created');
   await nextChapter(page);
   await nextChapter(page);
@@ -65,19 +68,78 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
     await expect(card).toContainText('nginx gets the SSD, too!');
     await log.getByRole('button', { name: 'nginx → node-2' }).press('Enter');
     await expect(log.locator('ins').last()).toHaveText('nodeName: node-2');
+    await expect(caption).toContainText('api.bind(pod, node)');
     expect(await findAxeViolations(page)).toEqual([]);
   });
 
   await nextChapter(page);
   await expect(caption, 'the run without sync.ts has the earlier edits').toContainText('node-2');
   await nextChapter(page);
-  await press(page, 'Add report.ts');
+  await press(page, 'Send curl nginx');
+  const welcome = page.locator('.welcome-page');
+  await expect(welcome).toContainText(/node-2.*Welcome to nginx!/);
   await expect(caption).toContainText('nginx answers from node-2.');
   await page.getByLabel('kubectl command').fill('curl nginx');
   await page.keyboard.press('Enter');
-  await expect(log.locator('pre', { hasText: 'Welcome to nginx!' })).toHaveCount(2);
+  await expect(log.locator('pre', { hasText: 'Welcome to nginx!' })).toHaveCount(3);
   await press(page, 'Original');
   await expect(caption).toHaveText('nginx answers from node-1.');
+  await press(page, 'Crash nginx');
+  await expect(welcome).toContainText('connection refused');
+
+  await press(page, 'Follow nginx through my code');
+  await expect(page.locator('.pod-trip [aria-current]')).toContainText('.ts');
+  await expect(page.locator('.pod-trip ins')).toHaveText([/team = 'data'/, /points \+= 50/]);
+});
+
+test('the text leads the picture, which shows the reader’s own code or says that it doesn’t', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const [card, caption, log] = [cardOf(page), captionOf(page), page.locator('#log')];
+  const readAt = (text: string): Promise<void> =>
+    page
+      .locator('.lesson > p', { hasText: text })
+      .evaluate((paragraph) => paragraph.scrollIntoView({ block: 'center', behavior: 'instant' }));
+  await page.goto('2-gate/');
+  await readAt('At the second gate');
+  await expect(log.locator('[aria-current]')).toContainText('rejects miner');
+  await expect(log).not.toContainText('helper');
+
+  await test.step('the slider says its event, and marks its line in the card', async () => {
+    await card.getByRole('tab', { name: 'admission.ts' }).click();
+    const slider = page.getByRole('slider', { name: 'Time' });
+    for (const key of ['Home', 'ArrowRight', 'ArrowRight']) await slider.press(key);
+    await expect(slider).toHaveAttribute('aria-valuetext', /team=web/);
+    await expect(card.locator('.setting')).toContainText("team: 'web'");
+  });
+
+  await test.step('the second task says what’s still wrong, until it’s done', async () => {
+    await press(page, 'Send the stranger’s Pods');
+    await expect(card.locator('.not-yet')).toContainText('miner');
+    await typeAfter(
+      page,
+      'const { team }',
+      " if (/^(nginx|redis)$/.test(pod.spec.containers[0].image)) return; throw new Status('Forbidden', 'no');",
+    );
+    await expect(page.locator('.chapter-task')).toHaveAttribute('data-done');
+  });
+
+  await test.step('a guess that comes out differently hides the answer, and saves nothing', async () => {
+    const code = await codeOf(card);
+    await press(page, 'No');
+    await expect(page.locator('.difference')).toContainText('team=nobody');
+    await expect(page.locator('.told')).toBeHidden();
+    await press(page, 'Show the book’s run');
+    await expect(page.locator('.told')).toBeVisible();
+    await expect(log).toContainText('rejects nginx');
+    expect(await codeOf(card)).toBe(code);
+  });
+
+  await readAt('But helper got in');
+  await expect(caption).toContainText('the book’s admission.ts');
+  await expect(log.locator('[aria-current]')).toContainText('stores helper');
 });
 
 test.describe('in Monaco', () => {
@@ -117,6 +179,7 @@ test('on a phone, a reader does each chapter’s warm-up, and they’re saved as
     await press(page, 'Make this change');
     await expect(cardOf(page).locator('.outcome')).toBeInViewport();
     await expect(captionOf(page)).toBeInViewport();
+    await expect(cardOf(page).locator('.line.own').last()).toBeInViewport();
     await expect(cardOf(page).locator('[title="Changed"]')).toHaveCount(number === 1 ? 0 : number);
     expect(await overflow(page), slug).toBeLessThanOrEqual(0);
   }
@@ -179,6 +242,8 @@ test.describe('without JavaScript', () => {
       /Welcome to nginx!/,
       { useInnerText: true },
     );
+    for (const text of ['They disagree. nginx answers', 'Answered by nginx on node-1'])
+      await expect(page.getByText(text)).toBeVisible();
     await expect(page.getByRole('figure').locator('svg').first()).toBeVisible();
   });
 });

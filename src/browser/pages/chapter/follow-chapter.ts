@@ -21,8 +21,8 @@ export interface ChapterReading {
   use(element: Element): void;
 }
 
-/** How far the reading line has to be inside an answer to uncover it, in px. That's one notch of a mouse wheel. */
-const GUESS_GRACE = 100;
+/** A section begins this many px above its text, so that it gets a part of the gap. */
+const LEAD = 20;
 /** Scrolling by up to this many px doesn't leave a section that the reader has just used. */
 const SCROLL_TOLERANCE = 24;
 
@@ -64,9 +64,8 @@ export function followChapter(card: HTMLElement): ChapterReading {
     // The projector and a phone's enlarged picture hide the text.
     if (root.hasAttribute('data-projector') || root.dataset['picture'] === 'large') return;
     const line = tracker.line();
-    revealAnswersAbove(line - GUESS_GRACE);
-    // The gap above a section belongs half to that section.
-    const now = sections.findLast((each) => topOf(startOf(each)) - 20 <= line) ?? opening;
+    revealAnswersAbove(line);
+    const now = sections.findLast((each) => topOf(startOf(each)) - LEAD <= line) ?? opening;
     const held = used.peek();
     const top = topOf(held && startOf(held));
     const isApproaching = top < usedTop && top > line && top < innerHeight;
