@@ -155,6 +155,16 @@ describe('the lint rules', () => {
     expect(findOutOfOrderImports({ sim: ['api'], api: ['sim'] })).toEqual(['sim -> api']);
   });
 
+  test.each([
+    ['src/compact/cluster/a.ts', '#engine'],
+    ['src/compact/cluster/a.ts', '../driver/b.ts'],
+    ['src/compact/cluster/a.ts', '../chapters/b.ts'],
+    ['src/compact/a.ts', './driver/b.ts'],
+    ['src/compact/driver/a.ts', '../chapters/b.ts'],
+  ])('%s may not import %s', (path, imported) => {
+    expect(sourceImportsAreAllowed([file(path, `import '${imported}';`)])).toHaveLength(1);
+  });
+
   test('the allowed imports between folders of src are enforced in .ts, .tsx and .astro files', () => {
     const findings = (path: string, text: string) => sourceImportsAreAllowed([file(path, text)]);
     expect(

@@ -18,7 +18,9 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   'src/engine': [],
   'src/runtime': ['src/engine'],
   'src/compact/driver': ['src/engine', 'src/runtime', 'src/compact'],
-  'src/compact/chapters': ['src/engine', 'src/runtime', 'src/compact'],
+  'src/compact/chapters': ['src/engine', 'src/compact', 'src/compact/cluster', 'src/compact/driver'],
+  // Readers open these modules in a card, and shouldn't need the engine or the driver to understand them.
+  'src/compact/cluster': ['src/compact'],
   // Readers download these modules, and run them without the rest of the project.
   'src/compact': [],
   'src/explain': ['src/engine', 'src/runtime', 'src/compact'],
@@ -39,15 +41,22 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 
 const isIn = (path: string, part: string): boolean => path === part || path.startsWith(`${part}/`);
 
+const partOf = (path: string): string =>
+  Object.keys(mayImport).find((each) => isIn(path, each)) ?? path.split('/', 2).join('/');
+
 export const sourceImportsAreAllowed: Rule = (files) =>
   files.flatMap((file) => {
     const { path } = file;
     if (!isIn(path, 'src') || !isCode(path)) return [];
-    const part = Object.keys(mayImport).find((each) => isIn(path, each)) ?? path.split('/', 2).join('/');
+    const part = partOf(path);
     const allowed = mayImport[part];
     if (!allowed) return `${path}:1: ${part} needs a place in the table (scripts/lint/source-structure.ts)`;
+    // For the parts of src/compact, `src/compact` only stands for the modules at its top.
+    const belongsTo = isIn(path, 'src/compact')
+      ? (imported: string, other: string) => partOf(imported) === other
+      : isIn;
     return importsOf(file)
-      .filter(({ imported }) => ![part, ...allowed].some((other) => isIn(imported, other)))
+      .filter(({ imported }) => ![part, ...allowed].some((other) => belongsTo(imported, other)))
       .map(
         ({ imported, line }) =>
           `${path}:${line}: imports ${imported}, but ${part} may import ${allowed.join(', ') || 'nothing else'} (scripts/lint/source-structure.ts)`,

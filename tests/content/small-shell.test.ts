@@ -3,12 +3,12 @@
  * Kubernetes.
  */
 import { expect, test } from 'vitest';
+import { runCourseLine } from '../../src/compact/driver/course-commands.ts';
 import { replicaSet } from '../../src/compact/driver/manifests.ts';
-import { shell } from '../../src/compact/driver/shell.ts';
 import { startCluster, type Terminal } from '../../src/compact/driver/terminal.ts';
 
 async function clusterAfter(lines: string[]): Promise<Terminal> {
-  const cluster = await startCluster({ shell, files: { 'web.yaml': [replicaSet('web', 2)] } });
+  const cluster = await startCluster({ shell: runCourseLine, files: { 'web.yaml': [replicaSet('web', 2)] } });
   for (const line of ['kubectl apply -f web.yaml', ...lines]) await cluster.type(line);
   return cluster;
 }
@@ -44,7 +44,7 @@ test('starting a kubelet adds its node, or restores a deleted one', async () => 
 
 test('a custom controller can update each kind, and a stale update changes nothing', async () => {
   const cluster = await clusterAfter([]);
-  const api = cluster.start('custom', async () => {});
+  const { api } = cluster.start('custom', async () => {});
   for (const object of cluster.store.list())
     for (const by of ['Ana', 'Ben'])
       await api.update({ ...object, metadata: { ...object.metadata, annotations: { by } } });

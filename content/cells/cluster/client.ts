@@ -1,1 +1,1 @@
-export { ChapterClient as Client } from '../../../src/compact/chapters/chapter-client.ts';
+export { Client } from '../../../src/compact/cluster/client.ts';

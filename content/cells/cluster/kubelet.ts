@@ -1,5 +1,5 @@
-export type { Kubelet } from '../../../src/compact/chapters/cluster.ts';
+export type { Kubelet } from '../../../src/compact/cluster/kubelet.ts';
 export type {
   Container,
   Runtime,
-} from '../../../src/compact/chapters/pretend-runtime.ts';
+} from '../../../src/compact/cluster/runtime.ts';

@@ -1,1 +1,1 @@
-export { pickNode } from '../../../src/compact/chapters/pick-node.ts';
+export { pickNode } from '../../../src/compact/chapters/checked-pick-node.ts';

@@ -1,4 +1,5 @@
 /** What a chapter's run outputs. The page draws it. */
+import type { RuntimeAction } from '../cluster/runtime.ts';
 import type { Command, Row, StoreLog } from '../driver/store-log.ts';
 import type { KubeObject } from '../objects.ts';
 
@@ -53,7 +54,7 @@ export type ChapterEvent =
       type: 'runtime';
       pod: string;
       node: string;
-      action: 'sandbox' | 'pull' | 'create' | 'start' | 'exit' | 'remove';
+      action: RuntimeAction;
       /** Why the runtime didn't do it. */
       refusal?: string;
       /** What the runtime has afterward. */

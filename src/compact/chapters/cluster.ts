@@ -1,24 +1,20 @@
 /** An API server, three nodes, and the reader's files. */
 
+import type { Client } from '../cluster/client.ts';
+import type { Kubelet } from '../cluster/kubelet.ts';
 import type { Pod } from '../cluster/objects.ts';
 import { CHAPTERS } from '../driver/bugs.ts';
+import type { ClientGuard } from '../driver/client-guard.ts';
 import { node } from '../driver/manifests.ts';
 import { Terminal, type Typed } from '../driver/terminal.ts';
 import type { KubeObject, Labels } from '../objects.ts';
 import { Store } from '../store.ts';
 import { type Columns, columnsByKind } from '../tables.ts';
-import { ChapterClient } from './chapter-client.ts';
+import { createRegistry, logAdmission } from './checked-registry.ts';
+import { CheckedRuntime } from './checked-runtime.ts';
+import { connect } from './connect.ts';
 import { Journal } from './journal.ts';
-import { PodRegistry } from './pod-registry.ts';
-import { Runtime } from './pretend-runtime.ts';
 import { callExport, FunctionMistake, type ReaderFiles } from './reader-files.ts';
-
-export interface Kubelet {
-  api: ChapterClient;
-  /** The name of this kubelet's node. */
-  node: string;
-  runtime: Runtime;
-}
 
 const NODES: [name: string, room: number, labels: Labels][] = [
   ['node-1', 5, {}],
@@ -33,11 +29,11 @@ export class CompactCluster {
   readonly terminal: Terminal;
   readonly journal: Journal;
   /** By the node's name. */
-  readonly runtimes = new Map<string, Runtime>();
+  readonly runtimes = new Map<string, CheckedRuntime>();
   /** The columns of kubectl's tables, by kind. */
   readonly columns: Record<string, Columns> = { ...columnsByKind };
-  /** The clients of each running part. A kubelet has the name of its node. */
-  #clients = new Map<string, ChapterClient[]>();
+  /** The guards of each running part's clients. A kubelet has the name of its node. */
+  #guards = new Map<string, ClientGuard[]>();
   #reporters: Kubelet[] = [];
 
   /** @param shell runs one command */
@@ -53,22 +49,23 @@ export class CompactCluster {
       };
       store.put(`nodes/${name}`, node(name, room, labels) as KubeObject);
     }
+    const registry = createRegistry(store, files, (words) => this.journal.note(words));
     this.terminal = new Terminal({
       store,
       own: CHAPTERS,
       columns: this.columns,
-      registry: new PodRegistry(store, this),
+      registry,
       shell: async (typed, terminal) => {
         if (terminal.typed.length === 1) await this.start(['scheduler', ...this.runtimes.keys()]);
-        for (const limited of [...[...this.#clients.values()].flat(), ...this.runtimes.values()])
-          limited.resetLimits();
+        for (const runtime of this.runtimes.values()) runtime.resetLimits();
         await shell(typed, this);
         await this.#relistUntilSettled();
       },
     });
     this.journal = new Journal(this.terminal);
+    logAdmission(registry, this.journal);
     for (const [at, [name]] of NODES.entries())
-      this.runtimes.set(name, new Runtime(name, `10.244.${at + 1}`, this.journal));
+      this.runtimes.set(name, new CheckedRuntime(name, `10.244.${at + 1}`, this.journal));
   }
 
   storedPod(name: string): Pod | undefined {
@@ -76,40 +73,45 @@ export class CompactCluster {
   }
 
   isRunning(part: string): boolean {
-    return this.#clients.has(part);
+    return this.#guards.has(part);
   }
 
   /** @param parts `scheduler`, or the names of the kubelets' nodes */
   async start(parts: string[]): Promise<void> {
-    const { network } = this.terminal;
-    const started = network.rest();
-    for (const node of parts) {
-      const runtime = this.runtimes.get(node);
-      const [file, name] = runtime ? ['sync.ts', 'start'] : ['scheduler.ts', 'schedule'];
-      if (!this.files[file]) continue;
-      const api = this.#connect(node, file);
-      api.lastReaction = started;
-      this.#call(file, name, runtime ? { api, node, runtime } : api).catch(api.onError);
-      if (runtime && this.files['report.ts'])
-        this.#reporters.push({ api: this.#connect(node, 'report.ts'), node, runtime });
+    const { files, journal } = this;
+    const started = journal.network.rest();
+    for (const part of parts) {
+      const guards: ClientGuard[] = [];
+      this.#guards.set(part, guards);
+      const connectFile = (file: string): Client => {
+        const { api, guard } = connect(part, file, journal, { started });
+        guards.push(guard);
+        return api;
+      };
+      const runtime = this.runtimes.get(part);
+      if (!runtime && files['scheduler.ts']) {
+        const api = connectFile('scheduler.ts');
+        this.#call('scheduler.ts', 'schedule', api).catch(api.onError);
+      }
+      for (const file of ['sync.ts', 'report.ts']) {
+        if (!runtime || !files[file]) continue;
+        const kubelet = { api: connectFile(file), node: part, runtime: runtime.connect(file) };
+        if (file === 'report.ts') this.#reporters.push(kubelet);
+        else this.#call(file, 'start', kubelet).catch(kubelet.api.onError);
+      }
     }
     await started;
-    await network.rest();
+    await journal.network.rest();
   }
 
+  /** A stopped kubelet's containers keep running. */
   stop(part: string): void {
-    for (const api of this.#clients.get(part) ?? []) api.stop();
-    this.#clients.delete(part);
+    for (const guard of this.#guards.get(part) ?? []) guard.isStopped = true;
+    this.#guards.delete(part);
     this.#reporters = this.#reporters.filter(({ node }) => node !== part);
   }
 
-  #connect(name: string, file: string): ChapterClient {
-    const api = new ChapterClient(name, file, this.journal);
-    this.#clients.set(name, [...(this.#clients.get(name) ?? []), api]);
-    return api;
-  }
-
-  async #call(file: string, name: string, argument: ChapterClient | Kubelet): Promise<void> {
+  async #call(file: string, name: string, argument: Client | Kubelet): Promise<void> {
     await callExport(this.files, file, name, argument);
   }
 

@@ -1,33 +1,29 @@
 /** Runs a chapter's commands, and outputs a `ChapterLog`. */
 import { host, readFile } from '#engine';
 import { bugWords, CHAPTERS, report } from '../driver/bugs.ts';
-import { nodesOf } from '../driver/log-of.ts';
+import { parseCommands } from '../driver/command-file.ts';
+import { CHARS_MAX, nodesOf } from '../driver/log-of.ts';
 import { noteOn } from '../driver/notes.ts';
 import { textOf } from '../driver/store-log.ts';
 import type { ChapterCommand, ChapterLog } from './chapter-log.ts';
 import { CompactCluster } from './cluster.ts';
+import { runChapterLine } from './commands.ts';
+import { bugWithFile, buildChapterCommand, COLUMNS } from './event-rows.ts';
 import { askReferee } from './notes/ask-referee.ts';
 import { CHAPTER_NOTES } from './notes/rules.ts';
 import { FunctionMistake, type ReaderFiles } from './reader-files.ts';
-import { bugWithFile, COLUMNS, foldRepeats, nameNodes, rowsOfEntries } from './rows.ts';
-import { shell } from './shell.ts';
 
-/** The page refuses a view that's much longer than this. */
-const CHARS_MAX = 400_000;
 const LOG_IS_FULL = 'The log is full, so the run ends before this command. Remove some commands.';
 
 /** Reads the commands in a file, each after a dash. */
 export function readCommands(file: string): string[] {
   // A link may lack the file.
   if (host.files && !(file in host.files)) return [];
-  return readFile(file)
-    .split('\n')
-    .filter((line) => line.startsWith('- '))
-    .map((line) => line.slice(2).trim());
+  return parseCommands(readFile(file)).map(({ command }) => command);
 }
 
 export async function runCluster(files: ReaderFiles, lines: string[]): Promise<void> {
-  const cluster = new CompactCluster(files, shell);
+  const cluster = new CompactCluster(files, runChapterLine);
   const { terminal } = cluster;
   const log: ChapterLog = {
     kind: 'store-log',
@@ -60,13 +56,7 @@ export async function runCluster(files: ReaderFiles, lines: string[]): Promise<v
 
 async function runCommand(line: string, cluster: CompactCluster): Promise<ChapterCommand> {
   const typed = await cluster.terminal.type(line);
-  return {
-    line,
-    printed: typed.printed.join('\n'),
-    failed: typed.failed,
-    note: noteOn(typed, cluster, CHAPTER_NOTES),
-    ...foldRepeats(nameNodes(rowsOfEntries(typed.entries))),
-  };
+  return { ...buildChapterCommand(typed), note: noteOn(typed, cluster, CHAPTER_NOTES) };
 }
 
 /** The log as Node.js prints it, with its notes and its bug. */

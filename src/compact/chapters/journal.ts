@@ -1,4 +1,5 @@
 /** Adds events, errors and notes to the current command. */
+import type { Hooks } from '../cluster/pod-registry.ts';
 import { CHAPTERS, placeOf } from '../driver/bugs.ts';
 import type { Logged } from '../driver/entries.ts';
 import type { Network } from '../driver/network.ts';
@@ -21,13 +22,13 @@ export const causeIn = (file: string, error: unknown = new Error()): Place => ({
 });
 
 export class Journal {
+  readonly terminal: Terminal;
   readonly network: Network;
   lastEvent: ChapterEvent | undefined;
-  #terminal: Terminal;
   #outcomes = new Map<string, string>();
 
   constructor(terminal: Terminal) {
-    this.#terminal = terminal;
+    this.terminal = terminal;
     this.network = terminal.network;
   }
 
@@ -36,6 +37,12 @@ export class Journal {
     const entry: EventEntry = { kind: 'log', sender, text, event, ...cause };
     this.lastEvent = event;
     this.network.add(entry);
+  }
+
+  /** Records that the API server has rejected the Pod that `client` sent. */
+  reject(client: string, pod: string, at: keyof Hooks | 'server', message: string, cause?: Place): void {
+    const by = senderOf(client);
+    this.record('API server', `rejects ${pod}`, { type: 'rejected', pod, by, at, message }, cause);
   }
 
   /**
@@ -55,7 +62,7 @@ export class Journal {
 
   /** A command only keeps its first note. */
   note(words: string): void {
-    const typed = this.#terminal.typed.at(-1);
+    const typed = this.terminal.typed.at(-1);
     if (typed) typed.note ??= { words };
   }
 }

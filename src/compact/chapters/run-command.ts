@@ -1,64 +1,51 @@
 /** Reads the arguments of `kubectl run`, and calls run.ts. */
 import { Refused } from '../client.ts';
 import { findDecodingProblem } from '../cluster/check-pod.ts';
+import type { Client } from '../cluster/client.ts';
+import { CommandError } from '../driver/shell.ts';
 import type { Place } from '../driver/store-log.ts';
 import type { Typed } from '../driver/terminal.ts';
+import { wrap } from '../driver/wrap.ts';
 import type { Labels } from '../objects.ts';
-import { ChapterClient } from './chapter-client.ts';
 import type { CompactCluster } from './cluster.ts';
-import { causeIn, type Journal, senderOf } from './journal.ts';
+import { connect } from './connect.ts';
+import { causeIn, type Journal } from './journal.ts';
 import { callExport } from './reader-files.ts';
 
 const FILE = 'run.ts';
 const FLAG = /^(?:(--image|--labels|--namespace)(?:=|$)|(-[ln])=?)(.*)/;
 
-/** A command has failed. The shell prints the message. */
-export class CommandError extends Error {}
-
-/** kubectl's client, which stops at any error of the server. */
-class RunClient extends ChapterClient {
-  #pod: string;
-
-  constructor(typed: Typed, pod: string, journal: Journal) {
-    super('kubectl', FILE, journal, async (request) => {
-      const { lastEvent } = journal;
-      const cause = causeIn(FILE);
-      const response = await journal.network.connect('kubectl', cause)(request);
-      const [, warning] = response.headers.get('Warning')?.split('"') ?? [];
-      if (warning) typed.printed.push(`Warning: ${warning}`);
-      if (response.ok) return response;
-      const { reason, message } = await response.json();
-      // A bad name or path fails before admission, which records its own rejections.
-      if (request.method !== 'GET' && journal.lastEvent === lastEvent) this.#recordRejection(message, cause);
-      throw serverError(reason, message);
-    });
-    this.#pod = pod;
-  }
-
-  override send(method: string, path: string, object?: object): Promise<Response> {
-    if (/^post$/i.test(method) && /\/pods\/?(\?|$)/.test(path)) {
-      const { metadata, spec } = Object(object);
-      const pod = String(metadata?.name ?? this.#pod);
-      const image = String(spec?.containers?.[0]?.image ?? '');
-      this.journal.record('kubectl', `sends ${pod}`, { type: 'sent', pod, image }, causeIn(FILE));
-    }
-    // The course's API server decodes any JSON, so we make this check on its behalf.
-    const problem = findDecodingProblem(object);
-    if (!problem) return this.follow('send', super.send(method, path, object));
-    this.#recordRejection(problem, causeIn(FILE));
-    return this.follow('send', Promise.reject(serverError('BadRequest', problem)));
-  }
-
-  #recordRejection(message: string, cause: Place): void {
-    const pod = this.#pod;
-    const by = senderOf('kubectl');
-    this.journal.record(
-      'API server',
-      `rejects ${pod}`,
-      { type: 'rejected', pod, by, at: 'server', message },
-      cause,
-    );
-  }
+/** Creates kubectl's client, which stops at any error of the server. */
+function connectKubectl(typed: Typed, name: string, journal: Journal): Client {
+  const serverFor = (cause: Place) => async (request: Request) => {
+    const { lastEvent } = journal;
+    const response = await journal.network.connect('kubectl', cause)(request);
+    const [, warning] = response.headers.get('Warning')?.split('"') ?? [];
+    if (warning) typed.printed.push(`Warning: ${warning}`);
+    if (response.ok) return response;
+    const { reason, message } = await response.json();
+    // A bad name or path fails before admission, which records its own rejections.
+    if (request.method !== 'GET' && journal.lastEvent === lastEvent)
+      journal.reject('kubectl', name, 'server', message, cause);
+    throw serverError(reason, message);
+  };
+  const { api, guard } = connect('kubectl', FILE, journal, { serverFor });
+  wrap(api, {
+    send(next, method, path, object) {
+      if (/^post$/i.test(method) && /\/pods\/?(\?|$)/.test(path)) {
+        const { metadata, spec } = Object(object);
+        const pod = String(metadata?.name ?? name);
+        const image = String(spec?.containers?.[0]?.image ?? '');
+        journal.record('kubectl', `sends ${pod}`, { type: 'sent', pod, image }, causeIn(FILE));
+      }
+      // The course's API server decodes any JSON, so we make this check on its behalf.
+      const problem = findDecodingProblem(object);
+      if (!problem) return guard.follow('send', next(method, path, object));
+      journal.reject('kubectl', name, 'server', problem, causeIn(FILE));
+      return guard.follow('send', Promise.reject(serverError('BadRequest', problem)));
+    },
+  });
+  return api;
 }
 
 const serverError = (reason: string, message: string): Refused =>
@@ -71,7 +58,7 @@ export async function kubectlRun(
 ): Promise<void> {
   if (!files[FILE]) throw new CommandError("There's no run.ts yet, so nothing is sent.");
   const { name, image, labels } = parseArguments(words);
-  const api = new RunClient(typed, name, journal);
+  const api = connectKubectl(typed, name, journal);
   let failure: string | undefined = "run.ts didn't finish.";
   // Don't await the reader's code, which may never finish.
   void api.attempt(async () => {

@@ -2,10 +2,10 @@
 
 import { programIn } from '../cluster/images.ts';
 import { imageOf } from '../cluster/objects.ts';
+import { CommandError } from '../driver/shell.ts';
 import type { ChapterEvent } from './chapter-log.ts';
 import type { CompactCluster } from './cluster.ts';
 import { senderOf } from './journal.ts';
-import { CommandError } from './run-command.ts';
 
 type CurlResult = Extract<ChapterEvent, { type: 'curl' }>['result'];
 

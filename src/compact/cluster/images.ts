@@ -8,10 +8,6 @@ const TAGS = new Map([
   ['miner', /^latest$/],
 ]);
 
-export const KNOWN_IMAGES =
-  'We only pretend to have `nginx`, `redis` and `miner`, ' +
-  'and some common tags, such as `nginx:1.29`.';
-
 /** `docker.io/library/nginx:latest` becomes `nginx`. */
 export const shortNameOf = (image: string): string =>
   image.replace(/^(docker\.io\/)?(library\/)?|:latest$/g, '');

@@ -1,7 +1,7 @@
 /** What can follow from a command. */
 import type { KubeObject } from '../objects.ts';
 import type { Change } from '../store.ts';
-import type { Bug, Place } from './store-log.ts';
+import type { Bug, Note, Place } from './store-log.ts';
 
 export interface Write extends Change, Place {
   kind: 'write';
@@ -35,3 +35,13 @@ export interface Thrown {
 }
 
 export type Entry = Write | Refusal | Logged | Thrown;
+
+/** A command, and what followed from it. */
+export interface Typed {
+  line: string;
+  by: string | undefined;
+  printed: string[];
+  failed: boolean;
+  note?: Note | undefined;
+  entries: Entry[];
+}

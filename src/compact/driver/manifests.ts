@@ -15,10 +15,7 @@ export function replicaSet(
     spec: {
       replicas,
       selector: { matchLabels: labels },
-      template: {
-        metadata: { labels: { ...labels, ...onlyInTemplate } },
-        spec: { containers },
-      },
+      template: { metadata: { labels: { ...labels, ...onlyInTemplate } }, spec: { containers } },
     },
   };
 }

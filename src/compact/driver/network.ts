@@ -12,20 +12,9 @@ import { withBufferedBody } from './buffered-response.ts';
 import { bugOf } from './bugs.ts';
 import type { Entry, Thrown } from './entries.ts';
 import type { Place } from './store-log.ts';
+import { wrap } from './wrap.ts';
 
 export const URL_OF_SERVER = 'http://127.0.0.1:8080';
-
-/** Notes what the hooks did with the last request. */
-export class NotingRegistry extends Registry {
-  noted: { changes?: string; isRefused?: true; sent?: KubeObject } = {};
-
-  override admit(sent: KubeObject): void {
-    const before = structuredClone(sent);
-    this.noted = { isRefused: true };
-    super.admit(sent);
-    this.noted = { changes: changesBetween(before, sent) };
-  }
-}
 
 export interface NetworkOptions {
   /** The part that the reader has written. */
@@ -33,7 +22,7 @@ export interface NetworkOptions {
   /** The columns of kubectl's tables, by kind. */
   columns?: Record<string, Columns>;
   /** Replaces the rules for writing, and their hooks. */
-  registry?: NotingRegistry;
+  registry?: Registry;
 }
 
 export class Network {
@@ -44,24 +33,32 @@ export class Network {
   sender = 'you';
   /** The reader's line that sent the request that the server is handling. */
   place: Place | undefined;
+  /** What admission has done with that request. */
+  admission: { changes?: string; isRefused?: true; sent?: KubeObject } = {};
   /** The first error. */
   thrown: Thrown | undefined;
   #entries: Entry[] = [];
-  #registry: NotingRegistry;
   #server: Server;
   /** One request at a time, so each run has the same order. */
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(store: Store, { own, columns = columnsByKind, registry }: NetworkOptions) {
+  constructor(
+    store: Store,
+    { own, columns = columnsByKind, registry = new Registry(store) }: NetworkOptions,
+  ) {
     this.own = own;
     this.store = store;
-    this.#registry = registry ?? new NotingRegistry(store);
-    this.#server = apiServer(store, {
-      columns,
-      registry: this.#registry,
+    this.#server = apiServer(store, { columns, registry });
+    wrap(registry, {
+      admit: (next, sent) => {
+        const before = structuredClone(sent);
+        this.admission = { isRefused: true };
+        next(sent);
+        this.admission = { changes: changesBetween(before, sent) };
+      },
     });
     store.watch(store.revision, (change) => {
-      const { changes, sent } = this.#registry.noted;
+      const { changes, sent } = this.admission;
       this.add({
         kind: 'write',
         sender: this.sender,
@@ -125,11 +122,7 @@ export class Network {
     const response = await this.connect(sender)(new Request(url, init));
     await this.rest();
     const { status, body } = response;
-    if (!body || !staysOpen(url, response))
-      return {
-        status,
-        text: JSON.stringify(await response.json()),
-      };
+    if (!body || !staysOpen(url, response)) return { status, text: JSON.stringify(await response.json()) };
     const reader = body.getReader();
     void host.macrotask().then(() => reader.cancel());
     let text = '';
@@ -147,22 +140,15 @@ export class Network {
       this.fail(sender, error);
       return new Status('InternalError', `${error}`).toResponse();
     });
-    const byAdmission = this.#registry.noted.isRefused ?? false;
-    this.#registry.noted = {};
+    const byAdmission = this.admission.isRefused ?? false;
+    this.admission = {};
     if (staysOpen(request.url, response)) return response;
     // A browser takes its time to read a body. Read it now, or
     // `rest` would take a part that's reading for an idle one.
     const text = await response.text();
     const { reason, message } = JSON.parse(text || '{}');
     if (!response.ok && request.method !== 'GET')
-      this.add({
-        kind: 'refusal',
-        sender,
-        reason,
-        message,
-        byAdmission,
-        ...place,
-      });
+      this.add({ kind: 'refusal', sender, reason, message, byAdmission, ...place });
     return withBufferedBody(response, text);
   }
 }

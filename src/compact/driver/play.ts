@@ -7,10 +7,7 @@ import type { Check } from './store-log.ts';
 import { type Options, Terminal } from './terminal.ts';
 
 export interface Stage {
-  /**
-   * The check's words if it passes. They follow "It". Stages
-   * in a row can share them.
-   */
+  /** The check's words if it passes. They follow "It". Stages in a row can share them. */
   goal: string;
   commands(pods: KubeObject[]): string[];
   judge: Judge;
@@ -54,11 +51,7 @@ export async function play(scenario: Scenario): Promise<void> {
     for (const batch of batches) problem ??= await tryCommands(terminal, batch, judge);
     if (!problem) continue;
     const words = scenario.explain?.(problem.words, entries()) ?? problem.words;
-    return terminal.show({
-      folded,
-      wrongRevision: problem.revision,
-      ...verdict(scenario, at, words),
-    });
+    return terminal.show({ folded, wrongRevision: problem.revision, ...verdict(scenario, at, words) });
   }
 
   const failed = random && (await findFailedRun(random, { own, files }));
@@ -83,20 +76,8 @@ function verdict(
   const checks = [...new Set(goals)].map((goal): Check => {
     if (goal === goals[failedAt]) return { passed: false, words: problem };
     const at = goals.lastIndexOf(goal);
-    if (at > failedAt)
-      return {
-        passed: false,
-        isUntried: true,
-        words: `Not tried yet: it ${goal}.`,
-      };
-    return {
-      passed: true,
-      words: `It ${goal}.`,
-      ...(at === goals.length - 1 && { outcome }),
-    };
+    if (at > failedAt) return { passed: false, isUntried: true, words: `Not tried yet: it ${goal}.` };
+    return { passed: true, words: `It ${goal}.`, ...(at === goals.length - 1 && { outcome }) };
   });
-  return {
-    checks,
-    problem: problem.replace(/\. .*/, '.') || undefined,
-  };
+  return { checks, problem: problem.replace(/\. .*/, '.') || undefined };
 }

@@ -32,12 +32,7 @@ export async function findFailedRun(runs: RandomRuns, options: Options): Promise
     for (const [at, seed] of seeds.entries()) {
       const line = runs.next(chooser(seed), terminal.store.list());
       const problem = await tryCommands(terminal, [line], runs.judge);
-      if (problem)
-        return {
-          terminal,
-          problem,
-          seeds: seeds.slice(0, at + 1),
-        };
+      if (problem) return { terminal, problem, seeds: seeds.slice(0, at + 1) };
     }
     return undefined;
   }

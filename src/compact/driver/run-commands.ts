@@ -1,5 +1,6 @@
 /** Types each line of a card's commands.yaml. */
 import { FileError, readFile } from '#engine';
+import { parseCommands } from './command-file.ts';
 import { type Terminal, UnknownCommand } from './terminal.ts';
 
 const FILE = 'commands.yaml';
@@ -10,15 +11,15 @@ const HELP =
 
 /** @param help the error message for an unknown command */
 export async function runCommands(terminal: Terminal, help = HELP): Promise<void> {
-  const lines = readFile(FILE).split('\n');
+  const commands = parseCommands(readFile(FILE));
   try {
-    for (const [at, line] of lines.entries()) {
-      const command = line.replace(/^\s*-|(^|\s)#.*/g, '').trim();
+    for (const { command: text, line } of commands) {
+      const command = text.replace(/(^|\s+)#.*/, '');
       // Saved cards may say `draw`. Every run is drawn anyway.
       if (/^(draw\s.*)?$/.test(command)) continue;
       await terminal.type(command).catch((error) => {
         if (!(error instanceof UnknownCommand)) throw error;
-        throw new FileError(FILE, at + 1, help);
+        throw new FileError(FILE, line, help);
       });
       if (terminal.thrown) throw terminal.thrown.error;
     }

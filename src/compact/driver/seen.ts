@@ -56,13 +56,7 @@ export async function tryCommands(
     }
   }
   const pods = terminal.objects('Pod');
-  const found = judge({
-    writes,
-    refusals,
-    objects,
-    pods,
-    history: terminal.typed,
-  });
+  const found = judge({ writes, refusals, objects, pods, history: terminal.typed });
   if (!found) return undefined;
   return typeof found === 'string' ? { words: found } : found;
 }

@@ -1,39 +1,37 @@
-/** The commands that the prompt of "Your cluster" takes. */
-import { COURSE_NOTES } from './course-notes.ts';
-import { noteOn } from './notes.ts';
-import type { Terminal, Typed } from './terminal.ts';
+/** Runs a line at a prompt. The chapters and the course each bring their own commands. */
+import type { Typed } from './entries.ts';
 
-const HELP = `These work for Pods, Nodes and ReplicaSets:
-  kubectl run, get, describe, apply,
-    label, scale, set image, patch,
-    cordon, uncordon, taint, delete
-You can write k for kubectl, or leave it out.
-start kubelet node-3 adds a node.
-clear folds the log, and keeps the cluster.`;
+/** A command has failed. The shell prints the message. */
+export class CommandError extends Error {}
 
-const ALREADY_RUNNING =
-  'The scheduler and the controllers are already running. ' + 'To add a node, type start kubelet node-3.';
-
-const NO_EDITOR =
-  "There's no editor at this prompt. Use kubectl label, " +
-  'scale, set image or patch, or change the tab web.yaml.';
-
-export async function shell(typed: Typed, terminal: Terminal): Promise<void> {
-  const { line } = typed;
-  const refuse = (words: string): void => {
-    typed.printed = [words];
-    typed.failed = true;
-  };
-  if (line === 'clear') return;
-  if (line === 'help') return void typed.printed.push(HELP);
-  if (/^start\s+kubelet\s+\S+$/.test(line)) return terminal.run(typed);
-  if (/^start\b/.test(line)) return refuse(ALREADY_RUNNING);
-
-  const words = line.replace(/^(kubectl|k)(\s+|$)/, '');
-  await terminal.run(typed, `kubectl ${words}`);
-  const error = typed.failed ? typed.printed.join() : '';
-  if (error.includes('KUBE_EDITOR')) refuse(NO_EDITOR);
-  else if (words === line && error.includes('unknown command'))
-    refuse("There's no such command here. Type help.");
-  else typed.note = noteOn(typed, terminal, COURSE_NOTES);
+export interface ShellCommands {
+  /** Throws to refuse a line, whatever its command is. */
+  check?(words: string[]): void;
+  /** By a pattern for the line. A command gets its arguments, and may return a text to print. */
+  shortcuts: [pattern: RegExp, run: (words: string[]) => string | void | Promise<void>][];
+  /** Gets any other line, without its optional `kubectl` or `k`. */
+  kubectl(line: string): Promise<void>;
 }
+
+export async function runLine(typed: Typed, { check, shortcuts, kubectl }: ShellCommands): Promise<void> {
+  const words = splitWords(typed.line);
+  const line = typed.line.replace(/^(kubectl|k)(\s+|$)/, '');
+  const [, shortcut] = shortcuts.find(([pattern]) => pattern.test(typed.line)) ?? [];
+  try {
+    check?.(words);
+    const output = await (shortcut ? shortcut(words.slice(1)) : kubectl(line));
+    if (output) typed.printed.push(output);
+    if (typed.failed && line === typed.line && typed.printed.join().includes('unknown command'))
+      typed.printed = ["There's no such command here. Type help."];
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    typed.printed.push(error.message);
+    typed.failed = true;
+  }
+}
+
+/** Splits a line at spaces outside quotes, up to a comment. */
+export const splitWords = (line: string): string[] =>
+  (line.match(/#.*|(?:"[^"]*"|'[^']*'|\S)+/g) ?? [])
+    .filter((word) => !word.startsWith('#'))
+    .map((word) => word.replace(/(["'])(.*?)\1/g, '$2'));

@@ -32,7 +32,7 @@ export interface Row extends Place {
   column: number;
   words: string;
   /** If it differs from the column's. */
-  tone?: string;
+  tone?: string | undefined;
   object?: KubeObject | undefined;
   /** A refusal's message, or the advice for an error. */
   detail?: string | undefined;

@@ -3,6 +3,7 @@
  * is no part of the control plane: it stands in for you.
  */
 import { host, kubectlAt } from '#engine';
+import { Client } from '../client.ts';
 import { controller } from '../controller.ts';
 import { custom } from '../custom.ts';
 import { kubelet } from '../kubelet.ts';
@@ -10,10 +11,10 @@ import type { KubeObject } from '../objects.ts';
 import { scheduler } from '../scheduler.ts';
 import { Store } from '../store.ts';
 import { placeOf, report } from './bugs.ts';
-import { CheckedClient } from './checked-client.ts';
+import { ClientGuard } from './client-guard.ts';
 import { captureConsole } from './console.ts';
-import type { Thrown } from './entries.ts';
-import { logOf, PARTS, type Typed } from './log-of.ts';
+import type { Thrown, Typed } from './entries.ts';
+import { logOf, PARTS } from './log-of.ts';
 import { Network, type NetworkOptions, URL_OF_SERVER } from './network.ts';
 import { type Bug, type StoreLog, textOf } from './store-log.ts';
 
@@ -48,8 +49,8 @@ export class Terminal {
   /** These have a column even if they write nothing. */
   readonly writers = new Set<string>();
   readonly network: Network;
-  #clients: CheckedClient[] = [];
-  #kubelets = new Map<string, CheckedClient>();
+  #guards: ClientGuard[] = [];
+  #kubelets = new Map<string, ClientGuard>();
   #kubectl: ReturnType<typeof kubectlAt>;
 
   constructor(options: Options = {}) {
@@ -93,15 +94,9 @@ export class Terminal {
 
   /** Runs a command, and waits until all parts are idle. */
   async type(line: string, by?: string): Promise<Typed> {
-    const typed: Typed = {
-      line,
-      by,
-      printed: [],
-      failed: false,
-      entries: [],
-    };
+    const typed: Typed = { line, by, printed: [], failed: false, entries: [] };
     this.typed.push(typed);
-    for (const client of this.#clients) client.resetLimits();
+    for (const guard of this.#guards) guard.resetLimits();
     await this.#settle(() => this.options.shell?.(typed, this) ?? this.run(typed));
     typed.entries = this.network.take();
     return typed;
@@ -112,12 +107,7 @@ export class Terminal {
       const place = placeOf(new Error(), this.options.own);
       const part = PARTS.find(({ file }) => file && file === place.file);
       const sender = part?.title ?? this.network.sender;
-      this.network.add({
-        kind: 'log',
-        sender,
-        text,
-        ...place,
-      });
+      this.network.add({ kind: 'log', sender, text, ...place });
     });
     try {
       await act();
@@ -159,19 +149,27 @@ export class Terminal {
 
   /** If the node has a kubelet, this restarts it. */
   #startKubelet(node: string): void {
-    this.#kubelets.get(node)?.stop();
+    const old = this.#kubelets.get(node);
+    if (old) old.isStopped = true;
     this.#kubelets.set(
       node,
       this.start('kubelets', (api) => kubelet(api, node)),
     );
   }
 
-  start(name: string, part: typeof scheduler): CheckedClient {
-    const api = new CheckedClient(name, this.network);
-    this.#clients.push(api);
+  start(name: string, part: typeof scheduler): ClientGuard {
+    const api = new Client(URL_OF_SERVER, this.network.connect(name));
+    const guard = this.guard(api, name);
     this.writers.add(name);
     Promise.resolve(api).then(part).catch(api.onError);
-    return api;
+    return guard;
+  }
+
+  /** Adds checks to a client, and limits that start over with each command. */
+  guard(api: Client, name: string): ClientGuard {
+    const guard = new ClientGuard(api, name, this.network);
+    this.#guards.push(guard);
+    return guard;
   }
 
   objects(kind: string): KubeObject[] {

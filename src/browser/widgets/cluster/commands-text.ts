@@ -1,4 +1,5 @@
 /** Reads and writes the reader's commands, which a card's text stores in a hidden file. */
+import { parseCommands } from '../../../compact/driver/command-file.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 
 export const COMMANDS_FILE = 'commands.yaml';
@@ -17,9 +18,7 @@ export const parseCommandLines = (lines: string): string[] =>
     .filter((line) => line && !line.startsWith('#'));
 
 export const commandsIn = (text: string, file = COMMANDS_FILE): string[] =>
-  (fileIn(text, file) ?? '')
-    .split('\n')
-    .flatMap((line) => (line.startsWith('- ') ? line.slice(2).trim() : []));
+  parseCommands(fileIn(text, file) ?? '').map(({ command }) => command);
 
 export const withCommands = (text: string, commands: readonly string[], file = COMMANDS_FILE): string =>
   withFile(text, file, commands.map((line) => `- ${line}`).join('\n'));

@@ -1,54 +1,44 @@
+/** Adds the driver's checks and log to `pickNode`. */
 import { host } from '#engine';
 import type { Node, Pod } from '../cluster/objects.ts';
+import { pickNode as plainPickNode } from '../cluster/pick-node.ts';
+import { Mistake } from '../driver/bugs.ts';
 import type { Place } from '../driver/store-log.ts';
-import { roomOn } from '../scheduling.ts';
-import type { ChapterClient } from './chapter-client.ts';
 import type { NodeScore } from './chapter-log.ts';
-import { causeIn } from './journal.ts';
+import { causeIn, Journal } from './journal.ts';
 import { noteMissingFields } from './notes/left-out.ts';
 import { FunctionMistake, refusePromise } from './reader-files.ts';
 
-/**
- * Lists the nodes, keeps those that pass `filter`, and returns
- * the one with the highest `score`. The first one wins a tie.
- */
-export async function pickNode(
-  api: ChapterClient,
-  pod: Pod,
-  filter: (pod: Pod, node: Node) => boolean,
-  score: (pod: Pod, node: Node) => number,
-): Promise<Node | undefined> {
+export const pickNode: typeof plainPickNode = async (api, pod, filter, score) => {
+  const { journal } = Object(api);
+  if (!(journal instanceof Journal))
+    throw new Mistake('pickNode needs api as its first argument.', 'Pass api, pod, filter and score.');
   const cause = causeIn('scheduler.ts');
-  const nodes = await listNodes(api);
-  for (const node of nodes) noteMissingFields('node', node, api.journal);
-  try {
+  const scores = new Map<Node, NodeScore>();
+  const checkedFilter = (pod: Pod, node: Node): boolean => {
     host.entering('filter');
-    const fitting = nodes.filter((node) => checkVerdict(filter(pod, node), node));
+    scores.set(node, { node: node.name });
+    return checkVerdict(filter(pod, noteMissingFields('node', node, journal)), node);
+  };
+  const checkedScore = (pod: Pod, node: Node): number => {
     host.entering('score');
-    const points = fitting.map((node) => checkPoints(score(pod, node), node));
-    const scores = nodes.map((node): NodeScore => {
-      const own = points[fitting.indexOf(node)];
-      return own === undefined ? { node: node.name } : { node: node.name, points: own };
+    const points = checkPoints(score(pod, node), node);
+    scores.set(node, { node: node.name, points });
+    return points;
+  };
+  try {
+    const best = await plainPickNode(api, pod, checkedFilter, checkedScore);
+    recordScores(journal, pod, [...scores.values()], {
+      ...cause,
+      functionName: (best ? score : filter).name,
     });
-    recordScores(api, pod, scores, { ...cause, functionName: (fitting.length > 0 ? score : filter).name });
-    return fitting[points.indexOf(Math.max(...points))];
+    return best;
   } catch (error) {
     // An error for one Pod doesn't hold up the other Pods.
     api.onError(error);
     return undefined;
   }
-}
-
-async function listNodes(api: ChapterClient): Promise<Node[]> {
-  const pods = await api.list('/pods');
-  return (await api.list('/nodes')).map((node) => ({
-    name: node.metadata.name,
-    labels: node.metadata.labels ?? {},
-    room: roomOn(node, pods),
-    unschedulable: node.spec?.unschedulable ?? false,
-    taints: node.spec?.taints ?? [],
-  }));
-}
+};
 
 function checkVerdict(verdict: unknown, node: Node): boolean {
   refusePromise('filter', verdict);
@@ -75,12 +65,7 @@ function checkPoints(points: number, node: Node): number {
 const format = (value: unknown): string =>
   /string|object/.test(typeof value) ? JSON.stringify(value) : String(value);
 
-function recordScores(
-  { journal }: ChapterClient,
-  { metadata }: Pod,
-  scores: NodeScore[],
-  cause: Place,
-): void {
+function recordScores(journal: Journal, { metadata }: Pod, scores: NodeScore[], cause: Place): void {
   if (!journal.isNews(`scores ${metadata.uid}`, scores)) return;
   const pod = metadata.name;
   const shown = scores.map(

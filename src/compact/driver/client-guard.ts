@@ -1,91 +1,81 @@
-/** A part's client, which also notices the usual mistakes. */
-import { Client, Refused } from '../client.ts';
+/** Wraps a part's client, to limit its requests and to notice the usual mistakes. */
+import { type Client, Refused } from '../client.ts';
 import { resources } from '../discovery.ts';
 import type { KubeObject } from '../objects.ts';
 import { whyRestless } from '../restless.ts';
 import { Mistake } from './bugs.ts';
-import { type Network, URL_OF_SERVER } from './network.ts';
+import type { Network } from './network.ts';
+import { wrap } from './wrap.ts';
 
 /** A part's requests for one object, and writes per command. */
 const LIMITS = { requests: 2_000, writes: 100 };
 const LOOP_MUST_REST =
-  'After a round, wait until a watch reports a change, even ' + 'if work failed. Start each watch only once.';
+  'After a round, wait until a watch reports a change, even if work failed. Start each watch only once.';
 
-export class CheckedClient extends Client {
+export class ClientGuard {
+  /** While this is set, the part's requests get no answer. */
+  isStopped = false;
+  readonly api: Client;
   #name: string;
   #network: Network;
   #sent = { requests: 0, writes: 0 };
   #writesInARow = 0;
   #watches = 0;
-  #isStopped = false;
+  #isOverLimit = false;
   /** For each call under way: what to say if nothing waits. */
   #calls = new Set<Mistake>();
 
-  constructor(name: string, network: Network, server = network.connect(name)) {
-    super(URL_OF_SERVER, server);
+  constructor(api: Client, name: string, network: Network) {
+    this.api = api;
     this.#name = name;
     this.#network = network;
-    this.onError = (error) => {
+    api.onError = (error) => {
       // A refused write already has its row.
       if (!(error instanceof Refused)) network.fail(name, error);
     };
+    wrap(api, {
+      watch(next, path, react) {
+        if (!/[?&]watch\b/.test(path))
+          throw new Mistake(`api.watch got ${path}, which asks for a list.`, 'Add ?watch=true to the path.');
+        expectFunction('watch', react);
+        return next(path, react);
+      },
+      list: (next, path) => {
+        if (!/^\/./.test(path))
+          throw new Mistake(
+            `api.list needs a path, and got ${path}.`,
+            "Pass '/pods', '/nodes' or '/replicasets'.",
+          );
+        const kind = resources.find((resource) => path === `/${resource.name}`)?.kind;
+        return this.follow('list', kind ? this.#limited('GET', () => network.list(name, kind)) : next(path));
+      },
+      create: (next, pod) => this.follow('create', next(expectKind('create', 'Pod', pod))),
+      delete: (next, pod) => this.follow('delete', next(expectKind('delete', 'Pod', pod))),
+      bind: (next, pod, node) =>
+        this.follow('bind', next(expectKind('bind', 'Pod', pod), expectKind('bind', 'Node', node))),
+      update: (next, object) => {
+        if (object?.kind && object.metadata) return this.follow('update', next(object));
+        throw new Mistake(
+          'api.update needs a Pod, a Node or a ReplicaSet.',
+          'Change the copy that you read, and pass all of it.',
+        );
+      },
+      attempt: (next, work) => this.#attempt(next, work),
+      send: (next, method, path, object) => {
+        if (path.includes('watch=')) this.#watches++;
+        return this.#limited(method, () => next(method, path, object));
+      },
+    });
   }
 
   resetLimits(): void {
     this.#sent = { requests: 0, writes: 0 };
   }
 
-  stop(): void {
-    this.#isStopped = true;
-  }
-
-  override watch(...[path, react]: Parameters<Client['watch']>): Promise<void> {
-    if (!/[?&]watch\b/.test(path))
-      throw new Mistake(`api.watch got ${path}, which asks for a list.`, 'Add ?watch=true to the path.');
-    expectFunction('watch', react);
-    return super.watch(path, react);
-  }
-
-  override list(path: string): Promise<KubeObject[]> {
-    if (!/^\/./.test(path))
-      throw new Mistake(
-        `api.list needs a path, and got ${path}.`,
-        "Pass '/pods', '/nodes' or '/replicasets'.",
-      );
-    const kind = resources.find(({ name }) => path === `/${name}`)?.kind;
-    const call = kind ? this.#limited('GET', () => this.#network.list(this.#name, kind)) : super.list(path);
-    return this.follow('list', call);
-  }
-
-  override create(pod: KubeObject): Promise<void> {
-    expectKind('create', 'Pod', pod);
-    return this.follow('create', super.create(pod));
-  }
-
-  override update(object: KubeObject): Promise<void> {
-    if (!object?.kind || !object.metadata)
-      throw new Mistake(
-        'api.update needs a Pod, a Node or a ReplicaSet.',
-        'Change the copy that you read, and pass all of it.',
-      );
-    return this.follow('update', super.update(object));
-  }
-
-  override delete(pod: KubeObject): Promise<void> {
-    expectKind('delete', 'Pod', pod);
-    return this.follow('delete', super.delete(pod));
-  }
-
-  override bind(pod: KubeObject, node: KubeObject): Promise<void> {
-    expectKind('bind', 'Pod', pod);
-    expectKind('bind', 'Node', node);
-    return this.follow('bind', super.bind(pod, node));
-  }
-
-  override async attempt(work: () => Promise<void>): Promise<void> {
+  async #attempt(next: Client['attempt'], work: () => Promise<void>): Promise<void> {
     expectFunction('attempt', work);
     // A reader's loop may have other calls under way.
-    if (this.#network.own === 'loop') return super.attempt(work);
+    if (this.#network.own === 'loop') return next(work);
     this.#sent.requests = 0;
     const errors: unknown[] = [];
     try {
@@ -98,13 +88,8 @@ export class CheckedClient extends Client {
     this.#calls.clear();
     // `Promise.all` gives up on the rest after a refusal.
     if (errors[0] instanceof Refused) return;
-    if (forgotten && !(errors[0] instanceof Mistake)) this.onError(forgotten);
-    else errors.forEach(this.onError);
-  }
-
-  override send(method: string, path: string, object?: object): Promise<Response> {
-    if (path.includes('watch=')) this.#watches++;
-    return this.#limited(method, () => super.send(method, path, object));
+    if (forgotten && !(errors[0] instanceof Mistake)) this.api.onError(forgotten);
+    else errors.forEach(this.api.onError);
   }
 
   #limited<Result>(method: string, send: () => Promise<Result>): Promise<Result> {
@@ -114,22 +99,23 @@ export class CheckedClient extends Client {
       this.#count('writes');
     }
     this.#count('requests');
-    if (this.#isStopped) return new Promise(() => {});
+    if (this.isStopped || this.#isOverLimit) return new Promise(() => {});
     return send();
   }
 
   #count(what: keyof typeof LIMITS): void {
-    if (++this.#sent[what] <= LIMITS[what] || this.#isStopped) return;
-    this.#isStopped = true;
+    if (++this.#sent[what] <= LIMITS[what] || this.isStopped || this.#isOverLimit) return;
+    this.#isOverLimit = true;
     const message = `Stopped after ${LIMITS[what]} ${what} for one command, because this part doesn't come to rest.`;
     let hint =
       what === 'writes'
         ? whyRestless(this.#network.store, this.#writesInARow)
-        : "Don't wait in a loop. Return, and the next " + 'change wakes it again.';
+        : "Don't wait in a loop. Return, and the next change wakes it again.";
     if (this.#network.own === 'loop') hint = LOOP_MUST_REST;
+    // A chapter's kubelet has the name of its node.
     if (what === 'writes' && this.#name.startsWith('node-'))
       hint += " Also check that each kubelet only watches its own node's Pods.";
-    this.onError(new Mistake(message, hint));
+    this.api.onError(new Mistake(message, hint));
   }
 
   /** Lets `attempt` notice if nothing awaits this call. */
@@ -137,8 +123,8 @@ export class CheckedClient extends Client {
     const mistake = new Mistake(
       `Your function didn't wait for api.${method}.`,
       method === 'list'
-        ? 'Write await in front of it. Without that, you ' + 'get a promise instead of the list.'
-        : 'Write await in front of it. For a loop, use ' + "for…of, since forEach doesn't wait.",
+        ? 'Write await in front of it. Without that, you get a promise instead of the list.'
+        : "Write await in front of it. For a loop, use for…of, since forEach doesn't wait.",
     );
     // Only an exception ends a loop that never awaits.
     if (this.#calls.size > LIMITS.writes) throw mistake;
@@ -157,9 +143,9 @@ function expectFunction(method: string, value: unknown): void {
     );
 }
 
-function expectKind(method: string, kind: string, value: unknown): void {
+function expectKind(method: string, kind: string, value: unknown): KubeObject {
   const given = Object(value);
-  if (given.metadata && (given.kind ?? kind) === kind) return;
+  if (given.metadata && (given.kind ?? kind) === kind) return given;
   const wrong = (got: string, hint: string) =>
     new Mistake(`api.${method} needs a ${kind}, and got ${got}.`, hint);
   if (value === undefined) throw wrong('undefined', 'A list may be empty, and its last index is length - 1.');

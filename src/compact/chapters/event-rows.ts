@@ -1,12 +1,12 @@
-/** Turns what followed from a command into the log's rows. */
+/** Adds the chapters' events and columns to the driver's rows. */
 
 import { isSame } from '../cluster/objects.ts';
-import type { Entry, Thrown, Write } from '../driver/entries.ts';
-import { rowOf } from '../driver/log-of.ts';
-import type { Bug, Column, Place } from '../driver/store-log.ts';
+import type { Entry, Thrown, Typed, Write } from '../driver/entries.ts';
+import { buildCommand } from '../driver/rows.ts';
+import type { Bug, Column } from '../driver/store-log.ts';
 import type { KubeObject } from '../objects.ts';
 import { wordsOf } from '../words.ts';
-import type { ChapterEvent, ChapterRow } from './chapter-log.ts';
+import type { ChapterCommand, ChapterEvent, ChapterRow } from './chapter-log.ts';
 import { type EventEntry, senderOf } from './journal.ts';
 
 export const COLUMNS: Column[] = [
@@ -16,8 +16,7 @@ export const COLUMNS: Column[] = [
   { title: 'kubelet', tone: 'kubelet', file: 'sync.ts' },
   { title: 'runtime', tone: 'runtime' },
 ];
-/** For each command. Rows with an event have no limit. */
-const CONSOLE_ROWS_MAX = 20;
+/** How often one event may appear for a command. */
 const REPEATS_MAX = 3;
 
 /** Finds a column by its title or file. Nodes are kubelets. */
@@ -30,29 +29,9 @@ function columnOf(name: string): number {
 export const bugWithFile = ({ sender, bug }: Thrown): Bug =>
   sender.endsWith('.ts') ? { file: sender, ...bug } : bug;
 
-export function rowsOfEntries(entries: Entry[]): ChapterRow[] {
-  const problems = new Set<string>();
-  let consoleRows = 0;
-  return entries.flatMap((entry) => {
-    // These refusals already have an event, or are printed.
-    if (entry.kind === 'refusal' && (entry.byAdmission || entry.sender === 'kubectl')) return [];
-    const row = { ...rowOfEntry(entry), ...causeOf(entry) };
-    if (row.event) return row;
-    if (row.kind === 'log') {
-      if (++consoleRows <= CONSOLE_ROWS_MAX) return row;
-      return consoleRows === CONSOLE_ROWS_MAX + 1 ? { ...row, words: '… and more lines' } : [];
-    }
-    // A part runs into the same problem whenever it wakes.
-    if (problems.has(row.words)) return [];
-    problems.add(row.words);
-    return row;
-  });
-}
-
-function causeOf(entry: Entry): Place {
-  if (entry.kind === 'error') return { functionName: Object(entry.error).functionName };
-  const { file, line, functionName } = entry;
-  return { file, line, functionName };
+export function buildChapterCommand(typed: Typed): ChapterCommand {
+  const command = buildCommand(typed, { rowsShown: 20, customize, keyOf: ({ words }) => words });
+  return { ...command, ...foldRepeats(nameNodes(command.rows)) };
 }
 
 /** Returns the node whose runtime or kubelet has acted. */
@@ -61,18 +40,15 @@ function nodeOf({ event }: ChapterRow): string | undefined {
   return event && 'by' in event ? event.by.node : undefined;
 }
 
+/** Returns the node whose kubelet has started, or has received a copy. Those rows always name their node. */
+function notifiedNodeOf({ event }: ChapterRow): string | undefined {
+  if (event?.type === 'started') return event.part.node;
+  return event?.type === 'watched' ? event.to.node : undefined;
+}
+
 /** If a command involves several nodes, starts each of their rows with the node's name. */
-export function nameNodes(rows: ChapterRow[]): ChapterRow[] {
-  const nodes = rows.flatMap((row) => {
-    const { event } = row;
-    return (
-      (event?.type === 'started'
-        ? event.part.node
-        : event?.type === 'watched'
-          ? event.to.node
-          : nodeOf(row)) ?? []
-    );
-  });
+function nameNodes(rows: ChapterRow[]): ChapterRow[] {
+  const nodes = rows.flatMap((row) => nodeOf(row) ?? notifiedNodeOf(row) ?? []);
   if (new Set(nodes).size < 2) return rows;
   return rows.map((row) => (nodeOf(row) ? { ...row, words: `${nodeOf(row)}: ${row.words}` } : row));
 }
@@ -81,7 +57,7 @@ export function nameNodes(rows: ChapterRow[]): ChapterRow[] {
  * Shortens the log of parts that never come to rest. An event that keeps repeating only appears the first and
  * the last time, so that a replay still ends in the right state.
  */
-export function foldRepeats(all: ChapterRow[]): { rows: ChapterRow[]; more: number } {
+function foldRepeats(all: ChapterRow[]): { rows: ChapterRow[]; more: number } {
   const repeats = new Map<string, ChapterRow[]>();
   for (const row of all) {
     const { event, words, object } = row;
@@ -98,13 +74,29 @@ export function foldRepeats(all: ChapterRow[]): { rows: ChapterRow[]; more: numb
   };
 }
 
-function rowOfEntry(entry: Entry): ChapterRow {
+function customize(entry: Entry): (Partial<ChapterRow> & { column: number }) | undefined {
   const column = columnOf(entry.sender);
-  if (entry.kind === 'write') return rowOfWrite(entry);
-  if (entry.kind === 'error') return rowOf({ ...entry, bug: bugWithFile(entry) }, column);
-  const { event, text, file } = entry as EventEntry;
-  if (!event) return rowOf(entry, file ? columnOf(file) : column);
-  return { column, words: text, event, ...styleOf(event) };
+  switch (entry.kind) {
+    case 'write': {
+      const by = senderOf(entry.sender);
+      const object = (entry.after ?? entry.before) as KubeObject;
+      return {
+        // kubectl only asks. The API server does the storing.
+        column: by.part === 'kubectl' ? columnOf('API server') : column,
+        words: describeWrite(entry),
+        event: { type: entry.after ? 'stored' : 'deleted', by, object },
+      };
+    }
+    case 'refusal':
+      // Admission's refusals already have an event, and kubectl prints its own.
+      return entry.byAdmission || entry.sender === 'kubectl' ? undefined : { column };
+    case 'error':
+      return { column, file: bugWithFile(entry).file, functionName: Object(entry.error).functionName };
+    case 'log': {
+      const { event, file }: EventEntry = entry;
+      return event ? { column, event, ...styleOf(event) } : { column: file ? columnOf(file) : column };
+    }
+  }
 }
 
 function styleOf(event: ChapterEvent): Partial<ChapterRow> {
@@ -115,22 +107,8 @@ function styleOf(event: ChapterEvent): Partial<ChapterRow> {
       tone: 'bad',
       detail: `The runtime on ${event.node} refuses, because ${event.refusal}.`,
     };
-  if (event.type === 'curl') return { kind: 'log', tone: event.result === 'welcome' ? 'good' : 'bad' };
-  return { kind: 'log' };
-}
-
-function rowOfWrite(write: Write): ChapterRow {
-  const { sender, revision, before, after } = write;
-  const object = (after ?? before) as KubeObject;
-  const by = senderOf(sender);
-  return {
-    // kubectl only asks. The API server does the storing.
-    column: columnOf(by.part === 'kubectl' ? 'API server' : by.part),
-    revision,
-    words: describeWrite(write),
-    object,
-    event: { type: after ? 'stored' : 'deleted', by, object },
-  };
+  if (event.type === 'curl') return { tone: event.result === 'welcome' ? 'good' : 'bad' };
+  return { tone: undefined };
 }
 
 function describeWrite(write: Write): string {

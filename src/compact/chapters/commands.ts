@@ -1,10 +1,11 @@
 /** The commands that a chapter's prompt takes. */
 
 import type { Pod } from '../cluster/objects.ts';
+import { CommandError, runLine, splitWords } from '../driver/shell.ts';
 import type { Typed } from '../driver/terminal.ts';
 import type { Columns } from '../tables.ts';
 import type { CompactCluster } from './cluster.ts';
-import { CommandError, kubectlRun } from './run-command.ts';
+import { kubectlRun } from './run-command.ts';
 import { crash, curl, stopOrStart } from './shortcuts.ts';
 
 const HELP = `kubectl run NAME --image IMAGE
@@ -33,26 +34,24 @@ const WIDE_POD_COLUMNS: Columns = {
 /** With one of these, the real `kubectl run` stores nothing. */
 const ONLY_PRINTS = /^(-h|--help|--dry-run(=client|=server)?)$/;
 
-export async function shell(typed: Typed, cluster: CompactCluster): Promise<void> {
-  try {
-    const words = splitWords(typed.line);
-    if (words.some((word) => /^(&&|\|\|)$|;$/.test(word)))
-      throw new CommandError('Type one command at a time.');
-    const [program, ...rest] = words;
-    if (program === 'help') typed.printed.push(HELP);
-    else if (program === 'curl') typed.printed.push(curl(rest, cluster));
-    else if (program === 'crash') crash(rest, cluster);
-    else if (program === 'stop' || program === 'start') await stopOrStart(program, rest, cluster);
-    else if (program !== 'clear') await kubectl(typed, cluster);
-  } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
-    typed.printed.push(error.message);
-    typed.failed = true;
-  }
-}
+export const runChapterLine = (typed: Typed, cluster: CompactCluster): Promise<void> =>
+  runLine(typed, {
+    check(words) {
+      if (words.some((word) => /^(&&|\|\|)$|;$/.test(word)))
+        throw new CommandError('Type one command at a time.');
+    },
+    shortcuts: [
+      [/^help(\s|$)/, () => HELP],
+      [/^clear(\s|$)/, () => {}],
+      [/^curl(\s|$)/, (words) => curl(words, cluster)],
+      [/^crash(\s|$)/, (words) => crash(words, cluster)],
+      [/^stop(\s|$)/, (words) => stopOrStart('stop', words, cluster)],
+      [/^start(\s|$)/, (words) => stopOrStart('start', words, cluster)],
+    ],
+    kubectl: (line) => kubectl(line, typed, cluster),
+  });
 
-async function kubectl(typed: Typed, cluster: CompactCluster): Promise<void> {
-  const line = typed.line.replace(/^(kubectl|k)(\s+|$)/, '');
+async function kubectl(line: string, typed: Typed, cluster: CompactCluster): Promise<void> {
   const words = splitWords(line);
   // Skip flags and their values, as in `-n default run`.
   const verbAt = words.findIndex(
@@ -72,15 +71,7 @@ async function kubectl(typed: Typed, cluster: CompactCluster): Promise<void> {
   cluster.columns['Pod'] = isWide ? WIDE_POD_COLUMNS : POD_COLUMNS;
   await cluster.terminal.run(typed, `kubectl ${line}`);
   const output = typed.printed.pop() ?? '';
-  if (line === typed.line && output.includes('unknown command'))
-    throw new CommandError("There's no such command here. Type help.");
   // With narrower gaps, the table of Pods fits on a phone.
   const isPodTable = /^NAME +STATUS +RESTARTS +NODE\n/.test(output);
   typed.printed.push(isPodTable ? output.replace(/ {3}(?=\S)/g, '  ') : output);
 }
-
-/** Splits a line at spaces outside quotes, up to a comment. */
-const splitWords = (line: string): string[] =>
-  (line.match(/#.*|(?:"[^"]*"|'[^']*'|\S)+/g) ?? [])
-    .filter((word) => !word.startsWith('#'))
-    .map((word) => word.replace(/(["'])(.*?)\1/g, '$2'));

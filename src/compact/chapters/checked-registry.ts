@@ -1,0 +1,124 @@
+/** Adds the driver's checks, limits and log to each stage of admission. */
+import { isSame, type Pod } from '../cluster/objects.ts';
+import { type Hooks, PodRegistry } from '../cluster/pod-registry.ts';
+import { wrap } from '../driver/wrap.ts';
+import { Status } from '../status.ts';
+import type { Store } from '../store.ts';
+import { changesBetween } from '../words.ts';
+import { causeIn, type Journal, senderOf } from './journal.ts';
+import { callExport, FunctionMistake, type ReaderFiles, refusePromise } from './reader-files.ts';
+
+const FILE = 'admission.ts';
+const IN_MUTATE = { file: FILE, functionName: 'mutate' };
+/** Each keystroke runs everything again, so stay small. */
+const PODS_MAX = 20;
+
+/** Creates a registry that calls the hooks in the reader's admission.ts, if that file runs. */
+export const createRegistry = (
+  store: Store,
+  files: ReaderFiles,
+  note: (words: string) => void,
+): PodRegistry =>
+  new PodRegistry(store, {
+    mutate: (pod) => callHook(files, 'mutate', pod),
+    validate(pod) {
+      const before = structuredClone(pod);
+      callHook(files, 'validate', pod);
+      if (!isSame(before, pod))
+        note('`validate` only changed its own copy of the Pod. To change the stored Pod, use `mutate`.');
+    },
+  });
+
+function callHook(files: ReaderFiles, hook: keyof Hooks, pod: Pod): void {
+  if (!files[FILE]) return;
+  const result = callExport(files, FILE, hook, pod);
+  refusePromise(hook, result);
+  const isMeantAsAnswer =
+    hook === 'mutate'
+      ? result !== pod && Object(result).metadata
+      : result === false || typeof result === 'string';
+  if (isMeantAsAnswer || result instanceof Error)
+    throw new FunctionMistake(
+      hook,
+      `The API server can't use what ${hook} returns.`,
+      'To reject the Pod, throw a Status. To change it, set its fields in mutate.',
+    );
+}
+
+export function logAdmission(registry: PodRegistry, journal: Journal): void {
+  const { network, terminal } = journal;
+  /** The Pod that's being admitted, as it was before `mutate`. */
+  let sent: Pod;
+  const nameOf = (pod: Pod): string => String(pod.metadata.name ?? sent.metadata.name);
+
+  /** Runs one stage. If it throws, the Pod is rejected. */
+  function pass<Result>(at: keyof Hooks | 'server', pod: Pod, stage: () => Result): Result {
+    try {
+      return stage();
+    } catch (thrown) {
+      const error = explainThrown(at, thrown);
+      const status = error instanceof Status ? error : new Status('InternalError', `${at} failed`);
+      if (status !== error) journal.fail(FILE, error);
+      network.admission = { isRefused: true };
+      const thrownAt = causeIn(FILE, error);
+      const inHook = thrownAt.line ? thrownAt : { file: FILE, functionName: at };
+      journal.reject(
+        network.sender,
+        nameOf(pod),
+        at,
+        status.message,
+        at === 'server' ? network.place : inHook,
+      );
+      throw status;
+    }
+  }
+
+  wrap(registry, {
+    mutate(next, original) {
+      sent = structuredClone(original);
+      const pod = pass('mutate', sent, () => next(original));
+      network.admission = { sent: structuredClone(pod) };
+      const changes = changesBetween(sent, pod);
+      const hasMoreContainers = pod.spec.containers?.length > sent.spec.containers?.length;
+      const words = hasMoreContainers ? 'adds a container' : describeChanges(changes);
+      const by = senderOf(network.sender);
+      if (changes) journal.record('API server', words, { type: 'mutated', pod: nameOf(pod), by }, IN_MUTATE);
+      return pod;
+    },
+    applyOwnRules(next, pod, old) {
+      const cause = isSame(pod.status, sent.status) ? network.place : IN_MUTATE;
+      if (pod.status && !isSame(pod.status, old?.status ?? {}))
+        journal.record('API server', 'drops the status', { type: 'status-dropped', pod: nameOf(pod) }, cause);
+      pass('server', pod, () => next(pod, old));
+    },
+    validate: (next, pod) => pass('validate', pod, () => next(pod)),
+    insert: (next, pod) =>
+      pass('server', pod, () => {
+        const others = terminal.objects('Pod').filter(({ metadata }) => metadata.name !== pod.metadata.name);
+        if (others.length < PODS_MAX) return next(pod);
+        throw new Status('Forbidden', `the compact cluster only stores ${PODS_MAX} Pods`);
+      }),
+  });
+}
+
+/** Turns `+a=1 +b=2 −b=1 −c=3` into `adds a=1, sets b=2, removes c=3`. */
+function describeChanges(changes: string): string {
+  const all = changes.split(/ (?=[+−])/);
+  const phrases = all.flatMap((change) => {
+    const [pair, name] = [change.slice(1), change.slice(1, change.indexOf('=') + 1)];
+    const isReplaced = ['+', '−'].every((sign) => all.some((other) => other.startsWith(sign + name)));
+    if (change.startsWith('−')) return isReplaced ? [] : `removes ${pair}`;
+    return `${isReplaced ? 'sets' : 'adds'} ${pair}`;
+  });
+  return phrases.join(', ');
+}
+
+/** Explains a rejection that lacks a reason or a message, such as `throw 'no'`. Other errors stay as they are. */
+function explainThrown(hook: string, thrown: unknown): unknown {
+  if (thrown instanceof Status ? thrown.message : Object(thrown).stack !== undefined) return thrown;
+  return new FunctionMistake(
+    hook,
+    'A rejection needs a reason and a message.',
+    "Write throw new Status('Forbidden', 'your message').",
+  );
+}
