@@ -1,6 +1,6 @@
 /**
  * Writes src/engine/apiserver/open-api/generated: the schemas of the API's kinds, and the query
- * parameters. The descriptions are left out: src/generator/bundles/api-descriptions.ts provides them.
+ * parameters. The descriptions are left out: the engine's client-descriptions.js provides them.
  *
  *     npm run generate:open-api -- FOLDER
  *

@@ -159,6 +159,7 @@ describe('the lint rules', () => {
     ['src/compact/cluster/a.ts', '#engine'],
     ['src/compact/cluster/a.ts', '../driver/b.ts'],
     ['src/compact/cluster/a.ts', '../chapters/b.ts'],
+    ['src/engine/a.js', '../generator/b.ts'],
     ['src/compact/a.ts', './driver/b.ts'],
     ['src/compact/driver/a.ts', '../chapters/b.ts'],
   ])('%s may not import %s', (path, imported) => {

@@ -9,7 +9,7 @@ export interface Import {
   readonly line: number;
 }
 
-export const isCode = (path: string): boolean => /\.(?:tsx?|astro)$/.test(path);
+export const isCode = (path: string): boolean => /\.(?:tsx?|m?js|astro)$/.test(path);
 
 /** Caches each file's imports, because several rules ask for them. */
 const cache = new WeakMap<SourceFile, readonly Import[]>();

@@ -4,9 +4,9 @@ import type { Plugin } from 'rolldown';
 export const inlineDescriptions: Plugin = {
   name: 'inline-descriptions',
   load: {
-    filter: { id: /bundles[\\/]api-descriptions\.ts$/ },
+    filter: { id: /open-api[\\/]client-descriptions\.js$/ },
     async handler() {
-      const { descriptions } = await import('./api-descriptions.ts');
+      const { descriptions } = await import('../../engine/apiserver/open-api/client-descriptions.js');
       return `export const descriptions = JSON.parse(${JSON.stringify(JSON.stringify(descriptions))});`;
     },
   },

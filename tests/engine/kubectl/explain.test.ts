@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { descriptions } from '../../../src/generator/bundles/api-descriptions.ts';
+import { descriptions } from '../../../src/engine/apiserver/open-api/client-descriptions.js';
 
 const cluster = new Cluster();
 const explain = async (line: string): Promise<string> => (await cluster.kubectl(`explain ${line}`)).stdout;
