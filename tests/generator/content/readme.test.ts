@@ -1,10 +1,10 @@
 /** Checks that the numbers in the README match the book, and that its example works as described. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { describeEditedRun, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
 import { warmUpEdits } from '../../../src/explain/chapters/warm-ups.ts';
 import { bookSteps } from '../../../src/generator/content/steps.ts';
-import { smallFiles } from '../../../src/generator/programs/small.ts';
+
 import { runChapter } from '../../compact/run-chapter.ts';
 
 const readme = readFileSync('README.md', 'utf8');
@@ -22,8 +22,12 @@ test.each([
 });
 
 test('the README has the right line count for the compact control plane', () => {
-  const lines = Object.values(smallFiles()).join('\n').split('\n').length;
-  expect(readme).toContain(`about ${(Math.round(lines / 100) * 100).toLocaleString('en')} lines`);
+  const formatSize = (pattern: string): string => {
+    const texts = globSync(`src/compact/${pattern}`).map((path) => readFileSync(path, 'utf8'));
+    return (Math.round(texts.join('').split('\n').length / 100) * 100).toLocaleString('en');
+  };
+  expect(readme).toContain(`about ${formatSize('{,cluster/}*.ts')} lines`);
+  expect(readme).toContain(`driver of about ${formatSize('{driver,chapters}/**/*.ts')} lines`);
 });
 
 const [, exampleLines = ''] = /```ts(.*?)```/s.exec(readme) ?? [];
