@@ -25,6 +25,8 @@ test.each([
     "Read `(state.podRequests.get('ephemeral-storage') ?? 0)`",
     "1 + (state.podRequests.get('ephemeral-storage') ?? 0)",
   ],
+  ['10 * node.room', 'only exists in chapter 3', 'node.allocatable.allowedPodNumber - node.pods.length - 10'],
+  ['pod.spec.activeDeadlineSeconds', 'give it a default', 'pod.spec.activeDeadlineSeconds ?? 0'],
   ['100 / node.pods.length', '`node.pods.length` is 0', '100 / (node.pods.length || 1)'],
   ['node.labels.size', '`node.labels.size` is "', 'parseInt(node.labels.size)'],
 ])(
@@ -34,3 +36,15 @@ test.each([
     expect(await hintsFor(fixed)).toEqual([]);
   },
 );
+
+test.each([
+  'node.free',
+  'node.pods.size',
+  'pod.spec.containers[0].cpu',
+  'node.node.spec.price',
+  'state.count',
+])('the hint for %s says that the field doesn’t exist, and advises no default', async (read) => {
+  const [hint] = await hintsFor(read);
+  expect(hint).toContain(`\`${read}\` doesn't exist`);
+  expect(hint).not.toContain('default');
+});

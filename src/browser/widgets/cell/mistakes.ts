@@ -6,6 +6,7 @@ import { codeIn, fileIn, isRule, isYaml, programOfText, splitFiles } from '../..
 import { FROZEN_HINT, isFrozenWrite } from '../../../runtime/errors/frozen-write.ts';
 import { parseCard, ruleFileOf } from '../../../runtime/parse-card.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
+import { scanCode } from '../../../runtime/scan-code.ts';
 import { type Places, readSettings, withSettings } from '../../pictures/close-ups/settings.ts';
 import {
   type CellSource,
@@ -47,6 +48,7 @@ export function explainMistakes(
         unusedRuleHint(source, code) ??
         quantityHint(code) ??
         nodeFieldHint(code)?.hint ??
+        roomHint(code) ??
         weightHint(code, settings) ??
         missingWebhookHint(source, code),
     };
@@ -222,6 +224,16 @@ function nodeFieldHint(text: string, error?: CellError): { readonly hint: string
   if (!node) return undefined;
   const right = NODE_FIELDS[part + field] ?? `node.${part}${field}`;
   return { hint: `In a plugin, \`${node}\` has no \`${part}\`. Use \`${node}.${right}\`.` };
+}
+
+/** Returns a hint if a plugin reads chapter 3's `node.room` without defining it. In a filter, that causes no error. */
+function roomHint(text: string): string | undefined {
+  const readsRoom = Object.entries(splitFiles(text).others)
+    .flatMap(([name, code]) => (name.endsWith('plugin.ts') ? scanCode(code).bare : []))
+    .some((code) => /\bnode\.room\b/.test(code) && !/\broom:/.test(code));
+  return readsRoom
+    ? '`node.room` only exists in chapter 3’s compact cluster. Here, it’s `node.allocatable.allowedPodNumber - node.pods.length`.'
+    : undefined;
 }
 
 /**

@@ -57,6 +57,8 @@ function adviceFor(message: string, program: string): string | undefined {
     return `${message} To read from it safely, write “?.” after it. To change it, check it with an if first.`;
   if (/'NodeInfo'.* type 'Node'/.test(message))
     return "A plugin’s node is a NodeInfo. Write that type in place of Node, and import it from '#engine'.";
+  if (message.startsWith("Property 'room' does not exist on type 'NodeInfo'"))
+    return 'Only the nodes of chapter 3’s compact cluster have “room”. Here, it’s node.allocatable.allowedPodNumber - node.pods.length.';
   const helper = READONLY_ARGUMENT_ERROR.exec(message);
   const wanted = helper?.[1] ?? helper?.[2];
   if (wanted && !/missing|kind'/.test(message) && !wanted.startsWith('Readonly')) {
