@@ -66,4 +66,5 @@ waived:
     - The scheduler has its copy
     - To match them up
   direction:
+    - In chapter 3
     - Try your plugin on 30 busy days

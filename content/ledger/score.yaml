@@ -90,6 +90,7 @@ waived:
   said again:
     - If only one node is left
   direction:
+    - In chapter 3
     - Your plugin can then score on a label
     - Open the formula behind Room
     - Try your plugin on 30 busy days

@@ -1,5 +1,7 @@
-/** Tests the checkboxes that run the reader's rules from other steps on a card. */
+/** Tests the checkboxes that run the reader's rules from other steps on a card, and bringing a chapter's file. */
 import { devices } from '@playwright/test';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
+import { warmUpEdits } from '../../src/explain/chapters/warm-ups.ts';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { liveCloseUp } from './close-up-controls.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
@@ -64,5 +66,44 @@ test('a webhook and a score run together, with the keyboard and from a link on a
     await expect(linked.getByRole('tab')).toHaveText(['plugin.ts', 'score.ts']);
     await expect(outputOf(linked)).not.toContainText('node-2');
     await phone.context().close();
+  });
+});
+
+test('the chapters’ admission.ts and scheduler.ts come along to the steps and the workbench', async ({
+  page,
+}) => {
+  await page.goto('3-handoff/');
+  await rewrite(cell(page, CHAPTERS_KEY), (original) =>
+    warmUpEdits['scheduler.ts']
+      .reduce((text, [old, replacement]) => text.replace(old, replacement), original)
+      .replace("team: 'web'", "team: 'data'"),
+  );
+
+  await test.step('step 7 runs admission.ts, and Undo restores its webhook', async () => {
+    await page.goto(`${pageOf(WEBHOOK)}#${WEBHOOK}`);
+    const card = cell(page, WEBHOOK);
+    const before = await codeOf(card);
+    await card.getByRole('button', { name: 'Bring my admission.ts' }).click();
+    await expect(outputOf(card)).toContainText(/team.*data/);
+    await expect(card.locator('.notices')).toContainText('only sees new Pods');
+    await card.getByRole('button', { name: 'Undo', exact: true }).click();
+    await expect.poll(() => codeOf(card)).toBe(before);
+  });
+
+  await test.step('in step 14, both files together send nginx to node-2', async () => {
+    await page.goto(`${pageOf(SCORE)}#${SCORE}`);
+    const card = cell(page, SCORE);
+    await card.getByRole('button', { name: 'Bring my scheduler.ts' }).press('Enter');
+    await expect(card.locator('.notices')).toContainText('110 Pods');
+    await expect(card.getByRole('button', { name: 'Bring my admission.ts' })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(card.getByRole('checkbox', BOX)).toBeChecked();
+    await expect(outputOf(card)).toContainText('node-2 has the highest total');
+  });
+
+  await test.step('the plugin goes on to the workbench', async () => {
+    await page.getByRole('link', { name: 'Try your plugin on 30 busy days' }).click();
+    await page.waitForURL(/workbench\/score/);
+    await expect.poll(() => codeOf(cell(page, 'workbench/score.ts'))).toContain('isData');
   });
 });

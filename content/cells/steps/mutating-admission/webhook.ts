@@ -5,7 +5,9 @@ export const webhook: MutatingHook = {
   rules: [{ operations: ['CREATE'], resources: ['pods'] }],
   reinvocationPolicy: 'Never',
   review({ object }) {
-    const patch = patched(object, ({ metadata, spec }) => {
+    const patch = patched(object, (pod) => {
+      const { metadata, spec } = pod;
+      pod.metadata.labels ??= {};
       // Your code goes here. It can change each new Pod.
       metadata.labels = { ...metadata.labels, team: 'web' };
     });

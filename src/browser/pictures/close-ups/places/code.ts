@@ -103,6 +103,8 @@ export class CodeSearch {
     if (!token || token.text === '{' || token.text === ';') return true;
     if (parent >= 0 && this.textAt(parent) !== '{') return false;
     if (!next || next.text === '}' || token.text === ',') return true;
+    // This ends `type A = B<C>` and `[] as const` in code without semicolons.
+    if (parent < 0 && next.text === 'export' && token.text !== '.') return true;
     const before = token.text === ')' ? this.textAt((this.parents[index - 1] ?? 0) - 1) : token.text;
     if (/^(?:if|for|while|else|await|const|let|new)$/.test(before ?? '')) return false;
     const isOnNextLine = this.text.slice(token.to, next.from).includes('\n');

@@ -4,6 +4,7 @@ import { type StepRule, tickedRulesOf } from '../../../../explain/step-rules.ts'
 import { type Files, fileIn } from '../../../../runtime/card-text.ts';
 import { type AmbiguousSettingError, catchAmbiguity } from '../../../pictures/close-ups/places/place.ts';
 import { Draft } from '../../../state/saved-work/draft.ts';
+import { isFormerBookFile } from '../../../state/saved-work/former-files.ts';
 import type { Origin } from '../../../state/saved-work/origin.ts';
 import type { RevisionReason } from '../../../state/saved-work/revision.ts';
 import type { Cell } from '../cell.ts';
@@ -29,7 +30,8 @@ export class RuleBox {
   readonly #edited = computed((): Files | undefined => {
     const [text, { file }] = [this.sourceDraft.text.value, this.rule];
     const code = fileIn(text, file);
-    return code && code !== fileIn(this.#original, file) ? readRuleFiles(text, file) : undefined;
+    const isEdited = code && code !== fileIn(this.#original, file) && !isFormerBookFile(code);
+    return isEdited ? readRuleFiles(text, file) : undefined;
   });
 
   /** The card's last text with a copy that has changes of its own, which ticking brings back until a reset. */

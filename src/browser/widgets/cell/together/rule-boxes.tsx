@@ -1,6 +1,8 @@
 /** The line "Run with your ☐ webhook (step 7)" above a card's tabs. */
 import type { VNode } from 'preact';
 import { NOT_JUDGED, otherRulesOf } from '../../../../explain/step-rules.ts';
+import { BringOffer } from '../bring/bring-offer.tsx';
+import { Bringer } from '../bring/bringer.ts';
 import type { Cell } from '../cell.ts';
 import { tabsOf } from '../source.ts';
 import { RuleBox } from './rule-box.ts';
@@ -13,9 +15,15 @@ export async function showRuleBoxes(cell: Cell): Promise<void> {
   const boxes = otherRulesOf(source.key).map(
     (rule) => new RuleBox(cell, rule, source.otherRules?.[rule.key] ?? ''),
   );
-  await Promise.all(boxes.map(({ sourceDraft }) => sourceDraft.open(work)));
+  const bringer = new Bringer(cell);
+  await Promise.all([...boxes, bringer].map(({ sourceDraft }) => sourceDraft.open(work)));
   cell.extensions.add({
-    aboveTabs: <RuleBoxes cell={cell} boxes={boxes} />,
+    aboveTabs: (
+      <>
+        <BringOffer bringer={bringer} />
+        <RuleBoxes cell={cell} boxes={boxes} />
+      </>
+    ),
     amendBookText: (text) => withTicksOf(source.key, cell.text.peek(), text),
   });
   // Go back to the card's own rule if the open tab was a copy, and has been removed.

@@ -34,7 +34,8 @@ export const webhookSettings: Places = {
 
 /** Creates a switch that inserts `code` into the webhook, below the line that adds a label. */
 const inWebhook = (code: string): Place => ({
-  ...lines(code.replace(/^/gm, '      '), { after: 'metadata.labels =' }),
+  // A function above `patched`, such as chapter 2's `mutate`, has no `spec` in scope.
+  ...lines(code.replace(/^/gm, '      '), { after: 'metadata.labels =', below: 'patched(' }),
   file: 'webhook.ts',
   isSample: true,
 });

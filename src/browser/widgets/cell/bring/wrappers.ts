@@ -1,0 +1,137 @@
+/**
+ * The code that surrounds a chapter's file in a step. Readers see it, so it's 64 columns wide. Each top-level
+ * name starts with `$`, which wrap-file.ts removes. It also renames those that clash with the reader's names.
+ */
+
+export interface Wrapper {
+  /** The reader's functions that the wrapper calls. */
+  readonly calls: readonly string[];
+  /** Goes below the reader's code. */
+  readonly code: string;
+  /** Tells the reader how the step's cluster differs from the chapter's. */
+  readonly differences: string;
+}
+
+export const ENGINE_IMPORT = "import * as $engine from '#engine';";
+
+const WEBHOOK = `// The rest turns your functions into a webhook. It only sees
+// new Pods, after the built-in plugins have changed them.
+export const $webhook: $engine.MutatingHook = {
+  name: 'yours.example.com',
+  rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+  reinvocationPolicy: 'Never',
+  review({ object }) {
+    let rejection: $Status | undefined;
+    const patch = $engine.patched(object, (pod) => {
+      const { metadata, spec } = pod;
+      // Your code expects a map of labels, even an empty one.
+      metadata.labels = { ...metadata.labels };
+      try {
+        $mutate(pod as $Pod);
+        // On a real cluster, this belongs in a validating
+        // webhook (step 9), which can't change the Pod.
+        $validate(structuredClone(pod) as $Pod);
+      } catch (error) {
+        if (!(error instanceof $Status)) throw error;
+        rejection = error;
+      }
+    });
+    if (!rejection) return { allowed: true, patch };
+    const { reason, message } = rejection;
+    return { allowed: false, status: { reason, message } };
+  },
+};`;
+
+const PLUGIN = `// The rest turns your functions into a plugin. A plugin's
+// scores are whole numbers, so this map has your exact ones.
+const $exact = new Map<string, number>();
+
+export const $plugin: $engine.AnyPlugin = {
+  name: 'Yours',
+  filter: (pod, node) =>
+    $filter($toPod(pod), $toNode(node))
+      ? undefined
+      : $engine.Status.unschedulable('your filter said no'),
+  score(pod, node) {
+    const points = $score($toPod(pod), $toNode(node));
+    $exact.set(node.name, points);
+    return Math.round(Math.max(-1e9, Math.min(points, 1e9)));
+  },
+  // A plugin gives 0 to 100 points. Your worst node gets 0,
+  // your best 100, and the others are evenly spaced, in order.
+  normalizeScore(nodes) {
+    const all = nodes.map(({ name }) => $exact.get(name) ?? 0);
+    const ranks = [...new Set(all)].sort((a, b) => a - b);
+    const best = Math.max(1, ranks.length - 1);
+    for (const node of nodes) {
+      const rank = ranks.indexOf($exact.get(node.name) ?? 0);
+      node.score = Math.floor((100 * rank) / best);
+    }
+  },
+};
+
+// Other plugins vote too, each with its own weight.
+export const $weight = 3;
+
+function $toPod(pod: $engine.ReadonlyPod): $Pod {
+  const { labels = {} } = pod.metadata;
+  const metadata = { ...pod.metadata, labels };
+  return { ...pod, metadata } as $Pod;
+}
+
+function $toNode(info: $engine.NodeInfo) {
+  return {
+    name: info.name,
+    labels: info.labels as $Labels,
+    // By default, a node has room for 110 Pods.
+    room: info.allocatable.allowedPodNumber - info.pods.length,
+    unschedulable: info.node.spec?.unschedulable ?? false,
+    taints: [...info.taints],
+  };
+}
+
+type $Node = ReturnType<typeof $toNode>;`;
+
+export const wrappers = {
+  'admission.ts': {
+    calls: ['mutate', 'validate'],
+    code: WEBHOOK,
+    differences:
+      'Unlike in the chapter, your code only sees new Pods here, so kubectl label gets past it. The built-in plugins change each Pod first.',
+  },
+  'scheduler.ts': {
+    calls: ['filter', 'score'],
+    code: PLUGIN,
+    differences:
+      'Here, each node has room for 110 Pods, your ranking becomes 0 to 100 points, and other plugins vote too. So preferring hdd isn’t enough: node-3’s taint costs it 300 points, which is all that you can give at weight 3.',
+  },
+} as const satisfies Record<string, Wrapper>;
+
+export type BringableFile = keyof typeof wrappers;
+
+/** Replacements for the values that a chapter's file can import. They go above the code that uses them. */
+export const SUPPLIED_VALUES: Readonly<Record<string, string>> = {
+  Status: `class $Status extends Error {
+  reason: string;
+  constructor(reason: string, message: string) {
+    super(message);
+    this.reason = reason;
+  }
+}`,
+  hasLabels: `const $hasLabels = (
+  object: { kind?: string; metadata: $engine.ObjectMeta },
+  wanted: $Labels = {},
+): boolean =>
+  Object.entries(wanted).every(
+    ([key, value]) => object.metadata.labels?.[key] === value,
+  );`,
+};
+
+export const SUPPLIED_TYPES = `// The chapter's Pods always have a name. Here, a Deployment's
+// Pods only get theirs after mutating admission.
+type $Pod = {
+  metadata: { name: string; labels: $Labels };
+  spec: { containers: $Container[] };
+} & $engine.Pod;
+type $Container = $engine.Container & { image: string };
+type $Labels = Record<string, string>;`;
