@@ -15,7 +15,7 @@ waived:
     - The programs are written in
     - We added six more
   direction:
-    - The next five chapters build
+    - The five chapters build
     - Each step starts with a question
     - Then it asks what
     - One day, a Pod of yours

@@ -15,7 +15,7 @@ claims:
     - { source: pkg/registry/core/pod/storage/storage.go, function: BindingREST.assignPod }
 waived:
   said again:
-    - Your API server stores Pods
+    - In chapter 3
   direction:
     - Then it calls schedule
     - The function that it starts with

@@ -22,10 +22,11 @@ waived:
   comparison:
     - If you've used ETag
   direction:
-    - It's about 1,800 short lines
+    - The cluster is about 1,800 short lines
     - You write three functions
     - Then they run together
-    - Each of the five pages
+    - Each page takes
+    - In the five chapters
     - Ours go into a Map
     - The second tab
     - PUT has a catch

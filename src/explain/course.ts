@@ -1,4 +1,4 @@
-/** The pages of the course "Build your own Kubernetes". The first one is also the chapter's page. */
+/** The pages of the course "From the API server to a real nginx". The first one is also the chapter's page. */
 
 export const COURSE = '8-small';
 

@@ -73,7 +73,7 @@ test('the epilogue names the statuses of a stuck Pod', () => {
 
 test('the last questions page leads to the epilogue, which leads to the control plane course', () => {
   expect(textOf('7-life/questions/')).toMatch(/6-epilogue\/"[^>]*>Next: all the answers/);
-  expect(textOf('6-epilogue/')).toMatch(/8-small\/"[^>]*>Next: Build your own/);
+  expect(textOf('6-epilogue/')).toMatch(/8-small\/"[^>]*>Next: From the API server to a real nginx/);
 });
 
 test('the epilogue has the answer to every step’s question', () => {

@@ -1,4 +1,4 @@
-/** Tests the course "Build your own Kubernetes": its cards, exercises, "Your cluster" page and download. */
+/** Tests the course "From the API server to a real nginx": its cards, exercises, "Your cluster" page and download. */
 
 import { readFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
@@ -280,7 +280,7 @@ test('an instructor hands out a cluster, sees a solved challenge, and projects t
     await expect(ana.getByText('Sent. Your instructor')).toBeVisible();
 
     await page.goto(`${server.url}class/#results`);
-    await expect(page.getByRole('columnheader', { name: 'Build your own' })).toBeVisible();
+    await expect(page.getByRole('columnheader', { name: 'The sequel' })).toBeVisible();
     await expect(page.locator('td.trying, td.solved')).toHaveText(['?', '✓']);
     const downloading = page.waitForEvent('download');
     await press(page, 'Export as CSV');

@@ -299,12 +299,7 @@ test('the title page offers examples, links into the book, and a poster', async 
   });
 
   await test.step('the story’s end and the Contents menu link to the course and three featured steps, and #contents opens', async () => {
-    const offers = [
-      /Build your own/,
-      /rollout loses? requests/,
-      /deleting takes? 30 seconds/,
-      /dead node.s Pod/,
-    ];
+    const offers = [/sequel/, /rollout loses? requests/, /deleting takes? 30 seconds/, /dead node.s Pod/];
     await expect(scene(page, 'onward').getByRole('link')).toHaveText([
       /^Build a cluster in five chapters/,
       /Read the/,

@@ -1,5 +1,5 @@
 format: 1
-title: Build your own Kubernetes in 90 minutes
+title: From the API server to a real nginx, in 90 minutes
 about: >-
   People write three parts of a small control plane, run them together, and add what's missing. Each pair needs a
   browser, and one person who can write a little JavaScript. A pair that doesn't finish an exercise can go on, because

@@ -1,4 +1,4 @@
-/** The book's outline: the prologue, the headline run's five phases, part two, the epilogue, and "Build your own". */
+/** The book's outline: the prologue, the headline run's five phases, part two, the epilogue, and the course. */
 
 import { getCollection } from 'astro:content';
 import { existsSync } from 'node:fs';

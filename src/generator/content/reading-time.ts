@@ -7,5 +7,5 @@ export function formatReadingTime(steps: readonly unknown[]): string {
   return `${Math.floor(halfHours / 2) || ''}${halfHours % 2 ? '½' : ''} ${halfHours > 2 ? 'hours' : 'hour'}`;
 }
 
-/** Each of the five chapters takes two minutes for its text, three for its file, and three for its task. */
-export const CHAPTERS_MINUTES = 5 * (2 + 3 + 3);
+/** Each of the five chapters takes five minutes for its text and code, three for its warm-up, and two for its guess. */
+export const CHAPTERS_MINUTES = 5 * (5 + 3 + 2);

@@ -1,5 +1,5 @@
 /**
- * Reads the files of the "Build your own" course. Each card edits one module of the compact control plane (a
+ * Reads the files of the course. Each card edits one module of the compact control plane (a
  * "part"), and a driver runs them all. An exercise's module holds its solution. Unless noted, paths are those
  * in a program, such as `content/cells/small/store.ts` (see src/explain/course-folder.ts).
  */

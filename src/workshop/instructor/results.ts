@@ -63,7 +63,7 @@ export function buildColumnGroups(
       ];
     }),
     {
-      title: 'Build your own',
+      title: 'The sequel',
       columns: [...plan.exercises, ...plan.goals].filter((task) => task.step === 0 && isWanted(task)),
     },
   ];

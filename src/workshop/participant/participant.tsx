@@ -54,7 +54,7 @@ export async function mountClassWidgets(): Promise<void> {
 }
 
 /**
- * Finds the cards on a step's page or in the "Build your own" course, and waits until they're ready. Skips
+ * Finds the cards on a step's page or in the course, and waits until they're ready. Skips
  * other cards, such as the playground's, because the class server doesn't know them.
  */
 async function findClassCards(): Promise<CellElement[]> {

@@ -27,7 +27,7 @@ export interface ClassExercise {
   /** The key under which the task's results are saved. */
   readonly cell: string;
   readonly title: string;
-  /** The number of the task's step, or 0 for a task in the "Build your own" course. */
+  /** The number of the task's step, or 0 for a task in the course. */
   readonly step: number;
 }
 

@@ -130,7 +130,7 @@ export function createServiceChecks(
     {
       name: 'A program uses a Request and a stream',
       run: async () => void expectPrinted(await runToEnd(node, STREAM), /^42$/),
-      advice: `Build with PUBLIC_DEFAULT_RUNTIME=sandbox, because “Build your own” needs these. ${REPORT}`,
+      advice: `Build with PUBLIC_DEFAULT_RUNTIME=sandbox, because the chapters’ sequel needs these. ${REPORT}`,
     },
     {
       name: 'A program imports an npm package',

@@ -1,5 +1,5 @@
 /**
- * Draws a run of the small control plane on the "Build your own" pages: a log of the writes to its object
+ * Draws a run of the small control plane on the course's pages: a log of the writes to its object
  * store, with a column for each component that writes, and the nodes below.
  */
 import { createContext, type VNode } from 'preact';

@@ -1,4 +1,4 @@
-/** Draws the nodes of the "Build your own" control plane, each as a tray with its Pods. */
+/** Draws the nodes of the course's control plane, each as a tray with its Pods. */
 import type { VNode } from 'preact';
 import type { ShownPod, StoreLog } from '../../../compact/driver/store-log.ts';
 

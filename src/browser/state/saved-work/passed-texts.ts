@@ -1,5 +1,5 @@
 /**
- * Saves the last code that passed each exercise in the "Build your own" course, so that the reader can
+ * Saves the last code that passed each exercise in the course, so that the reader can
  * download it. It has its own key, because further typing overwrites the exercise's newest revision.
  */
 

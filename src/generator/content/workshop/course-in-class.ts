@@ -1,4 +1,4 @@
-/** Lists the exercises, challenges and cards of "Build your own", for the instructor's class view. */
+/** Lists the exercises, challenges and cards of the course, for the instructor's class view. */
 import { basename } from 'node:path';
 import { challenges } from '../../../../content/cells/small/challenges/texts.ts';
 import { COURSE, challengeKey, courseExercises, YOUR_CLUSTER } from '../../../explain/course.ts';
@@ -13,11 +13,11 @@ export function courseInClass(): Pick<ClassContents, 'exercises' | 'goals' | 'ca
     cards: [
       ...placed.map(({ file, path }) => ({
         cell: file,
-        title: `Build your own: ${basename(file)}`,
+        title: `The sequel: ${basename(file)}`,
         path,
         ...(courseExercises.includes(file) && { task: file }),
       })),
-      { cell: YOUR_CLUSTER.key, title: `Build your own: ${YOUR_CLUSTER.title}`, path: YOUR_CLUSTER.path },
+      { cell: YOUR_CLUSTER.key, title: `The sequel: ${YOUR_CLUSTER.title}`, path: YOUR_CLUSTER.path },
     ],
   };
 }
