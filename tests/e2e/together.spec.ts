@@ -86,8 +86,16 @@ test('the chapters’ admission.ts and scheduler.ts come along to the steps and 
     await card.getByRole('button', { name: 'Bring my admission.ts' }).click();
     await expect(outputOf(card)).toContainText(/team.*data/);
     await expect(card.locator('.notices')).toContainText('only sees new Pods');
-    await card.getByRole('button', { name: 'Undo', exact: true }).click();
+    await card.locator('.notices').getByRole('button', { name: 'Undo' }).click();
     await expect.poll(() => codeOf(card)).toBe(before);
+  });
+
+  await test.step('step 7’s warm-up adds its lines to the brought file', async () => {
+    const card = cell(page, WEBHOOK);
+    await card.getByRole('button', { name: 'Bring my admission.ts' }).click();
+    await card.getByRole('button', { name: 'Make this change' }).click();
+    await expect(card.locator('.result')).toContainText('1500m');
+    expect(await codeOf(card)).toContain('function validate');
   });
 
   await test.step('in step 14, both files together send nginx to node-2', async () => {

@@ -39,7 +39,7 @@ test('a typed scoring rule picks the Pod’s node, and a typed hook changes the 
 
   await page.goto('2-gate/mutating-admission/#steps/mutating-admission.ts');
   const webhook = cell(page, 'steps/mutating-admission.ts');
-  await typeOverLine(webhook, 'metadata.labels', "metadata.labels = { owner: 'me' };");
+  await typeOverLine(webhook, '...metadata.labels', "metadata.labels = { owner: 'me' };");
   await test.step('the docked buttons cover the calls entirely or not at all', async () => {
     await expect(webhook.locator('.go')).toHaveAttribute('data-docked');
     expect(await webhook.evaluate(scrollCallsPastDock)).toEqual(['covered', 'visible']);

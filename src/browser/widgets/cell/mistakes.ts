@@ -181,9 +181,10 @@ const weightHint = (text: string, places: Places = {}): string | undefined =>
 
 /** Returns a hint if step 14's plugin reads the Pod's labels, but nothing in the program has added a label. */
 function missingWebhookHint({ key }: CellSource, text: string): string | undefined {
-  const readsLabels = /\bpod\.metadata\??\.labels\b(?!\W+run\b)/.test(fileIn(text, 'plugin.ts') ?? '');
+  const code = (fileIn(text, 'plugin.ts') ?? '').replace(/\/\/.*/g, '');
+  const readsLabels = /\bpod\.metadata\??\.labels\b(?!\W+run\b)/.test(code);
   return key === 'steps/score.ts' && readsLabels && !/mutating|labels| -[lf]/.test(splitFiles(text).first)
-    ? 'Your webhook isn’t part of this run, so the Pod only has the label `run`. Tick “webhook (step 7)” at the top of this card. If that box isn’t there, edit the webhook in step 7 first.'
+    ? 'Your webhook isn’t part of this run, so the Pod only has the label `run`. At the top of this card, tick “webhook (step 7)” or press “Bring my admission.ts”. If neither is there, edit the webhook in step 7 first.'
     : undefined;
 }
 

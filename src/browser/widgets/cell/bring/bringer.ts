@@ -5,12 +5,15 @@ import { CHAPTERS_KEY, chapterOfFile } from '../../../../explain/chapters/chapte
 import { ownRuleOf, type StepRule, stepRules } from '../../../../explain/step-rules.ts';
 import { fileIn, joinFiles, withFile } from '../../../../runtime/card-text.ts';
 import { parseCard } from '../../../../runtime/parse-card.ts';
+import { lines } from '../../../pictures/close-ups/places/lines.ts';
 import { catchAmbiguity } from '../../../pictures/close-ups/places/place.ts';
 import { Draft } from '../../../state/saved-work/draft.ts';
 import type { Cell } from '../cell.ts';
+import { undo } from '../reset.ts';
+import { changedLines } from '../source.ts';
 import { tickRule } from '../together/tick-rule.ts';
 import { type WrapResult, wrapFile } from './wrap-file.ts';
-import { type BringableFile, wrappers } from './wrappers.ts';
+import { type BringableFile, LABELS_LINE, wrappers } from './wrappers.ts';
 
 const BOOK_FILES = { 'admission.ts': admission.trimEnd(), 'scheduler.ts': scheduler.trimEnd() };
 
@@ -72,11 +75,33 @@ export class Bringer {
     draft.endRevision();
     await this.#cell.write(text, 'restored', this.sourceDraft.origin.peek());
     if (isOwnRule) tabs.pick(rule.file);
+    // The plugin's differences stay in view when its webhook follows, because they may only matter then.
+    const differences = [...new Set([ownRuleOf(source.key)?.chapterFile ?? file, file])].map(
+      (each) => wrappers[each].differences,
+    );
     notices.show('bring', {
       tone: 'plain',
-      message: wrappers[file].differences + describeLeftOut(wrapped.leftOut),
+      message: differences.join(' ') + describeLeftOut(wrapped.leftOut),
+      actions: [{ label: 'Undo', press: () => void undo(this.#cell) }],
     });
-    notices.closeWhen('bring', () => !this.#isBrought(file));
+    notices.closeWhen('bring', () => draft.text.value !== text);
+  }
+
+  /**
+   * Adds the lines of step 7's warm-up to a brought webhook, which "Make this change" would otherwise replace.
+   * Returns undefined if the card has no such webhook.
+   */
+  withLinesOf(bookText: string): string | undefined {
+    const { source, text } = this.#cell;
+    const { key, file } = ruleFor('admission.ts');
+    const code = fileIn(text.peek(), file);
+    if (source.key !== key || !code?.includes(LABELS_LINE)) return undefined;
+    const added = changedLines(source.original, bookText).map((line) => bookText.split('\n')[line - 1]);
+    if (added.length === 0) return undefined;
+    const changed = catchAmbiguity(() =>
+      lines(added.join('\n'), { after: LABELS_LINE }).find(code)?.write(true),
+    );
+    return typeof changed === 'string' ? withFile(text.peek(), file, changed) : undefined;
   }
 
   #codeOf(file: BringableFile): string {

@@ -14,6 +14,9 @@ export interface Wrapper {
 
 export const ENGINE_IMPORT = "import * as $engine from '#engine';";
 
+/** Step 7's switches and its warm-up add their code below this line of the webhook. */
+export const LABELS_LINE = 'metadata.labels = { ...metadata.labels };';
+
 const WEBHOOK = `// The rest turns your functions into a webhook. It only sees
 // new Pods, after the built-in plugins have changed them.
 export const $webhook: $engine.MutatingHook = {
@@ -25,7 +28,7 @@ export const $webhook: $engine.MutatingHook = {
     const patch = $engine.patched(object, (pod) => {
       const { metadata, spec } = pod;
       // Your code expects a map of labels, even an empty one.
-      metadata.labels = { ...metadata.labels };
+      ${LABELS_LINE}
       try {
         $mutate(pod as $Pod);
         // On a real cluster, this belongs in a validating
@@ -96,8 +99,7 @@ export const wrappers = {
   'admission.ts': {
     calls: ['mutate', 'validate'],
     code: WEBHOOK,
-    differences:
-      'Unlike in the chapter, your code only sees new Pods here, so kubectl label gets past it. The built-in plugins change each Pod first.',
+    differences: 'Unlike in chapter 2, your webhook only sees new Pods, so kubectl label gets past it.',
   },
   'scheduler.ts': {
     calls: ['filter', 'score'],

@@ -1,4 +1,4 @@
-/** The line "Run with your ☐ webhook (step 7)" above a card's tabs. */
+/** The line "Run with your ☐ webhook (step 7)" above a card's tabs, and the offer to bring a chapter's file. */
 import type { VNode } from 'preact';
 import { NOT_JUDGED, otherRulesOf } from '../../../../explain/step-rules.ts';
 import { BringOffer } from '../bring/bring-offer.tsx';
@@ -24,7 +24,7 @@ export async function showRuleBoxes(cell: Cell): Promise<void> {
         <RuleBoxes cell={cell} boxes={boxes} />
       </>
     ),
-    amendBookText: (text) => withTicksOf(source.key, cell.text.peek(), text),
+    amendBookText: (text) => bringer.withLinesOf(text) ?? withTicksOf(source.key, cell.text.peek(), text),
   });
   // Go back to the card's own rule if the open tab was a copy, and has been removed.
   cell.text.subscribe((text) => {
