@@ -54,6 +54,9 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.press('Make this change');
       await reader.expectText('.outcome', 'nginx is back');
       await reader.expectText('#picture .chapter-world', 'Welcome to nginx!');
+      // The trip's lines come from this browser's stack traces.
+      for (const line of ['api.send(', 'api.bind(', 'runtime.runSandbox(', 'runtime.startContainer('])
+        await reader.expectText('.pod-trip', line);
     });
 
     test('step 13’s picture follows its text and its what-ifs', inSoak, async () => {

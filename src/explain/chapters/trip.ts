@@ -22,10 +22,12 @@ export function quoteCause(row: ChapterRow | undefined, files: ChapterFiles): Ca
   const cause = row && readCause(row, files);
   if (!cause) return undefined;
   const { from, to } = cause.lines ?? { from: 1, to: 0 };
+  // A watch's statement includes its whole callback, whose lines have events of their own.
+  const last = row.event?.type === 'watched' ? Math.min(from, to) : to;
   const all = (files[cause.file] ?? '').split(/\r?\n/).map((text, at) => ({ number: at + 1, text }));
   return {
     file: cause.file,
-    lines: all.slice(from - 1, to).filter(({ text }) => !/^\s*(\/\/|$)/.test(text)),
+    lines: all.slice(from - 1, last).filter(({ text }) => !/^\s*(\/\/|$)/.test(text)),
   };
 }
 

@@ -15,7 +15,11 @@ import type { ChapterPlayback } from './chapter-playback.ts';
 import type { ShownRun } from './chapter-runs.ts';
 
 /** The sizes of the pictures that the build draws. */
-const STILL_SIZES = { wide: { width: 688, height: 420 }, narrow: { width: 380, height: 340 } } as const;
+const STILL_SIZES = {
+  opening: { width: 770, height: 430 },
+  wide: { width: 688, height: 340 },
+  narrow: { width: 380, height: 340 },
+} as const;
 
 interface Props {
   readonly chapter: ClusterChapter;
@@ -95,7 +99,7 @@ export function ChapterPicture(props: Props): VNode {
         onPointerDownCapture={release}
         onKeyDownCapture={({ key }) => key === 'Tab' || release()}
       >
-        {playback && (
+        {playback && rowsOf(run.log).length > 0 && (
           <div class="clock">
             <PlayButton clock={playback.clock} />
             <StopBar clock={playback.clock} describe={(stop) => describeAt(run, stop).replaceAll('`', '')} />
@@ -118,7 +122,7 @@ const Caption = ({ text }: { readonly text: string }): ComponentChildren =>
   text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : unbroken(part)));
 
 /** Only this component reads the clock, so nothing else renders on each frame. */
-function Stage({ chapter, run, stillSize = 'wide', playback, onOpenFile }: Props): VNode {
+function Stage({ chapter, run, stillSize = 'opening', playback, onOpenFile }: Props): VNode {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage) ?? STILL_SIZES[stillSize];
   const { log, edited, kind } = run;

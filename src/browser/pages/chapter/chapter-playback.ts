@@ -12,6 +12,8 @@ import type { ShownRun } from './chapter-runs.ts';
 
 /** The most time that a passage's events take. */
 const PASSAGE_SECONDS = 3;
+/** The same for a guess that the reader has asked to see. */
+const GUESS_SECONDS = 8;
 /** How long the ending's trip rests at each event, so that its lines can be read. */
 const TRIP_REST_SECONDS = 1.6;
 
@@ -46,8 +48,7 @@ export class ChapterPlayback {
     this.isLed.value = range !== undefined;
     this.clock.load(listStops(log, kind === 'trip' ? TRIP_REST_SECONDS : 0));
     if (isStarting) return;
-    if (kind === 'guess' && this.#playsGuess) this.#autoplay(range?.from ?? 0);
-    else if (range) this.playRange(range);
+    if (range) this.playRange(range, kind === 'guess' && this.#playsGuess ? GUESS_SECONDS : PASSAGE_SECONDS);
     else if (this.#commandsBefore !== undefined && log.commands.length > this.#commandsBefore) {
       this.#autoplay(momentAfter(log, this.#commandsBefore));
       this.#commandsBefore = undefined;
@@ -60,16 +61,16 @@ export class ChapterPlayback {
     this.#commandsBefore = count;
   }
 
-  /** Plays the guess at its own pace, once it has run. A guess that the reader only scrolls to is quicker. */
+  /** Plays the guess, once it has run. A guess that the reader only scrolls to is quicker. */
   playGuess(): void {
     this.#playsGuess = true;
     batch(() => this.#load(this.#shown.peek()));
   }
 
-  playRange({ from, to }: MomentRange): void {
+  playRange({ from, to }: MomentRange, longestSeconds?: number): void {
     batch(() => {
       this.clock.seek(from);
-      this.clock.goTo(to, PASSAGE_SECONDS);
+      this.clock.goTo(to, longestSeconds);
     });
   }
 

@@ -2,8 +2,9 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
+import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import { firstCommands, rowsOf } from '../../../explain/chapters/cluster-at.ts';
-import type { ChapterFiles } from '../../../explain/chapters/files.ts';
+import { type ChapterFiles, editedFiles } from '../../../explain/chapters/files.ts';
 import { isSameCause, quoteCause, readTrip, type TripEntry } from '../../../explain/chapters/trip.ts';
 import { changedLines } from '../../widgets/cell/source.ts';
 
@@ -23,11 +24,25 @@ export function PodTrip({ log, files, book, moment = 0, onPlay }: Props): VNode 
   const current = cause && entries.findLast((entry) => entry.moment <= moment && isSameCause(entry, cause));
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {
-    list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+    const entry = list.current?.querySelector('[aria-current]');
+    const top = entry?.getBoundingClientRect().top ?? 0;
+    // Follow the trip down the list, unless the reader has scrolled elsewhere.
+    if (top > 0 && top < innerHeight) entry?.scrollIntoView({ block: 'nearest' });
   }, [current?.moment]);
 
-  const drawEntry = ({ file, lines, words }: TripEntry): VNode => {
-    const written = changedLines(book[file] ?? '', files[file] ?? '');
+  const writtenIn = (file: ChapterFile): number[] => changedLines(book[file] ?? '', files[file] ?? '');
+  const otherEdits = editedFiles(files, book).flatMap((file) => {
+    const listed = entries
+      .flatMap((entry) => (entry.file === file ? entry.lines : []))
+      .map(({ number }) => number);
+    const code = files[file]?.split('\n') ?? [];
+    const lines = writtenIn(file).flatMap((number) =>
+      listed.includes(number) ? [] : { number, text: code[number - 1] ?? '' },
+    );
+    return lines.length > 0 ? { file, lines, words: 'You also wrote this.' } : [];
+  });
+  const drawEntry = ({ file, lines, words }: Omit<TripEntry, 'moment'>): VNode => {
+    const written = writtenIn(file);
     const indent = Math.min(...lines.map(({ text }) => text.search(/\S/)));
     return (
       <>
@@ -61,6 +76,11 @@ export function PodTrip({ log, files, book, moment = 0, onPlay }: Props): VNode 
             ) : (
               <div>{drawEntry(entry)}</div>
             )}
+          </li>
+        ))}
+        {otherEdits.map((edit) => (
+          <li key={edit.file}>
+            <div>{drawEntry(edit)}</div>
           </li>
         ))}
       </ol>

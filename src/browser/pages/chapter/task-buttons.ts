@@ -35,7 +35,12 @@ export function connectTaskButtons(
     task?.toggleAttribute('data-done', done.value.includes(task.id));
   });
   buttonFor('crash')?.addEventListener('click', () => type(CRASH_COMMANDS));
-  buttonFor('trial')?.addEventListener('click', () => type(taskWithId(task?.id ?? '').trial?.sample ?? []));
+  buttonFor('trial')?.addEventListener('click', () => {
+    const sample = taskWithId(task?.id ?? '').trial?.sample ?? [];
+    const typed = card.typedIn(cell.text.peek());
+    // These commands run again after each edit, and a second copy would only fail.
+    type(sample.every((line) => typed.includes(line)) ? [] : sample);
+  });
 }
 
 /** Scrolls to the top of the card, and further if the card's result or the window's edge would hide a line. */
