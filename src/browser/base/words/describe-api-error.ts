@@ -27,7 +27,11 @@ export function describeApiError(
   if (denied) return `${denied[1]} rejects the ${kind}${formatReason(denied[2])}`;
   const failed = /failed calling webhook "([^"]+)"/.exec(message);
   if (failed) return `The API server rejects the ${kind}, because ${failed[1]} failed`;
-  const unreadable = /strict decoding error: (.*)/s.exec(message);
+  const mistake = describeWrongValue(message);
+  if (mistake) return `The API server can't read the ${kind}: ${mistake}`;
+  const unreadable = /^.*(?:strict decoding error|cannot be handled as a \w+): (?:json: )?(.*)/s.exec(
+    message,
+  );
   if (unreadable) return `The API server can't read the ${kind}${formatReason(unreadable[1])}`;
   const owned = /conflict with "([^"]+)"[^:]*: (\S+)/.exec(message);
   if (owned) return `${owned[2]} belongs to ${owned[1]}, so the change is rejected`;
@@ -45,8 +49,30 @@ export function describeApiError(
     case 422:
       return `The ${kind} is invalid${formatReason(/is invalid: \[?(.*)/s.exec(message)?.[1])}`;
     default:
-      return `The API server answers ${status}${formatReason(message.replace(/^\d+: /, ''))}`;
+      return `The API server answers ${status}${formatReason(message.replace(/^(?:\d+: )?(?:Internal error occurred: )?(?:json: )?/, ''))}`;
   }
+}
+
+/** What to write for a Go type. Other types, such as structs, are named as they are. */
+const expectedValues: readonly (readonly [type: RegExp, expected: string])[] = [
+  [/^\[\]/, 'a list'],
+  [/^u?int/, 'a whole number'],
+  [/^bool/, 'true or false'],
+  [/^string/, 'text'],
+  [/^map/, 'keys and values'],
+];
+
+/** Rewords an error of Go's JSON decoder, which is too long to quote. */
+function describeWrongValue(message: string): string | undefined {
+  if (/quantities must match|parse quantity's suffix/.test(message))
+    return 'a quantity needs a form like 500m or 64Mi';
+  const [, found, field, type] =
+    /cannot unmarshal (\w+).* field \S*\.(\w+) of type (\S+)/.exec(message) ?? [];
+  if (!type) return undefined;
+  const expected = expectedValues.find(([pattern]) => pattern.test(type))?.[1] ?? `an object (${type})`;
+  const needsQuotes = type === 'string' && (found === 'number' || found === 'bool');
+  const hasQuotes = found === 'string' && /^(?:u?int|bool)/.test(type);
+  return `“${field}” needs ${expected}${needsQuotes ? ', so add quotes' : hasQuotes ? ', without quotes' : ''}`;
 }
 
 const negatedSubject = (user: string): string =>
