@@ -113,3 +113,10 @@ export function requestBehind(run: Run, write: TraceEvent): number | undefined {
     if ('request' in data && typeof data.request === 'number') return data.request;
   return undefined;
 }
+
+export const warningsOf = (request: readonly TraceEvent[]): readonly string[] =>
+  ofKind(request, 'response.sent')[0]?.data.warnings ?? [];
+
+/** Returns the level that PodSecurity warns about, such as `restricted`. */
+export const warnedLevelOf = (warnings: readonly string[]): string | undefined =>
+  /^would violate PodSecurity "(\w+)/m.exec(warnings.join('\n'))?.[1];

@@ -146,7 +146,7 @@ test.each([
       'ResourceQuota allowed',
       'Last allowed',
     ],
-    caption: 'Every check passes, so nginx can be stored.',
+    caption: 'a.io fails, but is ignored, so nginx is stored.',
   },
   {
     what: 'two hooks that reject',

@@ -25,7 +25,10 @@ export const closeUp: CloseUp<Facts> = {
   description: 'Words fly from the command into the blanks of a template, which then goes to the API server.',
   table: ({ words }) => [
     ['Argument', 'Fields that it fills'],
-    ...words.map(({ text, paths }) => [text, paths.join(', ') || 'none']),
+    ...words.map(({ text, paths, extra }) => [
+      text,
+      paths.join(', ') || (extra ? `none, but it adds ${extra}` : 'none'),
+    ]),
   ],
   Controls: () => (
     <>

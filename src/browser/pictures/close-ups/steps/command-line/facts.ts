@@ -17,6 +17,8 @@ export interface Word {
   readonly text: string;
   /** The paths of the Pod's fields that this argument set. */
   readonly paths: readonly string[];
+  /** What the argument adds outside the Pod, such as "staging in the URL" or "a Service". */
+  readonly extra?: string | undefined;
 }
 
 export interface Facts {
@@ -66,13 +68,23 @@ export function read(run: Run, subject: string): Facts | undefined {
   const roleOf = ({ path, text }: PodLine): string | undefined =>
     Object.entries(fields).find(([role, field]) => roles.has(role) && field.test(path))?.[0] ??
     (template.test(text.trim()) ? undefined : '--overrides');
+  const posts = ofKind(command.events, 'request.sent').flatMap(({ data }) =>
+    data.method === 'POST' ? data.path : [],
+  );
+  // Only a client's dry run writes the namespace into the Pod.
+  const namespace = posts[0]?.match(/\/namespaces\/([^/]+)/)?.[1];
+  const extras: Readonly<Record<string, string | undefined>> = {
+    '--namespace': namespace && `${namespace} in the URL`,
+    '--expose': posts.some((path) => /\/services(?:\?|$)/.test(path)) ? 'a Service' : undefined,
+  };
   return {
     words: words.map((word) => ({
       ...word,
+      extra: extras[word.role],
       paths: lines.filter((line) => roleOf(line) === word.role).map(({ path }) => path),
     })),
     lines,
-    isSent: ofKind(command.events, 'request.sent').some(({ data }) => data.method === 'POST'),
+    isSent: posts.length > 0,
   };
 }
 

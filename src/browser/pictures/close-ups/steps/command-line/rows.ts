@@ -49,6 +49,9 @@ export function rowsOf({ lines, words }: Facts, columns: number): TemplateRow[] 
     const start = word ? Math.max(0, line.search(blank)) : line.length;
     return { printed: line.slice(0, start), filled: line.slice(start), word };
   });
+  for (const word of words)
+    if (word.extra)
+      rows.unshift({ printed: '# plus ', filled: cut(word.extra, columns - '# plus '.length), word });
   if (rows.length <= SHEET_ROWS) return rows;
   const spare = rows.filter(({ word, printed }) => !word && !printed.endsWith(':'));
   const dropped = spare.slice(SHEET_ROWS - 1 - rows.length);

@@ -20,6 +20,9 @@ export function stops(facts: Facts): Stop[] {
   const filled = ['Name', 'Image', 'Flags'].flatMap((name): Stop[] => {
     const stopWords = words.filter((word) => stopOf(word) === name);
     const count = stopWords.flatMap(({ paths }) => paths).length;
+    const extras = formatExtras(stopWords);
+    if (extras && count === 0)
+      return [{ name, caption: `Your other flags add ${extras}.`, shows: stopWords, seconds: 1.2 }];
     const caption = stopWords.every(({ role }) => role === '--labels') ? (
       <>
         <Name tone="reader">--labels</Name> replaces the template’s label, “run.”
@@ -51,7 +54,12 @@ export function stops(facts: Facts): Stop[] {
 /** The most characters of YAML that the last caption quotes. Beyond that, it gives the number of lines. */
 const QUOTED_MAX = 40;
 
+const formatExtras = (words: readonly Word[]): string =>
+  words.flatMap(({ extra }) => extra ?? []).join(' and ');
+
 function sentCaption({ words, lines }: Facts): string {
+  const extras = formatExtras(words);
+  if (extras) return `kubectl sends the Pod. Outside the Pod, it adds ${extras}.`;
   const flags = words.filter((word) => stopOf(word) === 'Flags' && word.paths.length > 0);
   if (flags.length === 0) return 'kubectl sends its template for a Pod, with your name and image filled in.';
   const written = lines.filter(({ path }) => flags.some(({ paths }) => paths.includes(path)));

@@ -30,8 +30,8 @@ const BRICK_TEXT_COLOR = '#020a09';
 const fillOf = (plugin: number): string => (plugin % 2 ? 'var(--body-top)' : 'var(--body-front)');
 
 /** Names what a brick's points are for. TaintToleration rewards a missing or tolerated taint. */
-function reasonOf(plugin: ScorePluginFacts | undefined, { isTainted }: ScoredNode): string {
-  if (plugin?.name === 'TaintToleration') return isTainted ? 'Taint OK' : 'No taint';
+function reasonOf(plugin: ScorePluginFacts | undefined, { hasAnyTaint }: ScoredNode): string {
+  if (plugin?.name === 'TaintToleration') return hasAnyTaint ? 'Taint OK' : 'No taint';
   return plugin ? stopNameOf(plugin) : '';
 }
 

@@ -26,7 +26,10 @@ export interface ScoredNode {
   readonly free: number;
   /** The percentage of the node's memory that would stay free with the Pod. */
   readonly freeMemory: number;
+  /** Whether the node has a soft taint (PreferNoSchedule). */
   readonly isTainted: boolean;
+  /** Whether the node has any taint, including a hard one that didn't keep the Pod away. */
+  readonly hasAnyTaint: boolean;
   /** The value of the node's label `disk`, or '' if it has none. */
   readonly disk: string;
 }
@@ -111,6 +114,7 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
         freeMemory: freePercent('memory', node, podsOnNode),
         disk: node?.metadata.labels?.disk ?? '',
         isTainted: node?.spec.taints?.some(({ effect }) => effect === 'PreferNoSchedule') ?? false,
+        hasAnyTaint: Boolean(node?.spec.taints?.length),
       };
     });
   return {

@@ -8,7 +8,12 @@ import {
   VALIDATING_WEBHOOKS,
 } from '../../../../../engine/apiserver/admission/order.ts';
 import type { FieldRead } from '../../../../../engine/apiserver/trace-events.ts';
-import { podCreationEventsOf, podsOf } from '../../../../../explain/questions/requests.ts';
+import {
+  podCreationEventsOf,
+  podsOf,
+  warnedLevelOf,
+  warningsOf,
+} from '../../../../../explain/questions/requests.ts';
 import { authorOf, RESULTS } from '../../../../../explain/questions/rule-verdicts.ts';
 import { isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
@@ -41,6 +46,8 @@ export interface Gate {
   readonly blames: readonly string[];
   /** The enforced level, `baseline`, `restricted` or `off`. Only set for the PodSecurity plugin. */
   readonly level?: string;
+  /** The stricter level that PodSecurity warned about. */
+  readonly warnedLevel?: string;
 }
 
 export interface Facts {
@@ -150,13 +157,18 @@ function readPod(run: Run, pod: string): Facts | undefined {
       const blamed = reasons
         ? lists.filter((list) => checked?.spec[list.name]?.some((each) => reasons.includes(`"${each.name}"`)))
         : (reads?.slice(0, 1) ?? []);
+      const warnedLevel = check.plugin === 'PodSecurity' && warnedLevelOf(warningsOf(request));
+      const hasWarned =
+        Boolean(warnedLevel) ||
+        ofKind(request, 'hook.remarked').some(({ data }) => data.isWarning && data.hook === name);
       return {
         name,
         kind,
+        ...(warnedLevel && { warnedLevel }),
         blames: blamed.map((part) => part.name),
         ...(check.plugin === 'PodSecurity' && { level: level ?? 'off' }),
         outcome:
-          (evaluation ? outcomes[evaluation.result] : outcomeOf(checkResults)) ??
+          (evaluation ? outcomes[evaluation.result] : outcomeOf(checkResults, hasWarned)) ??
           (isBeyond ? 'not reached' : 'not asked'),
         ...(reads && { reads }),
       };
@@ -199,12 +211,12 @@ function kindOf({ plugin }: Check, isReaderPlugin: boolean): Gate['kind'] {
   return isReaderPlugin ? 'own plugin' : 'plugin';
 }
 
-function outcomeOf(results: readonly Result[]): Gate['outcome'] | undefined {
+function outcomeOf(results: readonly Result[], hasWarned: boolean): Gate['outcome'] | undefined {
   const result = results.find(isRejection) ?? results.find(({ data }) => data.message) ?? results[0];
   if (!result) return undefined;
   if (result.kind === 'admission.failed') return result.data.ignored ? 'ignored' : 'failed';
   if (!result.data.allowed) return 'rejected';
-  return result.data.message ? 'warned' : 'allowed';
+  return hasWarned || result.data.message ? 'warned' : 'allowed';
 }
 
 const outcomes = {

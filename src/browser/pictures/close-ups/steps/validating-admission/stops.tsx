@@ -80,8 +80,12 @@ const formatFieldNames = (parts: readonly PodField[]): string =>
 function describeOutcome({ pod, gates, parts, isStored, warnedLine }: Facts): string {
   if (!isStored) return `Every check passes, but ${pod} isn’t stored.`;
   const lenient = gates.find(({ outcome }) => outcome === 'warned' || outcome === 'audited');
+  if (lenient?.warnedLevel)
+    return `PodSecurity allows ${pod}${lenient.level === 'off' ? '' : ` at “${lenient.level}”`}, but warns that it would fail “${lenient.warnedLevel}”.`;
   if (lenient)
     return `${lenient.name} only ${lenient.outcome === 'warned' ? 'warns' : 'audits'}, so ${pod} is stored.`;
+  const ignored = gates.find(({ outcome }) => outcome === 'ignored');
+  if (ignored) return `${ignored.name} fails, but is ignored, so ${pod} is stored.`;
   const policies = gates.filter(({ kind }) => kind === 'policy');
   if (policies.length > 0 && policies.every(({ outcome }) => outcome === 'not asked'))
     return `No policy matches ${pod}, so it’s stored.`;
