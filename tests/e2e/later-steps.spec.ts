@@ -78,6 +78,12 @@ test('the row of affected steps previews an edit in their pictures, and updates 
     await expect(row.getByRole('button', { pressed: true })).toHaveText('Step 13 No node fits');
   });
 
+  await test.step('extra runs find the change that decided the Pod’s fate', async () => {
+    await expect(row).toContainText('Without your webhook’s limit cpu=64, nginx would run on node-1.');
+    await expect(row.getByRole('button', { name: 'Here' })).toHaveText('Here Your webhook adds a limit');
+    await expect(card).not.toContainText('node-1 runs nginx');
+  });
+
   await test.step('“Read step 13” shows the edited run in that step’s picture, but not at its card', async () => {
     await closeUp.getByRole('link', { name: 'Read step 13' }).click();
     await expect(noticeOf(page)).toContainText('With your change in step 7, no node can run nginx.');

@@ -13,41 +13,18 @@ export interface PodChange {
   /** The name of the container, label or field, such as `log`, `team` or `image`. */
   readonly name: string;
   readonly value?: string;
-  /** The path from the object or from the container, such as `['resources', 'limits', 'cpu']`. */
+  /** The path from the object, with merge keys for list items: `['spec', 'containers', 'nginx', 'image']`. */
   readonly path: readonly string[];
 }
 
 /** The change that step 7's unedited webhook makes. It's listed after the reader's own changes. */
 export const BOOK_CHANGE = 'added the label team=web';
 
-/** The fields that tend to decide where and whether a Pod runs, most decisive first. */
-const decisiveFields = [
-  'containers',
-  'nodeName',
-  'schedulerName',
-  'schedulingGates',
-  'nodeSelector',
-  'affinity',
-  'image',
-  'command',
-  'args',
-  'securityContext',
-  'livenessProbe',
-  'startupProbe',
-  'readinessProbe',
-  'volumes',
-  'resources',
-];
-
-/** Sorts changes by how likely they are to matter in later steps. Labels and annotations come last. */
-export function sortByImportance(changes: readonly PodChange[]): PodChange[] {
-  const rankOf = (change: PodChange): number => {
-    const others = decisiveFields.length;
-    if (change.path.includes('metadata')) return others + (describeChange(change) === BOOK_CHANGE ? 2 : 1);
-    const rank = decisiveFields.findIndex((field) => change.path.includes(field));
-    return rank < 0 ? others : rank;
-  };
-  return changes.toSorted((a, b) => rankOf(a) - rankOf(b));
+/** Puts changes in reading order: the spec, then the metadata, and last the book's own label. */
+export function sortChanges(changes: readonly PodChange[]): PodChange[] {
+  const placeOf = (change: PodChange): number =>
+    describeChange(change) === BOOK_CHANGE ? 2 : Number(change.path.includes('metadata'));
+  return changes.toSorted((a, b) => placeOf(a) - placeOf(b));
 }
 
 /** What one entry of each list or map is called. */
@@ -98,18 +75,38 @@ export function findLastingChanges(events: readonly TraceEvent[], stored: unknow
   );
 }
 
-function compare(before: unknown, after: unknown, parents: readonly string[] = []): PodChange[] {
-  const field = parents.at(-1) ?? '';
+/** Returns a copy of `after` without a change. If several containers got that change, all of them lose it. */
+export const undoChange = (change: PodChange, before: unknown, after: unknown): unknown =>
+  compare(before, after)
+    .filter((each) => describeChange(each) === describeChange(change))
+    .reduce((object, { path }) => restorePath(before, object, path), after);
+
+function restorePath(
+  before: unknown,
+  after: unknown,
+  [key, ...rest]: PodChange['path'],
+  field = '',
+): unknown {
+  if (key === undefined) return before;
+  const entries = entriesOf(field, after);
+  const value = restorePath(entriesOf(field, before).get(key), entries.get(key), rest, key);
+  if (value === undefined) entries.delete(key);
+  else entries.set(key, value);
+  if (entries.size === 0 && before === undefined) return undefined;
+  return Array.isArray(after ?? before) ? [...entries.values()] : Object.fromEntries(entries);
+}
+
+function compare(before: unknown, after: unknown, parents: readonly string[] = [], field = ''): PodChange[] {
   const [old, now] = [entriesOf(field, before), entriesOf(field, after)];
   const noun = nouns.get(field) ?? '';
   return [...new Set([...now.keys(), ...old.keys()])].flatMap((key): PodChange[] => {
     const [from, to, name] = [old.get(key), now.get(key), key.trimEnd()];
-    const path = [...parents, name];
+    const path = [...parents, key];
     if (name === 'managedFields' || deepEqual(from, to)) return [];
     if (field === 'securityContext' && name === 'capabilities')
       return compareCapabilities(from ?? {}, to ?? {}, path);
-    if (!noun && (nouns.has(name) || groups.includes(name))) return compare(from, to, path);
-    if (from && to && /^(?:initC|c)ontainers$/.test(field)) return compare(from, to);
+    if (!noun && (nouns.has(name) || groups.includes(name))) return compare(from, to, path, name);
+    if (from && to && /^(?:initC|c)ontainers$/.test(field)) return compare(from, to, path);
     // A mount is matched by its path, but called by its volume's shorter name.
     const subject = {
       noun,
@@ -135,30 +132,40 @@ function compareCapabilities(
 ): PodChange[] {
   const listMissing = (
     verb: PodChange['verb'],
-    names?: readonly string[],
-    others?: readonly string[],
+    list: keyof Capabilities,
+    from: Capabilities,
+    others: Capabilities,
   ): PodChange[] =>
-    (names ?? [])
-      .filter((name) => !others?.includes(name) && !others?.includes('ALL'))
-      .map((name) =>
-        name === 'ALL'
-          ? { verb, noun: '', name: 'all capabilities', path }
-          : { verb, noun: 'capability', name, path },
-      );
+    (from[list] ?? [])
+      .filter((name) => !others[list]?.includes(name) && !others[list]?.includes('ALL'))
+      .map((name) => ({
+        verb,
+        path: [...path, list, name],
+        ...(name === 'ALL' ? { noun: '', name: 'all capabilities' } : { noun: 'capability', name }),
+      }));
   const changes = [
-    ...listMissing('stopped dropping', before.drop, after.drop),
-    ...listMissing('dropped', after.drop, before.drop),
-    ...listMissing('added', after.add, before.add),
-    ...listMissing('removed', before.add, after.add),
+    ...listMissing('stopped dropping', 'drop', before, after),
+    ...listMissing('dropped', 'drop', after, before),
+    ...listMissing('added', 'add', after, before),
+    ...listMissing('removed', 'add', before, after),
   ];
   return changes.length > 0 ? changes : [{ verb: 'changed', noun: '', name: 'capabilities', path }];
 }
 
-const entriesOf = (field: string, value: unknown): Map<string, unknown> =>
-  Array.isArray(value) ? indexByMergeKey(field, value) : new Map(Object.entries(value ?? {}));
+function entriesOf(field: string, value: unknown): Map<string, unknown> {
+  if (!Array.isArray(value)) return new Map(Object.entries(value ?? {}));
+  return typeof value[0] === 'string'
+    ? new Map(value.map((item) => [item, item]))
+    : indexByMergeKey(field, value);
+}
 
 /** Describes a change, such as "added the label team=web" or "set image to redis". */
-export function describeChange({ verb, noun, name, value }: PodChange): string {
-  const thing = noun ? `the ${noun} ${name}` : name;
-  return `${verb} ${thing}${value === undefined ? '' : `${verb === 'set' ? ' to ' : '='}${value}`}`;
+export const describeChange = (change: PodChange): string =>
+  `${change.verb} ${change.noun && 'the '}${describeSubject(change)}`;
+
+/** Names what changed, such as "label team=web". */
+export function describeSubject({ verb, noun, name, value }: PodChange): string {
+  // A toleration without a key is named after its operator (see list-items.ts).
+  if (noun === 'toleration' && name === 'Exists') return 'wildcard toleration';
+  return `${noun && `${noun} `}${name}${value === undefined ? '' : `${verb === 'set' ? ' to ' : '='}${value}`}`;
 }

@@ -1,5 +1,5 @@
 /** Says what an admission policy saw in an object, and what it decided. */
-import type { TraceEvent } from '#engine';
+import type { Pod, TraceEvent } from '#engine';
 import type { FieldRead } from '../../../engine/apiserver/trace-events.ts';
 import { formatList } from '../../../explain/words.ts';
 import { truncateLine } from './output-changes.ts';
@@ -7,7 +7,7 @@ import { truncateLine } from './output-changes.ts';
 export type PolicyEvaluation = TraceEvent<'policy.evaluated'>['data'];
 
 /** Names a field and its value, such as "the label tier=db", "image “nginx”" or "no securityContext". */
-export function formatRead({ path, value }: FieldRead): string {
+function formatRead({ path, value }: FieldRead): string {
   const [parent, name] = path.slice(-2);
   if (parent === 'labels' || parent === 'annotations') {
     const entry = `${parent.slice(0, -1)} ${name}`;
@@ -18,9 +18,20 @@ export function formatRead({ path, value }: FieldRead): string {
   return value.includes('{…}') ? `the ${field}` : `${field} “${truncateLine(value)}”`;
 }
 
-/** Lists what a policy read. The last read comes first, because it usually decided the result. */
-export const formatReads = ({ reads = [] }: PolicyEvaluation): string =>
-  formatList([...new Set(reads.map(formatRead).reverse())], 'and', 2);
+/** Says which container a field is in, as in " in the container log", if the Pod has several. */
+function formatContainer({ path: [, , list, index] }: FieldRead, spec?: Pod['spec']): string {
+  if (!spec || (spec.containers.length === 1 && !spec.initContainers)) return '';
+  const container = (list === 'containers' || list === 'initContainers') && spec[list]?.[Number(index)];
+  return container ? ` in the container ${container.name}` : '';
+}
+
+/** Lists what a policy read, latest first. */
+const formatReads = ({ reads = [] }: PolicyEvaluation, spec?: Pod['spec']): string =>
+  formatList(
+    [...new Set(reads.map((read) => formatRead(read) + formatContainer(read, spec)).reverse())],
+    'and',
+    2,
+  );
 
 const decisions: Readonly<Record<PolicyEvaluation['result'], string>> = {
   'not matched': 'doesn’t match',
@@ -33,7 +44,7 @@ const decisions: Readonly<Record<PolicyEvaluation['result'], string>> = {
 };
 
 /** Returns the words after a policy's name, such as "sees image “nginx”, and allows the Pod". */
-export function describeDecision(evaluation: PolicyEvaluation, object: string): string {
-  const seen = formatReads(evaluation);
+export function describeDecision(evaluation: PolicyEvaluation, object: string, spec?: Pod['spec']): string {
+  const seen = formatReads(evaluation, spec);
   return `${seen && `sees ${seen}, and `}${decisions[evaluation.result]} ${object}`;
 }

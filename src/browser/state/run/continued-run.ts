@@ -11,7 +11,7 @@ import type { RunRequest } from './run.ts';
 const GRACE_MS = 1_000;
 
 /** A module that runs before the program, and notes its clusters and whether it asks for random numbers. */
-const COLLECT_CLUSTERS = `import { host } from '#engine';
+const buildCollector = (experiment: string): string => `import { host, patchBetween } from '#engine';
 export const clusters = [];
 export const usage = { usesRandom: false };
 export const { random } = Math;
@@ -23,18 +23,22 @@ const { clusterCreated } = host;
 host.clusterCreated = (cluster, options) => {
   clusters.push(cluster);
   usage.options = options;
+  ${experiment}
   clusterCreated(cluster, options);
 };`;
 
-/** Returns the program with a new entry file, which runs the old entry and then continues its last cluster. */
-export function withContinuation({ files, entry }: Program, until: ContinueUntil): Program {
+/**
+ * Returns the program with a new entry file, which runs the old entry and then continues its last cluster.
+ * @param experiment code that runs for each new cluster, with `options`, `usage` and `patchBetween` in scope
+ */
+export function withContinuation({ files, entry }: Program, until: ContinueUntil, experiment = ''): Program {
   const main = `import { clusters, random, usage } from './one-pod-clusters.ts';
 import './${entry}';
 const { showOutcome } = await ${CHUNK_LOADER}('${CONTINUE}');
 await showOutcome(clusters.at(-1), ${JSON.stringify(until)}, usage);
 Math.random = random;`;
   return {
-    files: { ...files, 'one-pod-clusters.ts': COLLECT_CLUSTERS, 'one-pod-continue.ts': main },
+    files: { ...files, 'one-pod-clusters.ts': buildCollector(experiment), 'one-pod-continue.ts': main },
     entry: 'one-pod-continue.ts',
   };
 }

@@ -8,9 +8,12 @@ import type { Run } from '../../../explain/questions/run.ts';
 import { type StepRule, stepRules } from '../../../explain/step-rules.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
-import { compareLives, type EditSummary } from '../change/later-steps/edit-summary.ts';
+import { findCauses } from '../change/later-steps/causes.ts';
+import { compareLives, type EditSummary, type Findings } from '../change/later-steps/edit-summary.ts';
 import { findCounterpart, findFollowedPod } from '../change/later-steps/followed-pod.ts';
+import { describeEmptyNodes } from '../change/later-steps/notes.ts';
 import { runContinued, withContinuation } from './continued-run.ts';
+import { leaveOut, WATCH_LOAD } from './experiments.ts';
 
 export interface Edit {
   /** The number of the step whose program was edited. */
@@ -32,6 +35,8 @@ export interface FollowedRun {
 export interface FollowedEdit extends EditSummary {
   readonly edited: FollowedRun;
   readonly original: FollowedRun;
+  /** Makes the extra runs that explain the verdict. After an abort, the result is incomplete. */
+  investigate(signal?: AbortSignal): Promise<Findings>;
 }
 
 /**
@@ -56,10 +61,14 @@ export class EditFollower {
    * or differs from the edit's run.
    */
   follow(edit: Edit, signal?: AbortSignal): Promise<FollowedEdit | undefined> {
-    // Replays take turns, so that they all use the same worker.
-    const followed = this.#queue.then(() => this.#follow(edit, signal));
-    this.#queue = followed.catch(() => {});
-    return followed;
+    return this.#enqueue(() => this.#follow(edit, signal));
+  }
+
+  /** Makes replays take turns, so that they all use the same worker. */
+  #enqueue<Result>(task: () => Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(task);
+    this.#queue = result.catch(() => {});
+    return result;
   }
 
   async #follow(edit: Edit, signal?: AbortSignal): Promise<FollowedEdit | undefined> {
@@ -80,10 +89,32 @@ export class EditFollower {
     const edited = readPodLife(run, pod);
     const original = readPodLife(originalRun, findCounterpart(originalRun, pod));
     return {
-      ...compareLives(edited, original, edit.step, listEditedRules(edit)),
+      ...compareLives(edited, original, edit.step),
       edited: { program, life: edited },
       original: { program: originalProgram, life: original },
+      investigate: (signal) => this.#enqueue(() => this.#investigate(edit, edited, original, signal)),
     };
+  }
+
+  async #investigate(
+    edit: Edit,
+    edited: PodLife,
+    original: PodLife,
+    signal?: AbortSignal,
+  ): Promise<Findings> {
+    const runWith = async (experiment: string): Promise<PodLife | undefined> => {
+      if (signal?.aborted) return undefined;
+      const program = withContinuation(edit.program, { pod: edited.key, endsWithRequest: true }, experiment);
+      const run = await runContinued(program, this.#sandbox, signal);
+      return run && !signal?.aborted ? readPodLife(run, edited.key) : undefined;
+    };
+    const rules = listEditedRules(edit);
+    const hasOtherRules = rules.some((kind) => kind !== 'webhook');
+    const causes = await findCauses(edited, original, hasOtherRules, (change) =>
+      runWith(leaveOut(change, edited)),
+    );
+    const hints = await describeEmptyNodes(edited, rules, () => runWith(WATCH_LOAD));
+    return { ...causes, notes: [...causes.notes, ...hints] };
   }
 
   async #runOriginal(program: Program): Promise<ContinuedRun | undefined> {

@@ -10,6 +10,8 @@ export interface ProgramUsage {
   /** The options of the program's last cluster. */
   readonly options?: ClusterOptions;
   readonly usesRandom: boolean;
+  /** Which kinds of plugins read a node's Pods or their requests. Only set in a run that watches for that. */
+  readonly readsLoad?: Partial<Record<InstalledRule['kind'], boolean>> | undefined;
 }
 
 export interface InstalledRule {
@@ -29,12 +31,11 @@ interface MountContents {
   readonly listing?: readonly ListedFile[];
 }
 
-export interface Observations {
+export interface Observations extends Omit<ProgramUsage, 'options'> {
   /** The lines of each hosts file, and a listing of each projected volume, by their path on the node. */
   readonly files: Readonly<Record<string, MountContents>>;
   /** The program's hooks and scheduler plugins. The trace only has those that a Pod reached. */
   readonly rules: readonly InstalledRule[];
-  readonly usesRandom: boolean;
 }
 
 /** Observes the cluster that ran last. With `pod`, such as `default/nginx`, it only reads that Pod's files. */
@@ -42,6 +43,7 @@ export const observe = (cluster: Cluster, usage: ProgramUsage, pod?: string): Ob
   files: readMountedFiles(cluster, pod),
   rules: listRules(usage.options ?? {}),
   usesRandom: usage.usesRandom,
+  readsLoad: usage.readsLoad,
 });
 
 function readMountedFiles({ trace }: Cluster, pod: string | undefined): Observations['files'] {

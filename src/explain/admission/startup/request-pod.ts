@@ -11,7 +11,12 @@ import type { ProcessGroup } from '../../../engine/linux/process.ts';
 import type { Simulation } from '../../../engine/sim/simulation.ts';
 
 type RequestResult =
-  | { readonly kind: 'answered'; readonly port: number; readonly status: number }
+  | {
+      readonly kind: 'answered';
+      readonly port: number;
+      readonly status: number;
+      readonly openPorts: number[];
+    }
   | { readonly kind: 'loopback only' | 'cut off' | 'no workers' | 'no response'; readonly port: number }
   | { readonly kind: 'not started' | 'no port' };
 
@@ -97,7 +102,9 @@ async function requestPort(
       },
       waitUntil(node, TIMEOUT_SECONDS),
     );
-    return response ? { kind: 'answered', port, status: response.status } : { kind: 'no response', port };
+    if (!response) return { kind: 'no response', port };
+    const openPorts = [...network.ports.entries()].map(([number]) => number);
+    return { kind: 'answered', port, status: response.status, openPorts };
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     if (isConnected) return { kind: 'no response', port };

@@ -9,6 +9,7 @@ import { HEIGHT, WIDE } from '../../../../src/browser/pictures/close-ups/close-u
 import { buildFocusedScene } from '../../../../src/browser/pictures/close-ups/focused-scene.ts';
 import { buildScene, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { Drawing } from '../../../../src/browser/pictures/close-ups/stage.tsx';
+import { withFindings } from '../../../../src/browser/state/change/later-steps/edit-summary.ts';
 import { EditFollower, type FollowedEdit } from '../../../../src/browser/state/run/edit-follower.ts';
 import {
   type ContinueUntil,
@@ -87,8 +88,9 @@ export interface PageAnswer extends FollowedEdit {
 
 /** Returns what a step's page shows when its card has this text. */
 export async function readPage(step: number, text: string): Promise<PageAnswer> {
-  const edit = await followText(step, text);
-  if (!edit) throw new Error('The edit has no Pod to follow.');
+  const followed = await followText(step, text);
+  if (!followed) throw new Error('The edit has no Pod to follow.');
+  const edit = { ...followed, ...withFindings(followed, await followed.investigate()) };
   const entries = [...edit.earlier, { step: 'Here', title: edit.hereTitle }, ...edit.later];
   return {
     ...edit,

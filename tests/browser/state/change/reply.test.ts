@@ -16,7 +16,7 @@ test('a ready nginx without workers doesn’t count as working, and the request 
   expect(page).toMatchObject({
     verdict: NO_WORKERS,
     row: ['Here: Your webhook drops SETGID', '21: It has fewer privileges', '23: It still counts as ready'],
-    notes: [SETGID_ERROR],
+    notes: ['If your webhook hadn’t dropped the capability SETGID, nginx would work.', SETGID_ERROR],
   });
   expect((await drawStep(page, 23)).outlined).toEqual(['status']);
   expect(ofKind(page.edited.life.run.events, 'port.opened', 'traffic.sent')).toEqual([]);

@@ -41,21 +41,22 @@ const ON_NODE_2 = ['15: It’s bound to node-2', '18: It gets an address on node
 const NEVER_ASKED = 'node-1 wins. Your score was never asked about node-2, which step 13 ruled out.';
 
 test('a webhook’s limits rule out the score’s favorite', async () => {
-  const { verdict, row, picture } = await runTogether(14, { 7: suggestedEditsOf(7), 14: favorNode2 });
+  const { verdict, row, notes, picture } = await runTogether(14, { 7: suggestedEditsOf(7), 14: favorNode2 });
   expect(verdict).toBe('nginx still runs on node-1. It answers on port 80.');
   expect(row).toEqual([
-    '7: Your webhook adds limits',
+    '7: Your webhook adds a limit',
     '8: The limits become requests',
     '13: node-2 is too small',
     'Here: node-1 still wins',
     '21: Linux enforces the limits',
   ]);
+  expect(notes).toEqual(['Without your webhook’s limit cpu=1500m, nginx would go to node-2.']);
   expect(picture.caption).toBe(NEVER_ASKED);
 });
 
 test('step 14 lists the webhook whose label the score reads', async () => {
   const page = await runTogether(14, labelAndScore);
-  expect(page.row).toEqual(['7: Your webhook adds labels', 'Here: node-2 is chosen', ...ON_NODE_2]);
+  expect(page.row).toEqual(['7: Your webhook adds a label', 'Here: node-2 is chosen', ...ON_NODE_2]);
   expect(page.picture.caption).toMatch(/^node-2 beats node-1 .* thanks to your plugin/);
   expect((await drawStep(page, 7)).outlined).toEqual(['yours.example.com']);
 });
@@ -96,10 +97,7 @@ test('harmless rules are called under their own names, and only listed if they c
     'score YourScore',
   ]);
   expect(row).toEqual(['7: Your webhook adds a label', 'Here: This step']);
-  expect(notes).toEqual([
-    'We saw no difference in the later steps.',
-    expect.stringMatching(/^Your score treats these nodes alike/),
-  ]);
+  expect(notes).toEqual(['We saw no difference in the later steps.']);
 });
 
 test('with all four warm-ups, the page names the rules that were never called', async () => {
@@ -112,6 +110,7 @@ test('with all four warm-ups, the page names the rules that were never called', 
     'Here: It never gets here',
   ]);
   expect(notes).toEqual([
+    expect.stringMatching(/^Your webhook added .* We found no single change/),
     'It doesn’t get past step 9.',
     'Your filter and your score were never called for nginx.',
   ]);
@@ -158,6 +157,31 @@ test('a policy that allows the Pod credits the webhook’s label', async () => {
     '20: The container gets A',
   ]);
   expect(notes).toEqual([
-    'Your policy sees the label tier=db, and allows the Pod. It sees that because of your webhook.',
+    'Without your webhook’s label tier=db, nginx would be rejected in step 9.',
+    'Your policy sees the label tier=db, and allows the Pod.',
   ]);
+});
+
+test('a rejection is blamed on the webhook’s container, and not on the limit that the policy also read', async () => {
+  const { row, notes } = await runTogether(9, {
+    7: [
+      inWebhook(
+        "spec.containers.push({ name: 'cache', image: 'redis' }); nginx.resources = { limits: { cpu: '1' } }",
+      ),
+    ],
+    9: [['!object.spec', 'object.spec.containers.all(c, has(c.resources.limits)) && !object.spec']],
+  });
+  expect(row[0]).toBe('7: Your webhook adds a container');
+  expect(notes[0]).toBe('Without your webhook’s container cache, nginx would run on node-1.');
+  expect(notes[1]).toContain('no limits in the container cache');
+});
+
+test('a toleration gets the credit for opening the control plane, whose taint is drawn', async () => {
+  const page = await runTogether(14, {
+    7: [inWebhook("spec.tolerations.push({ operator: 'Exists' }); nginx.env = [{ name: 'A' }]")],
+    14: [["'none'", "'control-plane'"]],
+  });
+  expect(page.notes).toEqual(['Without your webhook’s wildcard toleration, nginx would go to node-1.']);
+  // Two nodes have a taint, and each has three bricks, because the plugin's weight is 3.
+  expect((await drawStep(page, 14)).html.match(/Taint OK/g)).toHaveLength(6);
 });

@@ -126,14 +126,14 @@ test('a policy’s warning is reported and drawn in step 11', async () => {
 });
 
 test.each([
-  ["spec.nodeName = 'node-1'", 'sets nodeName'],
+  ["spec.nodeName = 'node-3'", 'sets nodeName'],
   ["spec.nodeSelector = { disk: 'ssd' }", 'adds a node selector'],
   ["spec.nodeSelector = { disk: 'ssd' }; spec.hostname = 'A_'", 'sets hostname'],
   ["spec.nodeName = 'node-1'; nginx.livenessProbe = { httpGet: { port: 81 } }", 'sets livenessProbe'],
   ['nginx.securityContext = { runAsGroup: 5, readOnlyRootFilesystem: true }', 'sets readOnlyRootFilesystem'],
   ["nginx.envFrom = [{ secretRef: { name: 'none' } }]", 'sets envFrom'],
-  ["spec.tolerations.unshift({ key: 'a', operator: 'Exists' })", 'adds a limit'],
-])('the row names the webhook’s change that has the largest effect: %s', async (line, title) => {
+  ["spec.tolerations.unshift({ key: 'a', operator: 'Exists' })", 'makes several changes'],
+])('the row names the webhook’s change that decides the Pod’s fate, if one does: %s', async (line, title) => {
   const others =
     "metadata.labels.a = 'b'; nginx.env = [{ name: 'A' }]; nginx.resources = { limits: { cpu: '500m' } };";
   expect((await edit(7, inWebhook(others + line))).hereTitle).toBe(`Your webhook ${title}`);
@@ -168,11 +168,46 @@ test.each<[number, TextEdit, boolean]>([
   [13, ["node.labels['disk'] === 'broken'", 'node.pods.length > 0'], true],
   [14, ['node.name === favorite ? 100 : 0', 'node.requested.milliCpu'], true],
   [14, ["'none'", "'node-2'"], false],
+  [14, ['node.name === favorite', "node.labels.disk === 'tape'"], false],
   [14, ['weight: 1', 'weight: 2'], false],
 ])(
-  'step %i only mentions its empty nodes if an edited plugin treats them alike: %s',
+  'step %i only mentions its empty nodes if an edited plugin reads their load, and treats them alike: %s',
   async (step, change, isMentioned) => {
     const { notes } = await edit(step, change);
     expect(/no Pods yet.* workbench/.test(notes.join())).toBe(isMentioned);
   },
 );
+
+test('step 1 shows a namespace and a Service, and notices that the Service’s port is closed', async () => {
+  const { picture, notes } = await edit(1, [
+    '--image nginx',
+    '--image nginx -n default --port 8080 --expose',
+  ]);
+  expect(picture.caption).toContain('default in the URL and a Service');
+  expect(notes).toContain(
+    'The Service nginx sends requests to port 8080, but in this run, nginx listens on port 80.',
+  );
+});
+
+test('an init container’s image isn’t called the second if it’s the only one pulled', async () => {
+  const { row } = await edit(7, inWebhook("spec.initContainers = [{ name: 'a', image: 'redis' }]"));
+  expect(row).toContain('19: Only redis is pulled');
+});
+
+test('the verdict, the row and the caption report PodSecurity’s warning', async () => {
+  const { verdict, hereTitle, picture } = await edit(9, ['enforce=privileged', 'warn=restricted']);
+  expect(verdict).toBe('nginx still runs on node-1. PodSecurity warns about it.');
+  expect(hereTitle).toBe('PodSecurity warns');
+  expect(picture.caption).toBe('PodSecurity allows nginx, but warns that it would fail “restricted”.');
+});
+
+test('the verdict reports a warning Event, and a note quotes it', async () => {
+  const { verdict, notes } = await edit(7, inWebhook("spec.imagePullSecrets = [{ name: 'none' }]"));
+  expect(verdict).toBe('nginx still runs on node-1. An Event warns about it.');
+  expect(notes.join()).toContain('Unable to retrieve some image pull secrets');
+});
+
+test('a note has the part of an error that the verdict has no room for', async () => {
+  const { notes } = await edit(8, ['image: nginx', 'image: nginx\n    imagePullPolicy: always']);
+  expect(notes[0]).toBe('The error goes on: supported values: "Always", "IfNotPresent", "Never".');
+});

@@ -1,21 +1,20 @@
 /** Compares what the API server did with the Pod in an edited run and in the original (steps 5 to 8, 10 and 11). */
 import type { Pod, TraceEvent } from '#engine';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
-import { type GateName, gatesOf } from '../../../../explain/questions/requests.ts';
+import { type GateName, gatesOf, warningsOf } from '../../../../explain/questions/requests.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { describeApiError } from '../../../base/words/describe-api-error.ts';
-import { changesIn, describeChange, type PodChange, sortByImportance } from '../pod-changes.ts';
+import { BOOK_CHANGE, changesIn, describeChange, type PodChange, sortChanges } from '../pod-changes.ts';
 import { clipMessage } from '../sentence.ts';
-import { sortByEffect } from './causes.ts';
 import {
-  type AffectedStep,
   except,
   mainContainerOf,
   quoteError,
   type StepComparison,
   type StepDifference,
 } from './difference.ts';
+import { findNewWarning } from './warnings.ts';
 
 export function describeRejection(
   { request, name, first }: PodLife,
@@ -28,15 +27,30 @@ export function describeRejection(
   const { status, message = '' } = response.data;
   const error = describeApiError(status, message, { verb: 'create', resource: 'pods' });
   const isAboutAccount = gate === 'authorization' && message.includes('User "system:serviceaccount:');
+  const rest = quoteOmittedReason(message, error);
   return {
     title,
     summary: `${isAboutAccount ? 'The ServiceAccount ' : ''}${error}.`,
-    // `describeApiError` leaves out a long reason, and then only has the status code.
-    detail: error.endsWith(`answers ${status}`) ? quoteError(message) : undefined,
+    detail: rest,
+    note: rest,
     isFailure: true,
     outlined: ['error', 'decision'],
     position: response.id,
   };
+}
+
+/** Quotes the part of an error that its `summary` from `describeApiError` had no room for. */
+function quoteOmittedReason(message: string, summary: string): string | undefined {
+  if (/(?:answers \d+|rejects the Pod|is invalid|read the Pod)$/.test(summary)) return quoteError(message);
+  const [, quoted] = summary.split(/: (.*)/s);
+  const rest =
+    quoted &&
+    message
+      .split(quoted)
+      .slice(1)
+      .join(quoted)
+      .replace(/^[:,.\s]+|\]$/g, '');
+  return rest ? `The error goes on: ${clipMessage(rest)}` : undefined;
 }
 
 /** Whether a controller created the Pod. Steps 5 and 6 are only about the reader's own requests. */
@@ -86,20 +100,28 @@ function formatChangeTitle({ verb, noun, name }: PodChange, changes: readonly Po
   return `${action} ${isOne ? `${/^[ai]/.test(noun) ? 'an' : 'a'} ${noun}` : `${noun}s`}`;
 }
 
-/** Reports what the reader's webhooks and policies do to the Pod, unless they do that in the original, too. */
-function compareHooks(
-  edited: PodLife,
-  original: PodLife,
-  effects: readonly AffectedStep[],
-): StepDifference | undefined {
-  const edits = hookEditsOf(edited);
+/** Names up to two kinds of changes, as in "adds a container and a limit". */
+export function formatChangesTitle(changes: readonly PodChange[]): string {
+  const titles = [...new Set(changes.map((change) => formatChangeTitle(change, changes)))];
+  if (titles.length > 2) return 'makes several changes';
+  // Don't repeat the verb.
+  return formatList(titles).replace(/^(\w+ )(.* and )\1/, '$1$2');
+}
+
+/** Lists what the reader's webhooks and policies do to the Pod, unless they do that in the original, too. */
+export function listNewChanges(edited: PodLife, original: PodLife): PodChange[] {
   const before = changesIn(hookEditsOf(original)).map(describeChange);
-  const added = sortByImportance(changesIn(edits)).filter((each) => !before.includes(describeChange(each)));
-  const changes = sortByEffect(added, effects, edited, original);
-  if (changes[0]) {
+  return sortChanges(changesIn(hookEditsOf(edited))).filter((each) => !before.includes(describeChange(each)));
+}
+
+function compareHooks(edited: PodLife, original: PodLife): StepDifference | undefined {
+  const edits = hookEditsOf(edited);
+  const changes = listNewChanges(edited, original);
+  if (changes.length > 0) {
     const who = edits.every(({ data }) => data.binding) ? 'Your policy' : 'Your webhook';
+    const readerChanges = changes.filter((each) => describeChange(each) !== BOOK_CHANGE);
     return {
-      title: `${who} ${formatChangeTitle(changes[0], changes)}`,
+      title: `${who} ${formatChangesTitle(readerChanges.length > 0 ? readerChanges : changes)}`,
       summary: clipMessage(`${who} ${formatList(changes.map(describeChange), 'and', 2)}`),
       outlined: edits.map(({ data }) => data.hook ?? ''),
       isFromRule: true,
@@ -118,15 +140,10 @@ function compareHooks(
   );
 }
 
-/** @param effects the differences in later steps, which decide which of a webhook's changes is named first */
-export function compareMutation(
-  edited: PodLife,
-  original: PodLife,
-  effects: readonly AffectedStep[] = [],
-): StepDifference | undefined {
+export function compareMutation(edited: PodLife, original: PodLife): StepDifference | undefined {
   if (ofKind(edited.request, 'object.validated').length === 0)
     return describeRejection(edited, 'mutation', 'The Pod is rejected');
-  const fromHooks = compareHooks(edited, original, effects);
+  const fromHooks = compareHooks(edited, original);
   if (fromHooks) return fromHooks;
   const [added] = except(mutatorsOf(edited), mutatorsOf(original));
   const [idle] = except(mutatorsOf(original), mutatorsOf(edited));
@@ -189,17 +206,15 @@ export const compareDefaults: StepComparison = (edited, original) => {
   };
 };
 
-const warningsOf = ({ request }: PodLife): readonly string[] =>
-  ofKind(request, 'response.sent')[0]?.data.warnings ?? [];
-
 export const compareResponses: StepComparison = (edited, original) => {
-  const [warning, ...others] = except(warningsOf(edited), warningsOf(original));
+  const count = except(warningsOf(edited.request), warningsOf(original.request)).length;
+  const warning = count > 0 && findNewWarning(edited, original);
   if (!warning) return undefined;
-  const warnings = others.length > 0 ? `${others.length + 1} warnings` : 'a warning';
+  const warnings = count > 1 ? `${count} warnings` : 'a warning';
   return {
     title: `The answer has ${warnings}`,
     summary: `The API server creates ${edited.name}, but answers with ${warnings}.`,
-    detail: `It says: ${clipMessage(warning.replace(/^Validation failed for .*?': /, ''))}`,
+    detail: `It says: ${clipMessage(warning.message)}`,
     outlined: ['warning'],
   };
 };

@@ -49,9 +49,14 @@ export const compareImages: StepComparison = byContainer(
     if (!original) {
       const firstUser = [...originalLife.containers, ...containers].find((each) => imageOf(each) === image);
       if (firstUser !== edited) return undefined;
+      // While an init container runs, the kubelet hasn't asked for the other containers' images.
+      const imageCount = new Set(
+        containers.filter((each) => each === edited || each.created || hasDownloaded(each)).map(imageOf),
+      ).size;
+      const subject = [`Only ${image} is`, 'A second image is'][imageCount - 1] ?? `${imageCount} images are`;
       return {
-        title: `A second image is ${pastTense}`,
-        summary: `${node} also ${verb} the image ${image}, for ${lowerFirst(label)}.`,
+        title: `${subject} ${pastTense}`,
+        summary: `${node} ${imageCount > 1 ? 'also' : 'only'} ${verb} the image ${image}, for ${lowerFirst(label)}.`,
         outlined: ['name'],
       };
     }

@@ -1,7 +1,7 @@
 /** Says how an edited program's Pod ends up, and which steps go differently than in the original run. */
 
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
-import type { StepRule } from '../../../../explain/step-rules.ts';
+import { clipMessage } from '../sentence.ts';
 import {
   compareAuthentication,
   compareAuthorization,
@@ -14,18 +14,14 @@ import { compareConfigs, compareImages } from './container-steps.ts';
 import type { AffectedStep, StepComparison, StepDifference } from './difference.ts';
 import { compareRestarts, compareStatus } from './health-steps.ts';
 import { compareNetwork, compareSandbox, compareSync } from './node-steps.ts';
-import {
-  describeAssumptions,
-  describeEmptyNodes,
-  describeUncalledRules,
-  describeUnseenChanges,
-} from './notes.ts';
+import { describeAssumptions, describeUncalledRules, describeUnseenChanges } from './notes.ts';
 import { comparePolicies } from './policy-step.ts';
 import { compareProcesses } from './process-step.ts';
 import { listProductChanges, withProductChanges } from './product-changes.ts';
-import { listReplyNotes } from './reply.ts';
+import { describeWrongServicePorts, listReplyNotes } from './reply.ts';
 import { compareBinding, compareFiltering, compareScoring } from './scheduler-steps.ts';
 import { describeVerdict } from './verdict.ts';
+import { findNewWarning } from './warnings.ts';
 
 export type { AffectedStep };
 
@@ -39,6 +35,13 @@ export interface EditSummary {
   readonly earlier: readonly AffectedStep[];
   readonly later: readonly AffectedStep[];
   /** Sentences about what the steps' buttons don't show. The row links "step 25" or "Score workbench" in them. */
+  readonly notes: readonly string[];
+}
+
+/** What the extra runs after the verdict have shown. */
+export interface Findings {
+  /** A title for step 7's button, which names the changes that decided the Pod's fate. */
+  readonly webhookTitle?: string;
   readonly notes: readonly string[];
 }
 
@@ -64,12 +67,7 @@ const comparisons: readonly (readonly [step: number, compare: StepComparison])[]
   [23, compareStatus],
 ];
 
-export function compareLives(
-  edited: PodLife,
-  original: PodLife,
-  editedStep: number,
-  editedRules: readonly StepRule['kind'][] = [],
-): EditSummary {
+export function compareLives(edited: PodLife, original: PodLife, editedStep: number): EditSummary {
   const all = listAffectedSteps(edited, original);
   const failed = all.find(({ isFailure }) => isFailure);
   const later = all
@@ -77,12 +75,14 @@ export function compareLives(
     .map((each) => ({ ...each, step: Math.max(each.step, editedStep + 1) }));
   const earlier = all.filter(({ lastStep }) => lastStep < editedStep);
   const here = all.find(({ step, lastStep }) => step <= editedStep && editedStep <= lastStep);
+  const warning = failed ? undefined : findNewWarning(edited, original);
   const unseen = failed
     ? []
     : describeUnseenChanges(
         edited,
         original,
         all.map(({ step }) => step),
+        warning !== undefined,
       );
   return {
     verdict: describeVerdict(edited, original),
@@ -92,12 +92,15 @@ export function compareLives(
     later: later.filter(({ isEcho }) => !isEcho || later.length === 1),
     notes: [
       ...listReplyNotes(edited, original),
+      ...describeWrongServicePorts(edited),
+      ...(warning ? [`The warning says: ${clipMessage(warning.message)}`] : []),
       ...(here?.note ? [here.note] : []),
       // The edited step's own picture doesn't show these lines.
       ...(here?.excerpt ? [`${here.summary} ${here.detail ?? ''}`.trim()] : []),
-      ...(later.length + unseen.length === 0 ? [describeNoLaterSteps(edited, editedStep, failed)] : unseen),
+      ...(later.length + unseen.length === 0 && !warning
+        ? [describeNoLaterSteps(edited, editedStep, failed)]
+        : unseen),
       ...describeUncalledRules(edited, original),
-      ...describeEmptyNodes(edited, editedRules),
       ...describeAssumptions(edited, original),
     ],
   };
@@ -105,6 +108,20 @@ export function compareLives(
 
 const MUTATION_STEP = 7;
 const SCORE_STEP = 14;
+
+export function withFindings(summary: EditSummary, { webhookTitle, notes }: Findings): EditSummary {
+  const rename = (entry: AffectedStep): AffectedStep =>
+    webhookTitle && entry.step === MUTATION_STEP && !entry.isFailure
+      ? { ...entry, title: webhookTitle }
+      : entry;
+  return {
+    ...summary,
+    hereTitle: summary.here ? rename(summary.here).title : summary.hereTitle,
+    earlier: summary.earlier.map(rename),
+    later: summary.later.map(rename),
+    notes: [...notes, ...summary.notes],
+  };
+}
 
 const hasStarted = ({ containers }: PodLife): boolean => containers.some(({ starts }) => starts.length > 0);
 
@@ -123,7 +140,7 @@ function describeNoLaterSteps(
   return `${isDeleted ? 'Until then, we' : 'We'} saw no difference in the later steps.`;
 }
 
-function listAffectedSteps(edited: PodLife, original: PodLife): AffectedStep[] {
+export function listAffectedSteps(edited: PodLife, original: PodLife): AffectedStep[] {
   const reached = new Map<number, StepDifference | undefined>();
   for (const [step, compare] of comparisons) {
     reached.set(step, compare(edited, original));
@@ -135,7 +152,7 @@ function listAffectedSteps(edited: PodLife, original: PodLife): AffectedStep[] {
     original,
     [...reached.values()].filter((each) => each !== undefined),
   );
-  const affected = [...reached].flatMap(([step, specific]) => {
+  return [...reached].flatMap(([step, specific]) => {
     const difference = withProductChanges(
       specific,
       changes.filter((change) => change.step === step),
@@ -143,11 +160,6 @@ function listAffectedSteps(edited: PodLife, original: PodLife): AffectedStep[] {
     );
     return difference ? { step, lastStep: step, ...difference } : [];
   });
-  // Describe the webhook's changes again, now that their effects are known.
-  const effects = affected.filter(({ step }) => step > MUTATION_STEP);
-  return affected.map((each) =>
-    each.step === MUTATION_STEP ? { ...each, ...compareMutation(edited, original, effects) } : each,
-  );
 }
 
 /** How many buttons for other steps are usually shown before the reader asks for more. */

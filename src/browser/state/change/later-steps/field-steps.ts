@@ -37,10 +37,3 @@ const stepsOf = (table: typeof stepsByFields, name: string): readonly number[] =
 
 export const stepsOfField = (field: string): readonly number[] => stepsOf(stepsByFields, field);
 export const stepsOfKind = (kind: string): readonly number[] => stepsOf(stepsByKinds, kind);
-
-/** Lists the fields that can take effect in a step, starting with those that the step teaches. */
-export const listFieldsOfStep = (step: number): string[] =>
-  Object.entries(stepsByFields)
-    .filter(([, steps]) => steps.includes(step))
-    .sort(([, a], [, b]) => a.indexOf(step) - b.indexOf(step))
-    .flatMap(([names]) => names.split(' '));

@@ -18,6 +18,7 @@ export function describeUnseenChanges(
   edited: PodLife,
   original: PodLife,
   affected: readonly number[],
+  hasWarning: boolean,
 ): string[] {
   const fields = listChangedFields(edited, original).filter(
     (field) => !stepsOfField(field).some((step) => affected.includes(step)),
@@ -37,7 +38,10 @@ export function describeUnseenChanges(
     return `We didn’t run as far as step ${step}, where ${formatList(names)} ${verb}.`;
   });
   return idle.length > 0
-    ? [`The stored Pod’s ${formatList(idle)} changed, but we saw no effect in this run.`, ...notes]
+    ? [
+        `The stored Pod’s ${formatList(idle)} changed, but we saw no ${hasWarning ? 'other ' : ''}effect in this run.`,
+        ...notes,
+      ]
     : notes;
 }
 
@@ -94,15 +98,21 @@ export function describeAssumptions(edited: PodLife, original: PodLife): string[
   ];
 }
 
-/** Points out that the nodes have no Pods, if one of the reader's edited plugins treats them all alike. */
-export function describeEmptyNodes(
+/**
+ * Points out that the nodes have no Pods, if an edited plugin reads their load and treats them all alike.
+ * @param watchLoad runs the program again, to see what its plugins read
+ */
+export async function describeEmptyNodes(
   { run, cycle }: PodLife,
   editedRules: readonly InstalledRule['kind'][],
-): string[] {
+  watchLoad: () => Promise<PodLife | undefined>,
+): Promise<string[]> {
   if (!cycle || objectsOf<Pod>(run, 'Pod', cycle.started.id).some(({ spec }) => spec.nodeName)) return [];
-  const kinds = editedRules.filter((kind) =>
+  const indifferent = editedRules.filter((kind) =>
     run.observed?.rules.some((rule) => rule.kind === kind && treatsNodesAlike(rule, cycle)),
   );
+  const watched = indifferent.length > 0 ? await watchLoad() : undefined;
+  const kinds = indifferent.filter((kind) => watched?.run.observed?.readsLoad?.[kind]);
   if (!kinds[0]) return [];
   const rules = capitalized(formatList(kinds.map((kind) => `your ${kind}`)));
   return [

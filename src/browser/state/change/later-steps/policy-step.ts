@@ -1,12 +1,12 @@
 /** Compares what the policies saw and decided in an edited run and in the original (step 9). */
-import type { KubeObject } from '#engine';
+import type { KubeObject, Pod } from '#engine';
 import { deepEqual } from '../../../../engine/api/object.ts';
-import type { FieldRead } from '../../../../engine/apiserver/trace-events.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
+import { warnedLevelOf, warningsOf } from '../../../../explain/questions/requests.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../explain/questions/versions.ts';
-import { describeDecision, formatRead, formatReads, type PolicyEvaluation } from '../policy-reads.ts';
-import { describeRejection, hookEditsOf } from './api-server-steps.ts';
+import { describeDecision, type PolicyEvaluation } from '../policy-reads.ts';
+import { describeRejection } from './api-server-steps.ts';
 import type { StepComparison } from './difference.ts';
 
 /** Whether a request that passed validation was then stopped by admission, and not by a failure of etcd. */
@@ -34,13 +34,16 @@ export const comparePolicies: StepComparison = (edited, original) => {
     isStoppedByPolicy(edited) && describeRejection(edited, 'policy', 'A rule rejects the Pod');
   if (rejection) {
     const denial = evaluationsOf(edited).find(({ result }) => result === 'denied');
-    const note = denial && describeEvaluation(denial, edited);
+    const note = denial
+      ? `${rejection.note ?? ''} ${describeEvaluation(denial, edited)}`.trim()
+      : rejection.note;
     return { ...rejection, detail: rejection.detail ?? note, note };
   }
   const [objection, before] = [edited, original].map((life) =>
     evaluationsOf(life).find(({ result }) => lenientActions[result]),
   );
-  if (!objection || objection.result === before?.result) return compareApprovals(edited, original);
+  if (!objection || objection.result === before?.result)
+    return comparePodSecurity(edited, original) ?? compareApprovals(edited, original);
   const title = `Your policy ${lenientActions[objection.result]}`;
   return {
     title,
@@ -51,7 +54,17 @@ export const comparePolicies: StepComparison = (edited, original) => {
   };
 };
 
-/** Reports a policy that allows the Pod, if it reads a webhook's change, or differs from the original's policy. */
+const comparePodSecurity: StepComparison = (edited, original) => {
+  const [level, before] = [edited, original].map(({ request }) => warnedLevelOf(warningsOf(request)));
+  if (!level || level === before) return undefined;
+  return {
+    title: 'PodSecurity warns',
+    summary: `PodSecurity allows ${edited.name}, but warns that it would fail “${level}”.`,
+    outlined: ['PodSecurity'],
+  };
+};
+
+/** Reports a policy that allows the Pod, if the policy or what it read differs from the original. */
 const compareApprovals: StepComparison = (edited, original) => {
   const before = evaluationsOf(original);
   const isNew = (evaluation: PolicyEvaluation): boolean =>
@@ -61,16 +74,13 @@ const compareApprovals: StepComparison = (edited, original) => {
       before.some((each) => deepEqual(each.reads, evaluation.reads))
     );
   const approval = evaluationsOf(edited).find(
-    (each) =>
-      each.result === 'allowed' &&
-      policySpecOf(edited, each.policy) &&
-      (isNew(each) || findMutatedRead(each, edited)),
+    (each) => each.result === 'allowed' && policySpecOf(edited, each.policy) && isNew(each),
   );
   return (
     approval && {
       title: 'Your policy allows it',
-      summary: `Your policy ${describeDecision(approval, 'the Pod')}.`,
-      detail: explainReads(approval, edited),
+      summary: describeReads(approval, edited),
+      detail: describeUntaggedImage(approval, edited),
       note: describeEvaluation(approval, edited),
       outlined: [approval.policy],
       isFromRule: true,
@@ -79,27 +89,18 @@ const compareApprovals: StepComparison = (edited, original) => {
 };
 
 const describeEvaluation = (evaluation: PolicyEvaluation, life: PodLife): string =>
-  `Your policy ${describeDecision(evaluation, 'the Pod')}. ${explainReads(evaluation, life) ?? ''}`.trim();
+  `${describeReads(evaluation, life)} ${describeUntaggedImage(evaluation, life) ?? ''}`.trim();
 
-/** Explains a value that the reader may not expect: one from their webhook, or an image without a tag. */
-function explainReads(evaluation: PolicyEvaluation, life: PodLife): string | undefined {
-  const mutated = findMutatedRead(evaluation, life);
-  if (mutated)
-    return `It sees ${formatReads(evaluation) === formatRead(mutated) ? 'that' : formatRead(mutated)} because of your webhook.`;
+function describeReads(evaluation: PolicyEvaluation, { request }: PodLife): string {
+  const pod = ofKind(request, 'object.defaulted', 'admission.mutated').at(-1)?.data.object as Pod | undefined;
+  return `Your policy ${describeDecision(evaluation, 'the Pod', pod?.spec)}.`;
+}
+
+/** Points out that an image that the policy read has no tag. */
+function describeUntaggedImage(evaluation: PolicyEvaluation, life: PodLife): string | undefined {
   const untagged = evaluation.reads?.find(
     ({ path, value }) => path.at(-1) === 'image' && value && !/:[^/]*$/.test(value),
   )?.value;
   const isUsed = life.containers.some(({ spec, created }) => spec.image === untagged && created);
   return isUsed ? `That image has no tag, so ${life.node} runs ${untagged}:latest.` : undefined;
-}
-
-/** Finds the last field that a policy read, and whose value a webhook had changed. */
-function findMutatedRead({ reads = [] }: PolicyEvaluation, life: PodLife): FieldRead | undefined {
-  const valueAt = (object: unknown, path: FieldRead['path']): unknown =>
-    path.reduce<unknown>((value, key) => (value as Record<string, unknown> | undefined)?.[key], { object });
-  return reads.findLast(({ path }) =>
-    hookEditsOf(life).some(
-      ({ data }) => !data.binding && !deepEqual(valueAt(data.before, path), valueAt(data.object, path)),
-    ),
-  );
 }

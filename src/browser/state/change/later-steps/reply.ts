@@ -1,4 +1,5 @@
 /** Describes how nginx replied to the request that ends an edited run (see request-pod.ts). */
+import type { Service } from '../../../../engine/api/generated/core-v1.ts';
 import type { Reply } from '../../../../explain/admission/startup/request-pod.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { isReady } from '../../../../explain/questions/pod-state.ts';
@@ -49,7 +50,7 @@ export function listReplyNotes(edited: PodLife, original: PodLife): string[] {
   if (!isReady(last)) return [`${name} does answer on port ${reply.port}, if you call its address directly.`];
   const listed = main.spec.ports?.map(({ containerPort }) => containerPort) ?? [];
   return [
-    ...(listed.length === 0 || listed.includes(reply.port)
+    ...(listed.length === 0 || listed.some((port) => reply.openPorts.includes(port))
       ? []
       : [
           `The Pod lists containerPort ${formatList(listed.map(String))}, but that doesn’t decide where nginx listens.`,
@@ -58,4 +59,21 @@ export function listReplyNotes(edited: PodLife, original: PodLife): string[] {
       ? [`Our request came from ${node}. A NetworkPolicy doesn’t block a Pod’s own node.`]
       : []),
   ];
+}
+
+/** Names the Services that select the Pod, but send requests to a port that isn't open. */
+export function describeWrongServicePorts({ run, last, containers }: PodLife): string[] {
+  const [reply] = run.replies ?? [];
+  // We only know nginx's ports, and another container may listen, too.
+  if (!last || reply?.kind !== 'answered' || containers.filter(({ isInit }) => !isInit).length > 1) return [];
+  const { namespace, labels = {} } = last.metadata;
+  return objectsOf<Service>(run, 'Service').flatMap(({ metadata, spec: { selector, ports = [] } = {} }) => {
+    const isSelected = selector && Object.entries(selector).every(([key, value]) => labels[key] === value);
+    const closed = ports
+      .map(({ targetPort }) => targetPort)
+      .find((port) => typeof port === 'number' && !reply.openPorts.includes(port));
+    return metadata.namespace === namespace && isSelected && closed
+      ? `The Service ${metadata.name} sends requests to port ${closed}, but in this run, nginx listens on port ${reply.port}.`
+      : [];
+  });
 }

@@ -11,6 +11,7 @@ import { describeApiError } from '../../../base/words/describe-api-error.ts';
 import { describePodFailure } from '../failure-sentence.ts';
 import { mainContainerOf } from './difference.ts';
 import { describeBadReply, replyOf } from './reply.ts';
+import { findNewWarning } from './warnings.ts';
 
 /** The smallest delay that's reported. The kubelet only checks on its containers once a second. */
 export const NOTICEABLE_SECONDS = 3;
@@ -22,6 +23,8 @@ export function describeVerdict(edited: PodLife, original: PodLife): string {
   const problem = describeBadReply(reply);
   if (problem) return `${edited.name} ${problem}.`;
   const ending = describeEnding(edited, original);
+  const warning = findNewWarning(edited, original);
+  if (warning) return `${ending} ${warning.author} warns about it.`;
   return reply?.kind === 'answered' ? `${ending} It answers on port ${reply.port}.` : ending;
 }
 
@@ -79,7 +82,12 @@ export function measureStartup({ run, key, request, containers }: PodLife): {
 /** Names what an edit costs a Pod that works, as a clause that can follow "nginx runs, but". */
 function describeCost(edited: PodLife, original: PodLife): string | undefined {
   const ignored = ofKind(edited.request, 'admission.failed').find(({ data }) => data.ignored)?.data;
-  if (ignored) return `${ignored.hook ?? ignored.plugin} failed and was ignored`;
+  return ignored
+    ? `${ignored.hook ?? ignored.plugin} failed and was ignored`
+    : describeDelay(edited, original);
+}
+
+export function describeDelay(edited: PodLife, original: PodLife): string | undefined {
   const [now, before] = [measureStartup(edited), measureStartup(original)];
   const [start, ready] = [Math.round(now.started - before.started), Math.round(now.ready - before.ready)];
   if (ready - Math.max(start, 0) >= NOTICEABLE_SECONDS) return `is ready ${ready} s later`;

@@ -3,7 +3,7 @@ import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/si
 import { hasErrors, hasFailedRule } from '../../../../explain/questions/half-typed.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import type { CloseUpState } from '../../../pictures/close-ups/close-up-state.ts';
-import type { AffectedStep } from '../../../state/change/later-steps/edit-summary.ts';
+import type { AffectedStep, Findings } from '../../../state/change/later-steps/edit-summary.ts';
 import type { EditFollower, FollowedEdit } from '../../../state/run/edit-follower.ts';
 import type { PageRun } from '../../../state/run/run.ts';
 import type { Cell } from '../../cell/cell.ts';
@@ -11,12 +11,18 @@ import { buildCardProgram } from '../../cell/source.ts';
 
 /** The debounce delay before a check. It lets the picture render, and skips a moving slider's values. */
 const PAUSE_MS = 120;
+/** The delay between a verdict and its extra runs, so that they rarely start while the reader is typing. */
+const INVESTIGATION_PAUSE_MS = 400;
 
 interface CheckResult {
   readonly run: PageRun;
   readonly subject: string;
   readonly edit: FollowedEdit | undefined;
+  readonly findings?: Findings;
 }
+
+/** Logs a failed check. A reader's program can put anything into its trace, so reading it may fail. */
+const logError = (error: unknown): undefined => void console.warn(error);
 
 export class EditTracker {
   readonly #cell: Cell;
@@ -33,6 +39,8 @@ export class EditTracker {
   readonly wasRowUsed: ReadonlySignal<boolean> = this.#wasRowUsed;
   /** The result of the last check. It stays while the next run is being checked. */
   readonly edit: ReadonlySignal<FollowedEdit | undefined> = computed(() => this.#checked.value?.edit);
+  /** What the extra runs have shown about `edit`, once they've ended. */
+  readonly findings: ReadonlySignal<Findings | undefined> = computed(() => this.#checked.value?.findings);
   /** Whether the run in the picture is still being checked. */
   readonly isChecking: ReadonlySignal<boolean> = computed(() => {
     const [run, subject, checked] = [this.#run.value, this.#subject.value, this.#checked.value];
@@ -74,6 +82,7 @@ export class EditTracker {
       this.#isBlank.value = card.scene.value.facts === undefined;
     });
     effect(() => this.#scheduleCheck());
+    effect(() => this.#scheduleInvestigation());
   }
 
   select(step: number | undefined): void {
@@ -101,14 +110,29 @@ export class EditTracker {
     if (!run || subject === undefined) return void (this.#checked.value = undefined);
     // Skip the check if it's done, or if the code has changed again and its next run needs the CPU.
     if (!this.isChecking.value || run.cell?.code !== this.#cell.text.value) return undefined;
+    return this.#schedule(PAUSE_MS, async (signal) => ({
+      run,
+      subject,
+      edit: await this.#follow(run, subject, signal).catch(logError),
+    }));
+  }
+
+  /** Starts the extra runs for the verdict that's shown. The next edit makes it stale, which cancels them. */
+  #scheduleInvestigation(): (() => void) | undefined {
+    const checked = this.#checked.value;
+    if (!checked?.edit || checked.findings || this.isStale.value) return undefined;
+    return this.#schedule(INVESTIGATION_PAUSE_MS, async (signal) => ({
+      ...checked,
+      findings: (await checked.edit?.investigate(signal).catch(logError)) ?? { notes: [] },
+    }));
+  }
+
+  #schedule(pauseMs: number, check: (signal: AbortSignal) => Promise<CheckResult>): () => void {
     const canceled = new AbortController();
     const pause = setTimeout(async () => {
-      // A reader's program can put anything into its trace, so reading it may fail.
-      const edit = await this.#follow(run, subject, canceled.signal).catch(
-        (error) => void console.warn(error),
-      );
-      if (!canceled.signal.aborted) this.#checked.value = { run, subject, edit };
-    }, PAUSE_MS);
+      const result = await check(canceled.signal);
+      if (!canceled.signal.aborted) this.#checked.value = result;
+    }, pauseMs);
     return () => {
       clearTimeout(pause);
       canceled.abort();

@@ -81,6 +81,8 @@ export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns)
     Row() {
       const isNews = !tracker.isStale.value && cell.runs.wasUsedByReader;
       useAnnouncement(isNews && (() => tracker.edit.value && describeEdit(tracker.edit.value)));
+      const findings = tracker.findings.value;
+      useAnnouncement(isNews && (() => findings?.notes.join(' ')));
       return isAtCard.value && <List />;
     },
     Picture({ picture }) {

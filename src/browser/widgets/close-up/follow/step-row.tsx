@@ -7,6 +7,7 @@ import {
   type AffectedStep,
   type EditSummary,
   pickUnfolded,
+  withFindings,
 } from '../../../state/change/later-steps/edit-summary.ts';
 import type { EditTracker } from './edit-tracker.ts';
 
@@ -43,10 +44,11 @@ export function describeEdit({ verdict, earlier, later, notes }: EditSummary): s
 
 export function StepRow({ tracker, isHidden, urlOf }: Props): ComponentChildren {
   const [showsAll, setShowsAll] = useState(false);
-  const [edit, selected] = [tracker.edit.value, tracker.selected.value];
+  const [edit, findings] = [tracker.edit.value, tracker.findings.value];
   if (!edit) return null;
-  const { hereTitle, earlier, later, notes } = edit;
+  const { hereTitle, earlier, later, notes } = findings ? withFindings(edit, findings) : edit;
   const others = [...earlier, ...later];
+  const selected = others.find(({ step }) => step === tracker.selected.value?.step);
   const unfolded = pickUnfolded(others, selected);
   const foldedCount = others.length - unfolded.length;
   const renderButton = (entry: AffectedStep): ComponentChildren =>

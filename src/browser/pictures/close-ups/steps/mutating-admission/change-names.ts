@@ -1,12 +1,12 @@
 /** Says what a plugin or webhook changed: in a word for the drawing, and in a clause for the caption. */
 import { formatCount } from '../../../../base/words/format-count.ts';
-import { describeChange, type PodChange, sortByImportance } from '../../../../state/change/pod-changes.ts';
+import { describeChange, type PodChange, sortChanges } from '../../../../state/change/pod-changes.ts';
 import { truncateToWidth } from '../../kit/text.tsx';
 import type { Mutator } from './facts.ts';
 
 /** Summarizes changes in a clause, such as "set image to redis, and added the label team=web". */
 export function summarizeChanges(changes: readonly PodChange[]): string | undefined {
-  const [change, ...others] = sortByImportance(changes).map(describeChange);
+  const [change, ...others] = sortChanges(changes).map(describeChange);
   if (!change) return undefined;
   const shortened = truncateToWidth(change, 400);
   if (others.includes(change)) return `${shortened} twice`;
@@ -30,7 +30,7 @@ const builtIn = new Map<string, ChangeName>([
 
 /** Describes what a mutator changed in one round of admission. Returns undefined if it changed nothing. */
 export function describeMutation({ name, kind, changes }: Mutator, round: 0 | 1): ChangeName | undefined {
-  const [first] = sortByImportance(changes[round]);
+  const [first] = sortChanges(changes[round]);
   const clause = summarizeChanges(changes[round]);
   if (!first || !clause) return undefined;
   const usual = kind === 'plugin' ? builtIn.get(name) : undefined;
