@@ -87,7 +87,7 @@ export function ChapterPicture(props: Props): VNode {
         <p>
           <Caption text={describeAt(run, moment)} />
         </p>
-        {cause && <Cause {...cause} isMarked={run.kind !== 'passage'} />}
+        {cause && <CauseLine {...cause} isMarked={run.kind !== 'passage'} />}
         {run.note && (
           <p class="whose">
             <Caption text={run.note} />
@@ -110,7 +110,7 @@ export function ChapterPicture(props: Props): VNode {
   );
 }
 
-const Cause = ({ file, lines, isMarked }: CauseLines & { readonly isMarked: boolean }): VNode => (
+const CauseLine = ({ file, lines, isMarked }: CauseLines & { readonly isMarked: boolean }): VNode => (
   <p class="cause" translate={false} data-marked={isMarked || undefined}>
     {lines[0] ? `${file}:${lines[0].number}` : file}{' '}
     <code>{lines.map(({ text }) => text.trim()).join(' ')}</code>
