@@ -158,12 +158,14 @@ export function openProjector(
     return action !== undefined;
   };
 
-  // Handle shortcuts, unless the key is meant for an editor or a field, or another widget has handled it.
+  // Handle shortcuts, unless the key is meant for an editor, a field or a dialog, or another widget has handled it.
   addEventListener(
     'keydown',
     (event) => {
       const target = event.target as Element;
-      const isTyped = target.closest('input, select, textarea, [contenteditable], [data-part="editor"]');
+      const isTyped = target.closest(
+        'dialog, input, select, textarea, [contenteditable], [data-part="editor"]',
+      );
       const isPressed = event.key === 'Enter' && target.closest('button, a, summary');
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
       if (!isTyped && !isPressed && handleKey(event.key)) event.preventDefault();
