@@ -10,7 +10,7 @@ import type { TokensByLine } from './code-lines.tsx';
 import { fileHandlers } from './file-handlers.ts';
 import { FileTabs } from './file-tabs.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
-import { NoticeList } from './notices.tsx';
+import { NoticeList, NoticeView } from './notices.tsx';
 import { PrintedCode } from './printed-code.tsx';
 import { offersUndo, resetActionOf, undo } from './reset.ts';
 import { linesInView } from './source.ts';
@@ -158,7 +158,10 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
         </span>
         {cell.runs.running.value && isSlow && <span class="simulated">{cell.runs.progress}</span>}
         {check && cell.runs.isSolved.value && <span class="solved">✓ solved</span>}
-        {cell.origin.value.kind !== 'submission' && <RuntimeMenu cell={cell} />}
+        {!cell.extensions.get('hasRuntimeInTools') && <RuntimeMenu cell={cell} />}
+        <div class="runtime-notice" aria-live="polite" aria-atomic="true">
+          <NoticeView notices={cell.notices} name="runtime" />
+        </div>
         {classButtons && <div class="class-buttons">{classButtons}</div>}
       </div>
       {hasTools.value && tools && <tools.Tools cell={cell} />}

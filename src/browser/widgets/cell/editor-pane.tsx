@@ -8,6 +8,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { codeIn, type Files, isYaml } from '../../../runtime/card-text.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
 import type { Editor, EditorModule, EditorProblem, FileProblem, LineSpan } from '../editor/editor.ts';
+import type { Extensions } from './extensions.ts';
 import { type CellSource, editedPath, fileNameOf, tabsOf } from './source.ts';
 import type { Tabs } from './tabs.ts';
 import { withTypeAdvice } from './type-advice.ts';
@@ -26,6 +27,7 @@ export interface EditedCell {
   readonly source: CellSource;
   readonly text: ReadonlySignal<string>;
   readonly tabs: Tabs;
+  readonly extensions: Extensions;
   readonly editors: {
     readonly current: ReadonlySignal<Editor | undefined>;
     opening: EditorHandoff | undefined;
@@ -138,6 +140,7 @@ class FileEditor {
       onChange: () => this.#isBeingSet || queueMicrotask(() => cell.applyTypedText(this.editor.value)),
       onTypeProblem: (problem) =>
         (this.#typeProblem.value = withTypeAdvice(problem, codeIn(cell.text.peek()))),
+      onDefinition: cell.extensions.get('openDefinition'),
       onRun: () => void cell.run(),
     });
     scrollTo(scrollX, scrollY);

@@ -7,7 +7,7 @@ import type { VNode } from 'preact';
 import type { Output } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
-import type { EditorProblem, LineSpan } from '../editor/editor.ts';
+import type { Definition, EditorProblem, LineSpan } from '../editor/editor.ts';
 import type { CardControls } from './card-controls.ts';
 import type { TokensByLine } from './code-lines.tsx';
 import type { CardAction } from './notices.tsx';
@@ -25,6 +25,10 @@ export interface CardExtension {
   readonly foldedFiles?: () => readonly string[];
   /** An extra control to show at the start of the Tools row. */
   readonly tool?: VNode;
+  /** Moves the "Runs in" menu from the row of buttons to the Tools row. */
+  readonly hasRuntimeInTools?: boolean;
+  /** Shows the target of Go to Definition, if it's in another file. */
+  readonly openDefinition?: (definition: Definition) => void;
   /** Replaces the Reset button. */
   readonly resetAction?: () => CardAction | undefined;
   /** The errors to mark in the open file, instead of those in the card's result. */

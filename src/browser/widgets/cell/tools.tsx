@@ -10,6 +10,7 @@ import type { Cell } from './cell.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Diff } from './diff.tsx';
 import { History } from './history.tsx';
+import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { fileNameOf } from './source.ts';
 
 interface Props {
@@ -81,6 +82,7 @@ export function Tools({ cell }: Props): VNode {
           />
         </label>
         {canChooseEditor(cell.tabs.language) && <EditorChoice cell={cell} />}
+        {cell.extensions.get('hasRuntimeInTools') && <RuntimeMenu cell={cell} />}
       </div>
       {Panel && (
         <div class="panel" data-part="panel">

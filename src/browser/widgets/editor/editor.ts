@@ -46,6 +46,13 @@ export interface FileProblem extends EditorProblem {
   readonly file: string;
 }
 
+/** The target of Go to Definition. */
+export interface Definition {
+  /** The file's path in the program. */
+  readonly path: string;
+  readonly line: number;
+}
+
 export interface EditorOptions {
   readonly parent: HTMLElement;
   /** The file's path in the program, such as `plugin.ts` or `content/cells/small/store.ts`. */
@@ -58,6 +65,8 @@ export interface EditorOptions {
   onChange(value: string): void;
   /** Called with the first type error in this file, or else in another tab. */
   onTypeProblem?(problem: FileProblem | undefined): void;
+  /** Called when Go to Definition leads to another of the program's files. Only Monaco has that command. */
+  readonly onDefinition?: ((definition: Definition) => void) | undefined;
   /** Called on a Run shortcut, such as Shift+Enter. */
   onRun(): void;
 }

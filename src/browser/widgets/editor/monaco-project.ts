@@ -46,6 +46,9 @@ export class MonacoProject {
   /** The other files that are registered with TypeScript, by URI. */
   readonly #copies = new Map<string, monaco.IDisposable>();
   readonly #markerListener = monaco.editor.onDidChangeMarkers(() => this.#report());
+  readonly #opener = monaco.editor.registerEditorOpener({
+    openCodeEditor: (_editor, uri, place) => this.#openDefinition(uri.toString(), place),
+  });
   #tabs: Files = {};
   #problemInTabs: FileProblem | undefined;
   #pause: ReturnType<typeof setTimeout> | undefined;
@@ -74,6 +77,7 @@ export class MonacoProject {
   dispose(): void {
     clearTimeout(this.#pause);
     this.#markerListener.dispose();
+    this.#opener.dispose();
     for (const address of this.#copies.keys()) this.#setFile(address, undefined);
     this.model.dispose();
   }
@@ -86,6 +90,15 @@ export class MonacoProject {
       .getModelMarkers({ resource: this.model.uri, owner: 'typescript' })
       .some((marker) => changes.some(({ range }) => monaco.Range.areIntersectingOrTouching(marker, range)));
     if (isEdited) monaco.editor.setModelMarkers(this.model, 'typescript', []);
+  }
+
+  /** Passes a definition to the card if it's in another of this project's files, and returns whether it did. */
+  #openDefinition(address: string, place: monaco.IRange | monaco.IPosition | undefined): boolean {
+    const { onDefinition } = this.#options;
+    if (!onDefinition || !place || !this.#copies.has(address)) return false;
+    const line = 'lineNumber' in place ? place.lineNumber : place.startLineNumber;
+    onDefinition({ path: address.slice(this.#root.length), line });
+    return true;
   }
 
   #setFile(address: string, text: string | undefined): void {

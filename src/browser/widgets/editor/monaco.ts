@@ -33,6 +33,7 @@ export function createEditor(options: EditorOptions): Editor {
     wordWrap: 'on',
     wrappingIndent: 'indent',
     folding: false,
+    gotoLocation: { multipleDefinitions: options.onDefinition ? 'goto' : 'peek' },
     ...fontOptionsOf(options.parent),
     tabSize: 2,
     detectIndentation: false,

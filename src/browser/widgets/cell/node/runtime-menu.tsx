@@ -4,18 +4,18 @@
 import type { FunctionComponent, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { Cell } from '../cell.ts';
-import { NoticeView } from '../notices.tsx';
 import { runtimeChoiceFor } from './card-runtime.ts';
 import type { RuntimeChoicesProps } from './runtime-choices.tsx';
 import './runtime-menu.css';
 
 const NAMES = { automatic: 'Automatic', sandbox: 'Web Worker', webcontainer: 'WebContainer' } as const;
 
-export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
+export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode | null {
   const button = useRef<HTMLButtonElement>(null);
   const [open, setOpen] = useState<{ RuntimeChoices: FunctionComponent<RuntimeChoicesProps> }>();
+  if (cell.origin.value.kind === 'submission') return null;
   const choice = runtimeChoiceFor(cell);
-  const place = cell.runs.ranIn.value ?? choice;
+  const place = cell.extensions.get('hasRuntimeInTools') ? choice : (cell.runs.ranIn.value ?? choice);
   const toggle = async (): Promise<void> =>
     setOpen(open ? undefined : await cell.load('the menu', () => import('./runtime-choices.tsx')));
   return (
@@ -32,9 +32,6 @@ export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
         )}
       </button>
       {open && <open.RuntimeChoices cell={cell} button={button} close={() => setOpen(undefined)} />}
-      <div class="runtime-notice" aria-live="polite" aria-atomic="true">
-        <NoticeView notices={cell.notices} name="runtime" />
-      </div>
     </>
   );
 }
