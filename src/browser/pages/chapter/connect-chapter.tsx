@@ -22,6 +22,7 @@ import { ChapterTerminal } from './chapter-terminal.tsx';
 import { connectEnding } from './connect-ending.tsx';
 import { connectGuess } from './connect-guess.tsx';
 import { followChapter } from './follow-chapter.ts';
+import { ModuleButton, openDefinition } from './modules/open-module.tsx';
 import { connectTaskButtons } from './task-buttons.ts';
 
 /** What the build puts into the card's `data-chapter`. */
@@ -88,11 +89,14 @@ export function connectChapter(): void {
         to: text.length,
       }));
     }),
+    openDefinition: (definition) => void openDefinition(cell, definition),
     view: (colors) => (
       <>
         <CardText cell={cell} colors={colors} />
         <Result />
-        <CardButtons cell={cell} />
+        <CardButtons cell={cell}>
+          <ModuleButton cell={cell} />
+        </CardButtons>
         <CardTypeProblem cell={cell} />
       </>
     ),
