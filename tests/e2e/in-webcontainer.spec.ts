@@ -190,50 +190,80 @@ test('step 7: Run switches to the WebContainer, and the terminal’s cluster sur
   await closeAfterPage(page, standIn);
 });
 
-test('chapter 3: the first edit starts a WebContainer, and the first Run uses it, but never waits for it', async ({
+test('chapter 3: after the README’s edit, a WebContainer runs all that the reader asks for, and a failed boot can be retried', async ({
   page,
 }) => {
   const standIn = await serveStandIn();
   await setWebContainerOrigin(page, standIn.origin);
   await page.goto(`${site.url}3-handoff/`);
-  const [card, log, picture] = [cell(page, CHAPTERS_KEY), page.locator('#log'), page.locator('#picture')];
-  const typeAfter = async (file: string, line: string, text: string): Promise<void> => {
-    await card.getByRole('tab', { name: file }).click();
-    await openEditor(card);
-    await card.locator('.cm-line', { hasText: line }).click();
-    await page.keyboard.press('End');
-    await page.keyboard.insertText(text);
+  const [card, log] = [cell(page, CHAPTERS_KEY), page.locator('#log')];
+  const status = log.locator('.runtime-status');
+  const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+  const runPod = async (name: string): Promise<void> => {
+    await log.locator('input').fill(`kubectl run ${name} --image nginx`);
+    await page.keyboard.press('Enter');
+    await expect(log).toContainText(`pod/${name} created`);
   };
-  await readThrough(page);
-  await log.locator('input').fill('kubectl run shop --image nginx');
-  await page.keyboard.press('Enter');
-  await expect(log).toContainText('pod/shop created');
-  await expectMenuText(card, 'Your first edit or Run starts a WebContainer');
+  const readOutputs = (): Promise<string> =>
+    card.evaluate(({ cell }: CellElement) => JSON.stringify(cell.store.latest.peek()?.outputs));
 
-  await typeAfter('admission.ts', '...pod.metadata', " pod.metadata.labels.home = 'node-2';");
-  await expectMenuText(card, 'has passed the test');
-  await typeAfter('scheduler.ts', 'let points', ' if (node.name === pod.metadata.labels.home) points += 50;');
-  await expect(picture.locator('.close-up-caption')).toContainText(/With your .*node-2/);
-  await expect(log).toContainText('nginx → node-2');
-  await expect(menuOf(card)).toHaveText('Ran in a Web Worker');
-  const readResult = (): Promise<unknown> =>
-    Promise.all([
-      card.evaluate(({ cell }: CellElement) => JSON.stringify(cell.runs.result.peek()?.outputs)),
-      log.textContent(),
-      picture.textContent(),
-    ]);
-  const inWorker = await readResult();
-  await expectRunIn(card, 'WebContainer');
-  await expect.poll(readResult).toEqual(inWorker);
+  await runPod('shop');
+  await expect(status, 'a command starts no WebContainer').toHaveText('Ran in a Web Worker.');
+  const allowBoot = await holdBack(page, /\/headless\?/);
+  await press('Make this change');
+  await expect(log).toContainText('redis → node-2');
+  await run(card);
+  await expect(status).toHaveText('Ran in a Web Worker. A WebContainer is starting…');
+  allowBoot();
+  await expect(status).toContainText('A WebContainer is ready');
+  await runPod('blog');
+  await expect(status).toHaveText('Ran in a WebContainer.');
+  const inContainer = await readOutputs();
+  await log.getByRole('button', { name: 'redis → node-2' }).click();
+  await expect(page.locator('#picture')).toContainText('api.bind(pod, node)');
 
-  await test.step('if the service is unreachable, Run answers while the boot is still pending', async () => {
-    await holdBack(page, /\/headless\?/);
+  await test.step('typing stays in the worker, which gives the same log and the same lines', async () => {
+    await openEditor(card);
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.insertText(' // Edited.');
+    await expect(status).toContainText('Ran in a Web Worker.');
+    expect(await readOutputs()).toBe(inContainer);
+  });
+
+  await test.step('Run, “Make this change” and a guess use the WebContainer', async () => {
+    for (const ask of [
+      () => run(card),
+      () => press('Make this change'),
+      () => page.locator('.what-if button').first().click(),
+    ]) {
+      await rewrite(card, (text) => text.replace('10 *', '11 *'));
+      await card.evaluate(({ cell }: CellElement) => cell.run({ trigger: 'typing' }));
+      await expect(status).toContainText('Ran in a Web Worker.');
+      await ask();
+      await expect(status).toHaveText('Ran in a WebContainer.');
+    }
+  });
+
+  await test.step('a blocked boot gives its reason, and Try again works once it’s unblocked', async () => {
+    await page.route(/\/headless\?/, (route) => route.abort('blockedbyclient'), { times: 1 });
     await page.reload();
-    await expectMenuText(card, 'Your first edit or Run starts a WebContainer');
-    await typeAfter('scheduler.ts', 'return points', ' // Edited.');
-    await expectRunIn(card, 'Web Worker');
-    await expect(log).toContainText('nginx → node-2');
-    await expectMenuText(card, 'is starting in the background');
+    await run(card);
+    await expect(status).toContainText('may be blocking StackBlitz');
+    await press('Try again');
+    await expect(status).toContainText('A WebContainer is ready');
+    await runPod('wiki');
+    await expect(status).toHaveText('Ran in a WebContainer.');
+  });
+
+  await test.step('on a site without WebContainers, only Tools mentions the runtime', async () => {
+    await page.context().clearCookies();
+    await page.goto('3-handoff/');
+    await run(card);
+    await expect(page.getByRole('main')).not.toContainText(/Web Worker|WebContainer|Runs in/, {
+      useInnerText: true,
+    });
+    await press('Tools');
+    await expectMenuText(card, 'Uses a Web Worker here');
   });
   await closeAfterPage(page, standIn);
 });

@@ -81,6 +81,8 @@ export interface Check {
 }
 
 export interface StoreLog {
+  /** Where the program ran. The page adds this, so a log from the build doesn't have it. */
+  readonly ranIn?: 'sandbox' | 'webcontainer';
   kind: 'store-log';
   columns: Column[];
   commands: Command[];

@@ -3,6 +3,7 @@ import { computed, effect, type ReadonlySignal, signal, untracked } from '@preac
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import { type ChapterFiles, editedFiles, withFiles } from '../../../explain/chapters/files.ts';
 import { withoutChapterFile } from '../../../explain/chapters/program.ts';
+import type { CellRuntime } from '../../../runtime/protocol.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
 import type { ChapterCard } from './chapter-card.ts';
@@ -13,13 +14,19 @@ export interface BuiltLogs {
   readonly without: ChapterLog;
 }
 
+interface BackgroundOptions {
+  /** The default is the sandbox. */
+  readonly runtime?: CellRuntime | undefined;
+  readonly onNotes?: ((log: ChapterLog) => void) | undefined;
+}
+
 /** Runs the book's commands, and then `commands`. `files` may leave out the chapter's own file. */
 export async function runFiles(
   card: ChapterCard,
   built: BuiltLogs,
   files: ChapterFiles,
   commands: readonly string[] = [],
-  onNotes?: (log: ChapterLog) => void,
+  { runtime, onNotes }: BackgroundOptions = {},
 ): Promise<ChapterLog | undefined> {
   const { cell, chapter, bookFiles } = card;
   const isWhole = chapter.file in files;
@@ -30,7 +37,9 @@ export async function runFiles(
     card.withTyped(withFiles(cell.source.original, files), commands),
   );
   const program = isWhole ? whole : withoutChapterFile(whole, chapter);
-  return (await runInBackground(cell.store.runtimes.sandbox, program, onNotes)).log as ChapterLog | undefined;
+  return (await runInBackground(runtime ?? cell.store.runtimes.sandbox, program, onNotes)).log as
+    | ChapterLog
+    | undefined;
 }
 
 /**

@@ -77,7 +77,7 @@ export class ChapterCard {
       this.withTyped(text, commands),
       commands.length < this.typedIn(text).length ? 'restored' : 'typed',
     );
-    await this.cell.run({ trigger: 'typing' });
+    await this.cell.run({ trigger: 'typing', prefersContainer: true });
   }
 
   /** Adds the warm-up to the reader's file. If it doesn't fit there, it replaces that file, which Undo restores. */
@@ -99,7 +99,7 @@ export class ChapterCard {
     announceChange(cell.source, cell.text.peek(), text);
     await cell.write(text, 'restored');
     // Only Run approves code from a link, and the other tabs may have some.
-    await cell.run({ trigger: 'typing' });
+    await cell.run({ trigger: 'typing', prefersContainer: true });
   }
 
   /** Returns Undo or Reset, which both only change the open tab. */

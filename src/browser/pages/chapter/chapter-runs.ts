@@ -16,6 +16,8 @@ import {
   type MomentRange,
 } from '../../../explain/chapters/stops.ts';
 import { runGuess, runWalk, type TextRun, type Workspace } from '../../../explain/chapters/text-runs.ts';
+import type { CellRuntime } from '../../../runtime/protocol.ts';
+import { readyContainerFor } from '../../widgets/cell/node/card-runtime.ts';
 import { followLog, type ShownLog } from '../../widgets/cluster/shown-log.ts';
 import { type BuiltLogs, computeInBackground, runFiles } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
@@ -105,7 +107,7 @@ export class ChapterRuns {
     const isAtGuess = computed(() => kind.value === 'guess' && this.isGuessed.value);
     const guess = computeInBackground(
       () => isAtGuess.value && (this.showsEdited.value ? files.value : bookFiles),
-      (own) => runGuess(this.#workspace(own)),
+      (own) => runGuess(this.#workspace(own, readyContainerFor(cell))),
     );
     this.guessResult = computed(() => {
       const run = guess.value;
@@ -171,17 +173,19 @@ export class ChapterRuns {
       edited: editedFiles(files, this.#card.bookFiles),
     });
     return runOf(
-      await runFiles(this.#card, this.#built, files, commands, onNotes && ((log) => onNotes(runOf(log)))),
+      await runFiles(this.#card, this.#built, files, commands, {
+        onNotes: onNotes && ((log) => onNotes(runOf(log))),
+      }),
     );
   }
 
-  #workspace(own: ChapterFiles): Workspace {
+  #workspace(own: ChapterFiles, runtime?: CellRuntime): Workspace {
     const { chapter, bookFiles: book } = this.#card;
     return {
       file: chapter.file,
       own,
       book,
-      run: (files, commands) => runFiles(this.#card, this.#built, files, commands),
+      run: (files, commands) => runFiles(this.#card, this.#built, files, commands, { runtime }),
     };
   }
 }

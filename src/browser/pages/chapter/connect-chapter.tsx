@@ -10,6 +10,7 @@ import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
 import { pinPicture } from '../../widgets/close-up/pinned.ts';
 import { warmProgram } from '../../widgets/close-up/warm-program.ts';
+import { RuntimeStatus } from '../../widgets/cluster/runtime-status.tsx';
 import { announceRuns } from './announce-runs.ts';
 import type { BuiltLogs } from './background-runs.ts';
 import { ChapterCard } from './chapter-card.ts';
@@ -89,6 +90,7 @@ export function connectChapter(): void {
         to: text.length,
       }));
     }),
+    hasRuntimeInTools: true,
     openDefinition: (definition) => void openDefinition(cell, definition),
     view: (colors) => (
       <>
@@ -113,13 +115,16 @@ export function connectChapter(): void {
     </ChapterPicture>
   );
   const Terminal = (): VNode => (
-    <ChapterTerminal
-      chapter={chapter}
-      run={useShownRun()}
-      cardLog={runs.own.value.log}
-      playback={playback}
-      onCommands={cell.origin.value.waitsForRun ? undefined : changeCommands}
-    />
+    <>
+      <ChapterTerminal
+        chapter={chapter}
+        run={useShownRun()}
+        cardLog={runs.own.value.log}
+        playback={playback}
+        onCommands={cell.origin.value.waitsForRun ? undefined : changeCommands}
+      />
+      <RuntimeStatus cell={cell} run={runs.shown.value} />
+    </>
   );
   for (const [View, place] of [
     [Picture, part('#picture')],

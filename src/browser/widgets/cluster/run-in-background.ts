@@ -13,38 +13,42 @@ export interface LogOrError {
   readonly error: CellError | undefined;
 }
 
-export const readLogOrError = (outputs: readonly Output[]): LogOrError => ({
-  log: outputs.flatMap((output) => storeLogIn(output) ?? []).at(-1),
-  error: outputs.find((output) => output.kind === 'error')?.error,
-});
+export function readLogOrError(outputs: readonly Output[], ranIn?: CellRuntime['kind']): LogOrError {
+  const log = outputs.flatMap((output) => storeLogIn(output) ?? []).at(-1);
+  return {
+    log: log && ranIn ? { ...log, ranIn } : log,
+    error: outputs.find((output) => output.kind === 'error')?.error,
+  };
+}
 
 /**
  * Resolves with the program's first log. A chapter may pause at a checkpoint, and then output that log again
  * with the referee's notes. The program only goes on for those if there's an `onNotes`.
  */
 export function runInBackground<Log extends StoreLog>(
-  sandbox: CellRuntime,
+  runtime: CellRuntime,
   program: Program,
   onNotes?: (log: Log) => void,
 ): Promise<LogOrError> {
   const outputs: Output[] = [];
   let awaitsNotes = false;
   return new Promise((resolve) => {
-    const run = sandbox.run(program, {
+    const readResult = (): LogOrError => readLogOrError(outputs, run.ranIn ?? runtime.kind);
+    const run = runtime.run(program, {
       // Double the time limit, because the reader has no button to retry these runs with more time.
       timeoutMs: 2 * runLimitMs(),
       reusesWorker: true,
       onMessage(message) {
         if (message.type === 'output') outputs.push(message.output);
         if (message.type !== 'checkpoint') return;
-        resolve(readLogOrError(outputs));
+        resolve(readResult());
         awaitsNotes = true;
         if (!onNotes) run.kill();
       },
     });
     void run.exit.then(() => {
       run.kill();
-      const result = readLogOrError(outputs);
+      const result = readResult();
       resolve(result);
       if (awaitsNotes && result.log) onNotes?.(result.log as Log);
     });

@@ -1,22 +1,22 @@
 /** The line next to a chapter's log that says where its run happened, and how the WebContainer is doing. */
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { CellRuntime } from '../../../runtime/protocol.ts';
 import { usesWebContainers } from '../../state/run/chosen-runtime.ts';
 import type { Cell } from '../cell/cell.ts';
 import { needsConsent, readyContainerFor } from '../cell/node/card-runtime.ts';
+import type { ShownLog } from './shown-log.ts';
 
 interface Props {
   readonly cell: Cell;
-  /** Where the shown run happened. Undefined for a run from the build. */
-  readonly ranIn: CellRuntime['kind'] | undefined;
+  readonly run: ShownLog;
 }
 
-export function RuntimeStatus({ cell, ranIn }: Props): VNode | null {
+export function RuntimeStatus({ cell, run }: Props): VNode | null {
   const line = useRef<HTMLParagraphElement>(null);
   const { runtimes } = cell.store;
   const isAutomatic = usesWebContainers() && runtimes.automatic.value !== 'unavailable';
   if (!isAutomatic && runtimes.kind.value !== 'webcontainer') return null;
+  const ranIn = run.isOld ? undefined : run.log.ranIn;
   const failure = needsConsent(cell) ? undefined : runtimes.failure.value;
   const retry = async (): Promise<void> => {
     // Move the focus away, because the button is about to disappear.

@@ -55,7 +55,8 @@ export function followLog<Log extends StoreLog>(
   let baseline: Log | undefined;
 
   function show({ code, outputs, wasAskedFor }: CardResultData): (() => void) | undefined {
-    const log = readLogOrError(cell.store.latest.value?.outputs ?? []).log as Log | undefined;
+    const latest = cell.store.latest.value;
+    const log = readLogOrError(latest?.outputs ?? [], latest?.ranIn).log as Log | undefined;
     const { error } = readLogOrError(outputs);
     const isEdit = commandsIn(code).join('\n') === commandsIn(shownCode).join('\n');
     const draw = (): undefined => {
