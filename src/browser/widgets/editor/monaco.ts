@@ -83,6 +83,10 @@ export function createEditor(options: EditorOptions): Editor {
     ),
     run: () => options.onRun(),
   });
+  // If a name has several definitions, the next F12 would go to its second one, wherever the cursor is by then.
+  editor.onDidFocusEditorText(() =>
+    editor.trigger('one-pod', 'editor.gotoNextSymbolFromResult.cancel', undefined),
+  );
   freeTabOnEscape(editor);
   closePopupsOnScroll(editor, options.parent);
 
