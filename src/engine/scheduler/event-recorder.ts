@@ -13,6 +13,7 @@ import type { ObjectReference } from '../api/generated/core-v1.ts';
 import { type DeepReadonly, type KubeObject, type MicroTime, objectKey } from '../api/object.ts';
 import { objectReference } from '../api/object-reference.ts';
 import { StatusError } from '../api/status.ts';
+import { perSimulation } from '../sim/per-simulation.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { EPOCH_SECONDS, type Micros, micros, rfc3339Micro, seconds } from '../sim/time.ts';
 
@@ -20,6 +21,9 @@ const FINISH_SPAN = seconds(6 * 60);
 const REFRESH_SPAN = seconds(30 * 60);
 const TRIES_MAX = 12;
 const RETRY_SPAN = seconds(10);
+
+/** The time in the last Event's name. The recorders of all scheduler profiles share it. */
+const lastEventOf = perSimulation(() => ({ nanos: 0n }));
 
 export interface EventRecorderOptions {
   readonly sim: Simulation;
@@ -56,7 +60,10 @@ export class EventRecorder {
   ): void {
     const { sim, reportingController, hostname } = this.#options;
     const at = sim.now;
-    const nanos = (BigInt(EPOCH_SECONDS) * 1_000_000n + BigInt(at)) * 1_000n;
+    const now = (BigInt(EPOCH_SECONDS) * 1_000_000n + BigInt(at)) * 1_000n;
+    // The time makes an Event's name unique, but the simulated clock can stand still between two Events.
+    const last = lastEventOf(sim);
+    const nanos = (last.nanos = now > last.nanos ? now : last.nanos + 1n);
     const namespace = regarding.metadata.namespace ?? 'default';
     const event: Recorded = {
       kind: 'Event',

@@ -117,6 +117,8 @@ test.each<[string, Methods, Partial<Pod['spec']>, string, RegExp]>([
   expect(stdout).toMatch(low);
   const failure = cluster.trace.ofKind('cycle.failed').find(({ data }) => data.pod === 'default/low');
   expect(failure?.data).toMatchObject({ reason: 'SchedulerError', message });
+  const events = (await cluster.kubectl('events --for pod/low')).stdout;
+  for (const note of ['Preempted by pod', message]) expect(events).toContain(note);
 });
 
 /** The longest back-off, plus one period of the timer that ends it. */
