@@ -1,13 +1,13 @@
 /**
  * The engine defers running nginx's program when `canDefer` allows it. These tests check that the Pod's
- * status is the same with and without that optimization.
+ * status and log are the same with and without that optimization.
  */
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster } from '#engine';
 import { deferral } from '../../../src/engine/containerd/tasks/deferred-program.ts';
 import { scaleForSoak } from '../../soak.ts';
-import { createPod, nginx } from '../kubelet/pods.ts';
+import { createPod, nginx, output } from '../kubelet/pods.ts';
 
 interface Edit {
   readonly container?: object;
@@ -83,4 +83,16 @@ test('deferring nginx doesn’t change the Pod’s status with several random ed
   const others = edits.filter(({ container, spec }) => !(container && spec));
   const chosen = fc.shuffledSubarray(others, { minLength: 2, maxLength: 3 });
   return fc.assert(fc.asyncProperty(chosen, expectSameStatus), { numRuns: scaleForSoak(12) });
+});
+
+test.each([
+  ['set image pod/web web=nginx:1.29', 'logs web --previous'],
+  [`patch pod web -p '{"spec":{"activeDeadlineSeconds":10}}'`, 'logs web'],
+])('an nginx that nothing has used leaves its whole log after “%s”', async (stop, logs) => {
+  const cluster = new Cluster({ nodes: 1 });
+  for (const command of ['run web --image nginx:1.27', stop]) {
+    await cluster.kubectl(command);
+    await cluster.sleep('20s');
+  }
+  expect(await output(cluster, logs)).toMatch(/ready for start up.*nginx\/1\.27.*SIGQUIT/s);
 });

@@ -1,5 +1,5 @@
 /**
- * Puts off simulating an idle server, such as nginx, until something connects to or inspects its container.
+ * Puts off simulating an idle server, such as nginx, until something connects to it, inspects it or stops it.
  * That way, the browser doesn't download the simulated Linux kernel (50 kB) for a plain `kubectl run nginx`.
  * Once the server is simulated, it catches up with the time that has passed.
  */

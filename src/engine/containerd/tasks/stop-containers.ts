@@ -4,6 +4,7 @@
  */
 import { CriError } from '../../api/types/cri-v1.ts';
 import { removeNetwork } from '../../cni/remove.ts';
+import type { ProcessGroup } from '../../linux/process.ts';
 import { SIG_IGN, SIGKILL, signalNames, signalNumber } from '../../linux/signals.ts';
 import { ensureRemoved, kill } from '../../runc/rare-commands.ts';
 import { STEP } from '../../sim/step.ts';
@@ -54,16 +55,19 @@ export async function stopContainer(node: Node, task: Task, timeout: Micros): Pr
 
 /** Sends the stop signal, and then SIGKILL if the container is still running after the grace period. */
 async function stop(node: Node, task: Task, signal: number, grace: Micros): Promise<void> {
-  const { runc } = node;
+  const { sim, runc } = node;
+  // Start a deferred server (deferred-program.ts), so that it leaves a log for `kubectl logs --previous`.
+  const processes =
+    task.processes ?? (await sim.load(() => import('./container-processes.ts'))).runProgram(node, task);
   // Only the first request sends the stop signal. Signal 0 does nothing.
   const sent = task.stopping && signal !== SIGKILL ? 0 : signal;
   if (sent) await kill(runc, task.id, sent, false);
   if (task.state !== 'CONTAINER_RUNNING') return;
   task.stopping = true;
-  let exitCode = await signalAndWait(node, task, sent, grace);
+  let exitCode = await signalAndWait(node, task, processes, sent, grace);
   if (exitCode === undefined) {
     await kill(runc, task.id, SIGKILL, false);
-    exitCode = await signalAndWait(node, task, SIGKILL, grace);
+    exitCode = await signalAndWait(node, task, processes, SIGKILL, grace);
   }
   await exitContainer(node, task, exitCode ?? 128 + SIGKILL);
 }
@@ -75,15 +79,13 @@ async function stop(node: Node, task: Task, signal: number, grace: Micros): Prom
 async function signalAndWait(
   node: Node,
   task: Task,
+  processes: ProcessGroup,
   signal: number,
   grace: Micros,
 ): Promise<number | undefined> {
   const { sim } = node;
-  const { processes } = task;
-  if (signal && processes?.exitCode === undefined) traceSignal(node, task, signal);
-  // The server was never simulated (deferred-program.ts), so return the exit code that it would have had.
-  if (!processes) return signal === SIGKILL ? 128 + SIGKILL : 0;
   if (processes.exitCode !== undefined) return processes.exitCode;
+  if (signal) traceSignal(node, task, processes, signal);
   const outcome = await sim.block<number | 'aborted' | undefined>('a container to end', (wake) => {
     const cancel = signal === SIGKILL ? undefined : sim.after(grace, () => wake(undefined));
     const end = (how: number | 'aborted'): void => {
@@ -100,12 +102,11 @@ async function signalAndWait(
   throw new CriError('Unavailable', 'error reading from server: EOF');
 }
 
-function traceSignal({ emit }: Node, task: Task, signal: number): void {
-  const { processes } = task;
-  const members = [...(processes?.processes.values() ?? [])]
-    .filter(({ group }) => group.cgroup === processes?.cgroup)
+function traceSignal({ emit }: Node, task: Task, processes: ProcessGroup, signal: number): void {
+  const members = [...processes.processes.values()]
+    .filter(({ group }) => group.cgroup === processes.cgroup)
     .map(({ pid, command }) => ({ pid, command }));
-  const main = processes?.main;
+  const { main } = processes;
   const isIgnored = signal !== SIGKILL && main?.handlers.get(signal) === SIG_IGN;
   const effect = isIgnored
     ? 'dropped'
