@@ -22,6 +22,7 @@ import type { KubeletOptions, StaticPodSource, SyncLoopUpdate } from './kubelet-
 import { Pleg } from './pleg.ts';
 import { PodWorker } from './pod-worker.ts';
 import { EventRecorder } from './status/events.ts';
+import { isTerminal } from './status/pod-status.ts';
 import { needsReadinessUpdate } from './status/readiness-gates.ts';
 import { StatusManager } from './status-manager.ts';
 import { VolumeManager } from './volumes/volume-manager.ts';
@@ -155,7 +156,12 @@ export class Kubelet implements WorkerContext {
         sim.step = STEP.syncPod;
         emit('kubelet.pod', { pod: objectKey(worker.pod), operation: 'SYNC' });
       }
-      worker.update('sync');
+      // A change to the status alone doesn't reach the worker, but a sync has to see a terminal phase.
+      const stored = this.podInformer.store.get(objectKey(worker.pod));
+      worker.update(
+        'sync',
+        stored?.metadata.uid === worker.uid && isTerminal(stored.status.phase) ? stored : undefined,
+      );
       return;
     }
     const { operation, pod } = update;

@@ -11,6 +11,7 @@ import type { PullBackOff } from './images/image-failures.ts';
 import type { ManagedPod } from './pods/managed-pod.ts';
 import { Allocation } from './pods/resize.ts';
 import { Probes } from './prober/probes.ts';
+import { isTerminal } from './status/pod-status.ts';
 import { syncPod } from './sync-pod.ts';
 import type { PodFailure, UpdateType, WorkerContext } from './worker-context.ts';
 
@@ -59,7 +60,8 @@ export class PodWorker implements ManagedPod {
     // Keep the resourceVersion from when the kubelet first saw the Pod. A real kubelet puts it in Events.
     const { resourceVersion = '' } = this.pod.metadata;
     if (pod) this.pod = { ...pod, metadata: { ...pod.metadata, resourceVersion } };
-    if (type === 'kill' || this.pod.metadata.deletionTimestamp) this.terminating = true;
+    const hasEnded = this.#synced && isTerminal(this.pod.status.phase);
+    if (type === 'kill' || hasEnded || this.pod.metadata.deletionTimestamp) this.terminating = true;
     this.#work.send(type);
   }
 

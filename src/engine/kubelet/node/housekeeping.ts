@@ -3,7 +3,6 @@ import { objectKey } from '../../api/object.ts';
 import { createStatusPatch } from '../../api/patch/strategic-patch.ts';
 import { STEP } from '../../sim/step.ts';
 import { type Duration, millis } from '../../sim/time.ts';
-import { isTerminal } from '../status/pod-status.ts';
 import { mergePodStatus } from '../status-manager.ts';
 import { reportDisksInUse } from '../volumes/attached-disks.ts';
 import { rotateToken } from '../volumes/token-rotation.ts';
@@ -46,12 +45,15 @@ export function startHousekeeping(context: WorkerContext): void {
 /** Caches which of the kubelet's Pod statuses matched the API server's, to avoid comparing them again. */
 type AgreedStatuses = WeakMap<object, object>;
 
-/** Writes a status again if someone else has changed it. Source: status_manager.go (`needsReconcile`), 1.36.4. */
+/**
+ * Writes a status again if someone else has changed it, even to Failed or Succeeded.
+ * Source: status_manager.go (`needsReconcile`), 1.36.4.
+ */
 function correctStatuses({ workers, statuses, podInformer }: WorkerContext, agreed: AgreedStatuses): void {
   for (const { pod, uid } of workers.values()) {
     const stored = podInformer.store.get(objectKey(pod))?.status;
     const local = statuses.get(pod);
-    if (!stored || isTerminal(stored.phase) || agreed.get(stored) === local) continue;
+    if (!stored || agreed.get(stored) === local) continue;
     const patch = createStatusPatch(stored, mergePodStatus(stored, local));
     // Ignore a patch that only reorders the conditions (`$setElementOrder`).
     if (Object.keys(patch).some((key) => !key.startsWith('$'))) statuses.retry(uid);

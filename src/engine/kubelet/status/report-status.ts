@@ -39,7 +39,7 @@ export function reportStatus(
   isStopped = false,
 ): boolean {
   const previous = statuses.get(pod);
-  if (isTerminal(previous.phase) || !workers.has(worker.uid)) return true;
+  if (isFinal(previous) || !workers.has(worker.uid)) return true;
   const runtime = pleg.status(worker.uid);
   const input = { pod, runtime, reasons: worker.failures.reasons, previous };
   const sandbox = readySandbox(runtime);
@@ -60,7 +60,9 @@ export function reportStatus(
   // A Pod past `activeDeadlineSeconds` fails at once. An evicted Pod fails once stopped, unless it succeeded.
   const ending =
     worker.ending === DEADLINE_EXCEEDED || (isStopped && phase !== 'Succeeded') ? worker.ending : undefined;
-  status.phase = ending ? 'Failed' : phase;
+  // If another client has stored a terminal phase, that phase stays, however the containers end.
+  const storedPhase = isTerminal(pod.status.phase) ? pod.status.phase : undefined;
+  status.phase = storedPhase ?? (ending ? 'Failed' : phase);
   if (ending === DEADLINE_EXCEEDED) events.record(pod, 'Normal', ending.reason, ending.message);
   worker.probes.updatePodStatus(status);
   worker.allocation.amendStatus(status, previous);
@@ -85,11 +87,18 @@ export function reportStatus(
   ];
 
   const hasEnded = isTerminal(status.phase);
-  if (hasEnded && !isStopped) status.phase = previous.phase ?? 'Pending';
+  if (hasEnded && !isStopped) status.phase = storedPhase ?? previous.phase ?? 'Pending';
   else if (ending) Object.assign(status, { reason: ending.reason, message: ending.message });
   statuses.set(pod, status);
   return hasEnded;
 }
+
+const isFinal = ({
+  phase,
+  initContainerStatuses = [],
+  containerStatuses = [],
+}: ReadonlyPod['status']): boolean =>
+  isTerminal(phase) && ![...initContainerStatuses, ...containerStatuses].some(({ state }) => state?.running);
 
 /**
  * Sets the condition PodReadyToStartContainers to True. Call it once the sandbox has its network. The rest of
