@@ -315,13 +315,14 @@ export class LinuxProcess {
     await this.sleep(micros(Math.max(throttled, parseDuration(span) / Math.min(1, cgroup.coresMax))));
   }
 
-  print(text: string): Promise<void> {
-    return this.#write(this.output, text);
+  async print(text: string, output: Output = this.output): Promise<void> {
+    this.#checkAlive();
+    if (text) await output.write(text, this.wait);
   }
 
   /** Writes to standard error. */
   async printError(text: string): Promise<void> {
-    await this.#write(this.errors, `${text}\n`);
+    await this.print(`${text}\n`, this.errors);
   }
 
   /** Prints a program's last output, and returns its exit status. */
@@ -468,11 +469,6 @@ export class LinuxProcess {
     if (this.#interrupted) return;
     this.#interrupted = this.#stopWaiting !== undefined;
     this.#stopWaiting?.();
-  }
-
-  async #write(output: Output, text: string): Promise<void> {
-    this.#checkAlive();
-    if (text) await output.write(text, this.wait);
   }
 
   #checkAlive(): void {

@@ -147,6 +147,23 @@ export const rmdir: Program = async (process, args) =>
     process.files.remove(path, process.user);
   });
 
+/**
+ * Moves a regular file within its file system, and returns false for any other move. It stays the same file,
+ * so a program that has it open keeps writing to it.
+ */
+function renameFile({ files, user }: LinuxProcess, from: string, to: string): boolean {
+  const { node, path } = files.find(from, { follow: false });
+  const old = nodeAt(files.root, to, { follow: false });
+  if (node.kind !== 'file' || old === node || (old && old.kind !== 'file')) return false;
+  if (files.mountOf(path) !== files.mountOf(files.find(old ? to : parentOf(to)).path)) return false;
+  const { uid, gid, modified } = node;
+  if (old) files.remove(to, user);
+  files.add(to, user, node);
+  Object.assign(node, { uid, gid, modified });
+  files.remove(from, user);
+  return true;
+}
+
 /** `cp` and `mv`. The last operand is the destination. If that's a directory, the files go inside it. */
 const transfer =
   (move: boolean): Program =>
@@ -190,6 +207,7 @@ const transfer =
         if (!recursive && files.find(from).node.kind === 'directory') throw new Errno('EISDIR');
         // `cp -r folder/. target` copies the folder's contents.
         const to = into && !/(^|\/)\.\/?$/.test(operand) ? childOf(path, baseName(from)) : path;
+        if (move && renameFile(process, from, to)) return;
         copyNode(from, to, followsLinks || /\/\.?$/.test(operand));
         if (move) files.remove(from, user);
       },

@@ -166,8 +166,7 @@ function unsimulatedPart(name: string, values: readonly string[], hasBlock: bool
     return rest.find((each) => !/^(default(_server)?|ssl|ipv6only=.*|reuseport)$/.test(each));
   if (name === 'server' && !hasBlock) return rest[0];
   if (name === 'server_name') return values.find((each) => each.startsWith('~'));
-  if (name === 'access_log')
-    return /^(off|\/dev\/stdout|\/var\/log\/nginx\/access.log)$/.test(first) ? undefined : first;
+  if (name === 'access_log') return /^syslog:|\$/.test(first) ? first : undefined;
   if (name === 'error_page') return values.find((each) => !/^(\d+$|\/)/.test(each));
   return variables.find(([, variable = '']) => !KNOWN_VARIABLE.test(variable))?.[0];
 }

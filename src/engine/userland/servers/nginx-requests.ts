@@ -30,8 +30,8 @@ export interface ServedRequest {
   readonly response: HttpResponse;
   /** A message for the error log. */
   readonly error?: string | undefined;
-  /** Whether the request goes into the access log. False with `access_log off`. */
-  readonly isLogged: boolean;
+  /** Returns the files that the request's `location` or `server` has for this log. */
+  logFiles(directive: 'access_log' | 'error_log'): string[];
 }
 
 /** The response from a `location` block. If it has no body, nginx sends its error page for the status. */
@@ -76,7 +76,7 @@ export async function respond(exchange: Exchange): Promise<ServedRequest> {
   return {
     response: { status, headers, body },
     error,
-    isLogged: scope.inherited('access_log')[0]?.[0] !== 'off',
+    logFiles: (directive) => scope.inherited(directive).map(([file = '']) => file),
   };
 }
 

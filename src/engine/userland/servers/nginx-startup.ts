@@ -11,7 +11,7 @@ import { optionOf } from '../options.ts';
 const NGINX_ID = 101;
 const BIND_TRIES = 5;
 
-function trySystemCall(call: string, body: () => void): string | undefined {
+export function trySystemCall(call: string, body: () => void): string | undefined {
   const error = errnoOf(body);
   return error && `${call} failed (${error.number}: ${error.message})`;
 }

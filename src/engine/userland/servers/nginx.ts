@@ -14,6 +14,7 @@ import { daemonize, type Program } from '../program.ts';
 import { noteMemoryNeeds } from './memory-needs.ts';
 import { type NginxConfiguration, readConfiguration } from './nginx-configuration.ts';
 import { filesOf, valuesOf } from './nginx-directives.ts';
+import { NginxLogs } from './nginx-logs.ts';
 import { type Exchange, respond, versionOf } from './nginx-requests.ts';
 import {
   bindPorts,
@@ -34,25 +35,30 @@ export const nginx: Program = async (process, args) => {
     await process.printError(`nginx version: ${versionOf(process)}`);
     return 0;
   }
-  const log = logOf(process);
+  const logs = new NginxLogs(process);
+  const logError = logs.open();
+  if (logError) await process.printError(`nginx: [alert] could not open error log file: ${logError}`);
   const file = mainConfigPath(process);
   noteTimeZone(process);
   const isTest = args.includes('-t') || args.includes('-T');
   const fail = async (text: string): Promise<number> => {
-    await log('emerg', text);
+    await logs.log('emerg', text);
     await process.printError(`nginx: [emerg] ${text}`);
     if (isTest) await process.printError(`nginx: configuration file ${file} test failed`);
     return 1;
   };
-  if (args[0] === '-s') return sendToMaster(process, args[1] ?? '');
+  if (args[0] === '-s') return sendToMaster(process, logs, args[1] ?? '');
   if (process.user.uid !== 0 && readMainSetting(process, 'user'))
-    await log(
+    await logs.log(
       'warn',
       'the "user" directive makes sense only if the master process runs with super-user privileges, ignored in /etc/nginx/nginx.conf:2',
     );
   const configuration = await readConfiguration(process, file);
   if (typeof configuration === 'string') return fail(configuration);
-  const setupError = makeFolders(process) ?? (isTest ? writePidFile(process, true) : undefined);
+  const setupError =
+    makeFolders(process) ??
+    logs.open(configuration.main) ??
+    (isTest ? writePidFile(process, true) : undefined);
   if (setupError) return fail(setupError);
   if (isTest) {
     await process.printError(`nginx: the configuration file ${file} syntax is ok`);
@@ -63,11 +69,11 @@ export const nginx: Program = async (process, args) => {
   }
   const startError = (await bindPorts(process, configuration.servers, fail)) ?? writePidFile(process);
   if (startError) return fail(startError);
-  await log('notice', 'using the "epoll" event method');
-  await log('notice', versionOf(process));
-  await log('notice', 'built by gcc 14.2.0 (Debian 14.2.0-19) ');
-  await log('notice', 'OS: Linux 6.18.44');
-  await log('notice', 'getrlimit(RLIMIT_NOFILE): 1048576:1048576');
+  await logs.log('notice', 'using the "epoll" event method');
+  await logs.log('notice', versionOf(process));
+  await logs.log('notice', 'built by gcc 14.2.0 (Debian 14.2.0-19) ');
+  await logs.log('notice', 'OS: Linux 6.18.44');
+  await logs.log('notice', 'getrlimit(RLIMIT_NOFILE): 1048576:1048576');
   if (valuesOf(configuration.main, 'daemon')?.[0]?.toLowerCase() === 'off')
     return serve(process, configuration);
   daemonize(process, (master) => {
@@ -79,18 +85,12 @@ export const nginx: Program = async (process, args) => {
 
 const SIGHUP = 1;
 const SIGQUIT = 3;
+const SIGUSR1 = 10;
 
-type Log = (level: string, text: string, pid?: number) => Promise<void>;
-
-const logOf =
-  (process: LinuxProcess): Log =>
-  (level, text, pid = process.pid) =>
-    process.printError(`${formatDate(process.group.now, '%Y/%m/%d %T')} [${level}] ${pid}#${pid}: ${text}`);
-
-async function sendToMaster(process: LinuxProcess, order: string): Promise<number> {
+async function sendToMaster(process: LinuxProcess, logs: NginxLogs, order: string): Promise<number> {
   const signal = signalNumber({ stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' }[order] ?? '');
   if (signal === undefined) return process.fail(`nginx: invalid option: "-s ${order}"`);
-  await logOf(process)('notice', 'signal process started');
+  await logs.log('notice', 'signal process started');
   const masterPid = Number(process.files.read(pidFile(process), process.user));
   process.user.onChange?.();
   process.group.processes.get(masterPid)?.signal(signal);
@@ -99,27 +99,28 @@ async function sendToMaster(process: LinuxProcess, order: string): Promise<numbe
 
 async function serve(process: LinuxProcess, initial: NginxConfiguration): Promise<number> {
   const { group } = process;
-  const log = logOf(process);
+  const logs = new NginxLogs(process);
+  logs.open(initial.main);
   let configuration = initial;
-  await log('notice', 'start worker processes');
+  await logs.log('notice', 'start worker processes');
   process.argv = ['nginx:', 'master', 'process', ...process.argv];
   group.pids.skip(9);
   const count = Number(valuesOf(initial.main, 'worker_processes')?.[0]);
   const workers = Array.from({ length: Number.isNaN(count) ? WORKERS : count }, () =>
     process.fork({ argv: ['nginx:', 'worker', 'process'], user: workerUser(process) }),
   );
-  for (const { pid } of workers) await log('notice', `start worker process ${pid}`);
+  for (const { pid } of workers) await logs.log('notice', `start worker process ${pid}`);
   const fatal = switchUser(process);
   if (fatal)
     for (const each of workers) {
-      await log('emerg', fatal, each.pid);
-      await log('alert', `worker process ${each.pid} exited with fatal code 2 and cannot be respawned`);
+      await logs.log('emerg', fatal, each.pid);
+      await logs.log('alert', `worker process ${each.pid} exited with fatal code 2 and cannot be respawned`);
       each.exit();
     }
   noteMemoryNeeds(process);
   const requests = new OpenRequests(process);
   const worker = fatal ? undefined : workers[0];
-  const handle = worker ? createRequestHandler(process, worker, requests) : neverAnswer;
+  const handle = worker ? createRequestHandler(logs, worker, requests) : neverAnswer;
   const listening = new Set<number>();
   const listen = (): void => {
     for (const port of new Set(configuration.servers.map((server) => server.port))) {
@@ -150,6 +151,7 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
   const received: number[] = [];
   for (const signal of [SIGHUP, SIGQUIT, SIGTERM])
     process.handlers.set(signal, () => (stop ? stop(signal) : received.push(signal)));
+  process.handlers.set(SIGUSR1, () => logs.open(configuration.main));
   try {
     for (;;) {
       const signal = await process.wait<number>('a signal', (wake) => {
@@ -157,7 +159,10 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
         for (const early of received.splice(0)) wake(early);
       });
       const name = `SIG${signalNames[signal - 1]}`;
-      await log('notice', `signal ${signal} (${name}) received from ${process.pid}, ${reactions[signal]}`);
+      await logs.log(
+        'notice',
+        `signal ${signal} (${name}) received from ${process.pid}, ${reactions[signal]}`,
+      );
       if (signal === SIGQUIT && worker) {
         // A graceful shutdown: nginx accepts no new connections, and answers the requests that it has.
         close();
@@ -165,8 +170,9 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
         await requests.drain([SIGINT, SIGTERM], seconds(limit ?? 0));
       }
       if (signal !== SIGHUP) return 0;
-      const next = await readConfiguration(process, mainConfigPath(process));
-      if (typeof next === 'string') await log('emerg', next);
+      const read = await readConfiguration(process, mainConfigPath(process));
+      const next = typeof read === 'string' ? read : (logs.open(read.main) ?? read);
+      if (typeof next === 'string') await logs.log('emerg', next);
       else {
         close();
         configuration = next;
@@ -193,23 +199,24 @@ const REQUESTS_MAX = 512;
 
 /** Returns a function that answers requests, and logs them. */
 function createRequestHandler(
-  process: LinuxProcess,
+  logs: NginxLogs,
   worker: LinuxProcess,
   open: OpenRequests,
 ): (exchange: Exchange) => Promise<HttpResponse> {
   let connections = 0;
   return async (exchange) => {
     if (open.size > REQUESTS_MAX) return { status: 500, headers: {}, body: '' };
-    const { request } = exchange;
+    const { process, request } = exchange;
     const number = ++connections;
-    const { response, error, isLogged } = await respond(exchange);
+    const { response, error, logFiles } = await respond(exchange);
     if (error)
-      await logOf(process)(
+      await logs.log(
         'error',
         `*${number} ${error}, client: ${request.client}, server: localhost, request: "${request.method} ${request.path} HTTP/1.1", host: "${request.headers.host}"`,
         worker.pid,
+        logFiles('error_log'),
       );
-    if (isLogged) await process.print(accessLine(process, request, response));
+    await logs.logAccess(logFiles('access_log'), accessLine(process, request, response));
     return response;
   };
 }
