@@ -3,7 +3,5 @@
  * `3-handoff/score/index.html`.
  */
 export type BuildMessage =
-  /**
-   * `rendering` means that fonts, scripts and runtimes are written. Pages and their style sheets come next.
-   */
+  /** `rendering` means that fonts, scripts, runtimes and the editor are written. Pages and styles come next. */
   { readonly type: 'rendering' } | { readonly type: 'ready'; readonly file: string };

@@ -1,6 +1,6 @@
 /**
  * An Astro integration that renders the most visited pages first, and post-processes each page right away.
- * This lets `npm start` serve the title page while the others are still being built.
+ * This lets `npm start` serve the title page and the five chapters while the rest is still being built.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration, PathWithRoute, RouteData } from 'astro';
 import { projectUrls } from '../../cli/project-urls.ts';
 import type { BuildMessage } from '../../cli/site/build-message.ts';
+import { clusterChapters } from '../../explain/chapters/chapters.ts';
 import { FIRST_RUN } from '../../runtime/assets.ts';
 import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
 import { bundleRuntimeAssets, writeRuntimeAssets } from '../bundles/build-engine.ts';
@@ -19,14 +20,16 @@ import { type BuiltRuntime, postProcessHtml } from '../html/post-process.ts';
 import { Preloads } from '../html/preloads.ts';
 import { redirectPage } from '../html/redirect-page.ts';
 import { baseOf, makeStylesRelative } from '../html/relative-links.ts';
+import { addEditor } from './programs.ts';
 
 const notifyParent = (message: BuildMessage): void => void process.send?.(message);
 
 /** In which order pages are rendered: those that match the first pattern, then those that match the second, and so on. */
 const renderOrder = [
   /^index\.html$/,
-  // Data files that many pages fetch.
-  /^(?:(?:traces|stories)\/.*|cells|glossary)\.?\w*$/,
+  /^(?:cells|glossary)\.json$/,
+  new RegExp(`^(?:${clusterChapters.map(({ slug }) => slug).join('|')})/index\\.html$`),
+  /^(?:traces|stories)\//,
   /^\d+-[\w-]+\//,
   /^(?!(?:book|cards|claims|embed|reference|source|workshop)\/)/,
   /^(?!(?:cards|source)\/)/,
@@ -55,12 +58,12 @@ export function pages(): AstroIntegration {
         base = baseOf(config.base);
         folder = fileURLToPath(config.outDir);
       },
-      // Start building the runtime here: Astro has emptied the output folder, and its bundler leaves some CPU
-      // free.
+      // Start building the runtime and the editor here: Astro has emptied the output folder, and its bundler
+      // leaves some CPU free.
       'astro:build:setup': () => {
         const steps = bookSteps().filter(({ path }) => shouldBuild(`${path}index.html`));
         const programs = steps.map(({ name }) => `steps/${name}.ts`);
-        runtime ??= addRuntime(folder, programs);
+        runtime ??= Promise.all([addRuntime(folder, programs), addEditor(folder)]).then(([built]) => built);
         runtime.catch(() => {});
       },
       'astro:build:start': ({ setPrerenderer, logger }) => {

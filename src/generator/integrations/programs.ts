@@ -1,11 +1,10 @@
 /**
  * An Astro integration that adds what editable programs need: `editor/` with Monaco and the engine's types,
  * and the headline run's program as `virtual:headline`. In development, it also serves `runtime/`, and
- * reloads the page when a program changes. In a build, src/generator/integrations/pages.ts writes `runtime/`.
+ * reloads the page when a program changes. In a build, pages.ts writes both folders before the first page.
  */
 import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
 import { isolationHeaders } from '../../cli/site/isolation-headers.ts';
@@ -45,17 +44,18 @@ export function programAssets(): AstroIntegration {
           },
         });
       },
-      'astro:build:done': async ({ dir }) => {
-        const site = fileURLToPath(dir);
-        for (const id of await addMonaco(site)) bundledModules.add(id);
-        await writeFile(join(site, ENGINE_TYPES), JSON.stringify(buildEngineDeclarations()));
-      },
     },
   };
 }
 
 /** The path from which Monaco fetches the engine's type declarations. */
 const ENGINE_TYPES = 'editor/engine-types.json';
+
+/** Writes Monaco and the engine's types into the built site. */
+export async function addEditor(site: string): Promise<void> {
+  for (const id of await addMonaco(site)) bundledModules.add(id);
+  await writeFile(join(site, ENGINE_TYPES), JSON.stringify(buildEngineDeclarations()));
+}
 
 const HEADLINE = 'virtual:headline';
 

@@ -15,3 +15,9 @@ test('the title page is built first, then the text, and the source of the engine
     ...['', 'cells.json', '3-handoff/score/', 'lab/', 'book/', 'cards/one-pod.png', 'source/sim/'],
   ]);
 });
+
+test('the five chapters are built before the stories, the steps and the other chapters', () => {
+  const chapters = ['1-client/index.html', '5-first-breath/index.html'];
+  const later = ['stories/pod.json', '0-prologue/index.html', '1-client/post/index.html'];
+  expect(sortByRenderOrder([...later, ...chapters], (file) => file)).toEqual([...chapters, ...later]);
+});
