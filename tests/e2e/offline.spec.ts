@@ -1,5 +1,13 @@
 /** Tests how the book's offline copy handles altered pages, changed headers and new versions. */
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import type { Page } from '@playwright/test';
@@ -108,6 +116,39 @@ test('if a host injects scripts and replaces one page, all other pages are still
   await page.close();
   expect(consoleErrors.filter((error) => !/inline script/.test(error))).toEqual([]);
   consoleErrors.length = 0;
+});
+
+test('a save and an update that the browser interrupts go on without a reload', async ({ page, context }) => {
+  const pages = ['about/index.html', 'glossary/index.html', 'lab/index.html'];
+  await saveOnly(...pages);
+  let stall: (() => void) | undefined;
+  const answer: Middleware['answer'] = async (_request, _response, path) => {
+    if (path !== 'lab/' || !stall) return false;
+    stall();
+    return true;
+  };
+  await server.close();
+  server = await start({ middleware: { answer } });
+  const devTools = await context.newCDPSession(page);
+  await devTools.send('ServiceWorker.enable');
+  await page.clock.install();
+
+  /** Leaves one request unanswered, and ends the worker, as Chromium does after five minutes. */
+  async function interrupt(save: () => Promise<unknown>): Promise<void> {
+    await Promise.all([new Promise<void>((resolve) => (stall = resolve)), save()]);
+    await expect(footer(page)).toHaveText('Saving for offline: 66%');
+    stall = undefined;
+    await devTools.send('ServiceWorker.stopAllWorkers');
+    await page.clock.fastForward('01:00');
+  }
+
+  await interrupt(() => saveBook(page, 'about/', /^Saving/));
+  await expect(footer(page)).toHaveText(/^Saved for offline, \d/);
+
+  for (const file of pages) appendFileSync(join(folder, file), '<!-- Second edition -->');
+  await writeWorker(folder);
+  await interrupt(() => page.evaluate(async () => void (await navigator.serviceWorker.ready).update()));
+  await expect(footer(page)).toHaveText('A new version of the book is ready');
 });
 
 test('a saved page’s cross-origin isolation follows the server’s current headers', async ({ page }) => {

@@ -11,7 +11,7 @@ declare global {
 
 /**
  * Asks the browser to keep the data, once per page, and returns whether it will. Firefox asks the reader, so call this
- * only once there's work to lose.
+ * only once there's work to lose, or the reader has asked to save the book.
  */
 export function requestPersistentStorage(): Promise<boolean> {
   // Over plain HTTP, there's no `navigator.storage`.

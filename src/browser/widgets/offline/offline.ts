@@ -5,6 +5,7 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { fetchJson } from '../../base/dom/fetch-json.ts';
+import { requestPersistentStorage } from '../../state/saved-work/persistence.ts';
 import { isPublicHost } from './public-host.ts';
 
 export type OfflineState =
@@ -30,8 +31,8 @@ const ROOT = new URL('./', SERVICE_WORKER).href;
 const CACHE_NAME = `one-pod ${ROOT}`;
 const OPT_OUT_KEY = 'one-pod.offline-off';
 /**
- * The interval between keep-alive messages. Firefox ends a service worker 60 s after its last event, even if
- * it's still saving.
+ * How often the page reminds a worker to save. Firefox ends a service worker 60 s after its last event, and
+ * Chromium ends one whose event has taken five minutes, even if it's still saving.
  */
 const KEEP_GOING_MS = 20_000;
 
@@ -77,6 +78,7 @@ export async function resumeSaving(): Promise<void> {
 /** Saves the book because the reader has asked. This also retries the files that the server refused or altered. */
 export async function saveForOffline(): Promise<void> {
   localStorage.removeItem(OPT_OUT_KEY);
+  void requestPersistentStorage();
   show({ kind: 'saving', saved: 0, all: 1 });
   await startWorker('try again');
 }
@@ -90,9 +92,9 @@ async function startWorker(request: 'save' | 'try again'): Promise<void> {
   const existing = await serviceWorker.getRegistration(SERVICE_WORKER);
   // A site has only one worker, so the one that adds the isolation headers also saves the book.
   const script = findIsolationWorker(existing)?.scriptURL ?? SERVICE_WORKER.href;
-  let isSaving = true;
+  let filesSaved = 0;
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineState>) => {
-    isSaving = data.kind === 'saving';
+    if (data.kind === 'saving') filesSaved++;
     // Ignore messages after the reader has removed the book, and late progress once a new version is saved.
     if (!hasOptedOutOfOffline() && (data.kind !== 'saving' || !existing?.waiting)) show(data);
   });
@@ -103,18 +105,20 @@ async function startWorker(request: 'save' | 'try again'): Promise<void> {
     const follow = (worker: ServiceWorker | null): void => {
       if (worker?.scriptURL !== script) return; // Adding the isolation headers isn't a new version of the book.
       let isInstalling = true;
+      const filesSavedBefore = filesSaved;
       worker.addEventListener('statechange', () => {
-        if (worker.state === 'redundant' && isInstalling && !hasOptedOutOfOffline())
-          show({ kind: 'broken off' });
+        if (worker.state === 'redundant' && isInstalling && !hasOptedOutOfOffline()) {
+          // A new version is saved while its worker installs. Install it again as long as that makes progress.
+          if (filesSaved > filesSavedBefore) registration.update().catch(() => show({ kind: 'broken off' }));
+          else show({ kind: 'broken off' });
+        }
         if (worker.state === 'installed' && registration.active) show({ kind: 'new edition' });
         if (worker.state === 'activated') worker.postMessage('save');
         isInstalling = false;
       });
     };
     follow(registration.installing);
-    setInterval(() => {
-      if (isSaving) (registration.installing ?? registration.active)?.postMessage('keep going');
-    }, KEEP_GOING_MS);
+    setInterval(() => keepSaving(registration), KEEP_GOING_MS);
     registration.addEventListener('updatefound', () => follow(registration.installing));
     if (registration.waiting) show({ kind: 'new edition' });
     else registration.active?.postMessage(request);
@@ -123,6 +127,14 @@ async function startWorker(request: 'save' | 'try again'): Promise<void> {
     if (existing?.active) existing.active.postMessage('save');
     else show({ kind: 'broken off' });
   }
+}
+
+/** Keeps a worker alive while it saves, and restarts a save that the browser has ended. */
+function keepSaving({ installing, waiting, active }: ServiceWorkerRegistration): void {
+  if (hasOptedOutOfOffline() || (currentState.peek()?.kind ?? 'saving') !== 'saving') return;
+  // The worker ignores `keep going`, which only has to be an event.
+  if (installing) installing.postMessage('keep going');
+  else if (!waiting) active?.postMessage('save');
 }
 
 /** Reloads the page with the new version, unless the book is open in another tab. */
