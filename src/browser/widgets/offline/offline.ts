@@ -92,15 +92,17 @@ async function startWorker(request: 'save' | 'try again'): Promise<void> {
   const existing = await serviceWorker.getRegistration(SERVICE_WORKER);
   // A site has only one worker, so the one that adds the isolation headers also saves the book.
   const script = findIsolationWorker(existing)?.scriptURL ?? SERVICE_WORKER.href;
+  let current = existing;
   let filesSaved = 0;
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineState>) => {
     if (data.kind === 'saving') filesSaved++;
     // Ignore messages after the reader has removed the book, and late progress once a new version is saved.
-    if (!hasOptedOutOfOffline() && (data.kind !== 'saving' || !existing?.waiting)) show(data);
+    if (!hasOptedOutOfOffline() && (data.kind === 'others open' || !current?.waiting)) show(data);
   });
   serviceWorker.startMessages();
   try {
     const registration = await serviceWorker.register(script, { updateViaCache: 'none' });
+    current = registration;
     if (hasOptedOutOfOffline()) return await removeOffline(); // The reader has just removed it, perhaps on another page.
     const follow = (worker: ServiceWorker | null): void => {
       if (worker?.scriptURL !== script) return; // Adding the isolation headers isn't a new version of the book.
@@ -124,7 +126,8 @@ async function startWorker(request: 'save' | 'try again'): Promise<void> {
     else registration.active?.postMessage(request);
   } catch {
     // An active worker may have saved only part of the book, so let it report its state.
-    if (existing?.active) existing.active.postMessage('save');
+    if (existing?.waiting) show({ kind: 'new edition' });
+    else if (existing?.active) existing.active.postMessage('save');
     else show({ kind: 'broken off' });
   }
 }
