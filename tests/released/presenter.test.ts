@@ -173,6 +173,15 @@ test.each([
   },
 );
 
+test('a presenter of release 8dcd4cb2 resumes the agenda that was its default', {
+  tags: ['slow'],
+}, async () => {
+  Object.assign(localStorage, JSON.parse(readFixture('8dcd4cb2/class.json')).presenter.localStorage);
+  const show = await openShow();
+  expect(show.file.id).toBe('hands-on');
+  expect(momentOf(show)).toEqual({ kind: 'task', id: 'workbench/mutate', hintsShown: 1 });
+});
+
 describe('an agenda with a PNG and an SVG, from release 97a88263', () => {
   const workFile = readFixture('97a88263/agenda-work.json');
   const saved: { revisions: { text: string }[]; images: SavedImage[] } = JSON.parse(workFile);

@@ -6,7 +6,7 @@ import { bookCatalog } from '../../src/generator/content/workshop/catalog.ts';
 import { loadMember, type Member } from '../../src/workshop/client/saved-member.ts';
 import { readSeatStream } from '../../src/workshop/client/seat-stream.ts';
 import { openBrowser } from '../browser/state/saved-work/fake-browser.ts';
-import { smallBook } from '../workshop/server/small-book.ts';
+import { contents, smallBook } from '../workshop/server/small-book.ts';
 import { newFolder, startClass } from '../workshop/server/started-class.ts';
 import { readFixture } from './recordings.ts';
 
@@ -19,18 +19,21 @@ interface RecordedClass {
 /** This class has voted on two questions, and is at a task, which the member Ada has solved. */
 const { members, answers }: RecordedClass = JSON.parse(readFixture('3dcb6a8f/class.json'));
 
-const loadMembers = (): (Member | undefined)[] =>
-  members.map((member) => {
+const loadMembers = (saved = members): (Member | undefined)[] =>
+  saved.map((member) => {
     openBrowser();
     Object.assign(localStorage, member.localStorage);
     return loadMember();
   });
 
 /** Starts the class with today's catalog, because a saved vote is an index into a question's choices. */
-async function startRecordedClass(file = '3dcb6a8f/class-7.sqlite'): ReturnType<typeof startClass> {
+async function startRecordedClass(
+  file = '3dcb6a8f/class-7.sqlite',
+  book = smallBook,
+): ReturnType<typeof startClass> {
   const folder = newFolder();
   copyFileSync(join(import.meta.dirname, file), join(folder, 'class.sqlite'));
-  return startClass(folder, { ...smallBook, 'class/catalog.json': JSON.stringify(await bookCatalog()) });
+  return startClass(folder, { ...book, 'class/catalog.json': JSON.stringify(await bookCatalog()) });
 }
 
 afterEach(() => void vi.useRealTimers().unstubAllGlobals());
@@ -93,4 +96,22 @@ describe('a class.sqlite of version 9, from release d914606e', { tags: ['slow'] 
     expect((await get('room')).votes).toEqual([1, 2]);
     expect((await get('participants'))[2].usedSolutions).toEqual([`questions/${id}`]);
   });
+});
+
+test('a class of release 8dcd4cb2 resumes its task, with its votes, code and handout', {
+  tags: ['slow'],
+}, async () => {
+  const recorded = JSON.parse(readFixture('8dcd4cb2/class.json'));
+  vi.setSystemTime(recorded.recordedAt);
+  const cards = [
+    { cell: 'steps/score.ts', title: 'Step 14: Score', path: '3-handoff/score/', task: 'goals/score/1' },
+  ];
+  const book = { ...smallBook, 'class/contents.json': JSON.stringify({ ...contents, cards }) };
+  const { ask, get } = await startRecordedClass('8dcd4cb2/class-9.sqlite', book);
+  for (const [path, answer] of Object.entries<object>(recorded.answers))
+    expect(await get(path), path).toMatchObject(answer);
+  for (const member of loadMembers(recorded.members)) {
+    const { value: seat } = await readSeatStream(await ask('POST', 'stream', member?.token, {})).next();
+    expect(seat).toMatchObject({ link: { path: 'workbench/mutate/' }, hints: [{}] });
+  }
 });
