@@ -6,6 +6,9 @@ import { isMysteryKey } from './mystery-keys.ts';
 /** Returns a goal's key, such as `goals/score/1`. A step's goals count from 1. */
 export const goalKey = (step: string, goal: number): string => `goals/${step}/${goal}`;
 
+/** Returns the key of a chapter's task, such as `goals/chapter-3`. */
+export const chapterTaskKey = (id: string): string => `goals/${id}`;
+
 export const QUESTIONS_PER_CHAPTER = 3;
 
 /** Returns a question's key, such as `questions/4-node/no-container`. */

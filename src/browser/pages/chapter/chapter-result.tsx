@@ -1,5 +1,5 @@
 /** The result at the bottom of a chapter's card: an error, or the verdict on a task. */
-import type { VNode } from 'preact';
+import type { RenderableProps, VNode } from 'preact';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useRepairAnnouncement } from '../../base/dom/announce.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
@@ -14,7 +14,12 @@ interface Props {
   readonly verdict: TaskVerdict | undefined;
 }
 
-export function ChapterResult({ cell, run: { error, isOld }, verdict }: Props): VNode {
+export function ChapterResult({
+  cell,
+  run: { error, isOld },
+  verdict,
+  children,
+}: RenderableProps<Props>): VNode {
   useRepairAnnouncement(error !== undefined, !isOld);
   const actions = {
     goToLine: (line: number, column: number, file?: string) => void cell.editors.open(line, column, file),
@@ -23,6 +28,7 @@ export function ChapterResult({ cell, run: { error, isOld }, verdict }: Props): 
   return (
     <div class="chapter-result" ref={keepCursorAbove}>
       {error && <ClusterError error={error} isOld={isOld} actions={actions} />}
+      {children}
       {verdict && (
         <p class={verdict.isDone ? 'outcome' : 'not-yet'}>
           <TextWithCode of={verdict.text} />

@@ -13,6 +13,7 @@ import { warmProgram } from '../../widgets/close-up/warm-program.ts';
 import { RuntimeStatus } from '../../widgets/cluster/runtime-status.tsx';
 import { announceRuns } from './announce-runs.ts';
 import type { BuiltLogs } from './background-runs.ts';
+import { BrokenFile, watchBrokenFile } from './broken-file.tsx';
 import { ChapterCard } from './chapter-card.ts';
 import { ChapterPicture, causeInPicture } from './chapter-picture.tsx';
 import { ChapterPlayback } from './chapter-playback.ts';
@@ -24,6 +25,7 @@ import { connectEnding } from './connect-ending.tsx';
 import { connectGuess } from './connect-guess.tsx';
 import { followChapter } from './follow-chapter.ts';
 import { ModuleButton, openDefinition } from './modules/open-module.tsx';
+import { saveTasks } from './save-tasks.ts';
 import { connectTaskButtons } from './task-buttons.ts';
 
 /** What the build puts into the card's `data-chapter`. */
@@ -49,6 +51,8 @@ export function connectChapter(): void {
   const runs = new ChapterRuns(card, built, reading.section);
   const playback = new ChapterPlayback(runs.shown);
   const tasks = judgeTasks(card, built, runs.own, built.outcomes);
+  const brokenFile = watchBrokenFile(card, built, runs.own);
+  saveTasks(card, tasks, brokenFile);
   const showCode = pinPicture(part('.close-up-place'), element, cell.store);
 
   const showOwnRun = (): void => {
@@ -77,7 +81,9 @@ export function connectChapter(): void {
       : runs.shown.value;
   };
   const Result = (): VNode => (
-    <ChapterResult cell={cell} run={runs.own.value} verdict={tasks.verdict.value} />
+    <ChapterResult cell={cell} run={runs.own.value} verdict={tasks.verdict.value}>
+      {brokenFile.value && <BrokenFile card={card} file={brokenFile.value} />}
+    </ChapterResult>
   );
   cell.extensions.add({
     highlights: computed(() => {

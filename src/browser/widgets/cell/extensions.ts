@@ -66,6 +66,17 @@ export interface CardExtension {
   readonly patienceMs?: number;
   /** Returns the most recently checked task and its verdict, on a card with several tasks. */
   readonly lastVerdict?: () => Promise<{ readonly task: string; readonly verdict: string } | undefined>;
+  /** Returns how the reader is doing on a chapter's tasks, for a class. */
+  readonly chapterState?: () => ChapterState;
+}
+
+export interface ChapterState {
+  /** The IDs of the tasks that the reader's files do now. */
+  readonly done: readonly string[];
+  /** Why the second task isn't done, if the reader has tried it. */
+  readonly problem: string | undefined;
+  /** The file from an earlier chapter that breaks this one. */
+  readonly brokenFile: string | undefined;
 }
 
 /**

@@ -1,0 +1,65 @@
+/** Tells the reader which of their earlier files breaks this chapter, and offers the book's version. */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { findBrokenFile } from '../../../explain/chapters/broken-file.ts';
+import { type ChapterFile, chapterOfFile } from '../../../explain/chapters/chapters.ts';
+import { countDoneTasks } from '../../../explain/chapters/tasks.ts';
+import { fileNameOf } from '../../widgets/cell/source.ts';
+import { type BuiltLogs, computeInBackground, runFiles } from './background-runs.ts';
+import type { ChapterCard } from './chapter-card.ts';
+import type { ShownRun } from './chapter-runs.ts';
+import { replaceFile } from './replace-file.ts';
+
+export function watchBrokenFile(
+  card: ChapterCard,
+  built: BuiltLogs,
+  cardRun: ReadonlySignal<ShownRun>,
+): ReadonlySignal<ChapterFile | undefined> {
+  const { cell, chapter, bookFiles: book } = card;
+  const { file } = chapter;
+  const suspects = computed(() => {
+    const { files, log, error, isStarting } = cardRun.value;
+    const earlier = card.edited.value.filter((each) => each !== file);
+    // Wait for the card's run, so that half-typed code isn't blamed, and a handout doesn't run before Run.
+    const hasRun =
+      !isStarting &&
+      !cell.origin.value.waitsForRun &&
+      earlier.every((each) => files?.[each] === card.files.value[each]);
+    return hasRun && (error || countDoneTasks(chapter, log) === 0) ? earlier : [];
+  });
+  const throwing = computed(() =>
+    suspects.value.find((each) => each === fileNameOf(cardRun.value.error?.file ?? '')),
+  );
+  const failing = computeInBackground(
+    () => suspects.value.length > 0 && !throwing.value && { ...card.files.value, [file]: book[file] },
+    (own) =>
+      findBrokenFile({ file, own, book, run: (files, commands) => runFiles(card, built, files, commands) }),
+  );
+  return computed(() => throwing.value ?? failing.value);
+}
+
+export function BrokenFile({
+  card,
+  file,
+}: {
+  readonly card: ChapterCard;
+  readonly file: ChapterFile;
+}): VNode {
+  const { cell, chapter, bookFiles } = card;
+  const replace = async (): Promise<void> => {
+    await replaceFile(cell, file, bookFiles[file] ?? '', 'the book’s');
+    cell.tabs.pick(chapter.file);
+    // This button is about to disappear, so move the focus to Undo, once the card has drawn it.
+    requestAnimationFrame(() =>
+      document.querySelector<HTMLElement>(`[data-notice="${file}"] button`)?.focus(),
+    );
+  };
+  return (
+    <p class="bug broken-file" aria-live="polite" aria-atomic="true">
+      This chapter’s task can’t work with your <code>{file}</code>, from chapter {chapterOfFile(file).number}.{' '}
+      <button type="button" onClick={replace}>
+        Go on with the book’s {file}
+      </button>
+    </p>
+  );
+}
