@@ -62,6 +62,12 @@ const checks = {
     await page.reload();
     await page.keyboard.press('PageUp');
     await expect(page.locator('.slide')).toContainText('What happens next?');
+
+    await page.evaluate(() => localStorage.removeItem('one-pod.show'));
+    await page.reload();
+    for (const key of Array(3).fill('PageDown')) await page.keyboard.press(key);
+    await expect(page.locator('.slide pre')).toContainText("kind: 'Pod'");
+    await expect(page.locator('.slide .chapter-world')).toContainText('run.ts');
   },
   async 'an edited agenda'({ page, root }) {
     await page.goto(addressIn(root, 'workshop/'));

@@ -1,5 +1,5 @@
 /**
- * An instructor presents the default agenda from the workshop pack, with one participant on a phone.
+ * An instructor presents the agenda `hands-on` from the workshop pack, with one participant on a phone.
  * copies.spec.ts tests the projector without a class.
  */
 
@@ -92,9 +92,10 @@ async function openTask(title: string): Promise<void> {
   await expect(bar.getByRole('link', { name: 'Open' })).toBeHidden();
 }
 
-test('Page Down on the presenter’s page moves a class through the whole default agenda', async () => {
+test('Page Down on the presenter’s page moves a class through the whole hands-on agenda', async () => {
   test.slow();
   await presenter.goto(address.href);
+  await presenter.goto(new URL('#present/hands-on', address).href);
   const opening = presenter.context().waitForEvent('page');
   await presenter.getByRole('link', { name: 'Open the projector' }).click();
   projector = await opening;

@@ -40,7 +40,7 @@ test('using a slide’s controls and editor doesn’t change the instructor’s 
   await page.goto(pageOf(SCORE));
   await pasteProgram(cell(page, SCORE), "console.log('my own');\n");
   await run(cell(page, SCORE));
-  await page.goto('projector/');
+  await page.goto('projector/#hands-on');
   await advanceToSlide(page, 'Why node-1?');
   const caption = page.locator('.slide-caption');
 

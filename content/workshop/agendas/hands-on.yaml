@@ -1,7 +1,8 @@
 format: 1
 title: The whole journey, hands-on
 about: >-
-  Start with this one. People follow nginx from Enter to a running
+  Start with this one if people already use kubectl.
+  They follow nginx from Enter to a running
   container, vote four times, and write a webhook and a scheduler
   plugin. Each pair needs a laptop. The examples and hints supply most
   of the JavaScript.

@@ -6,6 +6,7 @@ import { cellsOnPage } from '../../generator/content/mdx/mdx-cells.ts';
 import { bookMysteries } from '../../generator/content/mysteries.ts';
 import { outline } from '../../generator/content/outline.ts';
 import { workbenchTaskTitles } from '../../generator/content/workshop/catalog-tasks.ts';
+import { chaptersInClass } from '../../generator/content/workshop/chapters-in-class.ts';
 import { courseInClass } from '../../generator/content/workshop/course-in-class.ts';
 import { goalsOf } from '../../generator/content/workshop/step-goals.ts';
 import type { ClassContents } from '../../workshop/protocol/contents.ts';
@@ -19,24 +20,29 @@ export async function GET(): Promise<Response> {
   const goals = (await Promise.all(goalsOfSteps)).flat();
   const lastGoalOf = (card: string): string | undefined =>
     goals.findLast(({ program }) => program === card)?.key;
-  const course = courseInClass();
+  const [cluster, course] = [chaptersInClass(), courseInClass()];
   return Response.json({
     steps: chapters.flatMap(({ title: chapter, steps }) =>
       steps.map(({ number, title }) => ({ number, title, chapter })),
     ),
     exercises: [...chapters.flatMap(exercisesOf), ...course.exercises],
     goals: [
+      ...cluster.goals,
       ...goals.map(({ key, text, step }) => ({ cell: key, title: text.replaceAll('`', ''), step })),
       ...course.goals,
     ],
-    questions: chapters.flatMap(({ ending, steps }) =>
-      (ending?.questions ?? []).map(({ key, title }) => ({
-        cell: key,
-        title: title.replaceAll('`', ''),
-        step: steps.at(-1)?.number ?? 0,
-      })),
-    ),
+    questions: [
+      ...cluster.questions,
+      ...chapters.flatMap(({ ending, steps }) =>
+        (ending?.questions ?? []).map(({ key, title }) => ({
+          cell: key,
+          title: title.replaceAll('`', ''),
+          step: steps.at(-1)?.number ?? 0,
+        })),
+      ),
+    ],
     cards: [
+      ...cluster.cards,
       ...steps.flatMap(({ name, number, title, text, path }) =>
         cellsOnPage({ name, text }).map(({ file, exercise, heading }) => {
           const task = lastGoalOf(file) ?? (exercise && file);

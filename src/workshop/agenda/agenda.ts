@@ -1,5 +1,5 @@
 /** Types for a parsed workshop agenda, in which each ID has been resolved to a step, question or task. */
-import type { CatalogQuestion, CatalogScene, CatalogStep, CatalogTask } from './catalog.ts';
+import type { CatalogChapter, CatalogQuestion, CatalogScene, CatalogStep, CatalogTask } from './catalog.ts';
 
 export interface Agenda {
   readonly title: string;
@@ -19,6 +19,13 @@ export type RowSubject =
       readonly step: CatalogStep;
       readonly stops: readonly number[];
       readonly whatIfs: readonly number[];
+    }
+  /** `stops` and `whatIfs` are the IDs of the parts that the row shows. */
+  | {
+      readonly kind: 'chapter';
+      readonly chapter: CatalogChapter;
+      readonly stops: readonly string[];
+      readonly whatIfs: readonly string[];
     }
   | { readonly kind: 'question'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }

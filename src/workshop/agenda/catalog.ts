@@ -2,10 +2,12 @@
  * Everything in the book that an agenda can name. The build writes it into `class/catalog.json`.
  * In all of its texts, backticks mark code, and an empty line ends a paragraph.
  */
+import type { ChapterFile } from '../../explain/chapters/chapters.ts';
 
 export interface Catalog {
   /** The scenes of the title page's story, in playback order. */
   readonly scenes: readonly CatalogScene[];
+  readonly chapters?: readonly CatalogChapter[];
   readonly steps: readonly CatalogStep[];
   readonly questions: readonly CatalogQuestion[];
   readonly tasks: readonly CatalogTask[];
@@ -30,6 +32,24 @@ export interface CatalogScene {
   readonly sentence: string;
   /** The scene's whole text, for the instructor. */
   readonly notes: string;
+}
+
+/** One of the five chapters that build a cluster. */
+export interface CatalogChapter {
+  /** The chapter's ID, such as `chapter-3`. Its guess and its warm-up have the same ID. */
+  readonly id: string;
+  readonly number: number;
+  readonly title: string;
+  readonly path: string;
+  readonly file: ChapterFile;
+  /** The cluster without the chapter's file, and then each passage. */
+  readonly passages: readonly CatalogPassage[];
+  readonly guess: CatalogQuestion;
+}
+
+export interface CatalogPassage extends CatalogStop {
+  /** The lines that the passage quotes, or `''`. */
+  readonly code: string;
 }
 
 export interface CatalogStep {

@@ -116,7 +116,7 @@ function checkPartIds(row: RawAgendaRow, { subject }: ResolvedRow): FieldMistake
     if (!known)
       return mistakeAt(
         [field],
-        `only works in a row that shows ${field === 'scenes' ? 'the story' : 'a step'}.`,
+        `only works in a row that shows ${field === 'scenes' ? 'the story' : 'a chapter or a step'}.`,
       );
     const unknown = chosen.find((id) => !known.includes(id.toLowerCase()));
     if (unknown !== undefined)
@@ -124,6 +124,8 @@ function checkPartIds(row: RawAgendaRow, { subject }: ResolvedRow): FieldMistake
   }
   return undefined;
 }
+
+const NO_PARTS = mistakeAt(['stops'], 'and “whatIfs” can’t both be empty.');
 
 /** Narrows a row to the parts that it lists in `scenes`, `stops` and `whatIfs`, in the book's order. */
 function selectParts(row: RawAgendaRow, resolved: ResolvedRow): ResolvedRow | FieldMistake {
@@ -136,9 +138,15 @@ function selectParts(row: RawAgendaRow, resolved: ResolvedRow): ResolvedRow | Fi
       ? { ...resolved, subject: { ...subject, scenes } }
       : mistakeAt(['scenes'], 'is empty.');
   }
+  if (row.stops?.length === 0 && row.whatIfs?.length === 0) return NO_PARTS;
+  if (subject.kind === 'chapter') {
+    const stops = subject.stops.filter((id) => isChosen('stops', { id }));
+    const whatIfs = subject.whatIfs.filter((id) => isChosen('whatIfs', { id }));
+    return { ...resolved, subject: { ...subject, stops, whatIfs } };
+  }
   if (subject.kind !== 'step') return resolved;
   const stops = subject.stops.filter((index) => isChosen('stops', subject.step.stops[index]));
   const whatIfs = subject.whatIfs.filter((index) => isChosen('whatIfs', subject.step.whatIfs[index]));
-  if (stops.length + whatIfs.length === 0) return mistakeAt(['stops'], 'and “whatIfs” can’t both be empty.');
+  if (stops.length + whatIfs.length === 0) return NO_PARTS;
   return { ...resolved, subject: { ...subject, stops, whatIfs } };
 }

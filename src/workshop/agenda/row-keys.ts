@@ -12,6 +12,7 @@ import type { Slide } from './slides.ts';
 /** Names what a row covers. Unlike a key, the name can be the same for several rows. */
 function subjectOf(row: AgendaRow): string {
   if ('step' in row) return `${row.kind} ${row.step.id}`;
+  if ('chapter' in row) return row.chapter.id;
   if ('question' in row) return `${row.kind} ${row.question.id}`;
   if ('task' in row) return `${row.kind} ${row.task.id}`;
   return isTextSlide(row) ? `${row.kind} ${shortHash(row.title)}` : row.kind;
@@ -46,6 +47,7 @@ export const listSlideKeys = (slides: readonly Slide[]): string[] => numberRepea
 
 function slideNameOf(slide: Slide): string {
   if ('stop' in slide) return `${slide.kind} ${slide.stop}`;
+  if ('passage' in slide) return `${slide.kind} ${slide.passage.id}`;
   if ('whatIf' in slide) return `${slide.kind} ${slide.whatIf - (PREPENDED_WHAT_IFS[slide.step.id] ?? 0)}`;
   return 'scene' in slide ? `${slide.kind} ${slide.scene.id}` : slide.kind;
 }

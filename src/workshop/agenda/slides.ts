@@ -2,6 +2,8 @@
 import type { Agenda, AgendaRow } from './agenda.ts';
 import { paginateAnswer } from './answer-pages.ts';
 import {
+  type CatalogChapter,
+  type CatalogPassage,
   type CatalogQuestion,
   type CatalogScene,
   type CatalogStep,
@@ -9,6 +11,7 @@ import {
   CONTEST_TASK_ID,
 } from './catalog.ts';
 import { isPoll } from './questions.ts';
+import { CARD_STOP } from './subjects.ts';
 
 /** What a slide shows. `stop` and `whatIf` count from 0. */
 export type SlideContent =
@@ -25,6 +28,8 @@ export type SlideContent =
    * The two slides of a "What if …?" experiment: `guess` asks the question, and `outcome` shows the result.
    */
   | { readonly kind: 'guess' | 'outcome'; readonly step: CatalogStep; readonly whatIf: number }
+  | { readonly kind: 'passage'; readonly chapter: CatalogChapter; readonly passage: CatalogPassage }
+  | { readonly kind: 'card'; readonly chapter: CatalogChapter }
   | { readonly kind: 'question' | 'votes' | 'answer'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }
   | { readonly kind: 'task-answer'; readonly task: CatalogTask; readonly page: number }
@@ -50,6 +55,11 @@ export const PODIUM_PLACES = [3, 2, 1] as const;
 export const buildSlides = ({ rows }: Agenda): Slide[] =>
   rows.flatMap((each, row) => contentsOf(each).map((content, part) => ({ ...content, row, part })));
 
+const voteSlidesOf = (question: CatalogQuestion): SlideContent[] =>
+  (['question', 'votes', 'answer'] as const)
+    .filter((kind) => kind !== 'answer' || !isPoll(question))
+    .map((kind) => ({ kind, question }));
+
 function contentsOf(row: AgendaRow): SlideContent[] {
   switch (row.kind) {
     case 'join':
@@ -67,10 +77,20 @@ function contentsOf(row: AgendaRow): SlideContent[] {
         ]),
       ];
     }
+    case 'chapter': {
+      const { chapter, stops, whatIfs } = row;
+      const passages = chapter.passages
+        .filter(({ id }) => stops.includes(id))
+        .map((passage) => ({ kind: 'passage', chapter, passage }) as const);
+      // The card comes last, because it leads to the chapter's task.
+      return [
+        ...passages,
+        ...(whatIfs.length > 0 ? voteSlidesOf(chapter.guess) : []),
+        ...(stops.includes(CARD_STOP) ? [{ kind: 'card', chapter } as const] : []),
+      ];
+    }
     case 'question':
-      return (['question', 'votes', 'answer'] as const)
-        .filter((kind) => kind !== 'answer' || !isPoll(row.question))
-        .map((kind) => ({ kind, question: row.question }));
+      return voteSlidesOf(row.question);
     case 'task': {
       const task: SlideContent = { kind: 'task', task: row.task };
       return row.task.id === CONTEST_TASK_ID ? [task, { kind: 'ranking', isFinale: false }] : [task];

@@ -41,9 +41,17 @@ const FINALE: SubjectEntry = {
   title: 'The finale',
 };
 
-export const listSubjects = ({ scenes, steps, questions, tasks }: Catalog): SubjectEntry[] => [
+/** The ID of a chapter's live card in `stops`. */
+export const CARD_STOP = 'try-it';
+
+export const listSubjects = ({ scenes, chapters = [], steps, questions, tasks }: Catalog): SubjectEntry[] => [
   JOIN,
   { verb: 'show', id: 'story', subject: { kind: 'story', scenes }, title: 'The story' },
+  ...chapters.map((chapter): SubjectEntry => {
+    const stops = [...chapter.passages.map(({ id }) => id), CARD_STOP];
+    const subject = { kind: 'chapter', chapter, stops, whatIfs: ['guess'] } as const;
+    return { verb: 'show', id: chapter.id, subject, title: chapter.title };
+  }),
   ...steps.map(
     (step): SubjectEntry => ({
       verb: 'show',
@@ -89,9 +97,10 @@ export const PART_FIELDS = ['scenes', 'stops', 'whatIfs'] as const;
 export type PartField = (typeof PART_FIELDS)[number];
 
 /** Returns the IDs that each of those fields accepts. A field that doesn't apply to the subject is left out. */
-export function listPartIds(subject: RowSubject): Partial<Record<PartField, string[]>> {
+export function listPartIds(subject: RowSubject): Partial<Record<PartField, readonly string[]>> {
   const idsOf = (parts: readonly { readonly id: string }[]): string[] => parts.map(({ id }) => id);
   if (subject.kind === 'story') return { scenes: idsOf(subject.scenes) };
+  if (subject.kind === 'chapter') return { stops: subject.stops, whatIfs: subject.whatIfs };
   if (subject.kind !== 'step') return {};
   return { stops: idsOf(subject.step.stops), whatIfs: idsOf(subject.step.whatIfs) };
 }

@@ -4,6 +4,7 @@ import { download } from '../../browser/base/dom/download.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { programOfText } from '../../runtime/card-text.ts';
 import { getJson, sendClassRequest } from '../client/class-api.ts';
+import { draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { ClassPlan } from '../protocol/contents.ts';
 import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ContentChoice } from '../protocol/lesson.ts';
@@ -175,7 +176,7 @@ export class Instructor {
 
   async openSubmission({ id, cell, name, verdict, isOutdated }: Submission): Promise<void> {
     const sent = await getJson<WithText<Submission>>(`submissions/${id}`, this.#key);
-    const firstFile = cell === YOUR_CLUSTER.key ? YOUR_CLUSTER.firstFile : cell;
+    const firstFile = cell === YOUR_CLUSTER.key ? YOUR_CLUSTER.firstFile : draftKeyOf(cell);
     this.openedSubmission.value =
       'error' in sent
         ? { title: name, note: sent.error, files: {} }

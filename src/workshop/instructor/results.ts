@@ -3,6 +3,7 @@
  */
 
 import { formatCount } from '../../browser/base/words/format-count.ts';
+import { clusterChapters } from '../../explain/chapters/chapters.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
 import type { ClassExercise, ClassMystery, ClassPlan } from '../protocol/contents.ts';
 import { CONTEST_CELL, isContestGoal } from '../protocol/contest-entries.ts';
@@ -55,6 +56,10 @@ export function buildColumnGroups(
     (mystery) => !plan.choice.hiddenMysteries.includes(mystery.id) || hasResult(columnOf(mystery)),
   );
   const groupByStep = (isWanted: (column: ResultColumn) => boolean): ColumnGroup[] => [
+    ...clusterChapters.map(({ number }) => ({
+      title: `Chapter ${number}`,
+      columns: [...plan.questions, ...plan.goals].filter((task) => task.chapter === number && isWanted(task)),
+    })),
     ...plan.steps.flatMap(({ number, chapter }) => {
       const isHere = (task: ClassExercise): boolean => task.step === number && isWanted(task);
       return [
@@ -64,7 +69,9 @@ export function buildColumnGroups(
     }),
     {
       title: 'The sequel',
-      columns: [...plan.exercises, ...plan.goals].filter((task) => task.step === 0 && isWanted(task)),
+      columns: [...plan.exercises, ...plan.goals].filter(
+        (task) => task.step === 0 && !task.chapter && isWanted(task),
+      ),
     },
   ];
   const groups = [

@@ -5,11 +5,13 @@ import { useState } from 'preact/hooks';
 import type { PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { shareCard } from '../../browser/widgets/cell/share-card.ts';
+import { fileNameOf } from '../../browser/widgets/cell/source.ts';
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { readErrorMessage, sendClassRequest } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';
 import { pageLesson } from '../client/lesson.ts';
 import type { Membership } from '../client/membership.ts';
+import { chapterCardKey, chapterOfCard, classKeyOf } from '../protocol/chapter-cards.ts';
 import { checkTextSize, type SubmissionPurpose } from '../protocol/shared-code.ts';
 import { openHandout } from './handouts.tsx';
 import type { Practice } from './practice.ts';
@@ -43,9 +45,13 @@ const ENTRY_REFUSED =
  */
 const latestVerdicts = new WeakMap<Cell, Promise<unknown>>();
 
+/** Returns the key of a card's handout. In a chapter, each file has its own, so this follows the open tab. */
+const handoutKeyOf = ({ source, tabs }: Cell): string =>
+  chapterOfCard(source.key) ? chapterCardKey(fileNameOf(tabs.file)) : source.key;
+
 export function ParticipantButtons({ cell, ownRun, practice, membership }: ParticipantProps): VNode {
-  const { key } = cell.source;
-  const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
+  const key = classKeyOf(cell.source);
+  const handout = pageLesson().value?.handouts.find((each) => each.cell === handoutKeyOf(cell));
   const [enteredText, setEnteredText] = useState<string>();
   const hasEditedEntry = enteredText !== undefined && enteredText !== cell.text.value;
 
@@ -74,7 +80,7 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
         membership.hasDeclined.value = false;
         return 'Join the class first, and then press this again.';
       }
-      const { text, tooLarge } = selectFilesToSend(key, fullText);
+      const { text, tooLarge } = selectFilesToSend(key, fullText, cell.source.unusedFiles);
       const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
       return (
         checkTextSize('submissions', text) ??
@@ -101,6 +107,9 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
         label: 'Offer my answer',
         send: createSender('answer', 'Sent. Your instructor may show it to the room.'),
       };
+  const scope = chapterOfCard(key)
+    ? 'Asking or offering sends all of your files so far, and this chapter’s commands.'
+    : '';
   return (
     <>
       {handout && (
@@ -111,15 +120,17 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
       <SendButtons
         cell={cell}
         actions={[help, answer]}
-        reminder={hasEditedEntry ? 'You haven’t entered this version yet.' : ''}
+        reminder={hasEditedEntry ? 'You haven’t entered this version yet.' : scope}
       />
     </>
   );
 }
 
 export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
-  const { key } = cell.source;
-  const send: Send = async (text, onSending, asksAgain) => {
+  const key = handoutKeyOf(cell);
+  const file = chapterOfCard(key)?.file;
+  const send: Send = async (fullText, onSending, asksAgain) => {
+    const text = file ? cell.tabs.openText.peek() : fullText;
     if (cell.origin.peek().waitsForRun)
       return 'Someone else wrote this program. Read it, and press Run first.';
     return shareCard({ way: 'handout', source: cell.source, text, asksAgain }, async (cleared, leftOut) => {
@@ -135,7 +146,13 @@ export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
       );
     });
   };
-  return <SendButtons cell={cell} actions={[{ label: 'Hand to the room', send }]} />;
+  return (
+    <SendButtons
+      key={key}
+      cell={cell}
+      actions={[{ label: file ? `Hand ${file} to the room` : 'Hand to the room', send }]}
+    />
+  );
 }
 
 const describeOutcome = async (response: Response | undefined, success: string): Promise<string> =>
@@ -144,7 +161,7 @@ const describeOutcome = async (response: Response | undefined, success: string):
 interface SendProps {
   readonly cell: Cell;
   readonly actions: readonly { readonly label: string; readonly send: Send }[];
-  /** The status to show once an edit has made the last one obsolete. */
+  /** The status to show at first, and once an edit has made the last one obsolete. */
   readonly reminder?: string;
 }
 

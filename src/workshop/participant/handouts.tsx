@@ -3,23 +3,32 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
 import { reveal } from '../../browser/base/dom/reveal.ts';
+import { replaceFile } from '../../browser/pages/chapter/replace-file.ts';
 import { FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
 import { owningCardOf } from '../../browser/state/saved-work/owning-card.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
+import { canOpen } from '../../browser/widgets/cell/source.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
 import { bookUrl, getJson } from '../client/class-api.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { loadMember } from '../client/saved-member.ts';
+import { chapterOfCard, draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { Lesson } from '../protocol/lesson.ts';
 import type { Handout, WithText } from '../protocol/shared-code.ts';
+import { findCard } from './card-run.ts';
 
 /** The storage key for the timestamp of the newest handout that the participant has opened or dismissed. */
 const SEEN_STORAGE_KEY = 'one-pod.class-handout';
 
 type OfferedHandout = Lesson['handouts'][number];
 
-const addressOf = ({ path, id, cell }: OfferedHandout): string => bookUrl(`${path}#handout/${id}/${cell}`);
+function addressOf({ path, id, cell }: OfferedHandout): string {
+  const hash = `#handout/${id}/${cell}`;
+  const [file, card] = [chapterOfCard(cell)?.file, findCard(cell)];
+  // A later chapter has the file, too, so the participant can stay there.
+  return file && card && canOpen(card.source, file) ? hash : bookUrl(path + hash);
+}
 
 /** Offers the newest handout until it's opened or dismissed. Also lists earlier handouts, for latecomers. */
 export function HandoutOffer(): VNode | null {
@@ -38,11 +47,15 @@ export function HandoutOffer(): VNode | null {
     close();
     location.assign(addressOf(handout));
   };
+  const file = chapterOfCard(handout.cell)?.file;
   return (
     <section class="class-invitation" aria-label="Handout">
       <p aria-live="polite" aria-atomic="true">
-        Your instructor has handed out files for <b>{handout.title}</b>. If you open them, your own version
-        stays saved.
+        Your instructor has handed out {!file && 'files for '}
+        <b>{file ?? handout.title}</b>.{' '}
+        {file
+          ? 'If you open it, it replaces that one file, and Undo brings yours back.'
+          : 'If you open them, your own version stays saved.'}
       </p>
       <button type="button" onClick={open}>
         Open
@@ -89,8 +102,8 @@ function HandoutLinks({ label, handouts, onOpen }: LinksProps): VNode | null {
  * edits.
  */
 export async function openLinkedHandout(cards: readonly CellElement[]): Promise<void> {
-  const [, id, key] = /^#handout\/(\d+)\/(.+)$/.exec(location.hash) ?? [];
-  const card = cards.find(({ cell }) => cell.source.key === key);
+  const [, id, key = ''] = /^#handout\/(\d+)\/(.+)$/.exec(location.hash) ?? [];
+  const card = cards.find(({ cell }) => cell.source.key === draftKeyOf(key));
   if (!card) return;
   history.replaceState(history.state, '', location.pathname + location.search);
   await openHandout(Number(id), card.cell);
@@ -115,7 +128,12 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
     cell.loadSavedDraft(),
   ]);
   if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', message: handout.error });
-  const targetKey = owningCardOf(handout.cell, handout.text);
+  const file = chapterOfCard(handout.cell)?.file;
+  if (file && saved) {
+    cell.tabs.pick(file);
+    return replaceFile(cell, file, handout.text, 'your instructor’s', FROM_OUTSIDE);
+  }
+  const targetKey = owningCardOf(draftKeyOf(handout.cell), handout.text);
   if (targetKey !== cell.source.key)
     return void (await redirectToCell(targetKey, `#handout/${id}/${targetKey}`));
   if (!saved || handout.text === cell.text.peek()) return;

@@ -2,10 +2,12 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { unfinishedSeeds } from '../../browser/state/saved-work/mystery-attempts.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
-import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
+import { tabsOf } from '../../browser/widgets/cell/source.ts';
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { sendClassRequest } from '../client/class-api.ts';
+import { chapterOfCard, classKeyOf } from '../protocol/chapter-cards.ts';
 import { HEARTBEAT_MS, type RowLink, type Seat } from '../protocol/room.ts';
+import { findCard } from './card-run.ts';
 
 /**
  * How often to check the card. Half-typed code often fails, so an error only counts if the text hasn't
@@ -22,23 +24,30 @@ export const noteSentText = (cell: Cell, text: string): void => void sentTexts.s
 export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefined>): () => void {
   /** Each card's text at the previous check. */
   const texts = new WeakMap<object, string>();
-  /** The cards that the reader has worked on. They still count as `trying` after Reset. */
-  const tried = new WeakSet<object>();
+  /** The keys of the cards that the reader has worked on. They still count as `trying` after Reset. */
+  const tried = new Set<string>();
   let last = { report: '{}', at: performance.now() };
 
   const activityOn = ({ key = '', cell: program }: RowLink): 'trying' | 'error' | undefined => {
     if (!program) return unfinishedSeeds().has(key) ? 'trying' : undefined;
-    const cell = cardOf(program);
+    const cell = findCard(program);
     if (!cell) return undefined;
     const [text, result] = [cell.text.peek(), cell.runs.result.peek()];
     const isSettled = texts.get(cell) === text && result?.code === text;
     const isEdited = text !== cell.source.original;
     texts.set(cell, text);
     if (result && !sentTexts.has(cell)) noteSentText(cell, text);
+    const hasError = isEdited && result?.outputs.some(({ kind }) => kind === 'error');
+    const isStuck = isSettled && (hasError || cell.extensions.get('chapterState')?.().brokenFile);
+    // An error in an earlier chapter also breaks the task's, but other work there isn't a start on the task.
+    const [open, assigned] = [chapterOfCard(classKeyOf(cell.source)), chapterOfCard(program)];
+    if (open && assigned && open.number > assigned.number) return undefined;
     // A terminal command (`store.answer`) also counts, because some exercises are solved in the terminal.
-    if (isEdited || result?.wasAskedFor || cell.store.answer.peek()) tried.add(cell);
-    if (isEdited && isSettled && result?.outputs.some(({ kind }) => kind === 'error')) return 'error';
-    return tried.has(cell) ? 'trying' : undefined;
+    const hasStarted =
+      (open ? hasEditedChapter(cell) : isEdited) || result?.wasAskedFor || cell.store.answer.peek();
+    if (isStuck || (hasStarted && open === assigned)) tried.add(program);
+    if (isStuck) return 'error';
+    return tried.has(program) ? 'trying' : undefined;
   };
 
   const checkActivity = (): void => {
@@ -46,11 +55,12 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
     const { moment, link } = (!document.hidden && seat.peek()) || {};
     const task = moment?.kind === 'task' ? moment.id : moment?.kind === 'finale' && CONTEST_TASK_ID;
     const activity = task && link && activityOn(link);
-    const body = activity
-      ? { task, activity, hasEdited: hasEditedSinceSending(link) }
-      : document.hidden
-        ? { isHidden: true }
-        : {};
+    const body =
+      task && link && (activity || findCard(link.cell))
+        ? { task, activity, hasEdited: hasEditedSinceSending(link) }
+        : document.hidden
+          ? { isHidden: true }
+          : {};
     const now = { report: JSON.stringify(body), at: performance.now() };
     if (now.report === last.report && now.at - last.at < HEARTBEAT_MS) return;
     last = now;
@@ -60,10 +70,13 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
   return () => clearInterval(timer);
 }
 
-const cardOf = (program = ''): Cell | undefined =>
-  (document.getElementById(program) as CellElement | null)?.cell;
+/** Whether the reader has edited a chapter's own file, or typed a command there. */
+function hasEditedChapter({ source, text }: Cell): boolean {
+  const [own, book] = [tabsOf(source, text.peek()), tabsOf(source, source.original)];
+  return [source.tab, source.hiddenFile].some((name = '') => own[name] !== book[name]);
+}
 
 function hasEditedSinceSending(link: RowLink): boolean {
-  const cell = cardOf(link.cell);
+  const cell = findCard(link.cell);
   return cell !== undefined && sentTexts.has(cell) && sentTexts.get(cell) !== cell.text.peek();
 }

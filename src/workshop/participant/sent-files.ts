@@ -10,10 +10,16 @@ export interface SentFiles {
   readonly tooLarge: readonly string[];
 }
 
-export function selectFilesToSend(cell: string, text: string): SentFiles {
+/** @param unusedFiles the files that the card doesn't show, such as those of later chapters */
+export function selectFilesToSend(
+  cell: string,
+  text: string,
+  unusedFiles: readonly string[] = [],
+): SentFiles {
   const { first, others } = splitFiles(cell === CONTEST_CELL ? withClusterInView(text, 0) : text);
   // Leave out cluster.yaml for the contest, which always uses the instructor's clusters.
-  let files = Object.entries(others).filter(([name]) => cell !== CONTEST_CELL || name !== CONTEST_CLUSTER);
+  const leftOut = cell === CONTEST_CELL ? [CONTEST_CLUSTER] : unusedFiles;
+  let files = Object.entries(others).filter(([name]) => !leftOut.includes(name));
   const joined = (): string => joinFiles({ first, others: Object.fromEntries(files) });
   const tooLarge: string[] = [];
   for (const [largest] of files

@@ -8,9 +8,10 @@ import { loadCloseUpOf } from '../../browser/pictures/close-ups/load-close-up.ts
 import { buildScene, meetsGoal } from '../../browser/pictures/close-ups/scene.ts';
 import { firstError, type PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
+import type { ChapterState } from '../../browser/widgets/cell/extensions.ts';
 import { isStepProgram } from '../../browser/widgets/cell/source.ts';
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
-import { goalKey } from '../../explain/progress-keys.ts';
+import { chapterTaskKey, goalKey } from '../../explain/progress-keys.ts';
 import { NOT_JUDGED, tickedRulesOf } from '../../explain/step-rules.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { PENDING_VERDICT } from '../protocol/saved-ranking.ts';
@@ -86,6 +87,9 @@ export async function computeVerdict(
     await cell.run({ trigger: 'typing' });
   await waitUntilIdle(cell);
   const run = matchingRun();
+  const chapterState = cell.extensions.get('chapterState')?.();
+  if (chapterState && (run || chapterState.brokenFile))
+    return computeChapterVerdict(chapterState, run && describeError(run));
   if (!run) return { task: '', verdict: 'The program hasn’t run to its end.' };
   if (practice)
     return {
@@ -103,6 +107,13 @@ export async function computeVerdict(
   const failed = checks.find(({ passed }) => !passed);
   if (checks.length > 0 && !failed) return { task: '', verdict: 'Solved.' };
   return { task: '', verdict: describeError(run) ?? failed?.words ?? 'The program runs without an error.' };
+}
+
+function computeChapterVerdict({ done, problem, brokenFile }: ChapterState, error = ''): TaskVerdict {
+  if (brokenFile) return { task: '', verdict: `Their ${brokenFile} breaks this chapter. ${error}`.trim() };
+  const [failure, last] = [error || problem?.replaceAll('`', ''), done.at(-1)];
+  if (failure || !last) return { task: '', verdict: failure ?? 'The files run, but don’t do the task yet.' };
+  return { task: chapterTaskKey(last), verdict: done.length > 1 ? 'Solved both tasks.' : 'Solved one task.' };
 }
 
 /** Returns the verdict for the last of a step's goals that the run meets or nearly meets. */

@@ -35,7 +35,9 @@ export function MomentColumn({ teaching }: Props): VNode {
           </p>
         ))}
         <Actions show={show} />
-        {show.state.overlay?.kind === 'code' && <EditCode teaching={teaching} />}
+        {(show.state.overlay?.kind === 'code' || show.slide.kind === 'card') && (
+          <EditCode teaching={teaching} />
+        )}
         {row.kind === 'join' && <JoinLineField show={show} />}
         <Paragraphs text={collectNotes(show.agenda, show.slide)} />
         {show.slide.row === 0 && <Preparation teaching={teaching} />}

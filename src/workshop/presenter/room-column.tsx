@@ -7,6 +7,7 @@ import { type CatalogQuestion, type CatalogTask, CONTEST_TASK_ID } from '../agen
 import { taskOf } from '../agenda/slide-task.ts';
 import { CodeLinks } from '../instructor/code-links.tsx';
 import type { ClassState, Instructor } from '../instructor/instructor.ts';
+import { draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { ParticipantActivity } from '../protocol/room.ts';
 import { ContestPanel } from './contest-panel.tsx';
 import { JoinAddress } from './join-address.tsx';
@@ -71,7 +72,7 @@ function ClassPanel({ teaching, ...props }: ClassProps & { readonly teaching: Te
   if (task) return <Progress {...props} task={task} />;
   if (isContest && slide.kind !== 'task')
     return <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking />;
-  if (row.kind === 'question') return <Votes {...props} question={row.question} />;
+  if ('question' in slide) return <Votes {...props} question={slide.question} />;
   if (row.kind === 'task') return <Progress {...props} task={row.task} />;
   return (
     <>
@@ -154,7 +155,12 @@ const describeActivity = (activity: ParticipantActivity, count: number): string 
 function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask }): VNode {
   const { participants, submissions } = props.state;
   const isContest = task.id === CONTEST_TASK_ID;
-  const sent = submissions.filter(({ cell }) => cell === task.cell);
+  // Someone who's stuck in one chapter is stuck in the next, too, so keep their request for help in view.
+  const sent = submissions.filter(
+    ({ cell, purpose, isOutdated, isHandled }) =>
+      cell === task.cell ||
+      (purpose === 'help' && !isOutdated && !isHandled && draftKeyOf(cell) === draftKeyOf(task.cell ?? '')),
+  );
   const { askedForHelp, others } = groupParticipants(props.instructor.room?.people ?? [], participants, sent);
   const done = props.instructor.room?.people.filter(({ activity }) => activity === 'done').length ?? 0;
   const asking = askedForHelp.flatMap(({ people }) => people).length;

@@ -8,6 +8,7 @@ import { paginateAnswer } from '../agenda/answer-pages.ts';
 import { type BookAgenda, type Catalog, type CatalogTask, CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { taskOf } from '../agenda/slide-task.ts';
 import { buildSlides, type Slide, type SlidePosition } from '../agenda/slides.ts';
+import { draftKeyOf, projectorPathOf } from '../protocol/chapter-cards.ts';
 import type { SlideOverlay } from '../slides/slide-props.ts';
 import { parseSavedAgenda } from './own-mysteries.ts';
 import { DELETED_ROW_KEY, findSlideIndex, followEdit, slideKeysOfRow, withDeletedRow } from './position.ts';
@@ -204,8 +205,10 @@ export class Slideshow {
       const whatIf = 'whatIf' in this.slide ? `/${this.slide.kind}/${this.slide.whatIf}` : '';
       return { kind, path: `${row.step.path}#projector/steps/${row.step.id}.ts${whatIf}` };
     }
+    if (row.kind === 'chapter')
+      return this.slide.kind === 'card' ? undefined : { kind, path: projectorPathOf(row.chapter) };
     if (row.kind !== 'task' || !row.task.cell) return undefined;
-    return { kind, path: `${row.task.path.split('#')[0]}#projector/${row.task.cell}` };
+    return { kind, path: `${row.task.path.split('#')[0]}#projector/${draftKeyOf(row.task.cell)}` };
   }
 
   /** Shows the task's next hint, or with -1, hides its last. */

@@ -26,8 +26,10 @@ export function momentOf({ row, slide, hintsShown, state }: Slideshow): RoomMome
       return { kind: 'step', id: row.step.id };
     case 'task':
       return { kind: 'task', id: row.task.id, ...hints };
+    case 'chapter':
     case 'question': {
-      const { question } = row;
+      if ('chapter' in slide) return { kind: 'step', id: slide.chapter.id };
+      const question = row.kind === 'chapter' ? row.chapter.guess : row.question;
       const isOpen = slide.kind !== 'answer' && !progressOf(state, row.key).isRevealed;
       if (!isCustom(question)) return { kind: 'question', id: question.id, isOpen };
       return { kind: 'question', id: voteIdOf(state, row.key), isOpen, custom: toCustomQuestion(question) };
@@ -54,6 +56,12 @@ export function describeNextSlide({ rows }: Agenda, slide: Slide): string {
       return slide.step.whatIfs[slide.whatIf]?.question ?? '';
     case 'outcome':
       return slide.step.whatIfs[slide.whatIf]?.button ?? '';
+    case 'passage':
+      return slide.passage.name;
+    case 'card':
+      return 'The whole file';
+    case 'question':
+      return 'Take a guess';
     case 'votes':
       return 'Show the votes';
     case 'answer':

@@ -32,6 +32,10 @@ function bookNotesOf(slide: SlideContent): string | undefined {
       return slide.scene.notes;
     case 'stop':
       return slide.step.stops[slide.stop]?.notes;
+    case 'passage':
+      return slide.passage.notes;
+    case 'card':
+      return `This is all of \`${slide.chapter.file}\`, live. Point out the lines that people have seen. You can edit the code, and type commands below the picture.`;
     case 'guess': {
       // Two sentences are enough to judge a guess. The next slide's notes have the rest.
       const answer = slide.step.whatIfs[slide.whatIf]?.answer?.split(/(?<=\.) /, 2).join(' ');

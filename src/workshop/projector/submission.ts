@@ -12,6 +12,7 @@ import { getJson } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';
 import { buildContestProgram, CONTEST_CELL, contestCluster } from '../participant/contest.ts';
 import { addMissingYamlFiles } from '../participant/sent-files.ts';
+import { draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { Submission, WithText } from '../protocol/shared-code.ts';
 import { isInSlide } from './in-slide.ts';
 import { mirrorCard } from './mirror-card.ts';
@@ -25,7 +26,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   const [, id, named] = hash.split('/');
   const submission = await getJson<WithText<Submission>>(`submissions/${Number(id)}`, loadInstructorKey());
   if ('error' in submission) return submission.error;
-  const targetKey = owningCardOf(submission.cell, submission.text);
+  const targetKey = owningCardOf(draftKeyOf(submission.cell), submission.text);
   const card = cellsIn(document).find(({ cell }) => cell.source.key === targetKey);
   if (!card && (await redirectToCell(targetKey))) return undefined;
   if (!card) return `This page doesn’t have the program ${submission.cell}.`;

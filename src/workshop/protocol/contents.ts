@@ -29,6 +29,8 @@ export interface ClassExercise {
   readonly title: string;
   /** The number of the task's step, or 0 for a task in the course. */
   readonly step: number;
+  /** The chapter's number, for one of its own tasks or its guess. Their `step` is 0. */
+  readonly chapter?: number;
 }
 
 export interface ClassMystery {

@@ -7,6 +7,7 @@ export type RoomMoment =
   /** A row in which the participants have nothing to do. `path` is the page that its slide links to. */
   | { readonly kind: 'pause'; readonly path?: string | undefined }
   | { readonly kind: 'story' | 'end' }
+  /** A step or a chapter. */
   | { readonly kind: 'step'; readonly id: string }
   /** `hintsShown` is how many hints the instructor has revealed. The finale's last call has the contest's. */
   | { readonly kind: 'task'; readonly id: string; readonly hintsShown?: number | undefined }

@@ -142,6 +142,8 @@ export class LiveRoom {
     const { activities, editedTasks } = this.markOnline(number, isHidden ? HIDDEN_OFFLINE_MS : OFFLINE_MS);
     const current = this.#task;
     if (activity && current && task === current) activities.set(current, activity);
+    // A page that has just opened doesn't know that an earlier one reported an error, which is now fixed.
+    else if (task === current && activities.get(task) === 'error') activities.set(task, 'trying');
     if (hasEdited && task === current) editedTasks.add(current);
     return { status: 204 };
   }

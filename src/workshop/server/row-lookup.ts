@@ -17,7 +17,7 @@ import {
 } from '../protocol/room.ts';
 import type { MysterySource } from './course.ts';
 
-export type RowCatalog = Pick<Catalog, 'steps' | 'questions' | 'tasks' | 'publicAddress'>;
+export type RowCatalog = Pick<Catalog, 'chapters' | 'steps' | 'questions' | 'tasks' | 'publicAddress'>;
 
 export class RowLookup {
   readonly #catalog: RowCatalog;
@@ -46,7 +46,8 @@ export class RowLookup {
       case 'story':
         return { title: 'The story', path: '' };
       case 'step': {
-        const step = this.#catalog.steps.find(({ id }) => id === moment.id);
+        const { chapters = [], steps } = this.#catalog;
+        const step = [...chapters, ...steps].find(({ id }) => id === moment.id);
         return step && { title: step.title, path: step.path };
       }
       case 'task':

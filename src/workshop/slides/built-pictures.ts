@@ -5,6 +5,7 @@ import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
 import type { Scene } from '../../browser/pictures/close-ups/scene.ts';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
+import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import type { Story } from '../../explain/story/story.ts';
 import type { Catalog } from '../agenda/catalog.ts';
 import { bookFolder } from './address.ts';
@@ -12,7 +13,11 @@ import { bookFolder } from './address.ts';
 /** The contents of `class/pictures.json`. */
 export interface BuiltPictures {
   readonly steps: Readonly<Record<string, BuiltStep>>;
+  readonly chapters: readonly ChapterLogs[];
 }
+
+/** A chapter's runs on the book's files: with its own file, without that file, and for its guess. */
+export type ChapterLogs = Readonly<Record<'log' | 'without' | 'guess', ChapterLog>>;
 
 export interface BuiltStep {
   /** The source code of the step's program. */
@@ -31,7 +36,7 @@ function fetchOnce<Content>(path: string): Promise<Content> {
   return loading as Promise<Content>;
 }
 
-const loadPictures = (): Promise<BuiltPictures> => fetchOnce('class/pictures.json');
+export const loadPictures = (): Promise<BuiltPictures> => fetchOnce('class/pictures.json');
 
 export const loadStory = (): Promise<Story> => fetchOnce('stories/pod.json');
 

@@ -40,7 +40,7 @@ function isTitleSlide(markdown: string): boolean {
   return isOneLineEach && blocks.length <= TITLE_LINES_MAX && markdown.length <= TITLE_CHARS_MAX;
 }
 
-function drawCode(code: string, language: string): VNode {
+export function drawCode(code: string, language: string): VNode {
   const tokens = highlighter.value?.highlightCode(code, language);
   return (
     <Lines

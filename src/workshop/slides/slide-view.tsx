@@ -2,8 +2,10 @@
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { taskOf } from '../agenda/slide-task.ts';
+import { projectorPathOf } from '../protocol/chapter-cards.ts';
 import { AnswerSlide } from './answer-slide.tsx';
 import { loadAllPictures } from './built-pictures.ts';
+import { ChapterSlide } from './chapter-slide.tsx';
 import { CodeFrame } from './code-frame.tsx';
 import { LastCallSlide, PodiumSlide, RankingOverlay, RankingSlide } from './contest-slides.tsx';
 import { EndSlide } from './end-slide.tsx';
@@ -48,10 +50,17 @@ function renderSlide(props: SlideProps): VNode {
     case 'guess':
     case 'outcome':
       return <StepSlide key={slide.step.id} {...props} slide={slide} />;
+    case 'passage':
+      return <ChapterSlide {...props} chapter={slide.chapter} passage={slide.passage} />;
+    case 'card':
+      return <CodeFrame key={slide.chapter.id} {...props} path={projectorPathOf(slide.chapter)} />;
     case 'question':
     case 'votes':
-    case 'answer':
+    case 'answer': {
+      const chapter = props.catalog.chapters?.find(({ guess }) => guess.id === slide.question.id);
+      if (chapter && slide.kind === 'answer') return <ChapterSlide {...props} chapter={chapter} />;
       return <QuestionSlide {...props} question={slide.question} />;
+    }
     case 'task':
       return <TaskSlide {...props} task={slide.task} />;
     case 'task-answer':

@@ -28,7 +28,7 @@ export function TaskSlide(props: Props): VNode {
           <b>Stuck?</b>{' '}
           {room && task.cell ? (
             <>
-              Press <b>Ask for help</b>.
+              Press <b>Ask for help</b>, below the code.
             </>
           ) : (
             'Raise your hand.'
@@ -103,11 +103,17 @@ export function TaskDirections(props: Props): VNode {
       </>
     );
   const address = audienceUrlOf(props);
-  const step = catalog.steps.find(({ path }) => task.path === `${path}#try-it`);
-  if (step)
+  const page = [...(catalog.chapters ?? []), ...catalog.steps].find(
+    ({ path }) => task.path === `${path}#try-it`,
+  );
+  if (page)
     return (
       <>
-        Open <b>step {step.number}</b>, and scroll to <b>Try it</b>.
+        Open{' '}
+        <b>
+          {'passages' in page ? 'chapter' : 'step'} {page.number}
+        </b>
+        , and scroll to <b>Try it</b>.
       </>
     );
   return (

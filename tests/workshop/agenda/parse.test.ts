@@ -54,7 +54,7 @@ test.each([
     '“stops” doesn’t know “end”. The IDs here are nodes, winner.',
   ],
   ['{ show: score, stops: [], whatIfs: [], minutes: 5 }', '“stops” and “whatIfs” can’t both be empty.'],
-  ['{ say: Hi, stops: [nodes], minutes: 5 }', '“stops” only works in a row that shows a step.'],
+  ['{ say: Hi, stops: [nodes], minutes: 5 }', '“stops” only works in a row that shows a chapter or a step.'],
   ['{ ask: Why?, choices: [a], minutes: 5 }', '“choices” should have 2 to 6 items.'],
   ['{ ask: Why?, choices: [a, b, c, d, e, f, g], minutes: 5 }', '“choices” should have 2 to 6 items.'],
   ['{ ask: Why?, choices: [a, a], minutes: 5 }', 'Item 2 of “choices” repeats an earlier choice.'],

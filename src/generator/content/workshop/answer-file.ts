@@ -3,7 +3,7 @@ import { lineDiff } from '../../../explain/object-text.ts';
 import type { AnswerFile } from '../../../workshop/agenda/catalog.ts';
 
 /** The line that stands for the omitted parts of an answer. */
-export const OMISSION = '// …';
+const OMISSION = '// …';
 
 /** Diffs `code` against the file's starting code, `original`. In a new file, all lines count as changed. */
 export function buildAnswerFile(file: string, code: string, original = ''): AnswerFile {
@@ -13,4 +13,14 @@ export function buildAnswerFile(file: string, code: string, original = ''): Answ
       change === 'added' && text !== '' && text !== OMISSION ? index : [],
     );
   return { file, code, changedLines };
+}
+
+/**
+ * Returns the top-level blocks of code that changed. If a block was removed, returns the whole program
+ * instead.
+ */
+export function changedParagraphs(original: string, changed: string): string {
+  const [before = [], after = []] = [original, changed].map((text) => text.split(/\n\n(?=\S)/));
+  if (after.length < before.length) return changed;
+  return after.filter((paragraph) => !before.includes(paragraph)).join(`\n\n${OMISSION}\n\n`);
 }

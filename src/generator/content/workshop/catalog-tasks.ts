@@ -6,6 +6,7 @@ import { basename } from 'node:path';
 import { challenges } from '../../../../content/cells/small/challenges/texts.ts';
 import { bookCluster } from '../../../browser/pages/small/book-cluster.ts';
 import { tabsIn } from '../../../browser/pages/small/cluster-text.ts';
+import { clusterChapters } from '../../../explain/chapters/chapters.ts';
 import { challengeKey, LOOP_EXERCISE, YOUR_CLUSTER } from '../../../explain/course.ts';
 import { type Workbench, workbenchKey, workbenchOf, workbenchPath } from '../../../explain/workbenches.ts';
 import { buildVariant } from '../../../extras/mysteries/core/variant.ts';
@@ -20,6 +21,7 @@ import { bookMysteries } from '../mysteries.ts';
 import { type BookStep, bookSteps } from '../steps.ts';
 import { readTaskHints, readWorkshopHints } from '../task-hints.ts';
 import { buildAnswerFile } from './answer-file.ts';
+import { buildChapterTasks } from './chapters-in-class.ts';
 import { readExerciseAnswer } from './exercise-answer.ts';
 import { contestAnswer } from './scheduler-answers.ts';
 import { goalsOf } from './step-goals.ts';
@@ -33,7 +35,14 @@ export const workbenchTaskTitles: Readonly<Record<Workbench['name'], string>> = 
 
 export async function buildCatalogTasks(): Promise<CatalogTask[]> {
   const goals = await Promise.all(bookSteps().map(goalTasks));
-  return [...goals.flat(), contestTask(), ...exerciseTasks(), ...clusterTasks(), ...mysteryTasks()];
+  return [
+    ...clusterChapters.flatMap(buildChapterTasks),
+    ...goals.flat(),
+    contestTask(),
+    ...exerciseTasks(),
+    ...clusterTasks(),
+    ...mysteryTasks(),
+  ];
 }
 
 /**

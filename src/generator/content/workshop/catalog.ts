@@ -4,6 +4,7 @@
  */
 import { parse } from 'yaml';
 import { projectUrls } from '../../../cli/project-urls.ts';
+import { clusterChapters } from '../../../explain/chapters/chapters.ts';
 import type { Agenda } from '../../../workshop/agenda/agenda.ts';
 import type { BookAgenda, Catalog, CatalogQuestion, CatalogStep } from '../../../workshop/agenda/catalog.ts';
 import { parseAgenda } from '../../../workshop/agenda/parse.ts';
@@ -14,23 +15,34 @@ import { chapterSlugs } from '../chapters.ts';
 import { readText } from '../read-text.ts';
 import { bookSteps } from '../steps.ts';
 import { buildCatalogTasks } from './catalog-tasks.ts';
+import { buildCatalogChapter } from './chapters-in-class.ts';
 import { slidePartsOf, storyScenes } from './slide-parts.ts';
 
 /** The names of the files in content/workshop/agendas. The first is the default. */
-export const AGENDA_IDS = ['hands-on', 'your-rules', '90-minutes', 'build-your-own', 'a-day', 'part-two'];
+export const AGENDA_IDS = [
+  'five-chapters',
+  'hands-on',
+  'your-rules',
+  '90-minutes',
+  'build-your-own',
+  'a-day',
+  'part-two',
+];
 
 const fileOf = (id: string): string => `content/workshop/agendas/${id}.yaml`;
 
-export const bookCatalog = cacheUntilFilesChange(
-  async (): Promise<Catalog> => ({
+export const bookCatalog = cacheUntilFilesChange(async (): Promise<Catalog> => {
+  const chapters = clusterChapters.map(buildCatalogChapter);
+  return {
     scenes: await storyScenes(),
+    chapters,
     steps: await catalogSteps(),
-    questions: await catalogQuestions(),
+    questions: [...chapters.map(({ guess }) => guess), ...(await catalogQuestions())],
     tasks: await buildCatalogTasks(),
     agendas: AGENDA_IDS.map(readAgendaFile),
     ...(projectUrls.site && { publicAddress: projectUrls.site }),
-  }),
-);
+  };
+});
 
 /** Reads and parses one of the book's agendas. Throws an error with the file and line of each mistake. */
 export async function loadBookAgenda(id: string): Promise<Agenda> {

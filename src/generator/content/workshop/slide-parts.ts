@@ -9,8 +9,11 @@ import { parse } from 'yaml';
 import { plainPod } from '../../../browser/pages/story/examples.ts';
 import { stopsOf } from '../../../browser/pictures/close-ups/scene.ts';
 import { unescapeHtml } from '../../../browser/widgets/search/ranking.ts';
+import { clusterChapters } from '../../../explain/chapters/chapters.ts';
+import { firstCommands } from '../../../explain/chapters/cluster-at.ts';
 import type { CatalogScene, CatalogStep, CatalogWhatIf } from '../../../workshop/agenda/catalog.ts';
 import type { BuiltPictures, BuiltStep } from '../../../workshop/slides/built-pictures.ts';
+import { prerenderChapter, prerenderGuess } from '../../programs/chapter-card.ts';
 import { exampleStory } from '../../programs/story-examples.ts';
 import { renderHtml } from '../../stills/render-html.ts';
 import { closeUpOf, prerenderCloseUp, prerenderWhatIfs } from '../../stills/still-close-up.ts';
@@ -103,7 +106,11 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
     ]);
     return [step.name, { program, scene, whatIfs: whatIfs.slice(0, questionsIn(step.text).length) }];
   });
-  return { steps: Object.fromEntries(await Promise.all(steps)) };
+  const chapters = clusterChapters.map(async (chapter) => {
+    const [{ log, without }, guess] = await Promise.all([prerenderChapter(chapter), prerenderGuess(chapter)]);
+    return { log, without: firstCommands(without, chapter.openingCommands), guess };
+  });
+  return { steps: Object.fromEntries(await Promise.all(steps)), chapters: await Promise.all(chapters) };
 }
 
 const isWhatIf = (node: MdastNode): boolean => componentNameOf(node) === 'WhatIf';

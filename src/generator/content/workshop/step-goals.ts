@@ -7,7 +7,7 @@ import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { isRule, isYaml, programOfText } from '../../../runtime/card-text.ts';
 import type { AnswerFile } from '../../../workshop/agenda/catalog.ts';
 import { readCardText } from '../../programs/card-files.ts';
-import { buildAnswerFile, OMISSION } from './answer-file.ts';
+import { buildAnswerFile, changedParagraphs } from './answer-file.ts';
 import { type Solution, solutions, workbenchSolutions } from './goal-solutions.ts';
 
 export interface StepGoal {
@@ -65,14 +65,4 @@ export async function lessonAnswersOf(step: string): Promise<(Settings | null)[]
     const solution = solutions[step]?.[index];
     return typeof solution === 'object' ? solution : null;
   });
-}
-
-/**
- * Returns the top-level blocks of code that changed. If a block was removed, returns the whole program
- * instead.
- */
-function changedParagraphs(original: string, changed: string): string {
-  const [before = [], after = []] = [original, changed].map((text) => text.split(/\n\n(?=\S)/));
-  if (after.length < before.length) return changed;
-  return after.filter((paragraph) => !before.includes(paragraph)).join(`\n\n${OMISSION}\n\n`);
 }

@@ -7,16 +7,20 @@ import {
   loadBookAgenda,
 } from '../../../../src/generator/content/workshop/catalog.ts';
 import { totalMinutes } from '../../../../src/workshop/agenda/agenda.ts';
+import { parseAgenda } from '../../../../src/workshop/agenda/parse.ts';
+import { listSlideKeys } from '../../../../src/workshop/agenda/row-keys.ts';
 import { buildSlides } from '../../../../src/workshop/agenda/slides.ts';
 import { listPartIds, listSubjects } from '../../../../src/workshop/agenda/subjects.ts';
 import { collectNotes } from '../../../../src/workshop/presenter/slide-note.ts';
 import { escapeText } from '../../../../src/workshop/server/csv.ts';
+import { withRows } from '../../../workshop/agenda/agenda-text.ts';
 
 test('the book’s agendas are valid, and add up to the expected minutes', async () => {
   const totals = await Promise.all(
     AGENDA_IDS.map(async (id) => [id, totalMinutes(await loadBookAgenda(id))]),
   );
   expect(Object.fromEntries(totals)).toEqual({
+    'five-chapters': 90,
     'hands-on': 90,
     'your-rules': 90,
     '90-minutes': 90,
@@ -27,7 +31,7 @@ test('the book’s agendas are valid, and add up to the expected minutes', async
   expect(readdirSync('content/workshop/agendas').sort()).toEqual(AGENDA_IDS.map((id) => `${id}.yaml`).sort());
 });
 
-test('the default agenda has 35 minutes of tasks, and each slide has enough time and its own notes', async () => {
+test('the hands-on agenda has 35 minutes of tasks, and each slide has enough time and its own notes', async () => {
   const agenda = await loadBookAgenda('hands-on');
   const slides = buildSlides(agenda);
   const tasks = agenda.rows.filter(({ kind }) => kind === 'task');
@@ -50,11 +54,31 @@ test.for(AGENDA_IDS)('the notes of the agenda %s only name steps that it shows',
   expect(named.filter((number) => !shown.includes(Number(number)))).toEqual([]);
 });
 
-test('each task of the default agenda has a hint with code, and a row with its answer', async () => {
-  const { rows } = await loadBookAgenda('hands-on');
-  const tasks = rows.flatMap((row) => (row.kind === 'task' ? row.task : []));
-  expect(tasks.filter(({ hints }) => !hints.some(({ code }) => code))).toEqual([]);
-  expect(rows.flatMap((row) => (row.kind === 'task-answer' ? row.task : []))).toEqual(tasks);
+test.for(['five-chapters', 'hands-on'])(
+  'each task of the agenda %s has a hint with code, and a row with its answer',
+  async (id) => {
+    const { rows } = await loadBookAgenda(id);
+    const tasks = rows.flatMap((row) => (row.kind === 'task' ? row.task : []));
+    expect(tasks.filter(({ hints }) => !hints.some(({ code }) => code))).toEqual([]);
+    expect(rows.flatMap((row) => (row.kind === 'task-answer' ? row.task : []))).toEqual(tasks);
+  },
+);
+
+test('five-chapters has a vote and a task for each chapter, and notes for each slide', async () => {
+  const agenda = await loadBookAgenda('five-chapters');
+  const slides = buildSlides(agenda);
+  const ids = [1, 2, 3, 4, 5].map((number) => `chapter-${number}`);
+  expect(slides.flatMap((slide) => (slide.kind === 'votes' ? slide.question.id : []))).toEqual(ids);
+  expect(slides.flatMap((slide) => (slide.kind === 'task' ? slide.task.id : []))).toEqual(ids);
+  expect(slides.filter((slide) => !collectNotes(agenda, slide))).toEqual([]);
+});
+
+test.for([
+  ['stops: [try-it, the-scores], whatIfs: []', ['passage the-scores', 'card']],
+  ['stops: [without]', ['passage without', 'question', 'votes', 'answer']],
+])('a chapter’s row with “%s” only has those slides', async ([fields, keys]) => {
+  const parsed = parseAgenda(withRows(`{ show: chapter-3, ${fields}, minutes: 5 }`), await bookCatalog());
+  expect('agenda' in parsed && listSlideKeys(buildSlides(parsed.agenda)).slice(1, -1)).toEqual(keys);
 });
 
 const namedIds = async (): Promise<string[]> =>

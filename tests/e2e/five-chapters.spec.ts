@@ -1,0 +1,174 @@
+/** An instructor teaches `five-chapters` from the workshop pack. Ada solves each task, and Sam gets stuck. */
+import type { Locator, Page } from '@playwright/test';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
+import { applyEdits, type Edit, filesIn, withFiles } from '../../src/explain/chapters/files.ts';
+import { taskWithId } from '../../src/explain/chapters/tasks.ts';
+import { cell, codeOf, openEditor, run } from './cell-card.ts';
+import { expect, phone } from './fixtures.ts';
+import { test } from './own-pages.ts';
+import { ROOM_HOST, Room } from './room.ts';
+import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
+
+let room: Room;
+let workshop: UnpackedWorkshop;
+
+test.beforeAll(async () => {
+  room = await Room.open();
+  workshop = unpackForServer();
+});
+test.afterAll(async () => {
+  await room.close();
+  workshop.remove();
+});
+
+const cardOf = (page: Page): Locator => cell(page, CHAPTERS_KEY);
+const press = (place: Page | Locator, name: string | RegExp): Promise<void> =>
+  place.getByRole('button', { name }).first().click();
+
+async function followLink(page: Page, slug: string): Promise<void> {
+  await page.locator(`.class-bar a[href*="${slug}"]`).click();
+  await page.waitForURL(new RegExp(slug));
+}
+
+/** Edits a task's file, by default into the book's answer. */
+async function edit(page: Page, id: string, edits: readonly Edit[] = taskWithId(id).edits): Promise<void> {
+  const code = filesIn(await codeOf(cardOf(page)), 5)[taskWithId(id).file] ?? '';
+  await openEditor(cardOf(page));
+  await page.keyboard.press('ControlOrMeta+A');
+  await page.keyboard.insertText(applyEdits(code, edits));
+}
+
+async function type(page: Page, command: string): Promise<void> {
+  await page.locator('#log input').fill(command);
+  await page.keyboard.press('Enter');
+}
+
+test('Page Down takes a class through the five chapters, until each participant’s nginx answers', async () => {
+  test.slow();
+  const address = await room.startClass(workshop.folder);
+  const laptop = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+  const [presenter, ada, sam] = [
+    await room.page(laptop),
+    await room.page(laptop),
+    await room.page({ ...laptop, viewport: phone }),
+  ];
+  await presenter.goto(address.href);
+  const projector = await presenter.context().newPage();
+  await projector.goto(new URL('../projector/', address).href);
+  const [slide, column] = [projector.locator('.slide'), presenter.getByRole('region', { name: 'The room' })];
+  const projected = projector.frameLocator('.slide-code').locator('one-pod-cell[data-projected]');
+  const pageDownTo = async (label: string): Promise<void> => {
+    const isNext = () => presenter.getByRole('button', { name: `Next: ${label}` }).isVisible();
+    while (!(await isNext())) await presenter.keyboard.press('PageDown');
+    while (await isNext()) await presenter.keyboard.press('PageDown');
+  };
+  for (const [name, page] of Object.entries({ Ada: ada, Sam: sam })) {
+    await page.goto(`http://${ROOM_HOST}:${address.port}/1-client/`);
+    await page.getByLabel('Name').fill(name);
+    await press(page, 'Join');
+  }
+
+  await test.step('a chapter has its passages, a vote whose answer is a picture, and the live card', async () => {
+    await pageDownTo('The request');
+    await expect(slide.locator('pre')).toContainText('api.send');
+    await pageDownTo('Take a guess');
+    await press(ada.getByRole('dialog'), /^B /);
+    await expect(column).toContainText('1 of 2 has voted');
+    await pageDownTo('Show the answer');
+    await expect(slide.locator('.chapter-world')).toContainText('already exists');
+    await expect(ada.getByRole('dialog')).toContainText('Correct');
+    await pageDownTo('The whole file');
+    await expect(projected).toContainText('function run');
+    await projector.keyboard.press('PageUp');
+    await expect(presenter.getByRole('button', { name: 'Next: The whole file' })).toBeVisible();
+    await pageDownTo('Fake a status');
+    for (const page of [ada, sam]) await edit(page, 'chapter-1');
+    await expect(slide).toContainText('2 of 2 are done');
+  });
+
+  await test.step('a crash of the server loses no request for help, and no result', async () => {
+    await pageDownTo('Stop helper');
+    for (const page of [ada, sam]) await followLink(page, '2-gate');
+    await edit(sam, 'chapter-2', [['const { team }', 'oops; const { team }']]);
+    await expect(column).toContainText('1 has an errorSam1 hasn’t startedAda');
+    await expect(cardOf(sam)).toContainText('sends all of your files so far');
+    await press(sam, 'Ask for help');
+    await expect(column).toContainText('oops is not defined');
+    await room.crash();
+    await edit(ada, 'chapter-2');
+    await expect(cardOf(ada)).toContainText('✓ Done');
+    await presenter.goto((await room.startClass(workshop.folder, address.port)).href);
+    await expect(column).toContainText('1 of 2 is done');
+    await press(column, /^Sam/);
+    await press(column, 'Read: Sam');
+    await expect(presenter.locator('dialog figcaption')).toHaveText([
+      'run.ts',
+      'admission.ts',
+      'commands-2.yaml',
+    ]);
+    await press(presenter, 'Close');
+    await press(column, 'Mark as handled: Sam');
+  });
+
+  await test.step('the next chapter names the broken file, and offers the book’s, with Undo', async () => {
+    await pageDownTo('Send redis to the SSD');
+    for (const page of [ada, sam]) await followLink(page, '3-handoff');
+    await expect(column).toContainText('1 has an errorSam');
+    await press(sam, 'Go on with the book’s admission.ts');
+    await expect(column).toContainText('1 is tryingSam');
+    await press(cardOf(sam), 'Undo');
+    await expect(cardOf(sam)).toContainText('can’t work with your admission.ts');
+  });
+
+  await test.step('a handout replaces one file, and only when the participant opens it', async () => {
+    const before = await codeOf(cardOf(sam));
+    const page = await presenter.context().newPage();
+    await page.goto(new URL('../2-gate/#try-it', address).href);
+    await press(page, 'Make this change');
+    await expect(cardOf(page)).toContainText('✓ Done');
+    await press(page, 'Hand admission.ts to the room');
+    const { 'admission.ts': handout = '' } = filesIn(await codeOf(cardOf(page)), 2);
+    await press(ada, 'Not now');
+    await page.close();
+    await expect(sam.getByRole('region', { name: 'Handout' })).toBeVisible();
+    expect(await codeOf(cardOf(sam))).toBe(before);
+    await press(sam.getByRole('region', { name: 'Handout' }), 'Open');
+    await expect(cardOf(sam)).toContainText('until you press Run');
+    await press(cardOf(sam), 'Undo');
+    await expect.poll(() => codeOf(cardOf(sam))).toBe(before);
+    await press(sam, 'Open the handout');
+    await expect.poll(() => codeOf(cardOf(sam))).toBe(withFiles(before, { 'admission.ts': handout }));
+    await run(cardOf(sam));
+  });
+
+  await test.step('the instructor projects an offered answer', async () => {
+    await edit(ada, 'chapter-3');
+    await expect(column).toContainText('1 of 2 is done');
+    await press(ada, 'Offer my answer');
+    await press(column, /^Ada/);
+    await column.getByRole('link', { name: 'Project: Ada' }).click();
+    await expect(projected).toContainText('Not run yet');
+    await run(projected);
+    await expect(projected).toContainText('redis gets the SSD');
+  });
+
+  await test.step('the last slide’s link leads to each participant’s own nginx', async () => {
+    await pageDownTo('Get blog off its node');
+    await followLink(ada, '4-node');
+    await edit(ada, 'chapter-4');
+    await expect(column).toContainText('1 of 2 is done');
+    await pageDownTo('Bring nginx back');
+    await followLink(ada, '5-first-breath');
+    await edit(ada, 'chapter-5');
+    await type(ada, 'crash nginx');
+    await expect(column).toContainText('1 of 2 is done');
+    await pageDownTo('Ask your own nginx');
+    await expect(slide.getByRole('link')).toHaveAttribute('href', /5-first-breath/);
+    await expect(sam.locator('.class-bar')).toContainText('The page on the slide');
+    await followLink(sam, '5-first-breath');
+    for (const page of [ada, sam]) {
+      await type(page, 'curl nginx');
+      await expect(page.locator('[data-welcome]')).toContainText('Welcome to nginx!');
+    }
+  });
+});
