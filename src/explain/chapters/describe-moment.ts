@@ -62,7 +62,8 @@ export function describeMoment(log: ChapterLog, moment: number): string {
 
 function describeWrite({ by, object }: EventOf<'stored'>, before: ClusterState): string {
   const { name } = object.metadata;
-  if (object.kind !== 'Pod') return `The API server stores the ${object.kind} ${name}.`;
+  if (object.kind !== 'Pod')
+    return `The API server stores ${before.nodes.has(name) ? 'a change to ' : ''}${name}.`;
   const [old, node, status] = [before.pods.get(name), object.spec?.nodeName, code(statusOf(object))];
   if (!old) return `The API server stores ${name} as ${status}.`;
   if (node !== old.spec?.nodeName) return `${nameOfPart(by)} binds ${name} to ${node}.`;

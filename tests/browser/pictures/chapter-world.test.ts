@@ -1,6 +1,7 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
+import { onScreen } from '../../../src/browser/pictures/world/camera.ts';
 import { layOutCallouts } from '../../../src/browser/pictures/world/chapter/callouts.ts';
 import {
   ChapterWorld,
@@ -8,29 +9,56 @@ import {
 } from '../../../src/browser/pictures/world/chapter/chapter-world.tsx';
 import { buildChapterFrame, type ChapterFrame } from '../../../src/browser/pictures/world/chapter/frame.ts';
 import type { PlacedCallout } from '../../../src/browser/pictures/world/chapter/place-callouts.ts';
-import { buildStage, buildView } from '../../../src/browser/pictures/world/chapter/stage.ts';
+import { buildStage } from '../../../src/browser/pictures/world/chapter/stage.ts';
 import { rowDurationMs } from '../../../src/browser/pictures/world/chapter/timing.ts';
+import { buildView } from '../../../src/browser/pictures/world/chapter/view.ts';
 import { overlap } from '../../../src/browser/pictures/world/labels.ts';
-import { gateSigns } from '../../../src/browser/pictures/world/scenery/api-server.tsx';
+import { gateSigns, signAt } from '../../../src/browser/pictures/world/scenery/api-server.tsx';
 import type { ChapterLog } from '../../../src/compact/chapters/chapter-log.ts';
 import { CHAPTER_FILES } from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
+import type { Shot } from '../../../src/explain/chapters/shot.ts';
 import { runChapter } from '../../compact/run-chapter.ts';
 
 type Size = readonly [width: number, height: number];
 const LAPTOP: Size = [720, 340];
-const SIZES: Size[] = [LAPTOP, [780, 380], [1100, 600], [390, 230]];
+const PHONE: Size = [380, 250];
+const SIZES: Size[] = [[688, 470], [688, 300], [640, 360], [1100, 600], PHONE];
 
 const frameOf = (log: ChapterLog, time = Infinity): ChapterFrame =>
   buildChapterFrame(buildStage(log), time, []);
 
-const calloutsOf = (log: ChapterLog, size = LAPTOP, time = Infinity): PlacedCallout[] =>
-  layOutCallouts(buildStage(log), frameOf(log, time), buildView(log.fileCount, ...size), CHAPTER_FILES);
+function layOut(log: ChapterLog, [width, height] = LAPTOP, time = Infinity, shot?: Shot) {
+  const [stage, frame] = [buildStage(log), frameOf(log, time)];
+  const view = buildView(stage, frame, { chapter: log.fileCount, shot, width, height });
+  return { view, callouts: layOutCallouts(stage, frame, view, CHAPTER_FILES) };
+}
+
+const calloutsOf = (...args: Parameters<typeof layOut>): PlacedCallout[] => layOut(...args).callouts;
+
+/** Lists the callouts that are cut off, overlap, point out of the picture, or hide the API server's gate. */
+function findProblems(log: ChapterLog, size: Size, time: number, shot?: Shot): string[] {
+  const { view, callouts } = layOut(log, size, time, shot);
+  const isInside = (x: number, y: number): boolean => x >= 0 && y >= 0 && x <= size[0] && y <= size[1];
+  const [x, y] = onScreen(view.camera, signAt(4));
+  const gate = { left: x, top: y, right: x, bottom: y };
+  return callouts.flatMap(({ title, box, anchor }, index) =>
+    [
+      !(isInside(box.left, box.top) && isInside(box.right, box.bottom)) && 'is clipped',
+      !isInside(...anchor) && 'points outside',
+      callouts.slice(0, index).some((other) => overlap(box, other.box)) && 'overlaps',
+      title === 'database' && overlap(box, gate) && 'covers the API server',
+    ].flatMap((problem) => (problem ? `${shot} in ${size} at ${time}: ${title} ${problem}` : [])),
+  );
+}
+
+const momentOf = (log: ChapterLog, words: string): number =>
+  rowsOf(log).findIndex((row) => row.words === words) + 1;
 
 /** Returns each callout's lines, by its title. */
-const textsOf = (log: ChapterLog, size?: Size, time?: number): Record<string, string[]> =>
+const textsOf = (log: ChapterLog, size?: Size, time?: number, shot?: Shot): Record<string, string[]> =>
   Object.fromEntries(
-    calloutsOf(log, size, time).map(({ title, notes = [], rows = [] }) => [
+    calloutsOf(log, size, time, shot).map(({ title, notes = [], rows = [] }) => [
       title,
       [...notes, ...rows.map(({ cells }) => cells.join(' '))],
     ]),
@@ -46,7 +74,7 @@ test.each([0, 1, 2, 3, 4, 5])('with %i files, the picture only has the parts tha
   expect(gateSigns.filter((sign) => html.includes(sign))).toHaveLength(count >= 2 ? 2 : 0);
   expect(html.includes('data-tone="scheduler"')).toBe(count >= 3);
   expect(html.includes('data-tone="kubelet"')).toBe(count >= 4);
-  expect(html.match(/(?<=data-file=")[^"]+/g) ?? []).toEqual(CHAPTER_FILES.slice(0, count));
+  expect(new Set(html.match(/(?<=data-file=")[^"]+/g))).toEqual(new Set(CHAPTER_FILES.slice(0, count)));
   expect(html.match(/data-node=/g)).toHaveLength(3);
 });
 
@@ -55,7 +83,7 @@ test('file names are amber once edited, and are buttons if the page can open fil
   expect(render(log)).not.toMatch(/<button|data-tone="reader"/);
   const html = render(log, { edited: ['run.ts'], onOpenFile: () => {} });
   expect(html.match(/Open [^"]+/g)).toEqual(['Open run.ts (edited)', 'Open admission.ts']);
-  expect(html.match(/data-tone="reader" data-loud/g)).toHaveLength(1);
+  expect(html.match(/class="world-callout" data-tone="reader"/g)).toHaveLength(1);
 });
 
 test('a Pod travels on from the gate that mutated it, and is only listed once it arrives', async () => {
@@ -66,13 +94,13 @@ test('a Pod travels on from the gate that mutated it, and is only listed once it
   expect(positionAt(stored + 0.0001)).toBeCloseTo(positionAt(stored), 0);
   expect(positionAt(stored + 0.5)).toBeGreaterThan(positionAt(stored));
   expect(textsOf(log, LAPTOP, stored + 0.5).database).toEqual(['no Pods']);
-  expect(textsOf(log, LAPTOP, stored + 1).database).toEqual(['nginx team=web image nginx']);
+  expect(textsOf(log, LAPTOP, stored + 1).database).toEqual(['nginx image nginx team=web']);
   expect(textsOf(log).rejected).toEqual(['miner no team "nobody"']);
 });
 
-test('kubectl run plays for about seven seconds in chapter 5', async () => {
+test('kubectl run plays for about nine seconds in chapter 5', async () => {
   const rows = (await runChapter(5)).commands[0]?.rows ?? [];
-  expect(rows.reduce((sum, row) => sum + rowDurationMs(row), 0) / 1000).toBeCloseTo(7, 0);
+  expect(rows.reduce((sum, row) => sum + rowDurationMs(row), 0) / 1000).toBeCloseTo(9, 0);
 });
 
 describe('the stacks', () => {
@@ -86,7 +114,8 @@ describe('the stacks', () => {
       edits: { 'scheduler.ts': [['10 * node.room', `${points}[node.name.at(-1) - 1]`]] },
     });
     expect(frameOf(log).state.scores.map((stack) => stack.bricks.length)).toEqual(bricks);
-    for (const size of SIZES) {
+    expect(textsOf(log, PHONE)['points for redis']?.map((line) => line.split(' ')[1])).toEqual(labels);
+    for (const size of SIZES.filter((size) => size !== PHONE)) {
       const titles = calloutsOf(log, size)
         .toSorted((a, b) => a.box.left - b.box.left)
         .map(({ title }) => title);
@@ -96,7 +125,20 @@ describe('the stacks', () => {
   });
 
   test('show the room that each node had before the Pod was bound', async () => {
-    expect(textsOf(await runChapter(3))).toMatchObject({ 'node-1': ['room 4'], 'node-2': ['room 2', 'ssd'] });
+    expect(textsOf(await runChapter(3))).toMatchObject({
+      'node-1': ['room for 4'],
+      'node-2': ['room for 2', 'ssd'],
+    });
+  });
+
+  test('show a relabeled node’s new disk', async () => {
+    const log = await runChapter(3, { commands: ['kubectl label node node-3 disk=ssd --overwrite'] });
+    expect(textsOf(log)['node-3']).toEqual(['room for 3', 'ssd']);
+  });
+
+  test('keep their nodes if filter throws', async () => {
+    const log = await runChapter(3, { edits: { 'scheduler.ts': [['node.room > 0', 'node.no.such']] } });
+    expect(textsOf(log)['node-1']).toEqual(['room for 5']);
   });
 
   test('say so if filter rules out every node', async () => {
@@ -116,6 +158,15 @@ describe('a node shows its runtime, and the database shows what was stored', () 
     expect(render(log)).toContain('data-pod="blog"');
     expect(render(log)).toContain('a sandbox for the deleted Pod blog');
     expect(render(await runChapter(4, { warmUps: ['sync.ts'] }))).not.toContain('data-pod="blog"');
+  });
+
+  test('the tables of two busy nodes list all of their Pods', async () => {
+    const log = await runChapter(4, { warmUps: ['scheduler.ts'] });
+    for (const size of SIZES)
+      expect(textsOf(log, size), `${size}`).toMatchObject({
+        'node-1': ['nginx created', expect.stringContaining('blog')],
+        'node-2': ['redis created'],
+      });
   });
 
   test('a recreated Pod does not adopt the deleted Pod’s sandbox', async () => {
@@ -151,11 +202,7 @@ test.each([1, 2, 3, 4, 5])(
         const report = (problem: string): number => problems.push(`${size} at ${time}: ${problem}`);
         for (const title of ['database', CHAPTER_FILES[chapter - 1]])
           if (!callouts.some((callout) => callout.title === title)) report(`${title} is missing`);
-        for (const [index, { title, box }] of callouts.entries()) {
-          if (!(box.left >= 0 && box.top >= 0 && box.right <= size[0] && box.bottom <= size[1]))
-            report(`${title} is clipped`);
-          if (callouts.slice(0, index).some((other) => overlap(box, other.box))) report(`${title} overlaps`);
-        }
+        problems.push(...findProblems(log, size, time));
       }
     expect(problems).toEqual([]);
     expect(textsOf(log).database?.at(-1)).toMatch(/^and \d+ more$/);
@@ -164,3 +211,60 @@ test.each([1, 2, 3, 4, 5])(
     expect(html).not.toMatch(/NaN|undefined/);
   },
 );
+
+test.each([1, 2, 3, 4, 5])(
+  'chapter %i’s callouts are whole in every shot, moment and size',
+  async (chapter) => {
+    const shots: Shot[] = ['kubectl', 'admission', 'scheduler', 'whole', 'node of nginx', 'node of blog'];
+    const problems: string[] = [];
+    for (const warmUps of [[], CHAPTER_FILES]) {
+      const log = await runChapter(chapter, { warmUps });
+      for (let time = 0; time <= rowsOf(log).length; time++)
+        for (const size of SIZES)
+          problems.push(...shots.flatMap((shot) => findProblems(log, size, time, shot)));
+    }
+    expect(problems).toEqual([]);
+  },
+);
+
+test.each(['node-1', 'node-2', 'node-3'])('each step of nginx’s trip to %s has its label', async (node) => {
+  const log = await runChapter(5, {
+    edits: { 'scheduler.ts': [['10 * node.room', `+(node.name === '${node}')`]] },
+  });
+  const steps: [words: string, shot: Shot, labels: Record<string, unknown>][] = [
+    ['adds team=web', 'admission', { nginx: ['mutate adds team=web'] }],
+    ['sees nginx', 'scheduler', { 'a copy of nginx': [] }],
+    [`nginx → ${node}`, 'scheduler', { [`nginx → ${node}`]: [] }],
+    [`${node} sees nginx`, 'whole', { 'a copy of nginx': [] }],
+    ['sandbox for nginx', 'node of nginx', { 'nginx’s sandbox': [`10.244.${node.at(-1)}.2`], runtime: [] }],
+    ['pulls image nginx', 'node of nginx', { image: ['nginx'], [`${node}’s kubelet`]: [] }],
+    ['container for nginx', 'node of nginx', { 'nginx’s container': ['created'], image: ['nginx'] }],
+    ['starts nginx', 'node of nginx', { 'nginx’s container': ['running'] }],
+    ['reports Running', 'whole', { [`${node} reports`]: ['Running'], [node]: ['nginx running'] }],
+  ];
+  for (const size of SIZES) {
+    expect(textsOf(log, size, 0, 'kubectl').Pod).toEqual(['name: nginx', 'image: nginx']);
+    for (const [words, shot, labels] of steps)
+      expect(textsOf(log, size, momentOf(log, words), shot), `${words} in ${size}`).toMatchObject(labels);
+  }
+  const file = calloutsOf(log).find(({ title }) => title === 'report.ts');
+  expect(file?.at[0]).toBe(buildStage(log).plots.get(node)?.kubelet.at[0]);
+});
+
+test('a stopped kubelet loses its pipe, and its containers keep running', async () => {
+  const countPipes = (log: ChapterLog): number => render(log).split('stroke-width="14.5"').length - 1;
+  const log = await runChapter(5, { commands: ['stop kubelet node-1'] });
+  expect(countPipes(log)).toBe(countPipes(await runChapter(5)) - 1);
+  expect(textsOf(log)).toMatchObject({ stopped: [], 'node-1': ['nginx running', 'redis running'] });
+  expect(render(log)).toContain('node-1’s kubelet is stopped.');
+});
+
+test('curl’s trail and answer are gone after another command, or with hidesCurl', async () => {
+  const log = await runChapter(5);
+  const later = await runChapter(5, { commands: ['kubectl get pods'] });
+  for (const sign of ['Welcome', 'stroke-dasharray=".1 16"']) {
+    expect(render(log)).toContain(sign);
+    expect(render(log, { hidesCurl: true })).not.toContain(sign);
+    expect(render(later)).not.toContain(sign);
+  }
+});

@@ -1,7 +1,13 @@
 /** Tests what a chapter's page says about a run: its caption, its tasks, and the stored Pod. */
 import { expect, test } from 'vitest';
-import { type ChapterFile, chapterOfFile, clusterChapters } from '../../../src/explain/chapters/chapters.ts';
+import {
+  CHAPTER_FILES,
+  type ChapterFile,
+  chapterOfFile,
+  clusterChapters,
+} from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
+import { describeMoment } from '../../../src/explain/chapters/describe-moment.ts';
 import { describeEditedRun, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
 import { readStoredObject } from '../../../src/explain/chapters/stored-object.ts';
 import { CRASH_COMMANDS, countDoneTasks, suggestCommands } from '../../../src/explain/chapters/tasks.ts';
@@ -14,6 +20,12 @@ test.each([
   [3, [], 'nginx belongs on node-1, but nothing is there yet.'],
   [4, [], 'nginx has a container on node-1, which hasn’t started.'],
   [5, [], 'nginx answers from node-1.'],
+  [3, ['stop scheduler'], 'The scheduler is stopped. nginx belongs on node-1, but nothing is there yet.'],
+  [
+    5,
+    ['stop kubelet', 'crash nginx'],
+    '3 kubelets are stopped. nginx has exited on node-1. The database says `Running`.',
+  ],
   [5, ['crash nginx'], 'nginx has exited on node-1.'],
   [5, ['kubectl delete pod nginx'], 'nginx is deleted, but it’s still on its node.'],
 ])('chapter %i’s caption after %j is: %s', async (number, commands, caption) => {
@@ -21,9 +33,10 @@ test.each([
 });
 
 test.each<[number, ChapterFile, string, string, string]>([
-  [3, 'admission.ts', ...TEAM_DATA, 'With your `admission.ts`, nginx gets `team=data`.'],
+  [2, 'admission.ts', ...TEAM_DATA, 'With your `admission.ts`, nginx gets `team=data`'],
+  [4, 'sync.ts', 'fieldSelector=', 'unused=', 'nginx is on 3 nodes'],
   [
-    3,
+    2,
     'run.ts',
     'image }]',
     "image }, { name: 'side', image }]",
@@ -40,6 +53,47 @@ test.each<[number, ChapterFile, string, string, string]>([
 ])('in chapter %i, changing %s from %j to %j says: %s', async (number, file, from, to, caption) => {
   const log = await runChapter(number, { edits: { [file]: [[from, to]] } });
   expect(describeEditedRun(log, await runChapter(number), [file])).toContain(caption);
+});
+
+test.each([
+  [2, 'With your edits, helper is rejected.'],
+  [3, 'With your edits, redis goes to node-2.'],
+  [4, 'With your edits, blog is gone from its node.'],
+  [5, 'nginx answers from node-1.'],
+])(
+  'with all warm-ups, chapter %i’s caption and log leave out the earlier lessons',
+  async (number, caption) => {
+    const warmUps = CHAPTER_FILES.slice(0, number);
+    const log = await runChapter(number, { warmUps });
+    expect(describeEditedRun(log, await runChapter(number), warmUps)).toBe(caption);
+    for (const each of [log, await runChapter(number, { warmUps, without: true })])
+      expect(rowsOf(each).map(({ words }) => words)).not.toContain('drops the status');
+  },
+);
+
+test('describeMoment tells nginx’s trip, and gives the reason for a refusal', async () => {
+  const log = await runChapter(5, {
+    commands: ['kubectl run typo --image ngnix', 'kubectl run a --image a -l team=b'],
+  });
+  const captions = Array.from({ length: rowsOf(log).length + 1 }, (_, moment) => describeMoment(log, moment));
+  expect(captions.slice(0, 14)).toEqual([
+    'kubectl hasn’t sent anything yet.',
+    'kubectl sends nginx to the API server.',
+    '`mutate` changes nginx: it adds `team=web`.',
+    'The API server stores nginx as `Pending`.',
+    'The scheduler gets a copy of nginx through its watch.',
+    'Points for nginx: node-1 gets 50, node-2 gets 20 and node-3 gets 30.',
+    'The scheduler binds nginx to node-1.',
+    'node-1’s kubelet gets a copy of nginx through its watch.',
+    'node-1’s runtime creates a sandbox for nginx.',
+    'node-1’s runtime pulls the image `nginx`.',
+    'node-1’s runtime creates a container for nginx.',
+    'node-1’s kubelet reports nginx as `ContainerCreating`.',
+    'node-1’s runtime starts nginx’s container.',
+    'node-1’s kubelet reports nginx as `Running`.',
+  ]);
+  expect(captions).toContainEqual(expect.stringMatching(/can’t pull .*no image ngnix/));
+  expect(captions.at(-1)).toBe('`validate` rejects a: no team "b".');
 });
 
 test.each(clusterChapters)(

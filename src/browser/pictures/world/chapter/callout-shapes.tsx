@@ -1,7 +1,7 @@
 /** Draws placed callouts, in the style of the story's labels. */
 import { memo } from '../../shapes/memo.tsx';
 import { rounded } from '../../shapes/projection.ts';
-import { COLUMN_GAP, LINE_HEIGHT, leaderEndOf, PADDING, type PlacedCallout } from './place-callouts.ts';
+import { LINE_HEIGHT, leaderEndOf, PADDING, type PlacedCallout } from './place-callouts.ts';
 
 const SHORTEST_LEADER_PX = 9;
 
@@ -20,7 +20,7 @@ export const CalloutLeader = memo<PlacedCallout>(({ anchor, box, tone, isHeading
 });
 
 export const CalloutBox = memo<PlacedCallout & { fontSize: number }>((callout) => {
-  const { title, aside, notes = [], rows = [], tone, isLoud, file, box, columns, fontSize } = callout;
+  const { title, notes = [], rows = [], tone, isLoud, file, box, columns, fontSize } = callout;
   const width = box.right - box.left;
   const topOf = (line: number): number => Math.round((PADDING / 2 + line * LINE_HEIGHT) * fontSize);
   const baselineOf = (line: number): number => topOf(line + 0.76);
@@ -35,7 +35,6 @@ export const CalloutBox = memo<PlacedCallout & { fontSize: number }>((callout) =
       <rect width={width} height={box.bottom - box.top} rx="7" />
       <text {...alignment} y={baselineOf(0)} data-file={file}>
         <tspan class="world-callout-name">{title}</tspan>
-        {aside && <tspan dx={rounded(COLUMN_GAP * fontSize)}>{aside}</tspan>}
       </text>
       {notes.map((note, index) => (
         <text key={index} {...alignment} y={baselineOf(index + 1)}>
@@ -47,7 +46,7 @@ export const CalloutBox = memo<PlacedCallout & { fontSize: number }>((callout) =
           {isCurrent && (
             <rect
               x="3"
-              y={topOf(index + 1)}
+              y={topOf(notes.length + index + 1)}
               width={width - 6}
               height={rounded(LINE_HEIGHT * fontSize)}
               rx="4"
@@ -55,7 +54,7 @@ export const CalloutBox = memo<PlacedCallout & { fontSize: number }>((callout) =
             />
           )}
           {cells.map((cell, column) => (
-            <text key={column} x={columns[column]} y={baselineOf(index + 1)}>
+            <text key={column} x={columns[column]} y={baselineOf(notes.length + index + 1)}>
               {cell}
             </text>
           ))}

@@ -56,8 +56,8 @@ function labelFiles(
       at: shifted(scheduler?.roof ?? DISK, 30, 14, -10),
       gap: [0.8, -0.1],
     },
-    'sync.ts': { tone: 'kubelet', at: kubelet, gap: [-1, 0] },
-    'report.ts': { tone: 'kubelet', at: kubelet, gap: [-1, 0] },
+    'sync.ts': { tone: 'kubelet', at: kubelet, gap: [0, -1.4] },
+    'report.ts': { tone: 'kubelet', at: kubelet, gap: [0, -1.4] },
   };
   const newest = CHAPTER_FILES[chapter - 1];
   const main = {
@@ -76,10 +76,12 @@ function labelFiles(
 }
 
 /** Returns the fields of a stored Pod that a shot is about, the most important one last. */
-function columnsOf({ crop, files }: Shown): ((pod: KubeObject) => string)[] {
+function columnsOf({ crop, files, facts, isSmall }: Shown): ((pod: KubeObject) => string)[] {
   if (crop === 'admission') return [formatImage, formatTeam];
   if (crop === 'scheduler') return [formatTeam, formatNode];
-  return [files.includes('scheduler.ts') ? formatNode : formatImage, statusOf];
+  if (!files.includes('scheduler.ts')) return [formatImage, statusOf];
+  const hasReports = facts.pods.some((pod) => statusOf(pod) !== 'Pending');
+  return isSmall && !hasReports ? [formatNode] : [formatNode, statusOf];
 }
 
 function labelDatabase(shown: Shown): Callout {
@@ -96,6 +98,7 @@ function labelDatabase(shown: Shown): Callout {
       ],
       isCurrent: pod === written,
     })),
+    minRows: 3,
     tone: 'server',
     // In the whole cluster, a table below the database would seem to belong to a node.
     ...(crop === 'whole'
@@ -113,8 +116,19 @@ function labelRejections(shown: Shown): Callout[] {
     cells: [formatName(event.pod, shown), truncateLabel(event.message, isSmall ? 28 : 36)],
     isCurrent: event === lastRow?.event,
   }));
+  // From afar, a table below the gates would cover the nodes.
+  const gap: Callout['gap'] = gate && crop !== 'admission' ? [-0.5, -3.5] : [0, 2];
   const isEssential = crop === 'admission' || gate !== undefined;
-  return [{ title: 'rejected', rows, tone: 'bad', at: gate ?? rejectedAt(0), gap: [0, 1.6], isEssential }];
+  return [
+    {
+      title: 'rejected',
+      rows,
+      tone: 'bad',
+      at: gate ?? rejectedAt(0),
+      gap,
+      isEssential,
+    },
+  ];
 }
 
 /** Labels the stopped parts, and the pipe that a copy is using. */

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { ChapterLog } from '../../../../compact/chapters/chapter-log.ts';
-import type { ChapterFile } from '../../../../explain/chapters/chapters.ts';
+import { CHAPTER_FILES, type ChapterFile } from '../../../../explain/chapters/chapters.ts';
 import { CalloutBox, CalloutLeader } from './callout-shapes.tsx';
 import { layOutCallouts } from './callouts.ts';
 import { ChapterScenery } from './chapter-scenery.tsx';
@@ -66,7 +66,7 @@ export function ChapterWorld(props: ChapterWorldProps): ComponentChildren {
       </ul>
       {onOpenFile && (
         <div class="chapter-world-files" style={{ '--px': `min(100cqw / ${width}, 100cqh / ${height})` }}>
-          {callouts.map(
+          {CHAPTER_FILES.flatMap((name) => callouts.filter(({ file }) => file === name)).map(
             ({ file, box: { left, top, right, bottom } }) =>
               file && (
                 <button

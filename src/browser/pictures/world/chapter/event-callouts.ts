@@ -1,6 +1,7 @@
 /** Labels what has just happened, at the place where it happened. */
 import type { EventOf } from '../../../../explain/chapters/cluster-at.ts';
-import { type Point, shifted } from '../../shapes/projection.ts';
+import { statusOf } from '../../../../explain/chapters/pod-facts.ts';
+import { type Point, shifted, sideways } from '../../shapes/projection.ts';
 import { truncateLabel } from '../labels.ts';
 import { DISK } from '../layout.ts';
 import { describeAnswer, formatName } from './describe.ts';
@@ -20,7 +21,7 @@ export const restingPlaceOf = (
 export function labelLastEvent(shown: Shown): Callout | undefined {
   const { lastRow, outgoing, crop, isSmall } = shown;
   const event = outgoing ?? lastRow?.event;
-  const title = truncateLabel(lastRow?.words ?? '', isSmall ? 26 : 34);
+  const title = truncateLabel(lastRow?.words ?? '', isSmall ? 28 : 34);
   const write = restingPlaceOf(shown, 'write');
   switch (event?.type) {
     case 'sent': {
@@ -45,19 +46,31 @@ export function labelLastEvent(shown: Shown): Callout | undefined {
     case 'deleted': {
       const writer = stationOf(shown, event.by);
       const tone = event.type === 'deleted' ? 'bad' : (writer?.tone ?? 'server');
-      if (!writer) return { title, tone, at: shifted(DISK, -24, -18, -20), gap: [-1.2, -1.2] };
-      const isScheduler = event.by.part === 'scheduler';
+      if (!writer) return { title, tone, at: shifted(DISK, -24, -18, -20), gap: [-2.2, -1.2] };
+      const { road } = writer;
+      if (!event.by.node || event.type === 'deleted')
+        return { title, tone, at: road.at(70 / road.length), gap: [1.5, -1.5] };
+      const notes = [truncateLabel(statusOf(event.object), 20)];
       return {
-        title,
+        title: `${event.by.node} reports`,
+        notes,
         tone,
-        at: writer.road.at(70 / writer.road.length),
-        gap: isScheduler ? [1.5, -1.5] : [-1, -1],
+        at: road.at(1 - 150 / road.length),
+        gap: [-0.1, 2.6],
       };
     }
     case 'watched': {
       const [at, pod] = [restingPlaceOf(shown, 'copy'), formatName(event.pod, shown)];
       const title = event.change === 'DELETED' ? `${pod} was deleted` : `a copy of ${pod}`;
-      return at && { title, tone: event.to.part, at: shifted(at, -16, -12, 40), gap: [-1, -0.1] };
+      const side = crop === 'node' && isSmall ? 1 : -1;
+      return (
+        at && {
+          title,
+          tone: event.to.part,
+          at: sideways(shifted(at, 0, 0, 50), side * 18),
+          gap: [side, -0.1],
+        }
+      );
     }
     case 'started': {
       const at = stationOf(shown, event.part)?.roof;

@@ -26,7 +26,7 @@ export interface NodeFacts {
 export interface ScoreFacts extends NodeScore {
   /** The node's traits, with the room that it had when it was scored. */
   readonly traits: readonly string[];
-  /** Whether the Pod was then bound to this node. */
+  /** Whether the scheduler goes on to bind the Pod to this node. */
   readonly isChosen: boolean;
 }
 
@@ -37,7 +37,7 @@ export interface ChapterFacts {
   readonly rejected: readonly EventOf<'rejected'>[];
   readonly hasDroppedStatus: boolean;
   readonly stopped: readonly Sender[];
-  /** The scheduler's latest decision. */
+  /** The scheduler's latest decision, until it stops or sees the next Pod. */
   readonly scoring: { readonly pod: string; readonly scores: readonly ScoreFacts[] } | undefined;
 }
 
@@ -55,9 +55,9 @@ export function readFacts(log: ChapterLog, moment: number): ChapterFacts {
     pods: [...cluster.pods.values()],
     nodes: log.initialNodes.map(({ metadata }) => readNode(cluster, metadata.name)),
     rejected: [...rejected.values()],
-    hasDroppedStatus: log.fileCount === 1 && cluster.events.some(({ type }) => type === 'status-dropped'),
+    hasDroppedStatus: cluster.events.some(({ type }) => type === 'status-dropped'),
     stopped: cluster.stopped,
-    scoring: readScoring(log, cluster),
+    scoring: readScoring(log, moment, cluster),
   };
 }
 
@@ -102,20 +102,26 @@ function readTraits({ nodes, pods }: ClusterState, name: string): string[] {
   return [room > 0 ? `room for ${room}` : 'full', ...(disk ? [`${disk}`] : [])];
 }
 
-function readScoring(log: ChapterLog, cluster: ClusterState): ChapterFacts['scoring'] {
-  const { events } = cluster;
-  const index = events.findLastIndex((event) => event.type === 'scored');
+function readScoring(log: ChapterLog, moment: number, cluster: ClusterState): ChapterFacts['scoring'] {
+  const events = rowsOf(log).map(({ event }) => event);
+  const index = events
+    .slice(0, moment)
+    .findLastIndex(
+      (event) =>
+        event?.type === 'scored' ||
+        (event?.type === 'watched' && event.to.part === 'scheduler') ||
+        (event?.type === 'stopped' && event.part.part === 'scheduler'),
+    );
   const scored = events[index];
   if (scored?.type !== 'scored') return undefined;
-  const { pods } = clusterAt(
-    log,
-    rowsOf(log).findIndex(({ event }) => event === scored),
-  );
+  const { pods } = clusterAt(log, index);
   const binding = events
     .slice(index)
     .find(
       (event): event is EventOf<'stored'> =>
-        event.type === 'stored' && event.by.part === 'scheduler' && event.object.metadata.name === scored.pod,
+        event?.type === 'stored' &&
+        event.by.part === 'scheduler' &&
+        event.object.metadata.name === scored.pod,
     );
   const rank = ({ points }: NodeScore): number => points ?? -Number.MAX_VALUE;
   const best = scored.scores.toSorted((a, b) => rank(b) - rank(a)).slice(0, MAX_STACKS);
@@ -126,7 +132,7 @@ function readScoring(log: ChapterLog, cluster: ClusterState): ChapterFacts['scor
       .map((score) => ({
         ...score,
         traits: readTraits({ ...cluster, pods }, score.node),
-        isChosen: score.node === binding?.object.spec?.nodeName,
+        isChosen: score.points !== undefined && score.node === binding?.object.spec?.nodeName,
       })),
   };
 }

@@ -21,7 +21,7 @@ export function labelNodes(shown: Shown): Callout[] {
         : undefined;
     return {
       title: name,
-      aside: isSmall ? '' : truncateLabel(traits.join(', '), 18),
+      notes: traits.filter((trait) => trait === 'deleted'),
       rows: sandboxes.map((sandbox) => ({
         cells: [
           formatName(sandbox.pod, shown),
@@ -31,7 +31,8 @@ export function labelNodes(shown: Shown): Callout[] {
         isCurrent: sandbox === current,
       })),
       tone: 'quiet',
-      at: inPlot(plot, [130, plot.depth - 4, 0]),
+      // Each node's table starts further along its front, which spreads the tables out.
+      at: inPlot(plot, [100 + plot.at[0] / 4, plot.depth - 4, 0]),
       gap: [0.9, 0.7],
       isEssential: isBusy,
     };
@@ -89,13 +90,14 @@ export function labelCloseUp(shown: Shown): Callout[] {
   });
   for (const [index, image] of node.images.slice(0, MAX_IMAGES).entries()) {
     const isNew = call?.action === 'pull' && index === node.images.length - 1;
+    if (index > 0 && !isNew && shown.isSmall) continue;
     callouts.push({
       title: 'image',
       notes: [truncateLabel(image, 14)],
       tone: 'runtime',
       isLoud: isNew,
       at: inPlot(plot, shifted(imageAt(index), 4, 0, index ? 18 : 32)),
-      gap: index ? [5, -1] : [1.5, -1.8],
+      gap: index ? [7.5, -2.4] : [1.5, -1.8],
       isEssential: isNew,
     });
   }

@@ -19,13 +19,11 @@ export interface CalloutRow {
 
 export interface Callout {
   readonly title: string;
-  /** Quieter text after the title. */
-  readonly aside?: string;
   /** Centered lines below the title. */
   readonly notes?: readonly string[];
   readonly rows?: readonly CalloutRow[];
-  /** Whether the table keeps all of its rows when space runs out. */
-  readonly hasFixedRows?: boolean;
+  /** How many lines the table keeps when space runs out. */
+  readonly minRows?: number;
   readonly tone: Tone;
   /** Whether it's filled with its tone. */
   readonly isLoud?: boolean;
@@ -97,7 +95,7 @@ function placeInOrder(
     const [x, y] = onScreen(view.camera, callout.at);
     const isVisible = x > 0 && x < view.width && y > 0 && y < view.height;
     if (!isVisible) continue;
-    const shown = { ...callout, rows: callout.hasFixedRows ? rows : limitRows(rows, rowLimit) };
+    const shown = { ...callout, rows: limitRows(rows, Math.max(rowLimit, callout.minRows ?? 1)) };
     const { size, columns } = measure(shown, fontSize);
     const [left, top] = [startOf(x, gap[0], size[0], view.width), startOf(y, gap[1], size[1], view.height)];
     const leaderTo = (box: ScreenBox): ScreenBox[] => (callout.isHeading ? [] : traceLeader([x, y], box));
@@ -111,7 +109,9 @@ function placeInOrder(
       if (isEssential) cost += MISSING_COST;
       continue;
     }
-    cost += Math.max(0, Math.hypot(box.left - left, box.top - top) / fontSize - FARTHEST_MOVE);
+    const excess = Math.max(0, Math.hypot(box.left - left, box.top - top) / fontSize - FARTHEST_MOVE);
+    // A table that's far away seems to belong to something else.
+    cost += rows.length ? excess ** 2 : excess;
     // The first rows matter most, so hiding them costs more.
     if (shown.rows !== rows) cost += CUT_TABLE_COST / rowLimit;
     taken.push(box);
@@ -149,7 +149,7 @@ function limitRows(rows: readonly CalloutRow[], limit: number): readonly Callout
 const widthOf = (text = ''): number => estimateEmWidth(text.replace(/[\u2500-\uffff@%]/g, 'nn')) * 1.03;
 
 function measure(
-  { title, aside, notes = [], rows = [], file }: Callout,
+  { title, notes = [], rows = [], file }: Callout,
   fontSize: number,
 ): { size: ScreenPoint; columns: number[] } {
   // A row with one cell spans all columns.
@@ -160,7 +160,7 @@ function measure(
       (starts[column] ?? 0) + Math.max(...table.map(({ cells }) => widthOf(cells[column]))) + COLUMN_GAP,
     );
   const width = Math.max(
-    file ? title.length * 0.6 : widthOf(title) + (aside ? COLUMN_GAP + widthOf(aside) : 0),
+    file ? title.length * 0.6 : widthOf(title),
     ...notes.map(widthOf),
     ...rows.map(({ cells }) => widthOf(cells[0])),
     Math.max(...starts) - COLUMN_GAP,

@@ -32,13 +32,13 @@ const toneOf = ({ points, isChosen }: ScoreFacts): Tone =>
   points === undefined ? 'bad' : isChosen ? 'good' : 'quiet';
 
 const labelStack = (node: string, traits: readonly string[], tone: Tone, index: number): Callout => ({
-        title: truncateLabel(node, 8),
-        notes: traits.map((trait) => truncateLabel(trait, 11)),
-        tone,
-        at: stackPointAt(index, -22),
-        gap: [0, 0.15],
-        isEssential: true,
-      });
+  title: truncateLabel(node, 8),
+  notes: traits.map((trait) => truncateLabel(trait, 11)),
+  tone,
+  at: stackPointAt(index, -22),
+  gap: [0, 0.15],
+  isEssential: true,
+});
 
 export function labelScores(shown: Shown): Callout[] {
   const { facts, state, crop, lastRow, camera, fontSize } = shown;
@@ -66,7 +66,7 @@ export function labelScores(shown: Shown): Callout[] {
       tone: toneOf(score),
       isCurrent: score.isChosen,
     }));
-    return [{ ...heading, rows, hasFixedRows: true, at: stackPointAt(1, -14), gap: [0, 1] }];
+    return [{ ...heading, rows, minRows: rows.length, at: stackPointAt(1, -14), gap: [0, 1] }];
   }
   const top = Math.max(0, ...state.scores.map(heightOf));
   return [
@@ -79,7 +79,7 @@ export function labelScores(shown: Shown): Callout[] {
         gap: [0, -0.15],
         isEssential: true,
       },
-labelStack(score.node, score.traits, toneOf(score), index),
+      labelStack(score.node, score.traits, toneOf(score), index),
     ]),
     { ...heading, at: stackPointAt(1, top + 18), gap: [0, -2.1], isHeading: true },
   ];

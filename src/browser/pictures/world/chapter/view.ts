@@ -16,7 +16,7 @@ const CROPS = {
   admission: [-90, -450, 800, 70],
   scheduler: [-290, -500, 680, -35],
   node: [-90, -150, 400, 145],
-  whole: [-305, -460, 1000, 300],
+  whole: [-300, -460, 645, 300],
 } as const satisfies Record<string, Crop>;
 
 export interface ViewOptions {
@@ -58,10 +58,13 @@ export function buildView(stage: ChapterStage, frame: ChapterFrame, options: Vie
   const origin: Point = crop === 'node' && plot ? plot.at : [0, 0, 0];
   const pointAt = (x: number, y: number): Point => sideways(shifted(origin, 0, 0, -y / RISE), x);
   const [left, top, right, bottom] = CROPS[crop];
-  const screen = { left: 0, top: 0, right: width, bottom: height };
-  const camera = fitCamera([pointAt(left, top), pointAt(right, bottom)], screen);
   const isSmall = width < 560 || height < 280;
-  const smallestFont = camera.zoom > 1.2 ? 16 : 14;
+  const smallestFont = crop === 'node' || crop === 'laptop' ? 16 : 14;
   const fontSize = isSmall ? 13 : Math.round(Math.max(smallestFont, Math.min(width / 62, height / 34)));
+  // The whole cluster's crop ends at the database. The margin has its table, and the last node below that.
+  const tableWidth = fontSize * (isSmall ? (stage.hasKubelets ? 12.3 : 9) : 16);
+  const margin = crop === 'whole' ? Math.max(tableWidth, width / 4) : 0;
+  const screen = { left: 0, top: 0, right: width - margin, bottom: height };
+  const camera = fitCamera([pointAt(left, top), pointAt(right, bottom)], screen);
   return { chapter, width, height, crop, followed: { pod, node }, isSmall, fontSize, camera };
 }
