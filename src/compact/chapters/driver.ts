@@ -22,7 +22,7 @@ export function readCommands(file: string): string[] {
   return parseCommands(readFile(file)).map(({ command }) => command);
 }
 
-export async function runCluster(files: ReaderFiles, lines: string[]): Promise<void> {
+export async function runCluster(files: ReaderFiles, lines: string[], chapter = 1): Promise<void> {
   const cluster = new CompactCluster(files, runChapterLine);
   const { terminal } = cluster;
   const log: ChapterLog = {
@@ -39,6 +39,11 @@ export async function runCluster(files: ReaderFiles, lines: string[]): Promise<v
     const command = chars <= CHARS_MAX && (await runCommand(line, cluster));
     chars += JSON.stringify(command).length;
     if (command && chars <= CHARS_MAX) {
+      // The status that run.ts sends is chapter 1's lesson, and would repeat for each Pod of a later chapter.
+      if (chapter > 1)
+        command.rows = command.rows.filter(
+          ({ event, file }) => event?.type !== 'status-dropped' || file !== 'run.ts',
+        );
       log.commands.push(command);
       Object.assign(log, nodesOf(terminal));
     } else log.commands.push({ line, printed: LOG_IS_FULL, failed: true, rows: [], more: 0 });

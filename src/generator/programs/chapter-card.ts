@@ -46,8 +46,8 @@ export function readChapterCard(chapter: ClusterChapter): CellSource {
     driver: MAIN_ENTRY,
     beside: {
       ...readImportedFiles(...CHAPTER_FILES, DRIVER),
-      [MAIN_ENTRY]: writeEntry(chapter.number, commands),
-      [WITHOUT_ENTRY]: writeEntry(chapter.number - 1, commands),
+      [MAIN_ENTRY]: writeEntry(chapter, chapter.number, commands),
+      [WITHOUT_ENTRY]: writeEntry(chapter, chapter.number - 1, commands),
     },
     hiddenFile,
     unusedFiles: [
@@ -108,7 +108,7 @@ const readImportedFiles = cacheUntilFilesChange((...roots: string[]): Files => {
 });
 
 /** Writes a module that only imports the first files, so that a mistake in a later file can't stop it. */
-function writeEntry(fileCount: number, commands: readonly string[]): string {
+function writeEntry(chapter: ClusterChapter, fileCount: number, commands: readonly string[]): string {
   const names = CHAPTER_FILES.slice(0, fileCount).map((file) => posix.basename(file, '.ts'));
   return [
     `import { readCommands, runCluster } from './${DRIVER}';`,
@@ -119,6 +119,6 @@ function writeEntry(fileCount: number, commands: readonly string[]): string {
     '};',
     'await runCluster(files, [',
     ...commands.map((command) => `  ${command},`),
-    ']);',
+    `], ${chapter.number});`,
   ].join('\n');
 }

@@ -23,7 +23,7 @@ import { runChapter } from '../../compact/run-chapter.ts';
 type Size = readonly [width: number, height: number];
 const LAPTOP: Size = [720, 340];
 const PHONE: Size = [380, 250];
-const SIZES: Size[] = [[688, 470], [688, 300], [640, 360], [1100, 600], PHONE];
+const SIZES: Size[] = [[688, 470], [688, 300], [770, 314], [640, 360], [1100, 600], PHONE];
 
 const frameOf = (log: ChapterLog, time = Infinity): ChapterFrame =>
   buildChapterFrame(buildStage(log), time, []);
@@ -259,12 +259,12 @@ test('a stopped kubelet loses its pipe, and its containers keep running', async 
   expect(render(log)).toContain('node-1’s kubelet is stopped.');
 });
 
-test('curl’s trail and answer are gone after another command, or with hidesCurl', async () => {
+test('curl’s trail and answer are gone after another command, or with hidesEvent', async () => {
   const log = await runChapter(5);
   const later = await runChapter(5, { commands: ['kubectl get pods'] });
   for (const sign of ['Welcome', 'stroke-dasharray=".1 16"']) {
     expect(render(log)).toContain(sign);
-    expect(render(log, { hidesCurl: true })).not.toContain(sign);
+    expect(render(log, { hidesEvent: true })).not.toContain(sign);
     expect(render(later)).not.toContain(sign);
   }
 });

@@ -5,14 +5,17 @@ import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import { CHAPTERS_FOLDER } from '../../../src/explain/chapters/program.ts';
 import { buildChapterProgram, type ChapterChanges, runChapter } from '../../compact/run-chapter.ts';
 
-/** Runs chapter 5, and returns the file and the code that caused each row, by the row's words. */
-async function quoteCauses(changes: ChapterChanges): Promise<Record<string, string | undefined>> {
-  const program = buildChapterProgram(5, changes);
+/** Runs a chapter, and returns the file and the code that caused each row, by the row's words. */
+async function quoteCauses(
+  changes: ChapterChanges,
+  chapter = 5,
+): Promise<Record<string, string | undefined>> {
+  const program = buildChapterProgram(chapter, changes);
   const files = Object.fromEntries(
     CHAPTER_FILES.map((file) => [file, program.files[`${CHAPTERS_FOLDER}/${file}`] ?? '']),
   );
   return Object.fromEntries(
-    rowsOf(await runChapter(5, changes)).map((row) => {
+    rowsOf(await runChapter(chapter, changes)).map((row) => {
       const { file, lines } = readCause(row, files) ?? {};
       const code = file && lines && files[file]?.split('\n').slice(lines.from - 1, lines.to);
       return [row.words, code ? `${file}: ${code.map((line) => line.trim()).join(' ')}` : file];
@@ -34,7 +37,6 @@ test('each event names its lines, also after lines are added to each file', asyn
   for (const [words, code] of Object.entries({
     'sends nginx': post,
     'adds team=web': /^admission.ts: pod.metadata.labels = .*;$/,
-    'drops the status': post,
     'stores nginx': post,
     'rejects Big': post,
     'rejects miner': /^admission.ts: throw .*'no mining here'\);$/,
@@ -53,6 +55,7 @@ test('each event names its lines, also after lines are added to each file', asyn
     'container for nginx': /^report.ts: if .*createContainer\(pod\);$/,
   }))
     expect(causes[words], words).toMatch(code);
+  expect((await quoteCauses({ warmUps: ['run.ts'] }, 1))['drops the status']).toMatch(post);
   for (const words of ['node-1 answers', 'deletes redis', 'nginx exits'])
     expect(causes).toHaveProperty([words], undefined);
 

@@ -133,12 +133,12 @@ function Stage({ chapter, run, stillSize = 'opening', playback, onOpenFile }: Pr
   const shot =
     kind === 'trip' ? row && shotOf(row) : run.range && !playback?.isLed.value ? undefined : run.shot;
   // The book's last command is a curl, but only chapter 5's card is about that.
-  const hidesCurl =
-    moment === undefined && chapter.file !== 'report.ts' && log.commands.length <= chapter.commands.length;
+  const isAboutLastCommand = chapter.file === 'report.ts' || log.commands.length > chapter.commands.length;
+  const hidesEvent = moment === undefined && (kind === 'opening' || kind === 'trip' || !isAboutLastCommand);
   return (
     <div ref={stage} class="chapter-stage">
       <ChapterWorld
-        {...{ log, edited, time, shot, hidesCurl, ...size, ...(onOpenFile && { onOpenFile }) }}
+        {...{ log, edited, time, shot, hidesEvent, ...size, ...(onOpenFile && { onOpenFile }) }}
         chapter={chapter.number}
       />
     </div>

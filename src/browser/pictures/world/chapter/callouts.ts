@@ -38,11 +38,13 @@ export function layOutCallouts(
 }
 
 function labelFiles(
-  { files, chapter, crop, isSmall, scheduler, plots, followed }: Shown,
+  { files, chapter, crop, isSmall, scheduler, plots, followed, lastRow }: Shown,
   edited: readonly ChapterFile[],
 ): Callout[] {
   const plot = plots.get(followed.node ?? '') ?? [...plots.values()][0];
   const kubelet = shifted(plot?.kubelet.at ?? DISK, 0, 14, 66);
+  // A kubelet's files go above it, unless they'd hide a copy in its pipe.
+  const gap: Callout['gap'] = lastRow?.event?.type === 'watched' ? [-1, 0.3] : [0, -1.4];
   const places: Record<ChapterFile, Omit<Callout, 'title'>> = {
     'run.ts': { tone: 'kubectl', at: shifted(LAPTOP, 70, 0, 108), gap: [0, -0.9] },
     'admission.ts': {
@@ -56,8 +58,8 @@ function labelFiles(
       at: shifted(scheduler?.roof ?? DISK, 30, 14, -10),
       gap: [0.8, -0.1],
     },
-    'sync.ts': { tone: 'kubelet', at: kubelet, gap: [0, -1.4] },
-    'report.ts': { tone: 'kubelet', at: kubelet, gap: [0, -1.4] },
+    'sync.ts': { tone: 'kubelet', at: kubelet, gap },
+    'report.ts': { tone: 'kubelet', at: kubelet, gap },
   };
   const newest = CHAPTER_FILES[chapter - 1];
   const main = {

@@ -14,8 +14,8 @@ import { buildView, type ViewOptions } from './view.ts';
 
 export interface ChapterWorldProps extends ViewOptions {
   readonly log: ChapterLog;
-  /** Leaves out curl's trail and its answer. */
-  readonly hidesCurl?: boolean | undefined;
+  /** Only shows the cluster's state, without the latest event's label, lit road or trail. */
+  readonly hidesEvent?: boolean | undefined;
   /** The number of rows that have played. At 3.4, the fourth row is 40% played. */
   readonly time: number;
   readonly edited: readonly ChapterFile[];
@@ -24,9 +24,9 @@ export interface ChapterWorldProps extends ViewOptions {
 }
 
 export function ChapterWorld(props: ChapterWorldProps): ComponentChildren {
-  const { log, chapter, shot, time, edited, hidesCurl, width, height, onOpenFile } = props;
+  const { log, chapter, shot, time, edited, hidesEvent, width, height, onOpenFile } = props;
   const stage = useMemo(() => buildStage(log), [log]);
-  const frame = buildChapterFrame(stage, time, edited, hidesCurl);
+  const frame = buildChapterFrame(stage, time, edited, hidesEvent);
   const view = buildView(stage, frame, props);
   const gliding = useGlide(view);
   // Placing callouts is the slowest step, and they only change when a row starts, takes effect or ends.
@@ -36,7 +36,7 @@ export function ChapterWorld(props: ChapterWorldProps): ComponentChildren {
       stage,
       chapter,
       shot,
-      hidesCurl,
+      hidesEvent,
       width,
       height,
       edited.join(),

@@ -6,11 +6,11 @@ import { statusOf } from '../../../../explain/chapters/pod-facts.ts';
 import type { SandboxFacts } from './facts.ts';
 import type { ChapterFrame } from './frame.ts';
 import type { ChapterStage } from './stage.ts';
-import type { ChapterView } from './view.ts';
+import { type ChapterView, nameLimitOf } from './view.ts';
 
 /** Shortens a Pod's name in the middle, because similar names tend to differ at the end. */
 export function formatName(name: string, { isSmall }: ChapterView): string {
-  const length = isSmall ? 9 : 12;
+  const length = nameLimitOf(isSmall);
   return name.length > length ? `${name.slice(0, length - 4)}…${name.slice(-3)}` : name;
 }
 

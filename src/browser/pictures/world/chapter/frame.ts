@@ -27,7 +27,7 @@ export interface ChapterFrame {
   /** The facts to label. They change when the playing row takes effect. */
   readonly facts: ChapterFacts;
   readonly hasEffect: boolean;
-  /** The command's latest row that has taken effect, unless that's a hidden `curl`. */
+  /** The command's latest row that has taken effect, unless its event is hidden. */
   readonly lastRow: ChapterRow | undefined;
 }
 
@@ -42,7 +42,7 @@ export function buildChapterFrame(
   stage: ChapterStage,
   time: number,
   edited: readonly ChapterFile[],
-  hidesCurl = false,
+  hidesEvent = false,
 ): ChapterFrame {
   const { log } = stage;
   const rows = rowsOf(log);
@@ -53,9 +53,9 @@ export function buildChapterFrame(
   // A run can end with commands that have no rows, such as `kubectl get pods`.
   const typed = time >= rows.length ? log.commands.at(-1) : command;
   const isShown = (each: ChapterRow | undefined): boolean =>
-    each?.event?.type === 'curl' ? !hidesCurl && typed === command : each?.event !== undefined;
+    !hidesEvent && each?.event !== undefined && (each.event.type !== 'curl' || typed === command);
   const event = isShown(row) ? row?.event : undefined;
-  const next = row ? event : rows.find((each) => each.event)?.event;
+  const next = row ? event : rows.find(isShown)?.event;
   const outgoing = next?.type === 'sent' ? next : undefined;
   const [before, after] = [readFacts(log, Math.max(0, moment - 1)), readFacts(log, moment)];
   // A row takes effect before its end, which leaves time for reading the result.

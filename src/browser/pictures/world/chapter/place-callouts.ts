@@ -51,11 +51,11 @@ export const PADDING = 0.45;
 export const COLUMN_GAP = 0.6;
 const FARTHEST_MOVE = 4;
 
-const MARGIN_PX = 4;
+const MARGIN_PX = 8;
 
 /** What a layout loses by cutting a table to one line, or hiding an essential callout, as a distance in em. */
 const CUT_TABLE_COST = 10;
-const MISSING_COST = 100;
+const MISSING_COST = 1000;
 /** How far a callout moves, in em, so that no line passes behind a callout. */
 const CROSSING_COST = 8;
 

@@ -1,6 +1,7 @@
 /** The parts of a chapter's picture that don't change during a run: what exists, and where. */
 import type { ChapterLog, Sender } from '../../../../compact/chapters/chapter-log.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../../../explain/chapters/chapters.ts';
+import { clusterAt, eventsOfType } from '../../../../explain/chapters/cluster-at.ts';
 import { type Point, sideways } from '../../shapes/projection.ts';
 import type { FloorArea } from '../floor-plan.ts';
 import { buildStation, buildWorldLayout, FLOOR, type Plot, type Station, type Writer } from '../layout.ts';
@@ -14,6 +15,8 @@ export interface ChapterStage {
   /** Each node's plot, by the node's name. A machine stays if its Node is deleted. */
   readonly plots: ReadonlyMap<string, Plot>;
   readonly hasKubelets: boolean;
+  /** The length of the longest name of a stored object. */
+  readonly longestName: number;
   /** The clients that have a road. */
   readonly writers: readonly Writer[];
   /** The largest `u` and `v` of the ground. */
@@ -26,8 +29,8 @@ export const ADMISSION_GATES = { mutate: 2, validate: 4 } as const;
 /** The scheduler's platform and stacks are larger than in the story, so that each stack has room for labels. */
 export const PLATFORM: FloorArea = { at: [-10, -430, 0], width: 460, depth: 216 };
 export const STACK_SCALE = 1.4;
-export const STACK_GAP = 120;
-export const stackAt = (index: number): Point => sideways([6, -417, FLOOR], index * STACK_GAP);
+export const STACK_GAP = 130;
+export const stackAt = (index: number): Point => sideways([4, -424, FLOOR], index * STACK_GAP);
 
 /** Returns where a rejected Pod comes to rest, beside the API server. */
 export const rejectedAt = (index: number): Point => [270 - index * 44, 112, 0];
@@ -46,6 +49,10 @@ export function buildStage(log: ChapterLog): ChapterStage {
     scheduler,
     plots: new Map(plots.flatMap((plot) => plot.nodes.map((name) => [name, plot] as const))),
     hasKubelets,
+    longestName: Math.max(
+      0,
+      ...eventsOfType(clusterAt(log), 'stored').map(({ object }) => object.metadata.name.length),
+    ),
     writers: [
       files.includes('run.ts') ? kubectl : [],
       scheduler ?? [],

@@ -1,5 +1,6 @@
 /** Turns a shot into a camera, for a picture of a given size. */
 import type { Shot } from '../../../../explain/chapters/shot.ts';
+import { clamp } from '../../clock/motion.ts';
 import { type Point, RISE, shifted, sideways } from '../../shapes/projection.ts';
 import { type Camera, fitCamera } from '../camera.ts';
 import { findNodeOf } from './facts.ts';
@@ -14,7 +15,7 @@ const CROPS = {
   laptop: [-330, -110, 190, 200],
   kubectl: [-310, -450, 760, 200],
   admission: [-90, -450, 800, 70],
-  scheduler: [-290, -500, 680, -35],
+  scheduler: [-295, -492, 690, -42],
   node: [-90, -150, 400, 145],
   whole: [-300, -460, 645, 300],
 } as const satisfies Record<string, Crop>;
@@ -46,6 +47,15 @@ const DEFAULT_SHOTS: Readonly<Record<number, Shot>> = { 2: 'admission', 3: 'sche
 const NODE_OF = 'node of ';
 const isNodeShot = (shot: Shot): shot is `node of ${string}` => shot.startsWith(NODE_OF);
 
+/** Returns how many characters of a Pod's name fit in a label. */
+export const nameLimitOf = (isSmall: boolean): number => (isSmall ? 9 : 12);
+
+/** Estimates the most that the database's table needs during a run, in em, so that the camera can hold still. */
+function estimateTableWidth({ longestName, hasKubelets }: ChapterStage, isSmall: boolean): number {
+  const otherColumns = isSmall ? (hasKubelets ? 9.8 : 6.5) : 13.7;
+  return otherColumns + 0.56 * clamp(longestName, 5, nameLimitOf(isSmall));
+}
+
 export function buildView(stage: ChapterStage, frame: ChapterFrame, options: ViewOptions): ChapterView {
   const { chapter, shot = DEFAULT_SHOTS[chapter] ?? 'whole', width, height } = options;
   const pod = isNodeShot(shot) ? shot.slice(NODE_OF.length) : 'nginx';
@@ -62,8 +72,7 @@ export function buildView(stage: ChapterStage, frame: ChapterFrame, options: Vie
   const smallestFont = crop === 'node' || crop === 'laptop' ? 16 : 14;
   const fontSize = isSmall ? 13 : Math.round(Math.max(smallestFont, Math.min(width / 62, height / 34)));
   // The whole cluster's crop ends at the database. The margin has its table, and the last node below that.
-  const tableWidth = fontSize * (isSmall ? (stage.hasKubelets ? 12.3 : 9) : 16);
-  const margin = crop === 'whole' ? Math.max(tableWidth, width / 4) : 0;
+  const margin = crop === 'whole' ? Math.max(fontSize * estimateTableWidth(stage, isSmall), width / 4) : 0;
   const screen = { left: 0, top: 0, right: width - margin, bottom: height };
   const camera = fitCamera([pointAt(left, top), pointAt(right, bottom)], screen);
   return { chapter, width, height, crop, followed: { pod, node }, isSmall, fontSize, camera };
