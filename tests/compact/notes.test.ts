@@ -29,6 +29,7 @@ describe('the referee', () => {
     ["pod.status = 'Running'", /refuse.*Pod.status/],
     ["spec.nodeSelector = 'ssd'", /^Kubernetes would refuse this: `[^`]+`\.$/],
     ["spec.serviceAccountName = 'shop'", /^A new Kubernetes cluster would refuse.*"shop" not found/],
+    ["first.resources = { limits: { memory: '1GB' } }", 'Check `spec.containers[0].resources`'],
     ["spec.nodename = 'node-3'", /^A Pod has no field `spec.nodename`, so Kubernetes wouldn't store it.$/],
     ['first.resources = { cpu: 1 }', /no field `spec.containers\[0].resources.cpu`.*Step 13/],
     ["metadata.deletionTimestamp = '2020-01-01T00:00:00Z'", "wouldn't store `metadata.deletionTimestamp`"],

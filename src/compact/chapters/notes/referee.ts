@@ -32,7 +32,7 @@ export async function judgeWrites(writes: UnusualWrite[]): Promise<{ words: stri
       const response = await repeatWrite(write);
       // The engine's API server answers like this if it can't download one of its parts.
       if (Object(response.body).reason === 'InternalError') return { words: UNCHECKED };
-      if (response.status >= 400) return { words: describeRefusal(response), isRefused: true };
+      if (response.status >= 400) return { words: describeRefusal(write, response), isRefused: true };
       sentences.push(...describeFields(write, response));
     }
     return { words: [...new Set(sentences)].join(' ') };
@@ -72,10 +72,12 @@ function portableMetadataOf(pod: KubeObject): object {
   return metadata;
 }
 
-function describeRefusal({ status, body }: ApiResponse): string {
+function describeRefusal({ paths }: UnusualWrite, { status, body }: ApiResponse): string {
   // A 403 depends on the cluster's other objects, such as its ServiceAccounts.
   const who = status === 403 ? 'A new Kubernetes cluster' : 'Kubernetes';
-  return `${who} would refuse this: \`${shortenRefusal(Object(body).message)}\`.`;
+  const reason = shortenRefusal(Object(body).message);
+  const advice = /metadata|spec|status/.test(reason) ? '' : ` Check ${formatFields(paths)}.`;
+  return `${who} would refuse this: \`${reason}\`.${advice}`;
 }
 
 function describeFields({ after, paths }: UnusualWrite, { headers, body }: ApiResponse): string[] {
