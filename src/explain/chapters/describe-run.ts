@@ -15,7 +15,7 @@ export function describeEnding(log: ChapterLog): string {
   const cluster = clusterAt(log);
   const { stored, sandbox } = readPodFacts(cluster, 'nginx');
   const isMisleading = stored && (statusOf(stored) === 'Running') !== (sandbox?.container === 'running');
-  const status = isMisleading ? ` The database says ${code(statusOf(stored))}.` : '';
+  const status = isMisleading ? ` The database lists nginx as ${code(statusOf(stored))}.` : '';
   return describeStoppedParts(cluster) + describeProgress(log) + status;
 }
 
@@ -26,6 +26,17 @@ function describeStoppedParts({ stopped }: ClusterState): string {
   return names.length ? `${formatList(names)} ${stopped.length > 1 ? 'are' : 'is'} stopped. ` : '';
 }
 
+/** Returns the names of the deleted Pods that still have a sandbox. */
+function findLeftBehind({ runtimes, pods }: ClusterState): string[] {
+  const names = [...runtimes.values()].flatMap(({ sandboxes }) => sandboxes.map(({ pod }) => pod));
+  return [...new Set(names)].filter((name) => !pods.has(name));
+}
+
+const describeLeftBehind = (pods: readonly string[]): string =>
+  pods.length > 1
+    ? `${formatList(pods)} are deleted, but each is still on its node.`
+    : `${pods[0]} is deleted, but it’s still on its node.`;
+
 /** Says how far nginx is at the end of a run, or before there's a scheduler, which Pods are stored. */
 function describeProgress(log: ChapterLog): string {
   const cluster = clusterAt(log);
@@ -35,7 +46,11 @@ function describeProgress(log: ChapterLog): string {
   }
   const { stored, node, sandbox, hosts, answer } = readPodFacts(cluster, 'nginx');
   if (answer?.result === 'welcome') return `nginx answers from ${answer.node}.`;
-  if (!stored && sandbox) return 'nginx is deleted, but it’s still on its node.';
+  const leftBehind = findLeftBehind(cluster);
+  // Chapter 4 is about cleaning up, unless nginx itself has a problem.
+  if (log.fileCount === 4 && leftBehind.length > 0 && hosts.length === 1 && sandbox?.container === 'created')
+    return describeLeftBehind(leftBehind);
+  if (!stored && sandbox) return describeLeftBehind(['nginx']);
   if (!stored) return cluster.pods.size > 0 ? 'The database has no nginx.' : 'The database has no Pods.';
   if (hosts.length > 1) return `nginx has a sandbox on ${formatList(hosts)}.`;
   if (!node) return 'nginx is stored, but it has no node.';
@@ -75,7 +90,10 @@ export function describeEditedRun(
     return describeEnding(log) + (sameEnding ? ` ${cause}, ${sameEnding}.` : '');
   }
   const more = changes.length > PODS_MAX ? ' The log has more changes.' : '';
-  const ending = log.fileCount === 5 ? ` ${describeProgress(log)}` : more;
+  const ending =
+    log.fileCount === 5 || (log.fileCount === 4 && findLeftBehind(now).length > 0)
+      ? ` ${describeProgress(log)}`
+      : more;
   const clauses = changes.slice(0, PODS_MAX).map(({ name, change }, at) => {
     if (change !== changes[at - 1]?.change) return `${name} ${change}`;
     return `so ${change.startsWith('is ') ? 'is' : 'does'} ${name}`;

@@ -18,13 +18,14 @@ const TEAM_DATA: [string, string] = ["{ team: 'web',", "{ team: 'data',"];
 test.each([
   [1, [], 'nginx is stored, but it has no node.'],
   [3, [], 'nginx belongs on node-1, but nothing is there yet.'],
-  [4, [], 'nginx has a container on node-1, which hasn’t started.'],
+  [4, [], 'blog is deleted, but it’s still on its node.'],
+  [4, ['kubectl delete pod redis'], 'redis and blog are deleted, but each is still on its node.'],
   [5, [], 'nginx answers from node-1.'],
   [3, ['stop scheduler'], 'The scheduler is stopped. nginx belongs on node-1, but nothing is there yet.'],
   [
     5,
     ['stop kubelet', 'crash nginx'],
-    '3 kubelets are stopped. nginx has exited on node-1. The database says `Running`.',
+    '3 kubelets are stopped. nginx has exited on node-1. The database lists nginx as `Running`.',
   ],
   [5, ['crash nginx'], 'nginx has exited on node-1.'],
   [5, ['kubectl delete pod nginx'], 'nginx is deleted, but it’s still on its node.'],

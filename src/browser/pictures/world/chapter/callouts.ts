@@ -51,7 +51,9 @@ function labelFiles(
       tone: 'server',
       ...(crop === 'admission'
         ? { at: signAt(3), gap: [-1.6, -3.1], isHeading: true }
-        : { at: [GATES[1], -56, 60], gap: [-0.3, -0.3] }),
+        : crop === 'scheduler'
+          ? { at: [GATES[3], 60, 14], gap: [0, 0] }
+          : { at: [GATES[1], -56, 60], gap: [-0.3, -0.3] }),
     },
     'scheduler.ts': {
       tone: 'scheduler',
@@ -71,7 +73,9 @@ function labelFiles(
     whole: newest,
   }[crop];
   return files.flatMap((file) => {
-    if (file !== main && (isSmall || crop !== 'whole')) return [];
+    // Chapter 3's second task is in admission.ts.
+    const isRelated = crop === 'whole' || (crop === 'scheduler' && file === 'admission.ts');
+    if (file !== main && (isSmall || !isRelated)) return [];
     const tone = edited.includes(file) ? 'reader' : places[file].tone;
     return { ...places[file], title: file, file, tone, isEssential: file === main };
   });
@@ -96,7 +100,7 @@ function labelDatabase(shown: Shown): Callout {
     rows: facts.pods.map((pod) => ({
       cells: [
         formatName(pod.metadata.name, shown),
-        ...columns.map((format) => truncateLabel(format(pod), 17)),
+        ...columns.map((format) => truncateLabel(format(pod), crop === 'admission' && !isSmall ? 28 : 17)),
       ],
       isCurrent: pod === written,
     })),
