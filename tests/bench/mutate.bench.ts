@@ -29,7 +29,7 @@ async function visit(browser: Browser, book: string): Promise<Times> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   await page.goto(`${book}workbench/mutate/`);
   await page.locator('#picture[data-ready]').waitFor();
-  await page.locator(':is(.code .line, .view-line):visible', { hasText: 'metadata.labels' }).first().click();
+  await page.locator(':is(.code .line, .view-line):visible', { hasText: '...metadata' }).first().click();
   await page.locator('.monaco-editor :focus').waitFor({ state: 'attached' });
   await page.keyboard.press('End');
   let name = 'host-x';

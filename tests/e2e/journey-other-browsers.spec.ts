@@ -108,7 +108,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
 
     test('a webhook that’s typed into step 7 changes the picture', inSoak, async () => {
       await open('2-gate/mutating-admission/');
-      await reader.typeAfter('patched(object', " spec.hostname = 'typed';");
+      await reader.typeAfter('patched(object', " pod.spec.hostname = 'typed';");
       await reader.expectText('.close-up-stage', 'hostname');
     });
 
