@@ -38,7 +38,7 @@ const argumentCounts: readonly (readonly [RegExp, number, number])[] = [
 
 export const simulatedDirectives: readonly string[] = [
   ...singleValueDirectives,
-  ...'access_log add_header error_page events http include index listen location proxy_set_header return server server_name try_files upstream'.split(
+  ...'access_log add_header error_log error_page events http include index listen location proxy_set_header return server server_name try_files upstream'.split(
     ' ',
   ),
 ].sort();
@@ -48,7 +48,7 @@ export const simulatedDirectives: readonly string[] = [
  * simple responses.
  */
 const HARMLESS =
-  /^(user|error_log|types|use|multi_accept|charset|sendfile|gzip(_.*)?|tcp_no(delay|push)|keepalive(_timeout|_requests)?|worker_(connections|rlimit_nofile)|.*_temp_path|.*_hash_.*|.*_buffer.*|proxy_(http_version|send_timeout|redirect))$/;
+  /^(user|types|use|multi_accept|charset|sendfile|gzip(_.*)?|tcp_no(delay|push)|keepalive(_timeout|_requests)?|worker_(connections|rlimit_nofile)|.*_temp_path|.*_hash_.*|.*_buffer.*|proxy_(http_version|send_timeout|redirect))$/;
 
 /** The blocks in which each directive may appear. The first pattern that matches its name applies. */
 const contexts: readonly (readonly [RegExp, string])[] = [
