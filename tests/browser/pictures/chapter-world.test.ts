@@ -80,7 +80,7 @@ test.each([0, 1, 2, 3, 4, 5])('with %i files, the picture only has the parts tha
 
 test('file names are amber once edited, and are buttons if the page can open files', async () => {
   const log = await runChapter(2);
-  for (const size of [...SIZES.filter((size) => size !== PHONE), [720, 285] as const])
+  for (const size of [...SIZES.filter((size) => size !== PHONE), [720, 270] as const])
     expect(textsOf(await runChapter(3), size)['admission.ts']).toEqual([]);
   expect(render(log)).not.toMatch(/<button|data-tone="reader"/);
   const html = render(log, { edited: ['run.ts'], onOpenFile: () => {} });

@@ -74,8 +74,8 @@ function labelFiles(
   }[crop];
   return files.flatMap((file) => {
     // Chapter 3's second task is in admission.ts.
-    const isRelated = crop === 'whole' || (crop === 'scheduler' && file === 'admission.ts');
-    if (file !== main && (isSmall || !isRelated)) return [];
+    const isRelated = (crop === 'whole' && !isSmall) || (crop === 'scheduler' && file === 'admission.ts');
+    if (file !== main && !isRelated) return [];
     const tone = edited.includes(file) ? 'reader' : places[file].tone;
     return { ...places[file], title: file, file, tone, isEssential: file === main };
   });

@@ -38,12 +38,12 @@ export function ChapterScenery({
   const plots = [...stage.plots].toReversed();
   const drawPipe = ({ id, pipe, tone }: Station): ComponentChildren =>
     !state.stopped.has(id) && <Pipe way={pipe} tone={tone} lit={state.pipes[id] ?? 0} />;
-  /** Fades a node's drawing in the close-up of another node. */
-  const fadeNeighbor = (node: string, drawing: ComponentChildren): ComponentChildren => (
+  /** Fades a node's drawing in a shot of something else, so that no table seems to belong to that node. */
+  const fadeNode = (node: string, drawing: ComponentChildren): ComponentChildren => (
     <g
       key={node}
       class="chapter-world-node"
-      opacity={view.crop === 'node' && node !== view.followed.node ? 0.3 : 1}
+      opacity={view.crop === 'whole' || (view.crop === 'node' && node === view.followed.node) ? 1 : 0.3}
     >
       {drawing}
     </g>
@@ -91,9 +91,9 @@ export function ChapterScenery({
       <LitTrack to={Math.round(state.checkedTo)} />
       <TowerAndGates gates={gates} />
       <GateSigns gates={gates} passed={passedGates} rejecting={state.rejectingGate} />
-      {hasKubelets && plots.map(([name, { kubelet }]) => fadeNeighbor(name, drawPipe(kubelet)))}
+      {hasKubelets && plots.map(([name, { kubelet }]) => fadeNode(name, drawPipe(kubelet)))}
       {plots.map(([name, plot]) =>
-        fadeNeighbor(
+        fadeNode(
           name,
           <NodePlot
             plot={plot}
