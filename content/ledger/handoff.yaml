@@ -20,4 +20,4 @@ claims:
     - { claim: score/who-scores }
 waived:
   direction:
-    - To try it yourself
+    - To try it on your own

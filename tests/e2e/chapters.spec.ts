@@ -184,6 +184,10 @@ test('on a phone, a reader does each chapter’s warm-up, and they’re saved as
     expect(await overflow(page), slug).toBeLessThanOrEqual(0);
   }
   await expect(page.locator('#log .command').last()).toContainText('Welcome to nginx!');
+  await page.goto('4-node/');
+  await page.getByText('Answer', { exact: true }).click();
+  await press(page, 'Use this answer');
+  await expect(cardOf(page).getByText('Your kubelet catches up')).toBeInViewport();
   await page.goto('your-work/');
   await expect(page.locator('one-pod-work li code')).toHaveText([CHAPTERS_KEY]);
 });

@@ -108,9 +108,14 @@ export function countDoneTasks({ file, commands }: ClusterChapter, log: ChapterL
       return Number(hadBlog && !readPodFacts(cluster, 'blog').sandbox && !!nginx.sandbox);
     }
     case 'report.ts': {
-      // The crash is one of the reader's commands, so look at the end of the run.
-      const { sandbox } = readPodFacts(clusterAt(log), 'nginx');
-      return Number(sandbox?.container === 'running' && sandbox.restarts > 0);
+      // The crash is one of the reader's commands. Their later commands don't undo the task.
+      const starts = eventsOfType(clusterAt(log), 'runtime').filter(({ action }) => action === 'start');
+      const sandboxes = starts.flatMap(({ contents }) => contents.sandboxes);
+      return Number(
+        sandboxes.some(
+          ({ pod, container, restarts }) => pod === 'nginx' && container === 'running' && restarts > 0,
+        ),
+      );
     }
   }
 }

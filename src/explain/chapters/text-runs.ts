@@ -32,7 +32,7 @@ const formatFiles = (files: readonly string[]): string => `\`${files.join('` and
 export async function runWalk({ file, own, book, run }: Workspace): Promise<TextRun> {
   const earlier = editedFiles(own, book).filter((each) => each !== file);
   const noteOn = (replaced: readonly ChapterFile[]): string =>
-    `This doesn’t happen with your ${formatFiles(replaced)}, so it’s shown with the book’s.`;
+    `With your ${formatFiles(replaced)}, the run wouldn’t match the text, so it uses the book’s code instead.`;
   for (const replaced of [[], ...earlier.map((each) => [each])]) {
     const files = { ...own, ...Object.fromEntries([file, ...replaced].map((each) => [each, book[each]])) };
     const log = await run(files);

@@ -204,6 +204,14 @@ test('chapter 1 doesn’t say that nginx is still Pending after a PUT to its sta
   expect(countDoneTasks(chapterOfFile('run.ts'), log)).toBe(0);
 });
 
+test('chapter 5’s task stays done after nginx crashes under a stopped kubelet', async () => {
+  const log = await runChapter(5, {
+    warmUps: ['report.ts'],
+    commands: ['crash nginx', 'stop kubelet', 'crash nginx'],
+  });
+  expect(countDoneTasks(chapterOfFile('report.ts'), log)).toBe(1);
+});
+
 test('the log at a moment has no later entry or answer', async () => {
   const { commands } = logUntil(await runChapter(3), 2);
   expect(commands.map(({ printed, rows }) => [printed, rows.length])).toEqual([['', 2]]);

@@ -8,7 +8,7 @@ import {
   filesIn,
   nameInText,
 } from '../../../explain/chapters/files.ts';
-import { CRASH_COMMANDS } from '../../../explain/chapters/tasks.ts';
+import { type ChapterTask, CRASH_COMMANDS } from '../../../explain/chapters/tasks.ts';
 import { warmUpEdits } from '../../../explain/chapters/warm-ups.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
@@ -31,12 +31,15 @@ export class ChapterCard {
   readonly edited: ReadonlySignal<ChapterFile[]> = computed(() =>
     editedFiles(this.files.value, this.bookFiles),
   );
-  /** Whether the reader has a saved draft that's still loading. */
+  /** Whether the reader had a draft when the page opened. */
+  readonly hasSavedDraft: boolean;
+  /** Whether that draft is still loading. */
   readonly isOpening = signal(false);
 
   constructor(cell: Cell, chapter: ClusterChapter) {
     this.cell = cell;
     this.chapter = chapter;
+    this.hasSavedDraft = readMarker().texts.includes(cell.source.key);
     this.bookFiles = filesIn(cell.source.original, chapter.number);
     cell.extensions.add({ ...QUICK_RERUNS, resetAction: () => this.#resetAction() });
     // The text also changes without an edit: when saved work opens, or another browser tab edits it.
@@ -52,7 +55,7 @@ export class ChapterCard {
   /** Opens the saved draft right away, if there is one. */
   openSavedDraft(): void {
     const { cell } = this;
-    if (!readMarker().texts.includes(cell.source.key)) return;
+    if (!this.hasSavedDraft) return;
     this.isOpening.value = true;
     const opened = cell.loadSavedDraft().finally(() => (this.isOpening.value = false));
     void whileOpening(opened.then(() => cell.runs.settled()));
@@ -80,17 +83,16 @@ export class ChapterCard {
     await this.cell.run({ trigger: 'typing', prefersContainer: true });
   }
 
-  /** Adds the warm-up to the reader's file. If it doesn't fit there, it replaces that file, which Undo restores. */
-  async makeWarmUp(): Promise<void> {
+  /** Adds a task's answer to the reader's file. If it doesn't fit there, it replaces that file, which Undo restores. */
+  async applyAnswer({ file, edits }: ChapterTask): Promise<void> {
     const { cell, chapter } = this;
     await cell.loadSavedDraft();
-    const name = nameInText(chapter.file);
-    const own = fileIn(cell.text.peek(), name) ?? '';
-    const missing = warmUpEdits[chapter.file].filter(([, replacement]) => !own.includes(replacement));
-    const fits = missing.every(([anchor]) => own.includes(anchor));
-    const code = fits
+    const name = nameInText(file);
+    const own = this.files.peek()[file] ?? '';
+    const missing = edits.filter(([, replacement]) => !own.includes(replacement));
+    const code = missing.every(([anchor]) => own.includes(anchor))
       ? applyEdits(own, missing)
-      : applyEdits(this.bookFiles[chapter.file] ?? '', warmUpEdits[chapter.file]);
+      : applyEdits(this.bookFiles[file] ?? '', [...new Set([...warmUpEdits[file], ...edits])]);
     let text = withFile(cell.text.peek(), name, code);
     const typed = this.typedIn(text);
     if (chapter.file === 'report.ts' && !typed.some((line) => line === CRASH_COMMANDS[0]))

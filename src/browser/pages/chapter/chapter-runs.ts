@@ -41,7 +41,7 @@ export interface ShownRun extends ShownLog<ChapterLog> {
   readonly shot?: Shot | undefined;
 }
 
-const BROKEN = 'Your files don’t run. The card shows the error.';
+const BROKEN = 'Your files don’t run. The error is under “Try it”.';
 
 export class ChapterRuns {
   /** Whether the card and the guess show the reader's files, or the book's. */
@@ -57,7 +57,6 @@ export class ChapterRuns {
   readonly hasSides: ReadonlySignal<boolean>;
   readonly #card: ChapterCard;
   readonly #built: BuiltLogs;
-  readonly #empty: ChapterLog;
   readonly #walk: ReadonlySignal<TextRun | undefined>;
   readonly #book: ReadonlySignal<TextRun | undefined>;
 
@@ -66,7 +65,6 @@ export class ChapterRuns {
     const { file } = chapter;
     this.#card = card;
     this.#built = built;
-    this.#empty = firstCommands(built.log, 0);
     const kind = computed(() => section.value.kind);
     // Code from a link doesn't run until the reader presses Run.
     const files = computed(() => (cell.origin.value.waitsForRun ? bookFiles : card.files.value));
@@ -125,7 +123,8 @@ export class ChapterRuns {
       if (!isAtGuess.value) return this.#showCard();
       const run = this.#showText('guess', guess.value);
       const range = { from: momentAfter(run.log, run.log.folded), to: Number.POSITIVE_INFINITY };
-      return { ...run, range, shot: guesses[file].shot, summary: this.guessResult.value?.summary };
+      const note = run.note ?? 'This experiment runs on a copy of your cluster.';
+      return { ...run, range, note, shot: guesses[file].shot, summary: this.guessResult.value?.summary };
     });
   }
 
@@ -133,15 +132,17 @@ export class ChapterRuns {
     const [own, book] = [this.own.value, this.#book.value];
     if (!this.hasSides.value) return own;
     if (!this.showsEdited.value) return this.#showText('card', book);
-    // Until the reader's first run ends, the card's log is still the book's.
-    if (own.isStarting && own.log === this.#built.log) return this.#showText('card', undefined);
+    // Until a saved draft has run, the card's log is still the book's.
+    if (this.#card.hasSavedDraft && own.isOld && own.log.commands[0] === this.#built.log.commands[0])
+      return this.#showText('card', own.isStarting ? undefined : { log: undefined, files: {}, edited: [] });
     return { ...own, original: book?.log && linesOf(book.log) === linesOf(own.log) ? book.log : undefined };
   }
 
   #showStop(kind: Section['kind'], stop: ChapterStop): ShownRun {
     const { cell, chapter, edited } = this.#card;
     const [own, { shot, asksFor }] = [this.own.value, stop];
-    if (asksFor && this.#card.typedIn(cell.text.value).includes(asksFor)) return { ...own, shot };
+    if (asksFor && this.#card.typedIn(cell.text.value).includes(asksFor))
+      return { ...own, shot, log: { ...own.log, folded: Math.max(own.log.folded, chapter.commands.length) } };
     const ownRange = kind === 'closing' && !own.isOld && !own.error && findStop(own.log, stop);
     if (ownRange) return { ...own, kind, shot, range: ownRange };
     const walk = this.#showText(kind, this.#walk.value);
@@ -154,12 +155,13 @@ export class ChapterRuns {
 
   /** Shows a background run. While it's pending, the cluster is empty, because the book's Pods could mislead. */
   #showText(kind: Section['kind'], run: TextRun | undefined): ShownRun {
-    if (!run) return { kind, log: this.#empty, edited: [], isStarting: true };
+    const empty = firstCommands(kind === 'opening' ? this.#built.without : this.#built.log, 0);
+    if (!run) return { kind, log: empty, edited: [], isStarting: true };
     if (run.log && !run.log.bug) return { ...run, kind, log: run.log };
     const { error } = this.own.value;
     return run.log
       ? { ...run, kind, log: run.log, error }
-      : { ...run, kind, log: this.#empty, error, summary: BROKEN };
+      : { ...run, kind, log: empty, error, summary: BROKEN };
   }
 
   async #run(

@@ -15,20 +15,23 @@ export function connectTaskButtons(
 ): void {
   const { cell, chapter } = card;
   const [warmUp, task] = [buttonFor('warm-up') as HTMLElement, document.querySelector('.chapter-task')];
-  const isWarm = (): boolean => done.value.includes(`chapter-${chapter.number}`);
-  warmUp.removeAttribute('disabled');
-  warmUp.addEventListener('click', async () => {
-    if (isWarm()) return;
+  const warmUpId = `chapter-${chapter.number}`;
+  const isWarm = (): boolean => done.value.includes(warmUpId);
+  const solve = async (id: string): Promise<void> => {
     await cell.loadSavedDraft();
-    const before = card.files.peek()[chapter.file] ?? '';
-    await card.makeWarmUp();
+    if (done.peek().includes(id)) return;
+    const before = card.files.peek()[taskWithId(id).file] ?? '';
+    await card.applyAnswer(taskWithId(id));
     const after = cell.tabs.openText.peek();
     scrollToLine(
       warmUp.closest('one-pod-cell') as HTMLElement,
       after,
       changedLines(before, after).at(-1) ?? 1,
     );
-  });
+  };
+  warmUp.removeAttribute('disabled');
+  warmUp.addEventListener('click', () => solve(warmUpId));
+  buttonFor('answer')?.addEventListener('click', () => solve(warmUpId).then(() => solve(task?.id ?? '')));
   effect(() => {
     warmUp.ariaDisabled = `${isWarm()}`;
     warmUp.replaceChildren(isWarm() ? '✓ Done' : 'Make this change');

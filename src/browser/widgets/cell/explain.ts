@@ -5,6 +5,7 @@
 
 import { signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
+import { storeLogIn } from '../../../compact/driver/check.ts';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { readCalls } from '../../../explain/questions/calls.ts';
 import { hasBrokenYaml, hasErrors } from '../../../explain/questions/half-typed.ts';
@@ -70,7 +71,9 @@ export function statusOf(run: PageRun, byReader: boolean): CardStatus {
     return { text: longerMsOf(run) ? 'Took too long' : 'Stopped with an error', tone: 'failed' };
   if (cell?.original && (outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events)))
     return { text: 'Ran into an error', tone: 'failed', leadsToRuntime: true };
-  if (cell?.original && !from && outputs.some((output) => 'text' in output && REJECTED.test(output.text)))
+  // The compact cluster's log shows each rejection, and the book's own commands cause some.
+  const texts = outputs.flatMap((output) => ('text' in output && !storeLogIn(output) ? output.text : []));
+  if (cell?.original && !from && texts.some((text) => REJECTED.test(text)))
     return { text: 'A request was rejected', tone: 'done' };
   const words = cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran';
   return { text: words, tone: 'done', leadsToRuntime: true };
