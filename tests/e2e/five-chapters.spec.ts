@@ -150,6 +150,10 @@ test('Page Down takes a class through the five chapters, until each participant�
     await expect(projected).toContainText('Not run yet');
     await run(projected);
     await expect(projected).toContainText('redis gets the SSD');
+    await expect(projector.frameLocator('.slide-code').locator('one-pod-close-up')).toHaveJSProperty(
+      'inert',
+      false,
+    );
   });
 
   await test.step('the last slide’s link leads to each participant’s own nginx', async () => {

@@ -12,7 +12,7 @@ import { getJson } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';
 import { buildContestProgram, CONTEST_CELL, contestCluster } from '../participant/contest.ts';
 import { addMissingYamlFiles } from '../participant/sent-files.ts';
-import { draftKeyOf } from '../protocol/chapter-cards.ts';
+import { chapterOfCard, draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { Submission, WithText } from '../protocol/shared-code.ts';
 import { isInSlide } from './in-slide.ts';
 import { mirrorCard } from './mirror-card.ts';
@@ -49,7 +49,9 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   cell.showStatusText('Not run yet', 'done');
   // Dim the picture until this code has run, because it still shows an earlier program's run.
   const picture = document.querySelector('one-pod-close-up');
-  const unsubscribe = cell.store.run.subscribe((run) =>
+  // A chapter's run has no trace, so it never becomes the store's `run`.
+  const shownRun = chapterOfCard(key) ? cell.store.latest : cell.store.run;
+  const unsubscribe = shownRun.subscribe((run) =>
     picture?.toggleAttribute('inert', cell.origin.peek().waitsForRun || run?.cell?.key !== key),
   );
   const name = submission.name || `participant ${submission.participant}`;
