@@ -1,10 +1,10 @@
 /** Writes the caption of a chapter's picture: how far nginx got, and what the reader's edits changed. */
-import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
+import type { ChapterLog, Sender } from '../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../compact/objects.ts';
 import { code, formatList } from '../words.ts';
-import { CHAPTER_FILES, type ChapterFile } from './chapters.ts';
-import { type ClusterState, clusterAt, eventsOfType } from './cluster-at.ts';
-import { nameOfPart, withPeriod } from './describe-moment.ts';
+import { CHAPTER_FILES, type ChapterFile, clusterChapters } from './chapters.ts';
+import { type ClusterState, clusterAt, eventsOfType, rowsOf } from './cluster-at.ts';
+import { describeMoment, nameOfPart, withPeriod } from './describe-moment.ts';
 import { imageOf, type PodFacts, readPodFacts, statusOf, subjectOf } from './pod-facts.ts';
 
 /** How many Pods a caption names. */
@@ -16,15 +16,32 @@ export function describeEnding(log: ChapterLog): string {
   const { stored, sandbox } = readPodFacts(cluster, 'nginx');
   const isMisleading = stored && (statusOf(stored) === 'Running') !== (sandbox?.container === 'running');
   const status = isMisleading ? ` The database lists nginx as ${code(statusOf(stored))}.` : '';
-  return describeStoppedParts(cluster) + describeProgress(log) + status;
+  return describeParts(cluster.stopped) + describeProgress(log) + status;
 }
 
-function describeStoppedParts({ stopped }: ClusterState): string {
-  const kubelets = stopped.filter(({ node }) => node);
-  const names = stopped.filter(({ node }) => !node).map(nameOfPart);
+/** Says, for example, "3 kubelets are stopped. ", or nothing if there are no parts. */
+function describeParts(parts: readonly Sender[], state = 'stopped'): string {
+  const kubelets = parts.filter(({ node }) => node);
+  const names = parts.filter(({ node }) => !node).map(nameOfPart);
   names.push(...(kubelets.length > 1 ? [`${kubelets.length} kubelets`] : kubelets.map(nameOfPart)));
-  return names.length ? `${formatList(names)} ${stopped.length > 1 ? 'are' : 'is'} stopped. ` : '';
+  return names.length ? `${formatList(names)} ${parts.length > 1 ? 'are' : 'is'} ${state}. ` : '';
 }
+
+/** Adds the result of the reader's last command, which the picture highlights, unless the caption has it. */
+export function addTypedResult(caption: string, log: ChapterLog): string {
+  const typed = log.commands.slice(clusterChapters[log.fileCount - 1]?.commands.length);
+  const { rows = [] } = typed.findLast(({ rows }) => rows.length) ?? {};
+  const row = rows.findLast(({ event }) => event);
+  if (!row?.event || row.event.type === 'stopped') return caption;
+  const started = rows.flatMap(({ event }) => (event?.type === 'started' ? event.part : []));
+  if (row.event.type === 'started') return describeParts(started, 'running again') + caption;
+  const result = describeMoment(log, rowsOf(log).indexOf(row) + 1);
+  const changesNginx = subjectOf(row.event) === 'nginx' && !['rejected', 'curl'].includes(row.event.type);
+  return caption.includes(changesNginx ? 'nginx' : result) ? caption : `${caption} ${result}`;
+}
+
+const formatPods = (names: readonly string[]): string =>
+  names.length > 4 ? `${names.length} Pods` : formatList(names);
 
 /** Returns the names of the deleted Pods that still have a sandbox. */
 function findLeftBehind({ runtimes, pods }: ClusterState): string[] {
@@ -40,10 +57,8 @@ const describeLeftBehind = (pods: readonly string[]): string =>
 /** Says how far nginx is at the end of a run, or before there's a scheduler, which Pods are stored. */
 function describeProgress(log: ChapterLog): string {
   const cluster = clusterAt(log);
-  if (log.fileCount < 3 && cluster.pods.size > 1) {
-    const names = [...cluster.pods.keys()];
-    return `${names.length > 4 ? `${names.length} Pods` : formatList(names)} are stored. The nodes are idle.`;
-  }
+  if (log.fileCount < 3 && cluster.pods.size > 1)
+    return `${formatPods([...cluster.pods.keys()])} are stored. The nodes are idle.`;
   const { stored, node, sandbox, hosts, answer } = readPodFacts(cluster, 'nginx');
   if (answer?.result === 'welcome') return `nginx answers from ${answer.node}.`;
   const leftBehind = findLeftBehind(cluster);
@@ -64,15 +79,19 @@ function describeProgress(log: ChapterLog): string {
 /**
  * Compares the reader's run with a run of the same commands on the book's files. Backticks mark code.
  * @param edited the files that ran, and that differ from the book's
+ * @param isOpening whether the run lacks the chapter's file. Edits then only matter if they hold nginx back.
  */
 export function describeEditedRun(
   log: ChapterLog,
   original: ChapterLog,
   edited: readonly ChapterFile[],
+  isOpening = false,
 ): string {
   const [now, book] = [clusterAt(log), clusterAt(original)];
   const stop = describeEarlyStop(now, book, edited);
-  if (stop) return stop;
+  if (stop) return withPeriod(stop);
+  // A stopped kubelet leaves stale statuses and containers behind, which the edits aren't to blame for.
+  if (isOpening || now.stopped.some(({ node }) => node)) return describeEnding(log);
   const names = new Set([...book.events, ...now.events].map(subjectOf));
   const ownFile = CHAPTER_FILES[log.fileCount - 1];
   const hasEarlierEdits = edited.some((file) => file !== ownFile);
@@ -98,7 +117,7 @@ export function describeEditedRun(
     if (change !== changes[at - 1]?.change) return `${name} ${change}`;
     return `so ${change.startsWith('is ') ? 'is' : 'does'} ${name}`;
   });
-  return `${describeStoppedParts(now)}${cause}, ${clauses.join(', and ')}.${ending}`;
+  return `${describeParts(now.stopped)}${cause}, ${clauses.join(', and ')}.${ending}`;
 }
 
 /** Names the file in which nginx stops, if it gets further with the book's files. */
@@ -108,28 +127,28 @@ function describeEarlyStop(
   edited: readonly ChapterFile[],
 ): string | undefined {
   const [nginx, expected] = [readPodFacts(now, 'nginx'), readPodFacts(book, 'nginx')];
-  const stopsIn = (file: ChapterFile, why: string): string => `nginx stops in \`${file}\`${withPeriod(why)}`;
   if (!expected.stored) return undefined;
   if (!nginx.stored) {
     const { rejection } = nginx;
     if (eventsOfType(now, 'deleted').some((event) => subjectOf(event) === 'nginx')) return undefined;
     // Without a rejection, the Pod was either never sent, or stored under another name.
-    if (!rejection) return now.pods.size > 0 ? undefined : stopsIn('run.ts', ', which stores no Pod');
-    if (rejection.at !== 'server') return stopsIn('admission.ts', `: ${rejection.message}`);
+    if (!rejection) return now.pods.size > 0 ? undefined : '`run.ts` doesn’t create a Pod';
+    if (rejection.at !== 'server') return `\`admission.ts\` rejects nginx: ${rejection.message}`;
     const suspects = edited.filter((file) => file === 'run.ts' || file === 'admission.ts');
     return `The API server rejects nginx after your \`${suspects.join('` and `')}\`: ${rejection.message}`;
   }
-  if (expected.node && !nginx.node) return stopsIn('scheduler.ts', ', which gives it no node');
+  const waiting = [...now.pods].flatMap(([name, { spec }]) => (spec?.nodeName ? [] : name));
+  if (expected.node && !nginx.node) return `\`scheduler.ts\` leaves ${formatPods(waiting)} without a node`;
   if (nginx.node && !now.nodes.has(nginx.node))
     return `nginx belongs on ${nginx.node}, but there’s no such node.`;
-  const refusal = nginx.refusal && `: ${nginx.refusal}`;
+  const refusal = nginx.refusal ? `: ${nginx.refusal}` : '';
   if (expected.sandbox?.container && !nginx.sandbox?.container) {
     const wasRemoved =
       eventsOfType(now, 'runtime').findLast(({ pod }) => pod === 'nginx')?.action === 'remove';
-    if (!wasRemoved) return stopsIn('sync.ts', refusal ?? ', which gives it no container');
+    if (!wasRemoved) return `\`sync.ts\` leaves nginx without a container${refusal}`;
   }
   if (expected.sandbox?.container === 'running' && nginx.sandbox?.container === 'created')
-    return stopsIn('report.ts', refusal ?? ', which doesn’t start its container');
+    return `\`report.ts\` doesn’t start nginx’s container${refusal}`;
   return undefined;
 }
 
@@ -221,5 +240,5 @@ function describeSameEnding(
     return 'the API server drops a status';
   if (hasEarlierEdits) return undefined;
   if (differs(({ commands }) => commands.map(({ printed }) => printed))) return 'the output differs';
-  return 'each Pod ends up as before';
+  return 'each Pod ends up the same as with the book’s';
 }

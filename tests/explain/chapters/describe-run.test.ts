@@ -8,7 +8,11 @@ import {
 } from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import { describeMoment } from '../../../src/explain/chapters/describe-moment.ts';
-import { describeEditedRun, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
+import {
+  addTypedResult,
+  describeEditedRun,
+  describeEnding,
+} from '../../../src/explain/chapters/describe-run.ts';
 import { readStoredObject } from '../../../src/explain/chapters/stored-object.ts';
 import { CRASH_COMMANDS, countDoneTasks, suggestCommands } from '../../../src/explain/chapters/tasks.ts';
 import { runChapter } from '../../compact/run-chapter.ts';
@@ -45,11 +49,11 @@ test.each<[number, ChapterFile, string, string, string]>([
   ],
   [3, 'scheduler.ts', '10 *', '20 *', 'the scores differ, but no Pod moves'],
   [5, 'scheduler.ts', '10 *', '-10 *', 'nginx answers from node-2.'],
-  [5, 'run.ts', 'await api.send', '// await api.send', 'nginx stops in `run.ts`'],
-  [5, 'admission.ts', "{ team: 'web',", "{ team: 'ops',", 'nginx stops in `admission.ts`: no team "ops".'],
-  [5, 'scheduler.ts', 'room > 0', 'room > 9', 'nginx stops in `scheduler.ts`'],
-  [5, 'sync.ts', 'runtime.runSandbox(pod)', '{}', 'nginx stops in `sync.ts`'],
-  [5, 'report.ts', 'runtime.startContainer(pod)', '{}', 'nginx stops in `report.ts`'],
+  [5, 'run.ts', 'await api.send', '// await api.send', '`run.ts` doesn’t create a Pod.'],
+  [5, 'admission.ts', "{ team: 'web',", "{ team: 'ops',", '`admission.ts` rejects nginx: no team "ops".'],
+  [5, 'scheduler.ts', 'room > 0', 'room > 9', '`scheduler.ts` leaves nginx and redis without a node.'],
+  [5, 'sync.ts', 'runtime.runSandbox(pod)', '{}', '`sync.ts` leaves nginx without a container'],
+  [5, 'report.ts', 'runtime.startContainer(pod)', '{}', '`report.ts` doesn’t start nginx’s container.'],
   [5, 'report.ts', "state !== 'created'", 'false', 'nginx is reported as ContainerCreating'],
 ])('in chapter %i, changing %s from %j to %j says: %s', async (number, file, from, to, caption) => {
   const log = await runChapter(number, { edits: { [file]: [[from, to]] } });
@@ -71,6 +75,30 @@ test.each([
       expect(rowsOf(each).map(({ words }) => words)).not.toContain('drops the status');
   },
 );
+
+test.each([
+  [3, [], '…'],
+  [3, ['kubectl run blog --image nginx', 'kubectl get pods'], '… The scheduler binds blog to node-1.'],
+  [2, ['kubectl run a --image a -l team=b'], '… `validate` rejects a: no team "b".'],
+  [5, ['stop kubelet', 'start kubelet'], '3 kubelets are running again. …'],
+  [5, ['crash nginx'], '…'],
+  [5, ['curl nginx'], '…'],
+])('chapter %i’s caption has the result of %j once: %s', async (number, commands, caption) => {
+  const log = await runChapter(number, { commands });
+  expect(addTypedResult(describeEnding(log), log)).toBe(caption.replace('…', describeEnding(log)));
+});
+
+test('a caption doesn’t blame the edits for a stopped kubelet’s stale status', async () => {
+  const commands = ['crash nginx', 'stop kubelet', 'crash nginx'];
+  const log = await runChapter(5, { commands, warmUps: CHAPTER_FILES });
+  expect(describeEditedRun(log, await runChapter(5, { commands }), CHAPTER_FILES)).toBe(describeEnding(log));
+});
+
+test('an opening’s caption leaves out a harmless edit', async () => {
+  const log = await runChapter(2, { without: true, warmUps: ['run.ts'] });
+  const book = await runChapter(2, { without: true });
+  expect(describeEditedRun(log, book, ['run.ts'], true)).toBe(describeEnding(book));
+});
 
 test('describeMoment tells nginx’s trip, and gives the reason for a refusal', async () => {
   const log = await runChapter(5, {

@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { ChapterFile, ClusterChapter } from '../../../explain/chapters/chapters.ts';
 import { rowsOf } from '../../../explain/chapters/cluster-at.ts';
 import { describeMoment } from '../../../explain/chapters/describe-moment.ts';
-import { describeEditedRun, describeEnding } from '../../../explain/chapters/describe-run.ts';
+import { addTypedResult, describeEditedRun, describeEnding } from '../../../explain/chapters/describe-run.ts';
 import { type CauseLines, quoteCause, shotOf } from '../../../explain/chapters/trip.ts';
 import { unbroken } from '../../base/dom/unbroken.tsx';
 import { useSize } from '../../base/dom/use-size.ts';
@@ -33,7 +33,8 @@ interface Props {
 }
 
 /** Returns the picture's caption, in which backticks mark code. */
-export function describeRun({ log, original, edited, error, isOld, isStarting, summary }: ShownRun): string {
+export function describeRun(run: ShownRun): string {
+  const { kind, log, original, edited, error, isOld, isStarting, summary } = run;
   if (isStarting) return 'Running your cluster…';
   if (error) {
     // The card has the message and its line.
@@ -42,7 +43,10 @@ export function describeRun({ log, original, edited, error, isOld, isStarting, s
   }
   if (isOld) return 'This code hasn’t run yet.';
   if (summary) return summary;
-  return original ? describeEditedRun(log, original, edited) : describeEnding(log);
+  const ending = original
+    ? describeEditedRun(log, original, edited, kind === 'opening')
+    : describeEnding(log);
+  return kind === 'opening' || kind === 'trip' ? ending : addTypedResult(ending, log);
 }
 
 /** Returns the reader's lines that caused the event in the picture, unless the text has chosen that event. */
