@@ -96,8 +96,8 @@ test('a Pod travels on from the gate that mutated it, and is only listed once it
   expect(positionAt(stored + 0.0001)).toBeCloseTo(positionAt(stored), 0);
   expect(positionAt(stored + 0.5)).toBeGreaterThan(positionAt(stored));
   expect(textsOf(log, LAPTOP, stored + 0.5).database).toEqual(['no Pods']);
-  expect(textsOf(log, LAPTOP, stored + 1).database).toEqual(['nginx image nginx team=web']);
-  expect(textsOf(log).rejected).toEqual(['miner no team "nobody"']);
+  expect(textsOf(log, LAPTOP, stored + 1).database).toEqual(['nginx nginx team=web']);
+  expect(textsOf(log).rejected).toEqual(['miner miner no team "nobody"']);
 });
 
 test('kubectl run plays for about nine seconds in chapter 5', async () => {
@@ -116,26 +116,28 @@ describe('the stacks', () => {
       edits: { 'scheduler.ts': [['10 * node.room', `${points}[node.name.at(-1) - 1]`]] },
     });
     expect(frameOf(log).state.scores.map((stack) => stack.bricks.length)).toEqual(bricks);
-    expect(textsOf(log, PHONE)['points for redis']?.map((line) => line.split(' ')[1])).toEqual(labels);
+    expect(textsOf(log, PHONE)['scoreboard: points for redis']?.map((line) => line.split(' ')[1])).toEqual(
+      labels,
+    );
     for (const size of SIZES.filter((size) => size !== PHONE)) {
       const titles = calloutsOf(log, size)
         .toSorted((a, b) => a.box.left - b.box.left)
         .map(({ title }) => title);
       expect(titles.filter((title) => /^-?\d/.test(title))).toEqual(labels);
-      expect(titles).toContain('points for redis');
+      expect(titles).toContain('scoreboard: points for redis');
     }
   });
 
-  test('show the room that each node had before the Pod was bound', async () => {
+  test('show the room that earned the points, and the room that’s left', async () => {
     expect(textsOf(await runChapter(3))).toMatchObject({
-      'node-1': ['room for 4'],
-      'node-2': ['room for 2', 'ssd'],
+      'node-1': ['room 4 → 3'],
+      'node-2': ['room for 2', 'disk=ssd'],
     });
   });
 
   test('show a relabeled node’s new disk', async () => {
     const log = await runChapter(3, { commands: ['kubectl label node node-3 disk=ssd --overwrite'] });
-    expect(textsOf(log)['node-3']).toEqual(['room for 3', 'ssd']);
+    expect(textsOf(log)['node-3']).toEqual(['room for 3', 'disk=ssd']);
   });
 
   test('keep their nodes if filter throws', async () => {
@@ -146,7 +148,7 @@ describe('the stacks', () => {
   test('say so if filter rules out every node', async () => {
     const log = await runChapter(3, { edits: { 'scheduler.ts': [['node.room > 0', 'false']] } });
     expect(frameOf(log).state.scores.map(({ isRefused }) => isRefused)).toEqual([true, true, true]);
-    expect(textsOf(log)).toHaveProperty('no node for redis');
+    expect(textsOf(log)).toHaveProperty('scoreboard: no node for redis');
   });
 });
 
@@ -157,6 +159,7 @@ describe('a node shows its runtime, and the database shows what was stored', () 
       expect(textsOf(log, size)['node-1']?.at(-1)).toMatch(/^blog (deleted, still here|left behind)$/);
       expect(textsOf(log, size).database?.join()).not.toContain('blog');
     }
+    expect(textsOf(log, [770, 314])).toMatchObject({ 'node-2': [], 'sync.ts': ['in the kubelet'] });
     expect(render(log)).toContain('data-pod="blog"');
     expect(render(log)).toContain('a sandbox for the deleted Pod blog');
     expect(render(await runChapter(4, { warmUps: ['sync.ts'] }))).not.toContain('data-pod="blog"');
@@ -259,6 +262,27 @@ test('a stopped kubelet loses its pipe, and its containers keep running', async 
   expect(countPipes(log)).toBe(countPipes(await runChapter(5)) - 1);
   expect(textsOf(log)).toMatchObject({ stopped: [], 'node-1': ['nginx running', 'redis running'] });
   expect(render(log)).toContain('node-1’s kubelet is stopped.');
+});
+
+test('each kubelet that a command starts is labeled', async () => {
+  const log = await runChapter(5, { commands: ['stop kubelet', 'start kubelet'] });
+  expect(calloutsOf(log).filter(({ title }) => title === 'started')).toHaveLength(3);
+});
+
+test.each([3, 4])('chapter %i labels cordoned and tainted nodes', async (chapter) => {
+  const commands = ['kubectl cordon node-1', 'kubectl taint node node-2 a=b:NoSchedule'];
+  const texts = textsOf(await runChapter(chapter, { commands }));
+  expect([texts['node-1']?.[0], texts['node-2']?.[0]]).toEqual(['cordoned', 'tainted']);
+});
+
+test('six rejected Pods are all listed, with their whole images', async () => {
+  const commands = [...'abcde'].map(
+    (name) => `kubectl run ${name} --image docker.io/library/miner -l team=x`,
+  );
+  const { rejected } = textsOf(await runChapter(2, { commands }), [770, 314]);
+  expect(rejected?.slice(1)).toEqual(
+    [...'abcde'].map((name) => `${name} docker.io/library/miner no team "x"`),
+  );
 });
 
 test('curl’s trail and answer are gone after another command, or with hidesEvent', async () => {

@@ -30,12 +30,18 @@ export const CalloutBox = memo<PlacedCallout & { fontSize: number }>((callout) =
       class="world-callout"
       data-tone={tone}
       data-loud={isLoud ? '' : undefined}
+      data-quiet={file && !callout.isEssential ? '' : undefined}
       transform={`translate(${box.left} ${box.top})`}
     >
       <rect width={width} height={box.bottom - box.top} rx="7" />
       <text {...alignment} y={baselineOf(0)} data-file={file}>
         <tspan class="world-callout-name">{title}</tspan>
       </text>
+      {callout.headers?.map((header, index) => (
+        <text key={header} class="world-callout-name" x={columns[index + 1]} y={baselineOf(0)}>
+          {header}
+        </text>
+      ))}
       {notes.map((note, index) => (
         <text key={index} {...alignment} y={baselineOf(index + 1)}>
           {note}

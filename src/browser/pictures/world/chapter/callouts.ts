@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../../compact/objects.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../../../explain/chapters/chapters.ts';
 import { statusOf } from '../../../../explain/chapters/pod-facts.ts';
-import { type Point, RISE, shifted } from '../../shapes/projection.ts';
+import { type Point, RISE, shifted, sideways } from '../../shapes/projection.ts';
 import { onScreen, type ScreenBox } from '../camera.ts';
 import { CONTAINERD, imageAt, inPlot, middleOf, placeOf } from '../floor-plan.ts';
 import { truncateLabel } from '../labels.ts';
@@ -14,7 +14,7 @@ import type { ChapterFrame } from './frame.ts';
 import { labelCloseUp, labelNodes } from './node-callouts.ts';
 import { type Callout, type PlacedCallout, placeCallouts } from './place-callouts.ts';
 import { heightOf, labelScores, stackPointAt } from './score-callouts.ts';
-import { ADMISSION_GATES, type ChapterStage, rejectedAt, STACK_SCALE } from './stage.ts';
+import { ADMISSION_GATES, type ChapterStage, rejectedAt, STACK_SCALE, stationOf } from './stage.ts';
 import type { ChapterView, Shown } from './view.ts';
 
 export function layOutCallouts(
@@ -45,6 +45,8 @@ function labelFiles(
   const kubelet = shifted(plot?.kubelet.at ?? DISK, 0, 14, 66);
   // A kubelet's files go above it, unless they'd hide a copy in its pipe.
   const gap: Callout['gap'] = lastRow?.event?.type === 'watched' ? [-1, 0.3] : [0, -1.4];
+  const side = crop === 'whole' ? -1 : 1;
+  const tower = sideways(shifted(scheduler?.roof ?? DISK, 0, 0, -40), side * 32);
   const places: Record<ChapterFile, Omit<Callout, 'title'>> = {
     'run.ts': { tone: 'kubectl', at: shifted(LAPTOP, 70, 0, 108), gap: [0, -0.9] },
     'admission.ts': {
@@ -55,29 +57,19 @@ function labelFiles(
           ? { at: [GATES[3], 60, 14], gap: [0, 0] }
           : { at: [GATES[1], -56, 60], gap: [-0.3, -0.3] }),
     },
-    'scheduler.ts': {
-      tone: 'scheduler',
-      at: shifted(scheduler?.roof ?? DISK, 30, 14, -10),
-      gap: [0.8, -0.1],
-    },
+    'scheduler.ts': { tone: 'scheduler', at: tower, gap: [side, -0.1] },
     'sync.ts': { tone: 'kubelet', at: kubelet, gap },
     'report.ts': { tone: 'kubelet', at: kubelet, gap },
   };
-  const newest = CHAPTER_FILES[chapter - 1];
-  const main = {
-    laptop: 'run.ts',
-    kubectl: 'run.ts',
-    admission: 'admission.ts',
-    scheduler: 'scheduler.ts',
-    node: undefined,
-    whole: newest,
-  }[crop];
+  const chapterOfCrop = { laptop: 1, kubectl: 1, admission: 2, scheduler: 3, whole: chapter };
+  const main = crop === 'node' ? undefined : CHAPTER_FILES[chapterOfCrop[crop] - 1];
   return files.flatMap((file) => {
     // Chapter 3's second task is in admission.ts.
     const isRelated = (crop === 'whole' && !isSmall) || (crop === 'scheduler' && file === 'admission.ts');
     if (file !== main && !isRelated) return [];
     const tone = edited.includes(file) ? 'reader' : places[file].tone;
-    return { ...places[file], title: file, file, tone, isEssential: file === main };
+    const notes = file === main && places[file].tone === 'kubelet' ? ['in the kubelet'] : [];
+    return { ...places[file], title: file, notes, file, tone, isEssential: file === main };
   });
 }
 
@@ -93,9 +85,11 @@ function columnsOf({ crop, files, facts, isSmall }: Shown): ((pod: KubeObject) =
 function labelDatabase(shown: Shown): Callout {
   const { facts, lastRow, isSmall, crop } = shown;
   const columns = columnsOf(shown).slice(isSmall ? -1 : 0);
+  const hasImages = facts.pods.length > 0 && columns.includes(formatImage);
   const written = lastRow?.event?.type === 'stored' ? lastRow.event.object : undefined;
   return {
     title: 'database',
+    headers: hasImages ? ['image', crop === 'admission' ? 'label' : 'status'] : [],
     notes: facts.pods.length ? [] : ['no Pods'],
     rows: facts.pods.map((pod) => ({
       cells: [
@@ -106,8 +100,8 @@ function labelDatabase(shown: Shown): Callout {
     })),
     minRows: 3,
     tone: 'server',
-    // In the whole cluster, a table below the database would seem to belong to a node.
-    ...(crop === 'whole'
+    // The space below the database is for the nodes' tables, or for the rejected Pods.
+    ...(crop === 'whole' || (crop === 'admission' && !isSmall)
       ? { at: [ETCD + 24, 18, 50], gap: [1.4, -0.1] }
       : { at: [ETCD, 40, 14], gap: [0, 1.4] }),
     isEssential: true,
@@ -118,32 +112,34 @@ function labelRejections(shown: Shown): Callout[] {
   const { facts, crop, isSmall, lastRow } = shown;
   if (!facts.rejected.length) return [];
   const gate = lastRow?.event?.type === 'rejected' ? restingPlaceOf(shown, 'write') : undefined;
+  const isDetailed = crop === 'admission' && !isSmall;
+  // A rejected change to a stored Pod may have had another image, which the log doesn't record.
+  const sentImageOf = (pod: string): string =>
+    facts.pods.some(({ metadata }) => metadata.name === pod) ? '' : (facts.sentImages.get(pod) ?? '');
   const rows = facts.rejected.map((event) => ({
-    cells: [formatName(event.pod, shown), truncateLabel(event.message, isSmall ? 28 : 36)],
+    cells: [
+      formatName(event.pod, shown),
+      ...(isDetailed ? [truncateLabel(sentImageOf(event.pod), 28)] : []),
+      truncateLabel(event.message, isSmall ? 28 : 36),
+    ],
     isCurrent: event === lastRow?.event,
   }));
   // From afar, a table below the gates would cover the nodes.
-  const gap: Callout['gap'] = gate && crop !== 'admission' ? [-0.5, -3.5] : [0, 2];
+  const gap: Callout['gap'] = !gate ? [1.4, 0] : crop === 'admission' ? [3.6, 2.6] : [-0.5, -3.5];
   const isEssential = crop === 'admission' || gate !== undefined;
-  return [
-    {
-      title: 'rejected',
-      rows,
-      tone: 'bad',
-      at: gate ?? rejectedAt(0),
-      gap,
-      isEssential,
-    },
-  ];
+  const details = isDetailed && { headers: ['image', 'reason'], minRows: 6 };
+  return [{ title: 'rejected', rows, tone: 'bad', at: gate ?? rejectedAt(0), gap, isEssential, ...details }];
 }
 
-/** Labels the stopped parts, and the pipe that a copy is using. */
+/** Labels the parts that are stopped or have just started, and the pipe that a copy is using. */
 function labelWatchers(shown: Shown): Callout[] {
-  const { scheduler, plots, state, crop } = shown;
+  const { scheduler, plots, state, crop, shownRows } = shown;
   const watchers = [scheduler ?? [], [...plots.values()].map(({ kubelet }) => kubelet)].flat();
   return watchers.flatMap(({ id, roof, pipe, tone }): Callout[] => {
-    if (state.stopped.has(id))
-      return [{ title: 'stopped', tone: 'bad', at: roof, gap: [0, -1], isEssential: true }];
+    const place = { at: shifted(roof, 0, 0, id === 'scheduler' ? -50 : 0), gap: [0, -1] } as const;
+    if (state.stopped.has(id)) return [{ ...place, title: 'stopped', tone: 'bad', isEssential: true }];
+    if (shownRows.some(({ event }) => event?.type === 'started' && stationOf(shown, event.part)?.id === id))
+      return [{ ...place, title: 'started', tone: 'good', isEssential: true }];
     return shown.hasEffect && state.pipes[id] && crop !== 'node'
       ? [{ title: 'watch', tone, at: pipe.at(0.5), gap: [0.6, -1] }]
       : [];

@@ -16,6 +16,7 @@ import { Laptop, LaptopIsland, Screen } from '../scenery/outside.tsx';
 import { isInTower } from '../traffic.ts';
 import { pathAlong } from '../way.ts';
 import type { ChapterFrame } from './frame.ts';
+import { hasScoreboard } from './score-callouts.ts';
 import { ADMISSION_GATES, type ChapterStage, PLATFORM, STACK_SCALE, stackAt } from './stage.ts';
 import type { ChapterView } from './view.ts';
 
@@ -25,11 +26,8 @@ interface ChapterSceneryProps {
   readonly view: ChapterView;
 }
 
-export function ChapterScenery({
-  stage,
-  frame: { state, passedGates },
-  view,
-}: ChapterSceneryProps): ComponentChildren {
+export function ChapterScenery({ stage, frame, view }: ChapterSceneryProps): ComponentChildren {
+  const { state, passedGates, lastRow } = frame;
   const { x, y, zoom } = view.camera;
   const { files, writers, scheduler, hasKubelets } = stage;
   const gates = files.includes('admission.ts')
@@ -79,9 +77,10 @@ export function ChapterScenery({
             isStopped={state.stopped.has(scheduler.id)}
           />
           {drawPipe(scheduler)}
-          {state.scores.map((stack, index) => (
-            <Stack key={index} at={stackAt(index)} scale={STACK_SCALE} stack={stack} />
-          ))}
+          {hasScoreboard({ ...view, lastRow }) &&
+            state.scores.map((stack, index) => (
+              <Stack key={index} at={stackAt(index)} scale={STACK_SCALE} stack={stack} />
+            ))}
         </>
       )}
       <Etcd isOff={[false]} />

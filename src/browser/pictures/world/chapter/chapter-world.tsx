@@ -30,20 +30,10 @@ export function ChapterWorld(props: ChapterWorldProps): ComponentChildren {
   const view = buildView(stage, frame, props);
   const gliding = useGlide(view);
   // Placing callouts is the slowest step, and they only change when a row starts, takes effect or ends.
+  const phase = [frame.moment, frame.hasEffect, Math.floor(time)].join();
   const callouts = useMemo(
     () => layOutCallouts(stage, frame, view, edited),
-    [
-      stage,
-      chapter,
-      shot,
-      hidesEvent,
-      width,
-      height,
-      edited.join(),
-      frame.moment,
-      frame.hasEffect,
-      Math.floor(time),
-    ],
+    [stage, chapter, shot, hidesEvent, width, height, edited.join(), phase],
   );
   const viewBox = `0 0 ${width} ${height}`;
   return (

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../../compact/objects.ts';
 import type { EventOf } from '../../../../explain/chapters/cluster-at.ts';
 import { nameOfPart } from '../../../../explain/chapters/describe-moment.ts';
-import { statusOf } from '../../../../explain/chapters/pod-facts.ts';
+import { imageOf, statusOf } from '../../../../explain/chapters/pod-facts.ts';
 import type { SandboxFacts } from './facts.ts';
 import type { ChapterFrame } from './frame.ts';
 import type { ChapterStage } from './stage.ts';
@@ -17,8 +17,7 @@ export function formatName(name: string, { isSmall }: ChapterView): string {
 export const formatTeam = ({ metadata }: KubeObject): string =>
   metadata.labels?.team === undefined ? 'no team' : `team=${metadata.labels.team}`;
 
-export const formatImage = ({ spec }: KubeObject): string =>
-  `image ${spec?.containers?.[0]?.image ?? 'missing'}`;
+export const formatImage = (pod: KubeObject): string => `${imageOf(pod) ?? 'missing'}`;
 
 export const formatNode = ({ spec }: KubeObject): string => `${spec?.nodeName ?? 'no node'}`;
 
@@ -43,7 +42,7 @@ export function describePicture(
   const event = lastRow?.event;
   const stored = pods.map(
     (pod) =>
-      `${pod.metadata.name} (${formatImage(pod)}, ${formatTeam(pod)}, ${formatNode(pod)}, ${statusOf(pod)})`,
+      `${pod.metadata.name} (image ${formatImage(pod)}, ${formatTeam(pod)}, ${formatNode(pod)}, ${statusOf(pod)})`,
   );
   const points = scoring?.scores.map(
     ({ node, points }) => `${node} ${points === undefined ? 'was filtered out' : `got ${points}`}`,
@@ -57,7 +56,7 @@ export function describePicture(
     facts.hasDroppedStatus && 'The API server dropped the status that kubectl sent.',
     ...rejected.map(({ pod, message }) => `The API server rejected ${pod}: ${message}`),
     points && `The scheduler’s points for ${scoring?.pod}: ${points.join(', ') || 'none'}.`,
-    ...nodes.map(({ name, traits, isCordoned, images, sandboxes }) => {
+    ...nodes.map(({ name, traits, images, sandboxes }) => {
       const contents = [
         ...sandboxes.map(
           (each) =>
@@ -65,7 +64,7 @@ export function describePicture(
         ),
         ...images.map((image) => `the image ${image}`),
       ].join(', ');
-      return `${name} (${traits.join(', ')}${isCordoned ? ', cordoned' : ''}) ${contents ? `has ${contents}` : 'is idle'}.`;
+      return `${name} (${traits.join(', ')}) ${contents ? `has ${contents}` : 'is idle'}.`;
     }),
     event?.type === 'curl' && `curl${event.node ? ` reached ${event.node}` : ''}: ${describeAnswer(event)}`,
   ].filter((sentence) => typeof sentence === 'string');

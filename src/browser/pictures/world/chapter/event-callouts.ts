@@ -30,16 +30,10 @@ export function labelLastEvent(shown: Shown): Callout | undefined {
       );
       return write && { title: 'Pod', notes, tone: 'kubectl', at: write, gap: [1.6, 1.2] };
     }
-    case 'mutated':
-      return (
-        write && {
-          title: formatName(event.pod, shown),
-          notes: [`mutate ${title}`],
-          tone: 'server',
-          at: write,
-          gap: [1, 2],
-        }
-      );
+    case 'mutated': {
+      const notes = [`mutate ${title}`];
+      return write && { title: formatName(event.pod, shown), notes, tone: 'server', at: write, gap: [1, 2] };
+    }
     case 'status-dropped':
       return write && { title, tone: 'bad', at: write, gap: [1, 2] };
     case 'stored':
@@ -51,13 +45,8 @@ export function labelLastEvent(shown: Shown): Callout | undefined {
       if (!event.by.node || event.type === 'deleted')
         return { title, tone, at: road.at(70 / road.length), gap: [1.5, -1.5] };
       const notes = [truncateLabel(statusOf(event.object), 20)];
-      return {
-        title: `${event.by.node} reports`,
-        notes,
-        tone,
-        at: road.at(1 - 150 / road.length),
-        gap: [-0.1, 2.6],
-      };
+      const at = road.at(1 - 150 / road.length);
+      return { title: `${event.by.node} reports`, notes, tone, at, gap: [-0.1, 2.6] };
     }
     case 'watched': {
       const [at, pod] = [restingPlaceOf(shown, 'copy'), formatName(event.pod, shown)];
@@ -71,10 +60,6 @@ export function labelLastEvent(shown: Shown): Callout | undefined {
           gap: [side, -0.1],
         }
       );
-    }
-    case 'started': {
-      const at = stationOf(shown, event.part)?.roof;
-      return at && { title: 'started', tone: 'good', at, gap: [0, -1] };
     }
     case 'runtime': {
       // A close-up already labels whatever the runtime has made.
@@ -93,7 +78,7 @@ export function labelLastEvent(shown: Shown): Callout | undefined {
       return at && { ...text, tone: isWelcome ? 'good' : 'bad', at, gap: [0, 1.4] };
     }
     default:
-      // Scores, rejections and stopped parts have labels that outlast their event.
+      // Scores, rejections, stops and starts have labels that outlast their event.
       return undefined;
   }
 }

@@ -6,6 +6,7 @@ import {
   type ClusterState,
   clusterAt,
   type EventOf,
+  eventsOfType,
   rowsOf,
 } from '../../../../explain/chapters/cluster-at.ts';
 
@@ -16,7 +17,7 @@ export interface SandboxFacts extends Sandbox {
 
 export interface NodeFacts {
   readonly name: string;
-  /** For example, `['room for 2', 'ssd']`. */
+  /** For example, `['cordoned', 'room for 2', 'disk=ssd']`. */
   readonly traits: readonly string[];
   readonly isCordoned: boolean;
   readonly images: readonly string[];
@@ -24,7 +25,7 @@ export interface NodeFacts {
 }
 
 export interface ScoreFacts extends NodeScore {
-  /** The node's traits, with the room that it had when it was scored. */
+  /** The node's traits. If its room has changed since it was scored, they say so: `room 4 → 3`. */
   readonly traits: readonly string[];
   /** Whether the scheduler goes on to bind the Pod to this node. */
   readonly isChosen: boolean;
@@ -35,6 +36,8 @@ export interface ChapterFacts {
   readonly nodes: readonly NodeFacts[];
   /** Each Pod's latest rejection, unless the same client has since stored that Pod. */
   readonly rejected: readonly EventOf<'rejected'>[];
+  /** The image that kubectl last sent for each Pod, by the Pod's name. */
+  readonly sentImages: ReadonlyMap<string, string>;
   readonly hasDroppedStatus: boolean;
   readonly stopped: readonly Sender[];
   /** The scheduler's latest decision, until it stops or sees the next Pod. */
@@ -55,6 +58,7 @@ export function readFacts(log: ChapterLog, moment: number): ChapterFacts {
     pods: [...cluster.pods.values()],
     nodes: log.initialNodes.map(({ metadata }) => readNode(cluster, metadata.name)),
     rejected: [...rejected.values()],
+    sentImages: new Map(eventsOfType(cluster, 'sent').map(({ pod, image }) => [pod, image])),
     hasDroppedStatus: cluster.events.some(({ type }) => type === 'status-dropped'),
     stopped: cluster.stopped,
     scoring: readScoring(log, moment, cluster),
@@ -94,12 +98,18 @@ function readNode(cluster: ClusterState, name: string): NodeFacts {
   };
 }
 
-function readTraits({ nodes, pods }: ClusterState, name: string): string[] {
+function readTraits({ nodes, pods }: ClusterState, name: string, scoredPods = pods): string[] {
   const node = nodes.get(name);
   if (!node) return ['deleted'];
   const disk = node.metadata.labels?.disk;
   const room = roomOn(node, [...pods.values()]);
-  return [room > 0 ? `room for ${room}` : 'full', ...(disk ? [`${disk}`] : [])];
+  const scoredRoom = roomOn(node, [...scoredPods.values()]);
+  return [
+    node.spec?.unschedulable && 'cordoned',
+    node.spec?.taints?.length && 'tainted',
+    room !== scoredRoom ? `room ${scoredRoom} → ${room}` : room > 0 ? `room for ${room}` : 'no room',
+    disk ? `disk=${disk}` : undefined,
+  ].filter((trait) => typeof trait === 'string');
 }
 
 function readScoring(log: ChapterLog, moment: number, cluster: ClusterState): ChapterFacts['scoring'] {
@@ -131,7 +141,7 @@ function readScoring(log: ChapterLog, moment: number, cluster: ClusterState): Ch
       .filter((score) => best.includes(score))
       .map((score) => ({
         ...score,
-        traits: readTraits({ ...cluster, pods }, score.node),
+        traits: readTraits(cluster, score.node, pods),
         isChosen: score.points !== undefined && score.node === binding?.object.spec?.nodeName,
       })),
   };

@@ -27,7 +27,8 @@ export interface ChapterFrame {
   /** The facts to label. They change when the playing row takes effect. */
   readonly facts: ChapterFacts;
   readonly hasEffect: boolean;
-  /** The command's latest row that has taken effect, unless its event is hidden. */
+  /** The command's rows that have taken effect, unless their events are hidden. */
+  readonly shownRows: readonly ChapterRow[];
   readonly lastRow: ChapterRow | undefined;
 }
 
@@ -62,8 +63,8 @@ export function buildChapterFrame(
   const effectAt = event?.type === 'runtime' || event?.type === 'scored' ? 0.3 : 0.75;
   const hasEffect = share >= effectAt;
   const facts = hasEffect ? after : before;
-  const lastRow =
-    row && command?.rows.slice(0, command.rows.indexOf(row) + Number(hasEffect)).findLast(isShown);
+  const played = command?.rows.slice(0, row ? command.rows.indexOf(row) + Number(hasEffect) : 0) ?? [];
+  const shownRows = played.filter(isShown);
 
   const state = emptyState();
   state.screen = wrapForScreen(typed?.line ?? '');
@@ -91,7 +92,7 @@ export function buildChapterFrame(
   }
   const isPodWrite = event?.type === 'stored' ? event.object.kind === 'Pod' : event?.type !== 'deleted';
   const passedGates = isPodWrite && state.roads.kubectl ? GATES.filter((u) => u < state.checkedTo).length : 0;
-  return { state, moment, outgoing, passedGates, facts, hasEffect, lastRow };
+  return { state, moment, outgoing, passedGates, facts, hasEffect, shownRows, lastRow: shownRows.at(-1) };
 }
 
 /** Draws a watch event on its way down a pipe. It comes to rest on the watcher's roof. */

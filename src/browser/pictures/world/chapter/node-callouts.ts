@@ -14,14 +14,14 @@ export function labelNodes(shown: Shown): Callout[] {
   return facts.nodes.flatMap(({ name, traits, sandboxes }) => {
     const plot = plots.get(name);
     if (!plot) return [];
-    const isBusy = sandboxes.length > 0;
+    const notes = traits.filter((trait) => ['deleted', 'cordoned', 'tainted'].includes(trait));
     const current =
       event?.type === 'runtime' && event.node === name
         ? sandboxes.findLast(({ pod }) => pod === event.pod)
         : undefined;
     return {
       title: name,
-      notes: traits.filter((trait) => trait === 'deleted'),
+      notes,
       rows: sandboxes.map((sandbox) => ({
         cells: [
           formatName(sandbox.pod, shown),
@@ -31,10 +31,10 @@ export function labelNodes(shown: Shown): Callout[] {
         isCurrent: sandbox === current,
       })),
       tone: 'quiet',
-      // Each node's table starts further along its front, which spreads the tables out.
-      at: inPlot(plot, [100 + plot.at[0] / 4, plot.depth - 4, 0]),
+      // The other nodes' labels start at their far corners, which leaves room for the first node's table.
+      at: inPlot(plot, [plot.at[0] ? plot.width - 8 : 110, plot.depth - 4, 0]),
       gap: [0.9, 0.7],
-      isEssential: isBusy,
+      isEssential: sandboxes.length + notes.length > 0,
     };
   });
 }
@@ -43,11 +43,8 @@ export function labelNodes(shown: Shown): Callout[] {
 export function labelCloseUp(shown: Shown): Callout[] {
   const { followed, facts, plots, state, lastRow, hasKubelets } = shown;
   const name = followed.node ?? '';
-  const [plot, drawn, node] = [
-    plots.get(name),
-    state.nodes[name],
-    facts.nodes.find((each) => each.name === name),
-  ];
+  const [plot, drawn] = [plots.get(name), state.nodes[name]];
+  const node = facts.nodes.find((each) => each.name === name);
   if (!plot || !drawn || !node) return [];
   const event = lastRow?.event;
   const call = event?.type === 'runtime' && event.node === name && !event.refusal ? event : undefined;

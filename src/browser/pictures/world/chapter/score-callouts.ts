@@ -22,7 +22,7 @@ export const heightOf = (stack: ScoreStack | undefined): number =>
 
 /** Formats points in a few characters, such as `33.33` or `1.2e9`. */
 function formatPoints(points: number | undefined): string {
-  if (points === undefined) return 'no';
+  if (points === undefined) return 'ruled out';
   if (`${points}`.length <= 6) return `${points}`;
   const rounded = `${Number(points.toPrecision(4))}`;
   return rounded.length <= 7 ? rounded : points.toExponential(1).replace(/\.0|\+/g, '');
@@ -40,18 +40,31 @@ const labelStack = (node: string, traits: readonly string[], tone: Tone, index: 
   isEssential: true,
 });
 
+/** Whether the stacks are drawn. Without their labels, they'd be mistaken for nodes. */
+export const hasScoreboard = ({ crop, lastRow }: Pick<Shown, 'crop' | 'lastRow'>): boolean =>
+  crop === 'scheduler' || lastRow?.event?.type === 'scored';
+
 export function labelScores(shown: Shown): Callout[] {
-  const { facts, state, crop, lastRow, camera, fontSize } = shown;
-  if (crop === 'scheduler' && !shown.scheduler)
+  const { facts, state, camera, fontSize } = shown;
+  if (!hasScoreboard(shown)) return [];
+  if (!shown.scheduler)
     return [{ title: 'no scheduler', tone: 'quiet', at: middleOf(PLATFORM), gap: [0, 0] }];
   const isCrowded = STACK_GAP * camera.zoom < NODE_LABEL_WIDTH * fontSize;
-  if (crop === 'scheduler' && !facts.scoring && !isCrowded)
-    return facts.nodes.map(({ name, traits }, index) => labelStack(name, traits, 'quiet', index));
-  if (!facts.scoring || (crop !== 'scheduler' && lastRow?.event?.type !== 'scored')) return [];
+  if (!facts.scoring)
+    return [
+      { title: 'scoreboard', tone: 'scheduler', at: stackPointAt(1, 30), gap: [0, -0.3] },
+      ...facts.nodes.flatMap(({ name, traits }, at) =>
+        isCrowded ? [] : labelStack(name, traits, 'quiet', at),
+      ),
+    ];
   const { pod, scores } = facts.scoring;
   const fits = scores.some(({ points }) => points !== undefined);
+  // From afar, a small picture only has room for the points.
+  const isBrief = shown.isSmall && shown.crop !== 'scheduler';
   const heading = {
-    title: `${fits ? 'points' : 'no node'} for ${formatName(pod, shown)}`,
+    title: isBrief
+      ? 'scoreboard'
+      : `scoreboard: ${fits ? 'points' : 'no node'} for ${formatName(pod, shown)}`,
     tone: fits ? 'scheduler' : 'bad',
     isEssential: true,
   } as const;
@@ -61,7 +74,7 @@ export function labelScores(shown: Shown): Callout[] {
       cells: [
         truncateLabel(score.node, 8),
         formatPoints(score.points),
-        truncateLabel(score.traits.join(', '), 16),
+        isBrief ? '' : truncateLabel(score.traits.join(', '), 21),
       ],
       tone: toneOf(score),
       isCurrent: score.isChosen,

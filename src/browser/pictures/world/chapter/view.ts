@@ -14,10 +14,10 @@ type Crop = readonly [left: number, top: number, right: number, bottom: number];
 const CROPS = {
   laptop: [-330, -110, 190, 200],
   kubectl: [-310, -450, 760, 200],
-  admission: [-90, -450, 800, 70],
+  admission: [-50, -450, 800, 70],
   scheduler: [-295, -492, 690, -42],
   node: [-90, -150, 400, 145],
-  whole: [-300, -460, 645, 300],
+  whole: [-300, -425, 645, 250],
 } as const satisfies Record<string, Crop>;
 
 export interface ViewOptions {
@@ -71,8 +71,9 @@ export function buildView(stage: ChapterStage, frame: ChapterFrame, options: Vie
   const isSmall = width < 560 || height < 280;
   const smallestFont = crop === 'node' || crop === 'laptop' ? 16 : 14;
   const fontSize = isSmall ? 13 : Math.round(Math.max(smallestFont, Math.min(width / 62, height / 34)));
-  // The whole cluster's crop ends at the database. The margin has its table, and the last node below that.
-  const margin = crop === 'whole' ? Math.max(fontSize * estimateTableWidth(stage, isSmall), width / 4) : 0;
+  // The margin has the database's table, and below that the last node or the rejected Pods.
+  const tableWidth = crop === 'whole' ? fontSize * estimateTableWidth(stage, isSmall) : 0;
+  const margin = tableWidth || (crop === 'admission' && !isSmall) ? Math.max(tableWidth, width / 4) : 0;
   const screen = { left: 0, top: 0, right: width - margin, bottom: height };
   const camera = fitCamera([pointAt(left, top), pointAt(right, bottom)], screen);
   return { chapter, width, height, crop, followed: { pod, node }, isSmall, fontSize, camera };
