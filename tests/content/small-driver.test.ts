@@ -20,7 +20,7 @@ test('the log shows what admission changed or rejected, and the cluster continue
   expect(await cluster.type(RUN)).toMatchObject({ failed: true, entries: [{ byAdmission: false }] });
   await cluster.type('kubectl run bad --image broken');
   expect(cluster.objects('Pod').map(({ status }) => status?.phase)).toEqual(['Running', 'Pending']);
-  expect(cluster.bug).toBeUndefined();
+  expect(cluster.network.thrown).toBeUndefined();
   expect(await cluster.type('kubectl get all')).toMatchObject({
     failed: false,
     printed: [expect.stringMatching(/pod\/nginx.*replicaset.apps\/miner/s)],
@@ -44,7 +44,7 @@ test('if two ReplicaSets fight over the same Pods, the driver stops the controll
   const sets = [replicaSet('web', 1), replicaSet('shop', 2, { app: 'web' })];
   const cluster = await startCluster({ files: { 'sets.yaml': sets } });
   await cluster.type('kubectl create -f sets.yaml');
-  expect(cluster.bug?.hint).toContain('web also counts the Pods of shop');
+  expect(cluster.network.thrown?.bug.hint).toContain('web also counts the Pods of shop');
   await cluster.type(RUN);
   expect(cluster.store.get('pods/nginx')?.status?.phase).toBe('Running');
 });

@@ -58,7 +58,7 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
     } catch (thrown) {
       const error = explainThrown(at, thrown);
       const status = error instanceof Status ? error : new Status('InternalError', `${at} failed`);
-      if (status !== error) journal.fail(FILE, error);
+      if (status !== error) network.fail(FILE, error);
       network.admission = { isRefused: true };
       const thrownAt = causeIn(FILE, error);
       const inHook = thrownAt.line ? thrownAt : { file: FILE, functionName: at };

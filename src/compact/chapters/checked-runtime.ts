@@ -3,7 +3,7 @@ import { shortNameOf } from '../cluster/images.ts';
 import { imageOf, type Pod } from '../cluster/objects.ts';
 import { type Container, Runtime, type RuntimeAction } from '../cluster/runtime.ts';
 import { Mistake } from '../driver/bugs.ts';
-import { causeIn, type Journal } from './journal.ts';
+import { causeIn, eventsOf, type Journal } from './journal.ts';
 import { noteMissingFields } from './notes/left-out.ts';
 import { expectPod } from './reader-files.ts';
 
@@ -14,7 +14,6 @@ const KNOWN_IMAGES =
 export class CheckedRuntime extends Runtime {
   #node: string;
   #journal: Journal;
-  #changes = 0;
   /** The reader's file whose call is under way. The command `crash` has none. */
   #caller: string | undefined;
 
@@ -41,10 +40,6 @@ export class CheckedRuntime extends Runtime {
       };
     };
     return new Proxy(this, { get });
-  }
-
-  resetLimits(): void {
-    this.#changes = 0;
   }
 
   override listContainers(): Container[] {
@@ -84,7 +79,8 @@ export class CheckedRuntime extends Runtime {
     const contents = { images: [...this.images], sandboxes };
     const event = { type: 'runtime', pod, node, action, ...(refusal && { refusal }), contents } as const;
     this.#journal.record('runtime', words, event, this.#caller ? causeIn(this.#caller) : undefined);
-    if (++this.#changes > CHANGES_PER_COMMAND)
+    const changes = eventsOf(this.#journal.network, 'runtime').filter((each) => each.node === node);
+    if (changes.length > CHANGES_PER_COMMAND)
       throw new Mistake(
         `Stopped after ${CHANGES_PER_COMMAND} changes on ${node} for one command.`,
         'Only ask the runtime for what a Pod still lacks.',

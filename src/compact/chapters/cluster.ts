@@ -4,9 +4,9 @@ import type { Client } from '../cluster/client.ts';
 import type { Kubelet } from '../cluster/kubelet.ts';
 import type { Pod } from '../cluster/objects.ts';
 import { CHAPTERS } from '../driver/bugs.ts';
-import type { ClientGuard } from '../driver/client-guard.ts';
+import type { Typed } from '../driver/entries.ts';
 import { node } from '../driver/manifests.ts';
-import { Terminal, type Typed } from '../driver/terminal.ts';
+import { Terminal } from '../driver/terminal.ts';
 import type { KubeObject, Labels } from '../objects.ts';
 import { Store } from '../store.ts';
 import { type Columns, columnsByKind } from '../tables.ts';
@@ -32,8 +32,6 @@ export class CompactCluster {
   readonly runtimes = new Map<string, CheckedRuntime>();
   /** The columns of kubectl's tables, by kind. */
   readonly columns: Record<string, Columns> = { ...columnsByKind };
-  /** The guards of each running part's clients. A kubelet has the name of its node. */
-  #guards = new Map<string, ClientGuard[]>();
   #reporters: Kubelet[] = [];
 
   /** @param shell runs one command */
@@ -57,7 +55,6 @@ export class CompactCluster {
       registry,
       shell: async (typed, terminal) => {
         if (terminal.typed.length === 1) await this.start(['scheduler', ...this.runtimes.keys()]);
-        for (const runtime of this.runtimes.values()) runtime.resetLimits();
         await shell(typed, this);
         await this.#relistUntilSettled();
       },
@@ -72,22 +69,12 @@ export class CompactCluster {
     return this.terminal.store.get(`pods/${name}`) as Pod | undefined;
   }
 
-  isRunning(part: string): boolean {
-    return this.#guards.has(part);
-  }
-
   /** @param parts `scheduler`, or the names of the kubelets' nodes */
   async start(parts: string[]): Promise<void> {
     const { files, journal } = this;
     const started = journal.network.rest();
     for (const part of parts) {
-      const guards: ClientGuard[] = [];
-      this.#guards.set(part, guards);
-      const connectFile = (file: string): Client => {
-        const { api, guard } = connect(part, file, journal, { started });
-        guards.push(guard);
-        return api;
-      };
+      const connectFile = (file: string): Client => connect(part, file, journal, { started }).api;
       const runtime = this.runtimes.get(part);
       if (!runtime && files['scheduler.ts']) {
         const api = connectFile('scheduler.ts');
@@ -106,8 +93,7 @@ export class CompactCluster {
 
   /** A stopped kubelet's containers keep running. */
   stop(part: string): void {
-    for (const guard of this.#guards.get(part) ?? []) guard.isStopped = true;
-    this.#guards.delete(part);
+    this.terminal.stop(part);
     this.#reporters = this.#reporters.filter(({ node }) => node !== part);
   }
 
@@ -137,7 +123,7 @@ export class CompactCluster {
       .flatMap((runtime) => runtime.listContainers())
       .map(({ pod }) => pod.metadata.uid);
     if (new Set(uids).size < uids.length)
-      return journal.fail(
+      return network.fail(
         'sync.ts',
         new FunctionMistake(
           'start',
@@ -145,7 +131,7 @@ export class CompactCluster {
           "Each kubelet should only watch its own node's Pods.",
         ),
       );
-    journal.fail(
+    network.fail(
       'report.ts',
       new FunctionMistake(
         'report',

@@ -1,8 +1,8 @@
 /** The commands that a chapter's prompt takes. */
 
 import type { Pod } from '../cluster/objects.ts';
+import type { Typed } from '../driver/entries.ts';
 import { CommandError, runLine, splitWords } from '../driver/shell.ts';
-import type { Typed } from '../driver/terminal.ts';
 import type { Columns } from '../tables.ts';
 import type { CompactCluster } from './cluster.ts';
 import { kubectlRun } from './run-command.ts';

@@ -47,7 +47,7 @@ export function connect(
     if (error instanceof Refused) return;
     // An error that arises after an await may have none of the reader's lines in its stack.
     if (error instanceof Error && error.stack && !causeIn(file, error).line) error.stack = call?.stack ?? '';
-    journal.fail(file, error);
+    journal.network.fail(file, error);
   }
   api.onError = (error) => fail(error, lastCall);
 

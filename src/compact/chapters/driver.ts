@@ -8,10 +8,10 @@ import { textOf } from '../driver/store-log.ts';
 import type { ChapterCommand, ChapterLog } from './chapter-log.ts';
 import { CompactCluster } from './cluster.ts';
 import { runChapterLine } from './commands.ts';
-import { bugWithFile, buildChapterCommand, COLUMNS } from './event-rows.ts';
+import { buildChapterCommand, COLUMNS } from './event-rows.ts';
 import { askReferee } from './notes/ask-referee.ts';
 import { CHAPTER_NOTES } from './notes/rules.ts';
-import { FunctionMistake, type ReaderFiles } from './reader-files.ts';
+import type { ReaderFiles } from './reader-files.ts';
 
 const LOG_IS_FULL = 'The log is full, so the run ends before this command. Remove some commands.';
 
@@ -32,7 +32,7 @@ export async function runCluster(files: ReaderFiles, lines: string[], chapter = 
     columns: COLUMNS,
     commands: [],
     folded: lines.lastIndexOf('clear') + 1,
-    ...nodesOf(terminal),
+    ...nodesOf(terminal.network),
   };
   let chars = 0;
   for (const line of lines) {
@@ -45,15 +45,14 @@ export async function runCluster(files: ReaderFiles, lines: string[], chapter = 
           ({ event, file }) => event?.type !== 'status-dropped' || file !== 'run.ts',
         );
       log.commands.push(command);
-      Object.assign(log, nodesOf(terminal));
+      Object.assign(log, nodesOf(terminal.network));
     } else log.commands.push({ line, printed: LOG_IS_FULL, failed: true, rows: [], more: 0 });
   }
 
-  const { thrown } = terminal;
+  const { thrown } = terminal.network;
   if (thrown) {
-    const { error } = thrown;
-    report(error instanceof FunctionMistake ? { ...thrown, sender: error.functionName } : thrown, CHAPTERS);
-    log.bug = bugWithFile(thrown);
+    report(thrown, CHAPTERS);
+    log.bug = thrown.bug;
   }
   host.output(log as never, formatLog(log));
   await askReferee(log, terminal.typed);

@@ -1,9 +1,9 @@
 /** Adds the chapters' events and columns to the driver's rows. */
 
 import { isSame } from '../cluster/objects.ts';
-import type { Entry, Thrown, Typed, Write } from '../driver/entries.ts';
+import type { Entry, Typed, Write } from '../driver/entries.ts';
 import { buildCommand } from '../driver/rows.ts';
-import type { Bug, Column } from '../driver/store-log.ts';
+import type { Column } from '../driver/store-log.ts';
 import type { KubeObject } from '../objects.ts';
 import { wordsOf } from '../words.ts';
 import type { ChapterCommand, ChapterEvent, ChapterRow } from './chapter-log.ts';
@@ -24,10 +24,6 @@ function columnOf(name: string): number {
   const at = COLUMNS.findIndex(({ title, file }) => name === title || name === file);
   return at < 0 ? columnOf('kubelet') : at;
 }
-
-/** If the stack names no file, use the file that was called. */
-export const bugWithFile = ({ sender, bug }: Thrown): Bug =>
-  sender.endsWith('.ts') ? { file: sender, ...bug } : bug;
 
 export function buildChapterCommand(typed: Typed): ChapterCommand {
   const command = buildCommand(typed, { rowsShown: 20, customize, keyOf: ({ words }) => words });
@@ -91,7 +87,7 @@ function customize(entry: Entry): (Partial<ChapterRow> & { column: number }) | u
       // Admission's refusals already have an event, and kubectl prints its own.
       return entry.byAdmission || entry.sender === 'kubectl' ? undefined : { column };
     case 'error':
-      return { column, file: bugWithFile(entry).file, functionName: Object(entry.error).functionName };
+      return { column, functionName: Object(entry.error).functionName };
     case 'log': {
       const { event, file }: EventEntry = entry;
       return event ? { column, event, ...styleOf(event) } : { column: file ? columnOf(file) : column };

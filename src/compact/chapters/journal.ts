@@ -1,7 +1,7 @@
-/** Adds events, errors and notes to the current command. */
+/** Adds events and notes to the current command. */
 import type { Hooks } from '../cluster/pod-registry.ts';
 import { CHAPTERS, placeOf } from '../driver/bugs.ts';
-import type { Logged } from '../driver/entries.ts';
+import type { Entry, Logged } from '../driver/entries.ts';
 import type { Network } from '../driver/network.ts';
 import type { Place } from '../driver/store-log.ts';
 import type { Terminal } from '../driver/terminal.ts';
@@ -20,6 +20,11 @@ export const causeIn = (file: string, error: unknown = new Error()): Place => ({
   file,
   ...placeOf(error, CHAPTERS),
 });
+
+export const eventsOf = <Type extends ChapterEvent['type']>({ entries }: { entries: Entry[] }, type: Type) =>
+  entries
+    .map((entry) => (entry as EventEntry).event)
+    .filter((event): event is ChapterEvent & { type: Type } => event?.type === type);
 
 export class Journal {
   readonly terminal: Terminal;
@@ -53,11 +58,6 @@ export class Journal {
     const last = this.#outcomes.get(attempt);
     this.#outcomes.set(attempt, JSON.stringify(outcome));
     return last !== this.#outcomes.get(attempt);
-  }
-
-  /** Reports an error in one of the reader's files. */
-  fail(file: string, error: unknown): void {
-    this.network.fail(file, error);
   }
 
   /** A command only keeps its first note. */

@@ -2,9 +2,9 @@
 import { Refused } from '../client.ts';
 import { findDecodingProblem } from '../cluster/check-pod.ts';
 import type { Client } from '../cluster/client.ts';
+import type { Typed } from '../driver/entries.ts';
 import { CommandError } from '../driver/shell.ts';
 import type { Place } from '../driver/store-log.ts';
-import type { Typed } from '../driver/terminal.ts';
 import { wrap } from '../driver/wrap.ts';
 import type { Labels } from '../objects.ts';
 import type { CompactCluster } from './cluster.ts';

@@ -95,7 +95,7 @@ export async function stopOrStart(
 
   const named = scheduler ?? node;
   const parts = (named ? [named] : [...cluster.runtimes.keys()]).filter(
-    (part) => cluster.isRunning(part) === (verb === 'stop'),
+    (part) => cluster.terminal.isRunning(part) === (verb === 'stop'),
   );
   if (parts.length === 0)
     throw new CommandError(

@@ -66,7 +66,7 @@ export function bugWords({ file, line, message, hint }: Bug): string {
 
 /** Has the page show the error, and mark its line. */
 export function report({ sender, bug, error }: Thrown, own?: string): void {
-  const part = (bug.file ?? sender).replace('.ts', '');
+  const part = Object(error).functionName ?? (bug.file ?? sender).replace('.ts', '');
   // A chapter's reader only sees five files, so don't point at any other.
   const stack = findOwnFrame(error, own ?? part)?.frame ?? (own === CHAPTERS ? '' : Object(error).stack);
   host.readerError(part, { ...bug, stack });

@@ -1,8 +1,9 @@
 /** The commands that the prompt of "Your cluster" takes. */
 import { COURSE_NOTES } from './course-notes.ts';
+import type { Typed } from './entries.ts';
 import { noteOn } from './notes.ts';
 import { CommandError, runLine } from './shell.ts';
-import type { Terminal, Typed } from './terminal.ts';
+import type { Terminal } from './terminal.ts';
 
 const HELP = `These work for Pods, Nodes and ReplicaSets:
   kubectl run, get, describe, apply,

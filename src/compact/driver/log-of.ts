@@ -1,17 +1,9 @@
 /** Builds the log of a run of the course. */
 import type { KubeObject } from '../objects.ts';
 import type { Entry, Typed } from './entries.ts';
+import type { Network } from './network.ts';
 import { buildCommand } from './rows.ts';
-import type { Bug, Column, Command, ShownPod, StoreLog } from './store-log.ts';
-
-/** The parts of a `Terminal` that its log is built from. */
-interface LogSource {
-  typed: Typed[];
-  writers: Set<string>;
-  options: { own?: string | undefined; rowsShown?: number };
-  bug: Bug | undefined;
-  objects(kind: string): KubeObject[];
-}
+import type { Column, Command, ShownPod, StoreLog } from './store-log.ts';
 
 /** The page refuses a view that's much longer than this. */
 export const CHARS_MAX = 400_000;
@@ -27,8 +19,8 @@ export const PARTS: readonly Column[] = [
   { title: 'custom', tone: 'scheduler', file: 'custom.ts' },
 ];
 
-export function logOf(terminal: LogSource): StoreLog {
-  const { typed, writers, options, bug } = terminal;
+export function logOf(typed: Typed[], writers: Set<string>, network: Network, rowsShown = 12): StoreLog {
+  const { own, thrown } = network;
   const senders = typed.flatMap(({ entries }) => entries).map(({ sender }) => sender);
   const names = [...new Set([...writers, ...senders])];
   const columns = [
@@ -39,19 +31,17 @@ export function logOf(terminal: LogSource): StoreLog {
   ];
   const customize = ({ kind, sender }: Entry) => ({
     column: columns.findIndex(({ title }) => title === sender),
-    ...(kind === 'refusal' && options.own === 'update' && { tone: 'reader' }),
+    ...(kind === 'refusal' && own === 'update' && { tone: 'reader' }),
   });
   return {
     kind: 'store-log',
     columns: columns.map((column) =>
-      column.title === options.own ? { title: `your ${column.title}`, tone: 'reader' } : column,
+      column.title === own ? { title: `your ${column.title}`, tone: 'reader' } : column,
     ),
-    commands: fitted(
-      typed.map((each) => buildCommand(each, { rowsShown: options.rowsShown ?? 12, customize })),
-    ),
+    commands: fitted(typed.map((each) => buildCommand(each, { rowsShown, customize }))),
     folded: 0,
-    ...nodesOf(terminal),
-    ...(bug && { bug }),
+    ...nodesOf(network),
+    ...(thrown && { bug: thrown.bug }),
   };
 }
 
@@ -67,9 +57,9 @@ function fitted(commands: Command[]): Command[] {
   return commands;
 }
 
-export function nodesOf(terminal: LogSource): Pick<StoreLog, 'nodes' | 'waiting'> {
-  const pods = terminal.objects('Pod').map(shownPod);
-  const nodes = terminal.objects('Node').map(({ metadata: { name }, spec, status }) => ({
+export function nodesOf(network: Network): Pick<StoreLog, 'nodes' | 'waiting'> {
+  const pods = network.objects('Pod').map(shownPod);
+  const nodes = network.objects('Node').map(({ metadata: { name }, spec, status }) => ({
     name,
     places: Number(status?.allocatable?.pods) || 0,
     isCordoned: spec?.unschedulable === true,

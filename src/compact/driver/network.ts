@@ -37,7 +37,8 @@ export class Network {
   admission: { changes?: string; isRefused?: true; sent?: KubeObject } = {};
   /** The first error. */
   thrown: Thrown | undefined;
-  #entries: Entry[] = [];
+  /** What has followed from the current command. */
+  readonly entries: Entry[] = [];
   #server: Server;
   /** One request at a time, so each run has the same order. */
   #last: Promise<unknown> = Promise.resolve();
@@ -72,11 +73,12 @@ export class Network {
   }
 
   add(entry: Entry): void {
-    this.#entries.push(entry);
+    this.entries.push(entry);
   }
 
+  /** @param sender a part, or the reader's file to blame if the error's stack names none */
   fail(sender: string, error: unknown): void {
-    const bug = bugOf(error, this.own);
+    const bug = { ...(sender.endsWith('.ts') && { file: sender }), ...bugOf(error, this.own) };
     const entry: Thrown = { kind: 'error', sender, bug, error };
     this.thrown ??= entry;
     this.add(entry);
@@ -85,19 +87,22 @@ export class Network {
   /** What has happened since the last call. */
   take(): Entry[] {
     this.sender = 'you';
-    return this.#entries.splice(0);
+    return this.entries.splice(0);
   }
 
   connect(sender: string, place?: Place): Server {
     return (request) => this.#inTurn(() => this.#deliver(sender, request, place));
   }
 
+  objects(kind: string): KubeObject[] {
+    return this.store.list().filter((object) => object.kind === kind);
+  }
+
   /** Most requests are lists, which are faster without HTTP. */
   list(sender: string, kind: string): Promise<KubeObject[]> {
     return this.#inTurn(async () => {
       this.sender = sender;
-      const items = this.store.list().filter((object) => object.kind === kind);
-      return JSON.parse(JSON.stringify(items));
+      return JSON.parse(JSON.stringify(this.objects(kind)));
     });
   }
 

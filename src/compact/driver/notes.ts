@@ -1,6 +1,7 @@
 /** Finds the note for a command whose answer differs from Kubernetes'. The chapters and the course bring rules. */
+
+import type { Typed } from './entries.ts';
 import type { Note } from './store-log.ts';
-import type { Typed } from './terminal.ts';
 
 /** Returns a note or its text, if the rule applies to a finished command. */
 export type NoteRule<Cluster = unknown> = (

@@ -21,7 +21,7 @@ export async function runCommands(terminal: Terminal, help = HELP): Promise<void
         if (!(error instanceof UnknownCommand)) throw error;
         throw new FileError(FILE, line, help);
       });
-      if (terminal.thrown) throw terminal.thrown.error;
+      if (terminal.network.thrown) throw terminal.network.thrown.error;
     }
   } finally {
     terminal.showLog();

@@ -1,8 +1,8 @@
 /** What an exercise's checks get to see. */
 import type { KubeObject } from '../objects.ts';
 import { bugWords } from './bugs.ts';
-import type { Refusal, Write } from './entries.ts';
-import type { Terminal, Typed } from './terminal.ts';
+import type { Refusal, Typed, Write } from './entries.ts';
+import type { Terminal } from './terminal.ts';
 
 export interface SeenWrite extends Write {
   /** All objects, just before this write. */
@@ -47,7 +47,7 @@ export async function tryCommands(
   for (const command of commands) {
     const [line = '', by] = command.split('$ ').reverse();
     const { entries } = await terminal.type(line, by);
-    if (terminal.bug) return { words: bugWords(terminal.bug) };
+    if (terminal.network.thrown) return { words: bugWords(terminal.network.thrown.bug) };
     for (const entry of entries) {
       if (entry.kind === 'refusal') refusals.push(entry);
       if (entry.kind !== 'write') continue;

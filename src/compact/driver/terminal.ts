@@ -13,10 +13,10 @@ import { Store } from '../store.ts';
 import { placeOf, report } from './bugs.ts';
 import { ClientGuard } from './client-guard.ts';
 import { captureConsole } from './console.ts';
-import type { Thrown, Typed } from './entries.ts';
+import type { Typed } from './entries.ts';
 import { logOf, PARTS } from './log-of.ts';
 import { Network, type NetworkOptions, URL_OF_SERVER } from './network.ts';
-import { type Bug, type StoreLog, textOf } from './store-log.ts';
+import { type StoreLog, textOf } from './store-log.ts';
 
 export class UnknownCommand extends Error {}
 
@@ -29,8 +29,6 @@ export interface Options extends NetworkOptions {
   /** Runs each command, in place of `Terminal.run`. */
   shell?(typed: Typed, terminal: Terminal): Promise<void>;
 }
-
-export type { Typed };
 
 /** A cluster with all its parts, and nothing in its log. */
 export async function startCluster({
@@ -49,8 +47,8 @@ export class Terminal {
   /** These have a column even if they write nothing. */
   readonly writers = new Set<string>();
   readonly network: Network;
-  #guards: ClientGuard[] = [];
-  #kubelets = new Map<string, ClientGuard>();
+  /** The guards of each running part's clients. */
+  #guards = new Map<string, ClientGuard[]>();
   #kubectl: ReturnType<typeof kubectlAt>;
 
   constructor(options: Options = {}) {
@@ -70,15 +68,6 @@ export class Terminal {
     });
   }
 
-  /** The first error of any part. */
-  get thrown(): Thrown | undefined {
-    return this.network.thrown;
-  }
-
-  get bug(): Bug | undefined {
-    return this.thrown?.bug;
-  }
-
   async startAll(nodes: string[]): Promise<void> {
     this.writers.add('kubectl');
     await this.#settle(async () => {
@@ -96,7 +85,7 @@ export class Terminal {
   async type(line: string, by?: string): Promise<Typed> {
     const typed: Typed = { line, by, printed: [], failed: false, entries: [] };
     this.typed.push(typed);
-    for (const guard of this.#guards) guard.resetLimits();
+    for (const guard of [...this.#guards.values()].flat()) guard.resetLimits();
     await this.#settle(() => this.options.shell?.(typed, this) ?? this.run(typed));
     typed.entries = this.network.take();
     return typed;
@@ -149,41 +138,47 @@ export class Terminal {
 
   /** If the node has a kubelet, this restarts it. */
   #startKubelet(node: string): void {
-    const old = this.#kubelets.get(node);
-    if (old) old.isStopped = true;
-    this.#kubelets.set(
-      node,
-      this.start('kubelets', (api) => kubelet(api, node)),
-    );
+    const part = `kubelet ${node}`;
+    this.stop(part);
+    this.start('kubelets', (api) => kubelet(api, node), part);
   }
 
-  start(name: string, part: typeof scheduler): ClientGuard {
+  /** @param part its name for `stop`, if several parts share the column `name` */
+  start(name: string, run: typeof scheduler, part = name): void {
     const api = new Client(URL_OF_SERVER, this.network.connect(name));
-    const guard = this.guard(api, name);
+    this.guard(api, name, part);
     this.writers.add(name);
-    Promise.resolve(api).then(part).catch(api.onError);
-    return guard;
+    Promise.resolve(api).then(run).catch(api.onError);
   }
 
   /** Adds checks to a client, and limits that start over with each command. */
-  guard(api: Client, name: string): ClientGuard {
+  guard(api: Client, name: string, part = name): ClientGuard {
     const guard = new ClientGuard(api, name, this.network);
-    this.#guards.push(guard);
+    this.#guards.set(part, [...(this.#guards.get(part) ?? []), guard]);
     return guard;
   }
 
+  stop(part: string): void {
+    for (const guard of this.#guards.get(part) ?? []) guard.isStopped = true;
+    this.#guards.delete(part);
+  }
+
+  isRunning(part: string): boolean {
+    return this.#guards.has(part);
+  }
+
   objects(kind: string): KubeObject[] {
-    return this.store.list().filter((o) => o.kind === kind);
+    return this.network.objects(kind);
   }
 
   /** Outputs the first error, if any, and then the log. */
   show(more: Partial<StoreLog> = {}): void {
-    if (this.thrown) report(this.thrown);
+    if (this.network.thrown) report(this.network.thrown);
     this.showLog(more);
   }
 
   showLog(more: Partial<StoreLog> = {}): void {
-    const log = { ...logOf(this), ...more };
+    const log = { ...logOf(this.typed, this.writers, this.network, this.options.rowsShown), ...more };
     host.output(log as never, textOf(log));
   }
 }

@@ -1,10 +1,10 @@
 /** Runs commands.yaml on one node with a pretend runtime. */
 import type { Client } from '../../../../src/compact/client.ts';
+import type { Typed } from '../../../../src/compact/driver/entries.ts';
 import { node } from '../../../../src/compact/driver/manifests.ts';
 import { runCommands } from '../../../../src/compact/driver/run-commands.ts';
 import {
   Terminal,
-  type Typed,
   UnknownCommand,
 } from '../../../../src/compact/driver/terminal.ts';
 import type { KubeObject } from '../../../../src/compact/objects.ts';

@@ -4,10 +4,8 @@ import {
   Refused,
 } from '../../../../src/compact/client.ts';
 import { Mistake } from '../../../../src/compact/driver/bugs.ts';
-import type {
-  Terminal,
-  Typed,
-} from '../../../../src/compact/driver/terminal.ts';
+import type { Typed } from '../../../../src/compact/driver/entries.ts';
+import type { Terminal } from '../../../../src/compact/driver/terminal.ts';
 import { loop } from '../../../../src/compact/loop.ts';
 import {
   hasLabels,

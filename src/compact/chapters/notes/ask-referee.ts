@@ -1,6 +1,6 @@
 import { host } from '#engine';
+import type { Typed } from '../../driver/entries.ts';
 import { joinNotes } from '../../driver/notes.ts';
-import type { Typed } from '../../driver/terminal.ts';
 import type { ChapterLog } from '../chapter-log.ts';
 import { findUnusualWrites } from './pod-fields.ts';
 

@@ -1,11 +1,10 @@
 /** The chapters' notes, which say where Kubernetes would have done something else. */
 import { host } from '#engine';
 import { imageOf, isSame } from '../../cluster/objects.ts';
+import type { Typed } from '../../driver/entries.ts';
 import { ifFails, ifSucceeds, type NoteRule } from '../../driver/notes.ts';
-import type { Typed } from '../../driver/terminal.ts';
-import type { ChapterEvent } from '../chapter-log.ts';
 import type { CompactCluster } from '../cluster.ts';
-import type { EventEntry } from '../journal.ts';
+import { eventsOf } from '../journal.ts';
 import { adviceOn, NO_CLOCK, NO_CPU, NO_EVENTS, NO_PROBES, withAdvice } from './left-out.ts';
 import { noteOnWrites } from './writes.ts';
 
@@ -56,11 +55,6 @@ export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
   ),
   noteOnClock,
 ];
-
-const eventsOf = <Type extends ChapterEvent['type']>({ entries }: Typed, type: Type) =>
-  entries
-    .map((entry) => (entry as EventEntry).event)
-    .filter((event): event is ChapterEvent & { type: Type } => event?.type === type);
 
 /** Notes an error that comes from something that we leave out, such as `runtime.probe is not a function`. */
 function noteOnError({ entries }: Typed): string | undefined {

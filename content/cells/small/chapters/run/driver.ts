@@ -1,9 +1,8 @@
 /** Runs commands.yaml, and hands `kubectl run` to run.ts. */
+
+import type { Typed } from '../../../../../src/compact/driver/entries.ts';
 import { runCommands } from '../../../../../src/compact/driver/run-commands.ts';
-import {
-  Terminal,
-  type Typed,
-} from '../../../../../src/compact/driver/terminal.ts';
+import { Terminal } from '../../../../../src/compact/driver/terminal.ts';
 import { run } from '../run.ts';
 
 const RUN = /^kubectl run ([^\s-]\S*) --image[ =](\S+)$/;
