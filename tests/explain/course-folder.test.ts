@@ -5,7 +5,7 @@ import { readProgramFile } from '../../src/generator/programs/program-file.ts';
 
 test.each([
   ['src/compact/store.ts', 'content/cells/small/store.ts'],
-  ['src/compact/driver/play.ts', 'content/cells/small/driver/play.ts'],
+  ['src/compact/driver/rows.ts', 'content/cells/small/driver/rows.ts'],
   ['src/compact/chapters/node.ts', 'src/compact/chapters/node.ts'],
   ['content/cells/small/chapters/node.ts', 'content/cells/small/chapters/node.ts'],
 ])('%s on disk is %s in a program', (onDisk, inProgram) => {

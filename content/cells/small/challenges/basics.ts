@@ -1,8 +1,9 @@
 /** What every challenge also asks: a cluster keeps what it could do before. */
-import type { Stage } from '../../../../src/compact/driver/play.ts';
-import { type Judge, ofKind } from '../../../../src/compact/driver/seen.ts';
+
 import { hasLabels } from '../../../../src/compact/objects.ts';
 import { roomOn } from '../../../../src/compact/scheduling.ts';
+import type { Stage } from '../grading/play.ts';
+import { type Judge, ofKind } from '../grading/seen.ts';
 import { hasEnded, isWeb, nameOf, nodeOf, wrongCount } from './pods.ts';
 
 /** No node has this label at first. */

@@ -1,7 +1,7 @@
-import type { Scenario } from '../../../../src/compact/driver/play.ts';
-import { type Finding, namesOf, ofKind, type Seen } from '../../../../src/compact/driver/seen.ts';
 import { hasLabels } from '../../../../src/compact/objects.ts';
 import { roomOn } from '../../../../src/compact/scheduling.ts';
+import type { Scenario } from '../grading/play.ts';
+import { type Finding, namesOf, ofKind, type Seen } from '../grading/seen.ts';
 import { needsGpu } from './basics.ts';
 import { BEFORE_THE_CHALLENGE, isRunning, nameOf, nodeOf, removalsIn } from './pods.ts';
 

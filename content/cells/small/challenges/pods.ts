@@ -1,6 +1,7 @@
 /** What the challenges' checks ask about Pods. */
-import type { Seen } from '../../../../src/compact/driver/seen.ts';
+
 import { hasLabels, type KubeObject } from '../../../../src/compact/objects.ts';
+import type { Seen } from '../grading/seen.ts';
 
 export const nameOf = (pod: KubeObject): string => pod.metadata.name;
 export const nodeOf = (pod: KubeObject | undefined): string => pod?.spec?.nodeName ?? '';

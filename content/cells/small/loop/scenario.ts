@@ -1,8 +1,8 @@
 import { replicaSet } from '../../../../src/compact/driver/manifests.ts';
-import { play, type Stage } from '../../../../src/compact/driver/play.ts';
-import { type Judge, namesOf, ofKind } from '../../../../src/compact/driver/seen.ts';
 import { hasLabels, type KubeObject } from '../../../../src/compact/objects.ts';
 import type { ReplicaSet } from '../../../../src/compact/replica-set.ts';
+import { play, type Stage } from '../grading/play.ts';
+import { type Judge, namesOf, ofKind } from '../grading/seen.ts';
 import { SlowController, WATCHES } from './slow-controller.ts';
 
 const controller = new SlowController();

@@ -1,9 +1,9 @@
 import { node } from '../../../../src/compact/driver/manifests.ts';
-import { play } from '../../../../src/compact/driver/play.ts';
-import type { Choose } from '../../../../src/compact/driver/random-runs.ts';
-import { type Finding, namesOf, ofKind, type Seen } from '../../../../src/compact/driver/seen.ts';
 import { hasLabels, type KubeObject, type Labels } from '../../../../src/compact/objects.ts';
 import { roomOn } from '../../../../src/compact/scheduling.ts';
+import { play } from '../grading/play.ts';
+import type { Choose } from '../grading/random-runs.ts';
+import { type Finding, namesOf, ofKind, type Seen } from '../grading/seen.ts';
 
 const podFor = (nodeSelector: Labels, metadata: object): object => ({
   apiVersion: 'v1',

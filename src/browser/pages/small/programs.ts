@@ -13,6 +13,7 @@ const sources = import.meta.glob<string>(
     '/src/compact/*.ts',
     '/src/compact/driver/*.ts',
     '/content/cells/small/challenges/**/*.ts',
+    '/content/cells/small/grading/*.ts',
     '!**/{*solution,near-miss-*}.ts',
   ],
   { query: '?raw', import: 'default', eager: true },

@@ -1,7 +1,8 @@
 /** Looks for a short run in which an answer breaks a rule. */
-import type { KubeObject } from '../objects.ts';
+
+import { type Options, Terminal } from '../../../../src/compact/driver/terminal.ts';
+import type { KubeObject } from '../../../../src/compact/objects.ts';
 import { type Judge, type Problem, tryCommands } from './seen.ts';
-import { type Options, Terminal } from './terminal.ts';
 
 const RUNS = 4;
 const COMMANDS_PER_RUN = 12;

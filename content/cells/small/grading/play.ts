@@ -1,10 +1,11 @@
 /** Runs an exercise's commands, and judges what happened. */
-import type { KubeObject } from '../objects.ts';
-import type { Entry } from './entries.ts';
+
+import type { Entry } from '../../../../src/compact/driver/entries.ts';
+import type { Check } from '../../../../src/compact/driver/store-log.ts';
+import { type Options, Terminal } from '../../../../src/compact/driver/terminal.ts';
+import type { KubeObject } from '../../../../src/compact/objects.ts';
 import { findFailedRun, RANDOM_COMMANDS, type RandomRuns } from './random-runs.ts';
 import { type Judge, type Problem, tryCommands } from './seen.ts';
-import type { Check } from './store-log.ts';
-import { type Options, Terminal } from './terminal.ts';
 
 export interface Stage {
   /** The check's words if it passes. They follow "It". Stages in a row can share them. */

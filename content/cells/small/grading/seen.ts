@@ -1,8 +1,9 @@
 /** What an exercise's checks get to see. */
-import type { KubeObject } from '../objects.ts';
-import { bugWords } from './bugs.ts';
-import type { Refusal, Typed, Write } from './entries.ts';
-import type { Terminal } from './terminal.ts';
+
+import { bugWords } from '../../../../src/compact/driver/bugs.ts';
+import type { Refusal, Typed, Write } from '../../../../src/compact/driver/entries.ts';
+import type { Terminal } from '../../../../src/compact/driver/terminal.ts';
+import type { KubeObject } from '../../../../src/compact/objects.ts';
 
 export interface SeenWrite extends Write {
   /** All objects, just before this write. */
