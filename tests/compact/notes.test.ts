@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
+import { listFields, USED_FIELDS } from '../../src/compact/chapters/notes/used-fields.ts';
 import { storeLogIn } from '../../src/compact/driver/check.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../src/explain/chapters/chapters.ts';
 import { runAtBuild } from '../../src/generator/programs/prerender.ts';
@@ -16,6 +17,7 @@ const inScore = (code: string) => insert('scheduler.ts', 'return points', code);
 const inReport = (code: string) => insert('report.ts', '// This only', code);
 const inStatus = (code: string) => insert('report.ts', 'restarts,\n', code);
 const patch = (changes: object): string => `k patch pod nginx -p '${JSON.stringify(changes)}'`;
+const patchNode = (changes: object): string => patch(changes).replace('pod nginx', 'node node-1');
 
 /** Returns the note of the reader's last command, or else of `kubectl run nginx`. */
 async function readNote(changes: ChapterChanges, chapter = 5): Promise<string | undefined> {
@@ -107,6 +109,8 @@ describe('the referee', () => {
       ...images.map((image, at) => `k run web-${at} --image ${image} -l app.kubernetes.io/name=web`),
       'k run nginx --image nginx',
       'k label pod nginx team=data --overwrite',
+      'k label node node-1 disk=ssd',
+      'k cordon node-3',
       'stop scheduler',
       'start scheduler',
       'crash nginx',
@@ -137,6 +141,16 @@ test.each<[string[], string | RegExp]>([
   ],
   [['k get pods --sort-by=.metadata.creationTimestamp'], 'Our Pods have no `creationTimestamp`'],
   [["k get nodes -o jsonpath='{..allocatable.cpu}'"], /Our Nodes have no `cpu`.*Step 13/],
+  [[patchNode({ spec: { unschedulable: 'false' } })], /^Kubernetes would refuse.*bool`.$/],
+  [[patchNode({ spec: { unscheduable: true } })], 'A Node has no field `spec.unscheduable`'],
+  [['k label node node-1 a/b/c=d'], /refuse.*metadata.labels/],
+  [['k taint node node-1 a=b:NoSchedule'], /^That only marks/],
+  [['k get nodes -o wide'], 'no addresses'],
+  [['k get nodes --field-selector status.phase=Running'], 'would refuse'],
+  [['stop kubelet node-1', 'k get nodes'], 'NotReady'],
+  [['stop kubelet', 'k delete pod nginx'], 'Terminating'],
+  [['k delete pod nginx --grace-period 60'], 'at once'],
+  [['k get pods --as guest'], 'anyone'],
   [['k get events'], /no Events.*Step 13/],
   [['k set image pod/nginx nginx=redis', 'crash nginx'], 'the restart used the old image, `nginx`'],
   [['k label pod nginx a=b', 'crash nginx'], 'the old labels'],
@@ -176,6 +190,12 @@ test.each<[string | RegExp, ChapterChanges]>([
     'FailedScheduling',
     { ...insert('scheduler.ts', '// `room`', 'return false;'), commands: ['k describe pod nginx'] },
   ],
+  ['defaults to `Always`', inReport('pod.spec.restartPolicy;')],
+  ['imagePullPolicy', inMutate('first.imagePullPolicy')],
+  ['shuts down', insert('sync.ts', 'if (event', 'pod.metadata.deletionTimestamp;')],
+  ['our Nodes lack', inReport("(await api.list('/nodes'))[0].status.conditions;")],
+  ['ignores the parameter `limit`', inReport("await api.list('/pods?limit=1');")],
+  ['namespace in this path', { edits: { 'run.ts': [['/namespaces/default', '']] } }],
   ['no `exitCode`', inReport('container.exitCode;')],
   ['no probes', inReport('runtime.probe(pod);')],
   ['no Events', inReport("await api.list('/events');")],
@@ -184,6 +204,21 @@ test.each<[string | RegExp, ChapterChanges]>([
   ['no phase `CrashLoopBackOff`', inStatus("phase: 'CrashLoopBackOff',")],
 ])('an edit gets the note %s', async (expected, changes) => {
   expect(await readNote(changes)).toMatch(expected);
+});
+
+test('reading a field that only the engine’s running Pod has gets a note', async () => {
+  const cluster = new Cluster();
+  await cluster.kubectl('run nginx --image nginx');
+  await cluster.sleep('30s');
+  const { body } = await cluster.request({ method: 'GET', path: '/api/v1/namespaces/default/pods/nginx' });
+  const paths = listFields(body)
+    .map(([path]) => path)
+    // The default tolerations are for taints that our nodes never get.
+    .filter((path) => !USED_FIELDS['Pod']?.has(path) && path !== 'spec.tolerations');
+  expect(paths).toContain('status.containerStatuses');
+  const note = await readNote(inScore(paths.map((path) => `pod.${path};`).join('')));
+  expect(paths.filter((path) => !note?.includes(`\`${path}\``))).toEqual([]);
+  expect(await readNote(inScore('pod.spec.nodeSelector; pod.spec.affinity;'))).toBeUndefined();
 });
 
 test('a timer’s error says that there is no clock', async () => {

@@ -6,6 +6,7 @@ import { Status } from '../status.ts';
 import type { Store } from '../store.ts';
 import { changesBetween } from '../words.ts';
 import { causeIn, type Journal, senderOf } from './journal.ts';
+import { noteFilledInFields } from './notes/filled-in.ts';
 import { callExport, FunctionMistake, type ReaderFiles, refusePromise } from './reader-files.ts';
 
 const FILE = 'admission.ts';
@@ -20,9 +21,13 @@ export const createRegistry = (
   note: (words: string) => void,
 ): PodRegistry =>
   new PodRegistry(store, {
-    mutate: (pod) => callHook(files, 'mutate', pod),
+    mutate(pod) {
+      noteFilledInFields(pod, { note });
+      callHook(files, 'mutate', pod);
+    },
     validate(pod) {
       const before = structuredClone(pod);
+      noteFilledInFields(pod, { note });
       callHook(files, 'validate', pod);
       if (!isSame(before, pod))
         note('`validate` only changed its own copy of the Pod. To change the stored Pod, use `mutate`.');

@@ -4,6 +4,7 @@ import { imageOf, type Pod } from '../cluster/objects.ts';
 import { type Container, Runtime, type RuntimeAction } from '../cluster/runtime.ts';
 import { Mistake } from '../driver/bugs.ts';
 import { causeIn, eventsOf, type Journal } from './journal.ts';
+import { noteFilledInFields } from './notes/filled-in.ts';
 import { noteMissingFields } from './notes/left-out.ts';
 import { expectPod } from './reader-files.ts';
 
@@ -43,7 +44,9 @@ export class CheckedRuntime extends Runtime {
   }
 
   override listContainers(): Container[] {
-    return super.listContainers().map((each) => noteMissingFields('container', each, this.#journal));
+    const containers = super.listContainers();
+    for (const { pod } of containers) noteFilledInFields(pod, this.#journal);
+    return containers.map((each) => noteMissingFields('container', each, this.#journal));
   }
 
   protected override onDone(action: RuntimeAction, pod: Pod): void {

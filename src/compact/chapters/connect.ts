@@ -10,6 +10,8 @@ import { URL_OF_SERVER } from '../driver/network.ts';
 import type { Place } from '../driver/store-log.ts';
 import { wrap } from '../driver/wrap.ts';
 import { causeIn, type Journal, senderOf } from './journal.ts';
+import { noteFilledInFields } from './notes/filled-in.ts';
+import { noteOnRequest } from './notes/requests.ts';
 import { expectPod } from './reader-files.ts';
 
 export interface Connection {
@@ -55,9 +57,20 @@ export function connect(
     send(next, method, path, object) {
       lastCall = statusCalls.get(Object(object).status) ?? new Error();
       const sending = next(method, path, object);
+      const note = noteOnRequest(method, path);
+      if (note) journal.note(note);
       // Without an await, a refusal would be an unhandled rejection in client.ts.
       sending.catch(() => {});
       return sending;
+    },
+    list(next, path) {
+      const listing = next(path);
+      const addNotes = (objects: Pod[]): void => {
+        for (const object of objects) noteFilledInFields(object, journal);
+      };
+      // The caller gets any error from `listing` itself.
+      listing.then(addNotes).catch(() => {});
+      return listing;
     },
     watch(next, path, react) {
       // The guard explains this mistake.
@@ -66,6 +79,7 @@ export function connect(
       return next(path, (pod, change) => {
         if (guard.isStopped) return;
         recordCopy(pod, change, () => causeIn(file, call));
+        noteFilledInFields(pod, journal);
         const work = async (): Promise<void> => {
           host.entering(file);
           await react(pod, change);

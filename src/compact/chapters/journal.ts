@@ -3,6 +3,7 @@ import type { Hooks } from '../cluster/pod-registry.ts';
 import { CHAPTERS, placeOf } from '../driver/bugs.ts';
 import type { Entry, Logged } from '../driver/entries.ts';
 import type { Network } from '../driver/network.ts';
+import { joinNotes } from '../driver/notes.ts';
 import type { Place } from '../driver/store-log.ts';
 import type { Terminal } from '../driver/terminal.ts';
 import type { ChapterEvent, Sender } from './chapter-log.ts';
@@ -60,9 +61,8 @@ export class Journal {
     return last !== this.#outcomes.get(attempt);
   }
 
-  /** A command only keeps its first note. */
   note(words: string): void {
     const typed = this.terminal.typed.at(-1);
-    if (typed) typed.note ??= { words };
+    if (typed) typed.note = joinNotes(typed.note, { words });
   }
 }

@@ -120,11 +120,7 @@ export class Runtime {
   }
 
   #log(text: string): void {
-    this.#network.add({
-      kind: 'log',
-      sender: 'runtime',
-      text,
-    });
+    this.#network.add({ kind: 'log', sender: 'runtime', text });
   }
 
   #refuse(reason: string, pod: KubeObject): void {

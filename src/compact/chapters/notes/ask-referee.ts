@@ -2,9 +2,9 @@ import { host } from '#engine';
 import type { Typed } from '../../driver/entries.ts';
 import { joinNotes } from '../../driver/notes.ts';
 import type { ChapterLog } from '../chapter-log.ts';
-import { findUnusualWrites } from './pod-fields.ts';
+import { findUnusualWrites } from './used-fields.ts';
 
-/** If a command stored an unusual Pod, loads the referee, and outputs the log again with its notes. */
+/** If a command stored an unusual Pod or Node, loads the referee, and outputs the log again with its notes. */
 export async function askReferee(log: ChapterLog, typed: Typed[]): Promise<void> {
   const unusual = typed.map(({ entries }) => findUnusualWrites(entries));
   if (unusual.flat().length === 0) return;

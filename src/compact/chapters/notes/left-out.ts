@@ -38,12 +38,17 @@ export const formatFields = (paths: string[]): string =>
 
 /** Makes `object` add a note when the reader's code reads a field that it lacks, such as `node.cpu`. */
 export function noteMissingFields<T extends object>(name: string, object: T, journal: Journal): T {
+  return onMissingField(object, (key) => {
+    const fields = formatFields(Object.keys(object));
+    journal.note(withAdvice(`Here, a ${name} has no \`${key}\`. It has ${fields}.`, [`${name}.${key}`]));
+  });
+}
+
+/** Makes `object` call `notify` for each read of a field that it lacks. */
+export function onMissingField<T extends object>(object: T, notify: (key: string) => void): T {
   const get = (inherited: object, key: string | symbol): unknown => {
     // `await` looks for `then`, and `JSON.stringify` for `toJSON`.
-    if (typeof key === 'string' && !(key in inherited) && key !== 'then' && key !== 'toJSON') {
-      const fields = formatFields(Object.keys(object));
-      journal.note(withAdvice(`Here, a ${name} has no \`${key}\`. It has ${fields}.`, [`${name}.${key}`]));
-    }
+    if (typeof key === 'string' && !(key in inherited) && key !== 'then' && key !== 'toJSON') notify(key);
     return Reflect.get(inherited, key);
   };
   // Only the prototype is a proxy, so that `structuredClone` still accepts the object.

@@ -3,10 +3,12 @@ import { type ApiResponse, Cluster, host } from '#engine';
 import { isSame, type Pod } from '../../cluster/objects.ts';
 import type { Container, KubeObject } from '../../objects.ts';
 import { formatFields, withAdvice } from './left-out.ts';
-import { listFields, type UnusualWrite, USED_FIELDS } from './pod-fields.ts';
+import { listFields, type UnusualWrite, USED_FIELDS } from './used-fields.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
-const UNCHECKED = "Couldn't check whether Kubernetes accepts this Pod. Check your connection and run again.";
+const NODES = '/api/v1/nodes';
+const UNCHECKED =
+  "Couldn't check whether Kubernetes accepts this Pod or Node. Check your connection and run again.";
 
 /** The unused fields that readers can read without a type error. */
 const TYPED_FIELDS: string[] = [
@@ -29,7 +31,7 @@ export async function judgeWrites(writes: UnusualWrite[]): Promise<{ words: stri
   try {
     const sentences: string[] = [];
     for (const write of writes) {
-      const response = await repeatWrite(write);
+      const response = await (write.after.kind === 'Node' ? repeatNodeWrite(write) : repeatPodWrite(write));
       // The engine's API server answers like this if it can't download one of its parts.
       if (Object(response.body).reason === 'InternalError') return { words: UNCHECKED };
       if (response.status >= 400) return { words: describeRefusal(write, response), isRefused: true };
@@ -43,7 +45,17 @@ export async function judgeWrites(writes: UnusualWrite[]): Promise<{ words: stri
   }
 }
 
-async function repeatWrite({ before, after, sent, paths }: UnusualWrite): Promise<ApiResponse> {
+async function repeatNodeWrite({ before, after }: UnusualWrite): Promise<ApiResponse> {
+  const cluster = new Cluster({ nodes: [] });
+  const send = (method: 'POST' | 'PUT', path: string, node: KubeObject) =>
+    cluster.request({ method, path, body: { ...node, metadata: portableMetadataOf(node) } });
+  // If the engine refuses the old Node, this write may repair it, so judge the result alone.
+  if (!before || (await send('POST', NODES, before)).status >= 400) return send('POST', NODES, after);
+  const subresource = isSame(before.status, after.status) ? '' : '/status';
+  return send('PUT', `${NODES}/${after.metadata.name}${subresource}`, after);
+}
+
+async function repeatPodWrite({ before, after, sent, paths }: UnusualWrite): Promise<ApiResponse> {
   const cluster = new Cluster({ nodes: [] });
   const create = (body: unknown) => cluster.request({ method: 'POST', path: PODS, body });
   if (!before) return create(sent);
@@ -67,8 +79,8 @@ async function repeatWrite({ before, after, sent, paths }: UnusualWrite): Promis
 }
 
 /** Leaves out the fields that each API server assigns by itself. */
-function portableMetadataOf(pod: KubeObject): object {
-  const { uid: _uid, resourceVersion: _version, ...metadata } = (pod as Pod).metadata;
+function portableMetadataOf(object: KubeObject): object {
+  const { uid: _uid, resourceVersion: _version, ...metadata } = (object as Pod).metadata;
   return metadata;
 }
 
@@ -85,12 +97,14 @@ function describeFields({ after, paths }: UnusualWrite, { headers, body }: ApiRe
     .flat()
     .flatMap((text) => /unknown field \\"(.*)\\"/.exec(text)?.[1] ?? []);
   const [ours, theirs] = [new Map(listFields(after)), new Map(listFields(body))];
-  const unused = paths.filter((path) => ours.has(path) && !USED_FIELDS.has(path) && !unknown.includes(path));
+  const unused = paths.filter(
+    (path) => ours.has(path) && !USED_FIELDS[after.kind]?.has(path) && !unknown.includes(path),
+  );
   const dropped = unused.filter((path) => !theirs.has(path) && !isEmpty(ours.get(path)));
   const typed = unused.filter((path) => TYPED_FIELDS.includes(path));
   const ignored = unused.filter((path) => !dropped.includes(path) && !typed.includes(path));
   return [
-    ...unknown.map((path) => `A Pod has no field \`${path}\`, so Kubernetes wouldn't store it.`),
+    ...unknown.map((path) => `A ${after.kind} has no field \`${path}\`, so Kubernetes wouldn't store it.`),
     dropped[0] && `Kubernetes wouldn't store ${formatFields(dropped)}.`,
     ignored[0] &&
       withAdvice(`Kubernetes uses ${formatFields(ignored)}, but the compact cluster doesn't.`, ignored),
@@ -104,6 +118,6 @@ const isEmpty = (value: unknown): boolean => !value || isSame(value, {});
 /** Leaves out the introduction, the examples and long values. */
 const shortenRefusal = (message: string): string =>
   message
-    .replace(/^.*?(is invalid|cannot be handled as a Pod): | \((e\.g\.|regex used).*?'\)|`|\n.*/gs, '')
+    .replace(/^.*?(is invalid|cannot be handled as a \w+): | \((e\.g\.|regex used).*?'\)|`|\n.*/gs, '')
     .replace(/"(?:[^"\\]|\\.)*"/g, (text) => (text.length > 80 ? '"…"' : text))
     .replace(/(?<start>.{400}).+/, '$<start>…');

@@ -6,7 +6,11 @@ import { ifFails, ifSucceeds, type NoteRule } from '../../driver/notes.ts';
 import type { CompactCluster } from '../cluster.ts';
 import { eventsOf } from '../journal.ts';
 import { adviceOn, NO_CLOCK, NO_CPU, NO_EVENTS, NO_PROBES, withAdvice } from './left-out.ts';
-import { noteOnWrites } from './writes.ts';
+import { isKubeletStopped, noteOnWrites } from './writes.ts';
+
+const NO_USERS =
+  'Our API server lets anyone do anything. Steps 5 and 6 check who you are, and what you may do.';
+const GET_NODES = /^.*\bget +(no|nodes?)\b/;
 
 /** A command gets the first rule that applies. */
 export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
@@ -18,6 +22,8 @@ export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
   ifFails(/^(\S+ +)?drain /, 'This API server has no evictions. Use `kubectl delete pod`.'),
   ifFails(/^(\S+ +)?wait .*condition/, NO_PROBES),
   ifFails(/^(\S+ +)?explain /, 'This API server publishes no schemas, which `explain` needs.'),
+  ifFails(/^(\S+ +)?auth /, NO_USERS),
+  ifFails(/support the selector/, 'Our selectors only take `=` and `!=`.'),
   ifFails(/^sleep /, NO_CLOCK),
   ifFails(/the path .* does not exist/, 'This prompt has no files. To send another Pod, change `run.ts`.'),
   ifFails(/\/events\b|resource type "ev(ents?)?"/, NO_EVENTS),
@@ -30,12 +36,22 @@ export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
     'Kubernetes allows a few more changes, such as setting a deadline or removing a scheduling gate.',
   ),
   noteOnError,
+  ifSucceeds(/^.* --(as|token|username|client-certificate)\b/, NO_USERS),
   noteOnRejection,
   noteOnContainers,
   noteOnWrites,
   noteOnTie,
   noteOnSidecar,
   noteOnQueriedField,
+  noteOnNodeList,
+  ifSucceeds(
+    /^(?!.* --force).*\bdelete .*--(grace-period|now|wait)\b/,
+    'We delete a Pod at once. Kubernetes first gives its containers time to stop, as step 25 shows.',
+  ),
+  ifSucceeds(
+    /^.*\bstatus\.restarts\b/,
+    'Only our Pods have `status.restarts`. Kubernetes has `status.containerStatuses[0].restartCount`.',
+  ),
   ifSucceeds(
     /^.* (-w|--watch)\b/,
     'A real watch would stay open. Ours ends, because nothing changes between your commands.',
@@ -135,6 +151,17 @@ function noteOnSidecar(typed: Typed, cluster: CompactCluster): string | undefine
     second &&
     `Our nodes only run a Pod's first container, so the second, \`${second.name}\`, was never started.`
   );
+}
+
+function noteOnNodeList({ line, failed }: Typed, cluster: CompactCluster): string | undefined {
+  if (failed || !GET_NODES.test(line)) return undefined;
+  const [, field] = /--field-selector.*(status\.phase|spec\.nodeName)/.exec(line) ?? [];
+  if (field) return `Kubernetes would refuse to select Nodes by \`${field}\`.`;
+  if ([...cluster.runtimes.keys()].some((node) => isKubeletStopped(node, cluster)))
+    return 'Our Nodes are always Ready. Without its kubelet, a real one becomes NotReady within about a minute, as in step 28.';
+  if (/(-o|--output)[ =]*wide\b/.test(line))
+    return 'Our Nodes have no addresses or versions, which `-o wide` would add.';
+  return undefined;
 }
 
 /** Notes a field that no object has, in a flag such as `--sort-by` or `-o jsonpath`. */

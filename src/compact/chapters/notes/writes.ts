@@ -9,8 +9,13 @@ import type { CompactCluster } from '../cluster.ts';
 export const noteOnWrites: NoteRule<CompactCluster> = ({ entries }, cluster) =>
   entries.map((entry) => entry.kind === 'write' && noteOnWrite(entry, cluster)).find(Boolean);
 
+export const isKubeletStopped = (node: string, { files, runtimes, terminal }: CompactCluster): boolean =>
+  'sync.ts' in files && runtimes.has(node) && !terminal.isRunning(node);
+
 function noteOnWrite({ key, sender, before, after }: Write, cluster: CompactCluster): string | undefined {
   if (key.startsWith('nodes/')) return noteOnNode(before, after);
+  if (!after && isKubeletStopped(before?.spec?.nodeName ?? '', cluster))
+    return 'In Kubernetes, a Pod stays Terminating until its kubelet is back, unless you force the deletion.';
   if (!after) return undefined;
   if (after.kind !== 'Pod') return 'This cluster has no controllers, so a ReplicaSet gets no Pods.';
   const pod = after as Pod;

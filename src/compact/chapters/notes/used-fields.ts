@@ -1,6 +1,7 @@
-/** The fields of a Pod that the compact cluster acts on. Any other field or value goes to the referee. */
+/** The fields of Pods and Nodes that the compact cluster acts on. Any other field or value goes to the referee. */
 import { isSame } from '../../cluster/objects.ts';
 import type { Entry, Write } from '../../driver/entries.ts';
+import type { KubeObject } from '../../objects.ts';
 
 const matches = (pattern: RegExp) => (value: unknown) => typeof value === 'string' && pattern.test(value);
 const isRecord = (value: unknown): value is object => Object(value) === value && !Array.isArray(value);
@@ -10,7 +11,9 @@ const isText = matches(/^/);
 const hasPlainPrefix = matches(/^(([a-z\d]{1,40}[.-]){0,5}[a-z\d]{1,40}\/)?[^/]+$/);
 
 /** Each field has a test for plain values, which Kubernetes is sure to accept. */
-export const USED_FIELDS = new Map<string, (value: unknown) => boolean>([
+type UsedFields = Map<string, (value: unknown) => boolean>;
+
+const POD_FIELDS: UsedFields = new Map([
   ['apiVersion', isText],
   ['kind', isText],
   ['metadata.name', isName],
@@ -28,7 +31,22 @@ export const USED_FIELDS = new Map<string, (value: unknown) => boolean>([
   ['status.restarts', Number.isInteger],
 ]);
 
-/** Lists a Pod's fields by path, down to the depth of `USED_FIELDS`. */
+const isPlainLabel = ([key, value]: [string, unknown]): boolean =>
+  hasPlainPrefix(key) && isName(key.split('/').at(-1)) && isName(value);
+
+const NODE_FIELDS: UsedFields = new Map([
+  ['apiVersion', matches(/^v1$/)],
+  ['kind', isText],
+  ['metadata.name', isName],
+  ['metadata.labels', (labels) => isRecord(labels) && Object.entries(labels).every(isPlainLabel)],
+  ['spec.unschedulable', (value) => typeof value === 'boolean'],
+  ['spec.taints', () => false],
+  ['status.allocatable', () => false],
+]);
+
+export const USED_FIELDS: Record<string, UsedFields> = { Pod: POD_FIELDS, Node: NODE_FIELDS };
+
+/** Lists an object's fields by path, down to the depth of `USED_FIELDS`. */
 export function listFields(value: unknown, path = ''): [path: string, value: unknown][] {
   if (path === 'spec.containers' && Array.isArray(value))
     return value.flatMap((container, at) => listFields(container, `${path}[${at}]`));
@@ -37,25 +55,28 @@ export function listFields(value: unknown, path = ''): [path: string, value: unk
   return Object.entries(value).flatMap(([key, field]) => listFields(field, path ? `${path}.${key}` : key));
 }
 
-/** A write of a Pod, with the fields that it changed to something other than a plain value. */
+/** A write of a Pod or a Node, with the fields that it changed to something other than a plain value. */
 export interface UnusualWrite extends Write {
+  after: KubeObject;
   paths: string[];
 }
 
 export function findUnusualWrites(entries: Entry[]): UnusualWrite[] {
   const writes = new Map<string, UnusualWrite>();
   for (const entry of entries) {
-    if (entry.kind !== 'write' || entry.after?.kind !== 'Pod') continue;
+    if (entry.kind !== 'write' || !entry.after) continue;
+    const used = USED_FIELDS[entry.after.kind];
+    if (!used) continue;
     const old = new Map(listFields(entry.before ?? {}));
     const fields = new Map(listFields(entry.sent ?? entry.after));
-    if (entry.before) fields.delete('metadata.resourceVersion');
+    if (entry.before || !entry.sent) fields.delete('metadata.resourceVersion');
     const paths = [...fields]
-      .filter(([path, value]) => !USED_FIELDS.get(path)?.(value) && !isSame(value, old.get(path)))
+      .filter(([path, value]) => !used.get(path)?.(value) && !isSame(value, old.get(path)))
       .map(([path]) => path);
     // Kubernetes also refuses to remove tolerations.
     if (old.has('spec.tolerations') && !fields.has('spec.tolerations')) paths.push('spec.tolerations');
     // A part that loops may write the same fields 100 times, so only keep the last write.
-    if (paths.length > 0) writes.set(`${entry.key} ${paths}`, { ...entry, paths });
+    if (paths.length > 0) writes.set(`${entry.key} ${paths}`, { ...entry, after: entry.after, paths });
   }
   return [...writes.values()];
 }
