@@ -100,7 +100,7 @@ export const pluginsImportOnlyTheEngine: Rule = (files) =>
   );
 
 const PROGRAM_WIDTH = 64;
-const testedOnly = /\/(?:check|scenario|(?:near-miss-|challenges\/)[\w-]+)\.ts$/;
+const testedOnly = /\/(?:check|scenario|(?:near-miss-|challenges\/|grading\/)[\w-]+)\.ts$/;
 /** Matches lines that can't be wrapped: an import from src, or a long media type. */
 const unbreakable = /^(?:import|export|\} from) .*\/src\/(?:engine|compact)\/|PartialObjectMetadata/;
 

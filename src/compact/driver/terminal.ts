@@ -144,11 +144,12 @@ export class Terminal {
   }
 
   /** @param part its name for `stop`, if several parts share the column `name` */
-  start(name: string, run: typeof scheduler, part = name): void {
+  start(name: string, run: typeof scheduler, part = name): ClientGuard {
     const api = new Client(URL_OF_SERVER, this.network.connect(name));
-    this.guard(api, name, part);
+    const guard = this.guard(api, name, part);
     this.writers.add(name);
     Promise.resolve(api).then(run).catch(api.onError);
+    return guard;
   }
 
   /** Adds checks to a client, and limits that start over with each command. */

@@ -1,7 +1,7 @@
 /** Notes code that reads a field which Kubernetes would have filled in, such as `creationTimestamp`. */
 import type { KubeObject } from '../../objects.ts';
 import type { Journal } from '../journal.ts';
-import { onMissingField, withAdvice } from './left-out.ts';
+import { NO_CPU, onMissingField, withAdvice } from './left-out.ts';
 
 /** The fields of Pods and Nodes that Kubernetes sets, and we don't. Any others may be missing there, too. */
 const FILLED_IN = {
@@ -15,6 +15,8 @@ const FILLED_IN = {
 
 const EXPLANATIONS: Record<string, string> = {
   restartPolicy: 'In Kubernetes, it defaults to `Always`.',
+  resources: `In Kubernetes, it's empty unless something sets it. ${NO_CPU}`,
+  securityContext: "In Kubernetes, it's empty unless something sets it.",
   imagePullPolicy: 'In Kubernetes, it defaults to `Always` for the tag `latest`, as step 8 shows.',
   deletionTimestamp: 'Kubernetes sets it while a Pod shuts down, as step 25 shows. We delete Pods at once.',
 };
