@@ -1,6 +1,7 @@
 /** Saves a presentation's state in localStorage, so that a reload returns to the same slide. */
 import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
-import { SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
+import { agendaKey, SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
+import { readMarker } from '../../browser/state/saved-work/marker.ts';
 import type { Catalog } from '../agenda/catalog.ts';
 import { migrateShowState, type ShowStateV1 } from './migrate-state.ts';
 import { createInitialState, type ShowState } from './show-state.ts';
@@ -13,11 +14,14 @@ function readSavedState(): ShowState | ShowStateV1 | null {
   }
 }
 
-/** Returns the saved state, or else the state at the default agenda's first slide. */
+/** Returns the saved state, or else the state at an agenda's first slide. */
 export function loadShowState(catalog: Catalog): ShowState {
   const saved = readSavedState();
   if (saved?.version === 1) return migrateShowState(saved, catalog);
-  return { ...createInitialState(catalog.agendas[0]?.id ?? ''), ...(saved?.version === 2 && saved) };
+  // An instructor who has brought their work to a new browser wants the agenda that they've edited.
+  const { texts } = readMarker();
+  const first = catalog.agendas.find(({ id }) => texts.includes(agendaKey(id))) ?? catalog.agendas[0];
+  return { ...createInitialState(first?.id ?? ''), ...(saved?.version === 2 && saved) };
 }
 
 export const loadEditedAgendas = (): ShowState['edited'] => readSavedState()?.edited ?? {};
