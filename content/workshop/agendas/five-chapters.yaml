@@ -115,7 +115,7 @@ rows:
       ```console
       $ stop scheduler
       $ kubectl run shop --image nginx
-      $ kubectl get pods -o wide
+      $ kubectl get pods
       $ start scheduler
       ```
 
