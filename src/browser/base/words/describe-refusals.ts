@@ -16,9 +16,9 @@ function formsOf({ plugin, reasons: [reason = ''] }: NodeRefusal): Forms {
   if (plugin === 'TaintToleration') return ['has a taint', 'have a taint'];
   if (plugin === 'NodeResourcesFit') return ['is full', 'are full'];
   if (plugin === 'NodeUnschedulable') return ['is cordoned', 'are cordoned'];
-  // Reasons such as "node(s) didn't match…" are in the past tense, so they fit singular and plural.
+  // Reasons such as "node(s) didn't match…" are in the past tense, where only "were" has a singular.
   const pastTenseReason = /^node\(s\) (.+)$/.exec(reason)?.[1];
-  if (pastTenseReason !== undefined) return [pastTenseReason, pastTenseReason];
+  if (pastTenseReason !== undefined) return [pastTenseReason.replace(/^were/, 'was'), pastTenseReason];
   return [`was ruled out by ${plugin}`, `were ruled out by ${plugin}`];
 }
 

@@ -15,7 +15,7 @@ const gatesOf = ({ gates }: Facts): string[] => gates.map(({ name, outcome }) =>
 
 test('nginx passes, and the picture shows the field that the policy read', async () => {
   const { caption, at, stops } = await play(closeUp);
-  expect(caption).toBe('Every check passes, so nginx can be stored.');
+  expect(caption).toBe('No check rejects nginx, so it can be stored.');
   expect(stops, 'PodSecurity is off').toEqual(['Start', 'Policy', 'End']);
   expect(at('Policy').text).toContain('containers no securityContext');
 });

@@ -211,3 +211,8 @@ test('a note has the part of an error that the verdict has no room for', async (
   const { notes } = await edit(8, ['image: nginx', 'image: nginx\n    imagePullPolicy: always']);
   expect(notes[0]).toBe('The error goes on: supported values: "Always", "IfNotPresent", "Never".');
 });
+
+test('another image’s own command isn’t reported as replaced', async () => {
+  const { row } = await edit(1, ['--image nginx', '--image redis']);
+  expect(row).toContain('20: It runs its image’s command');
+});

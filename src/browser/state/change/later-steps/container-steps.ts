@@ -112,7 +112,7 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
   const isPlaceholder = isFromImage && hasMadeUpImage(edited);
   if (!isPlaceholder && commandLineOf(edited) !== commandLineOf(original))
     return {
-      title: 'Its command is replaced',
+      title: isFromImage ? 'It runs its image’s command' : 'Its command is replaced',
       summary: `The container gets ${isFromImage ? 'its image’s' : 'the'} command line “${truncateLine(commandLineOf(edited))}”.`,
       detail: variablesSentence,
       covers: ['process.args', isNewVariable],

@@ -78,7 +78,7 @@ const formatFieldNames = (parts: readonly PodField[]): string =>
         .join(' and ');
 
 function describeOutcome({ pod, gates, parts, isStored, warnedLine }: Facts): string {
-  if (!isStored) return `Every check passes, but ${pod} isn’t stored.`;
+  if (!isStored) return `No check rejects ${pod}, but it isn’t stored.`;
   const lenient = gates.find(({ outcome }) => outcome === 'warned' || outcome === 'audited');
   if (lenient?.warnedLevel)
     return `PodSecurity allows ${pod}${lenient.level === 'off' ? '' : ` at “${lenient.level}”`}, but warns that it would fail “${lenient.warnedLevel}”.`;
@@ -94,7 +94,7 @@ function describeOutcome({ pod, gates, parts, isStored, warnedLine }: Facts): st
   const unread = parts.filter(({ name }) => !read.includes(name));
   return read.includes('containers') && unread.length > 0
     ? `The policy never read ${formatFieldNames(unread)}, and ${pod} gets in.`
-    : `Every check passes, so ${pod} can be stored.`;
+    : `No check rejects ${pod}, so it can be stored.`;
 }
 
 function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
