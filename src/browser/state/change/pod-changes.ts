@@ -49,10 +49,7 @@ const nouns = new Map([
  */
 const groups = ['', 'metadata', 'spec', 'template', 'resources', 'securityContext'];
 
-/**
- * Lists the mutations in these events, starting with added or removed containers. The same change in two
- * containers is listed once.
- */
+/** Lists the mutations in these events. The same change in two containers is listed once. */
 export function changesIn(events: readonly TraceEvent[]): PodChange[] {
   const changes = ofKind(events, 'admission.mutated').flatMap(({ data }): PodChange[] => {
     const differences = compare(data.before, data.object);
@@ -60,10 +57,7 @@ export function changesIn(events: readonly TraceEvent[]): PodChange[] {
       ? differences
       : [{ verb: 'changed', noun: '', name: data.patch[0]?.path ?? '', path: [] }];
   });
-  const rank = ({ noun }: PodChange): number => (noun === nouns.get('containers') ? 0 : 1);
-  return [...new Map(changes.map((each) => [describeChange(each), each])).values()].sort(
-    (a, b) => rank(a) - rank(b),
-  );
+  return [...new Map(changes.map((each) => [describeChange(each), each])).values()];
 }
 
 /** Lists the mutations in these events that are still in `stored`, the object's final version. */
@@ -75,23 +69,24 @@ export function findLastingChanges(events: readonly TraceEvent[], stored: unknow
   );
 }
 
-/** Returns a copy of `after` without a change. If several containers got that change, all of them lose it. */
-export const undoChange = (change: PodChange, before: unknown, after: unknown): unknown =>
-  compare(before, after)
-    .filter((each) => describeChange(each) === describeChange(change))
-    .reduce((object, { path }) => restorePath(before, object, path), after);
+/** Returns a copy of `after` without some changes. If several containers got one, all of them lose it. */
+export function undoChanges(changes: readonly PodChange[], before: unknown, after: unknown): unknown {
+  const paths = compare(before, after)
+    .filter((each) => changes.map(describeChange).includes(describeChange(each)))
+    .map(({ path }) => path);
+  return restorePaths(before, after, paths);
+}
 
-function restorePath(
-  before: unknown,
-  after: unknown,
-  [key, ...rest]: PodChange['path'],
-  field = '',
-): unknown {
-  if (key === undefined) return before;
+/** Restores all paths in one pass, because removing a list's item renames any others with its merge key. */
+function restorePaths(before: unknown, after: unknown, paths: PodChange['path'][], field = ''): unknown {
+  if (paths.some((path) => path.length === 0)) return before;
   const entries = entriesOf(field, after);
-  const value = restorePath(entriesOf(field, before).get(key), entries.get(key), rest, key);
-  if (value === undefined) entries.delete(key);
-  else entries.set(key, value);
+  for (const key of new Set(paths.flatMap((path) => path.slice(0, 1)))) {
+    const subpaths = paths.filter(([first]) => first === key).map((path) => path.slice(1));
+    const value = restorePaths(entriesOf(field, before).get(key), entries.get(key), subpaths, key);
+    if (value === undefined) entries.delete(key);
+    else entries.set(key, value);
+  }
   if (entries.size === 0 && before === undefined) return undefined;
   return Array.isArray(after ?? before) ? [...entries.values()] : Object.fromEntries(entries);
 }

@@ -18,8 +18,10 @@ function formatRead({ path, value }: FieldRead): string {
   return value.includes('{…}') ? `the ${field}` : `${field} “${truncateLine(value)}”`;
 }
 
-/** Says which container a field is in, as in " in the container log", if the Pod has several. */
-function formatContainer({ path: [, , list, index] }: FieldRead, spec?: Pod['spec']): string {
+/** Says which volume a field is in, or which of several containers, as in " in the container log". */
+function formatLocation({ path: [, , list, index] }: FieldRead, spec?: Pod['spec']): string {
+  const volume = list === 'volumes' && spec?.volumes?.[Number(index)];
+  if (volume) return ` in the volume ${volume.name}`;
   if (!spec || (spec.containers.length === 1 && !spec.initContainers)) return '';
   const container = (list === 'containers' || list === 'initContainers') && spec[list]?.[Number(index)];
   return container ? ` in the container ${container.name}` : '';
@@ -28,7 +30,7 @@ function formatContainer({ path: [, , list, index] }: FieldRead, spec?: Pod['spe
 /** Lists what a policy read, latest first. */
 const formatReads = ({ reads = [] }: PolicyEvaluation, spec?: Pod['spec']): string =>
   formatList(
-    [...new Set(reads.map((read) => formatRead(read) + formatContainer(read, spec)).reverse())],
+    [...new Set(reads.map((read) => formatRead(read) + formatLocation(read, spec)).reverse())],
     'and',
     2,
   );

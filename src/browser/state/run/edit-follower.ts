@@ -110,8 +110,8 @@ export class EditFollower {
     };
     const rules = listEditedRules(edit);
     const hasOtherRules = rules.some((kind) => kind !== 'webhook');
-    const causes = await findCauses(edited, original, hasOtherRules, (change) =>
-      runWith(leaveOut(change, edited)),
+    const causes = await findCauses(edited, original, hasOtherRules, (changes) =>
+      runWith(leaveOut(changes, edited)),
     );
     const hints = await describeEmptyNodes(edited, rules, () => runWith(WATCH_LOAD));
     return { ...causes, notes: [...causes.notes, ...hints] };

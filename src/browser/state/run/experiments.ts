@@ -2,18 +2,18 @@
 import type { KubeObject } from '#engine';
 import type { PodLife } from '../../../explain/questions/pod-life.ts';
 import { hookEditsOf } from '../change/later-steps/api-server-steps.ts';
-import { type PodChange, undoChange } from '../change/pod-changes.ts';
+import { type PodChange, undoChanges } from '../change/pod-changes.ts';
 
 /**
- * Returns code that leaves out one change to the Pod, by appending its inverse to the webhook's patch. Dropping
+ * Returns code that leaves out changes to the Pod, by appending their inverse to the webhook's patch. Dropping
  * an operation wouldn't do, because one operation can make several changes, such as a whole securityContext.
  */
-export function leaveOut(change: PodChange, life: PodLife): string {
+export function leaveOut(changes: readonly PodChange[], life: PodLife): string {
   const edits = hookEditsOf(life).map(({ data }) => ({
     hook: data.hook,
     pod: (data.before as KubeObject).metadata.name,
     changed: data.object,
-    undone: undoChange(change, data.before, data.object),
+    undone: undoChanges(changes, data.before, data.object),
   }));
   return `for (const hook of options?.admission?.mutating ?? []) {
     const edit = ${JSON.stringify(edits)}.find((each) => each.hook === hook.name);

@@ -1,6 +1,6 @@
 /** Tests the extra runs that find out which of a webhook's changes decided the Pod's fate. */
 import { assert, expect, test, vi } from 'vitest';
-import { findCauses, RUNS_MAX } from '../../../../src/browser/state/change/later-steps/causes.ts';
+import { CHANGES_MAX, findCauses } from '../../../../src/browser/state/change/later-steps/causes.ts';
 import { followEdit, inWebhook } from './follow-edit.ts';
 
 const ON_SSD = "spec.nodeSelector = { disk: 'ssd' };";
@@ -21,6 +21,11 @@ test.each([
     'doesn’t blame a volume that a mount needs',
     `${ON_SSD} spec.volumes.unshift({ name: 'a' }); nginx.volumeMounts.push({ name: 'a', mountPath: '/a' })`,
     WITHOUT_SSD,
+  ],
+  [
+    'leaves out both of two items with the same key',
+    "spec.tolerations.push({ key: 'a' }, { key: 'a', effect: 'Never' })",
+    'Without your webhook’s toleration a, nginx would run on node-1.',
   ],
   [
     'puts back what the webhook removed',
@@ -46,7 +51,7 @@ test.each([
   ['the Pod’s fate is the same', "nginx.env = [{ name: 'A' }, { name: 'B' }]", []],
   [
     'there are too many changes',
-    `${ON_SSD} for (let i = 0; i < ${RUNS_MAX}; i++) metadata.labels[i] = 'a'`,
+    `${ON_SSD} for (let i = 0; i < ${CHANGES_MAX}; i++) metadata.labels[i] = 'a'`,
     [expect.stringContaining('too many changes')],
   ],
 ])('findCauses makes no runs, and blames nothing, if %s', async (_, line, notes) => {

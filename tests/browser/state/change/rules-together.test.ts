@@ -110,7 +110,7 @@ test('with all four warm-ups, the page names the rules that were never called', 
     'Here: It never gets here',
   ]);
   expect(notes).toEqual([
-    expect.stringMatching(/^Your webhook added .* We found no single change/),
+    expect.stringMatching(/^Your webhook added .* would end up the same way/),
     'It doesn’t get past step 9.',
     'Your filter and your score were never called for nginx.',
   ]);
@@ -184,4 +184,31 @@ test('a toleration gets the credit for opening the control plane, whose taint is
   expect(page.notes).toEqual(['Without your webhook’s wildcard toleration, nginx would go to node-1.']);
   // Two nodes have a taint, and each has three bricks, because the plugin's weight is 3.
   expect((await drawStep(page, 14)).html.match(/Taint OK/g)).toHaveLength(6);
+});
+
+test('a rejection is blamed on the webhook’s volume, although a mount needs that volume', async () => {
+  const { notes } = await runTogether(9, {
+    7: [
+      inWebhook(`spec.volumes.push({ name: 'logs', hostPath: { path: '/var/log' } });
+nginx.volumeMounts.push({ name: 'logs', mountPath: '/logs' })`),
+    ],
+    9: [['!object.spec', 'object.spec.volumes.all(v, !has(v.hostPath)) && !object.spec']],
+  });
+  expect(notes[0]).toBe('Without your webhook’s volume logs, nginx would run on node-1.');
+  expect(notes[1]).toMatch(/^Your policy sees the hostPath in the volume logs/);
+});
+
+test('a webhook isn’t suspected if the score alone moves the Pod', async () => {
+  const { notes } = await runTogether(14, { 7: [inWebhook("nginx.env = [{ name: 'A' }]")], 14: favorNode2 });
+  expect(notes[0]).toMatch(/Without these changes, nginx would end up the same way\.$/);
+});
+
+test('a filter’s reason is in the singular for one node', async () => {
+  const { earlier } = await runTogether(14, {
+    13: [
+      ["'broken'", "'ssd'"],
+      ['had a bad disk', 'were reserved'],
+    ],
+  });
+  expect(earlier[0]?.detail).toContain('node-2 was reserved.');
 });

@@ -43,13 +43,8 @@ export function describeRejection(
 function quoteOmittedReason(message: string, summary: string): string | undefined {
   if (/(?:answers \d+|rejects the Pod|is invalid|read the Pod)$/.test(summary)) return quoteError(message);
   const [, quoted] = summary.split(/: (.*)/s);
-  const rest =
-    quoted &&
-    message
-      .split(quoted)
-      .slice(1)
-      .join(quoted)
-      .replace(/^[:,.\s]+|\]$/g, '');
+  if (!quoted || !message.includes(quoted)) return undefined;
+  const rest = message.slice(message.indexOf(quoted) + quoted.length).replace(/^[:,.\s]+|\]$/g, '');
   return rest ? `The error goes on: ${clipMessage(rest)}` : undefined;
 }
 

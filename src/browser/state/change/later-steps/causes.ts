@@ -1,4 +1,5 @@
 /** Finds the changes of a webhook that decided a Pod's fate, by running the program again without each one. */
+import { deepEqual } from '../../../../engine/api/object.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { formatList } from '../../../../explain/words.ts';
@@ -6,15 +7,17 @@ import { changesIn, describeChange, describeSubject, type PodChange, sortChanges
 import { formatChangesTitle, hookEditsOf, listNewChanges } from './api-server-steps.ts';
 import { type Findings, listAffectedSteps } from './edit-summary.ts';
 import { describeBadReply, replyOf } from './reply.ts';
-import { describeDelay } from './verdict.ts';
+import { describeDelay, describeVerdict } from './verdict.ts';
 import { findNewWarning } from './warnings.ts';
 
-/** The most extra runs for one edit. Each change needs one, which takes a few tenths of a second. */
-export const RUNS_MAX = 12;
+/** The most changes to try. Each needs an extra run, which takes a few tenths of a second. */
+export const CHANGES_MAX = 12;
 
 const STEPS = { storage: 10, bind: 15, request: 24 } as const;
 
 interface Fate {
+  /** Tells apart two failures in the same step. */
+  readonly verdict: string;
   /** The step in which the Pod fails, or Infinity if it works. */
   readonly failsAt: number;
   readonly node: string | undefined;
@@ -31,19 +34,27 @@ export async function findCauses(
   edited: PodLife,
   original: PodLife,
   hasOtherRules: boolean,
-  runWithout: (change: PodChange) => Promise<PodLife | undefined>,
+  runWithout: (changes: readonly PodChange[]) => Promise<PodLife | undefined>,
 ): Promise<Findings> {
   const changes = listWebhookChanges(edited);
   const fate = readFate(edited, original);
   const isDifferent =
     listNewChanges(edited, original).length > 0 && describeOtherFate(readFate(original, original), fate);
   if (!isDifferent && !hasOtherRules) return { notes: [] };
+  const list = `Your webhook ${formatList(changes.map(describeChange))}.`;
+  if (changes.length > CHANGES_MAX)
+    return { notes: isDifferent ? [`${list} That’s too many changes to try without each one.`] : [] };
 
+  const findFateWithout = async (omitted: readonly PodChange[]): Promise<Fate | undefined> => {
+    const life = await runWithout(omitted);
+    return life && isValidWithout(life, omitted) ? readFate(life, original) : undefined;
+  };
   const causes = new Map<PodChange, string>();
-  for (const change of changes.length <= RUNS_MAX ? changes : []) {
-    const life = await runWithout(change);
-    const otherFate =
-      life && isValidWithout(life, change) && describeOtherFate(readFate(life, original), fate);
+  for (const change of changes) {
+    // A mount is invalid without its volume, so they're left out together.
+    const mounts = changes.filter(({ noun, name }) => noun === 'mount' && name === change.name);
+    const omitted = change.noun === 'volume' && change.verb === 'added' ? [change, ...mounts] : [change];
+    const otherFate = describeOtherFate(await findFateWithout(omitted), fate);
     if (otherFate) causes.set(change, otherFate);
   }
   if (causes.size > 0)
@@ -55,27 +66,25 @@ export async function findCauses(
       ),
     };
   if (!isDifferent || changes.length < 2) return { notes: [] };
-  const result =
-    changes.length > RUNS_MAX
-      ? 'That’s too many changes to try without each one.'
-      : `We found no single change that decides how ${edited.name} ends up.`;
-  return { notes: [`Your webhook ${formatList(changes.map(describeChange))}. ${result}`] };
+  // Another edit, such as a score, may be what changed the Pod's fate.
+  const result = deepEqual(await findFateWithout(changes), fate)
+    ? `Without these changes, ${edited.name} would end up the same way.`
+    : `We found no single change that decides how ${edited.name} ends up.`;
+  return { notes: [`${list} ${result}`] };
 }
 
 const listWebhookChanges = (life: PodLife): PodChange[] =>
   sortChanges(changesIn(hookEditsOf(life).filter(({ data }) => !data.binding)));
 
-/**
- * Whether a run has a valid Pod that lacks the change. Otherwise, it proves nothing: the remaining patch may
- * not have applied, or may have left a mount without its volume.
- */
-const isValidWithout = (life: PodLife, change: PodChange): boolean =>
+/** Whether a run has a valid Pod that lacks the changes. If the patch didn't apply, the run proves nothing. */
+const isValidWithout = (life: PodLife, omitted: readonly PodChange[]): boolean =>
   ofKind(life.request, 'object.validated')[0]?.data.causes.length === 0 &&
-  !listWebhookChanges(life).map(describeChange).includes(describeChange(change));
+  !listWebhookChanges(life).some((each) => omitted.map(describeChange).includes(describeChange(each)));
 
 function readFate(life: PodLife, original: PodLife): Fate {
   const failed = listAffectedSteps(life, original).find(({ isFailure }) => isFailure);
   return {
+    verdict: describeVerdict(life, original),
     failsAt: failed?.step ?? (describeBadReply(replyOf(life, original)) ? STEPS.request : Infinity),
     node: life.node,
     hasSucceeded: life.run.outcome.hasSucceeded,
@@ -85,10 +94,10 @@ function readFate(life: PodLife, original: PodLife): Fate {
 }
 
 /** Says how `other` differs from the Pod's actual fate, in words that follow "nginx would". */
-function describeOtherFate(other: Fate, actual: Fate): string | undefined {
+function describeOtherFate(other: Fate | undefined, actual: Fate): string | undefined {
   const hasFailed = actual.failsAt < Infinity;
   // Only a Pod that gets further says something about the cause of a failure.
-  if (hasFailed && other.failsAt <= actual.failsAt) return undefined;
+  if (!other || (hasFailed && other.failsAt <= actual.failsAt)) return undefined;
   if (other.failsAt < Infinity) return `${hasFailed ? 'get further, but ' : ''}${describeFailure(other)}`;
   if (actual.failsAt === STEPS.request && !other.hasSucceeded) return 'work';
   if (hasFailed || other.hasSucceeded !== actual.hasSucceeded)

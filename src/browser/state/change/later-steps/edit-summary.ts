@@ -76,14 +76,7 @@ export function compareLives(edited: PodLife, original: PodLife, editedStep: num
   const earlier = all.filter(({ lastStep }) => lastStep < editedStep);
   const here = all.find(({ step, lastStep }) => step <= editedStep && editedStep <= lastStep);
   const warning = failed ? undefined : findNewWarning(edited, original);
-  const unseen = failed
-    ? []
-    : describeUnseenChanges(
-        edited,
-        original,
-        all.map(({ step }) => step),
-        warning !== undefined,
-      );
+  const unseen = failed ? [] : describeUnseenChanges(edited, original, all, warning !== undefined);
   return {
     verdict: describeVerdict(edited, original),
     here,

@@ -8,7 +8,7 @@ import { objectsOf } from '../../../../explain/questions/versions.ts';
 import { capitalized, formatList } from '../../../../explain/words.ts';
 import { findFieldChanges } from '../object-changes.ts';
 import { imageOf } from './container-steps.ts';
-import { except, pairContainers } from './difference.ts';
+import { type AffectedStep, except, pairContainers } from './difference.ts';
 import { stepsOfField, stepsOfKind } from './field-steps.ts';
 
 const LAST_COMPARED_STEP = 23;
@@ -17,11 +17,11 @@ const LAST_COMPARED_STEP = 23;
 export function describeUnseenChanges(
   edited: PodLife,
   original: PodLife,
-  affected: readonly number[],
+  affected: readonly AffectedStep[],
   hasWarning: boolean,
 ): string[] {
   const fields = listChangedFields(edited, original).filter(
-    (field) => !stepsOfField(field).some((step) => affected.includes(step)),
+    (field) => !affected.some(({ step }) => stepsOfField(field).includes(step)),
   );
   const objectsBefore = listObjects(original);
   const beyond = [
