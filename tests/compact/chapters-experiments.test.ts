@@ -47,11 +47,14 @@ test.each<[string[], string | RegExp]>([
   [['crash nginx', 'crash nginx'], "nginx isn't running"],
   [['help'], /our own shortcuts.*stop scheduler/s],
   [['stop scheduler', 'k run a --image nginx'], /\[stores a]\n/],
-  [['stop scheduler', ...runPods(2), 'start scheduler'], /\[starts]\[sees web-0]\[sees web-1].*starts web-1/],
+  [
+    ['stop scheduler', ...runPods(2), 'start scheduler'],
+    /\[scheduler starts]\[scheduler sees web-0]\[scheduler sees web-1].*starts web-1/,
+  ],
   [['stop kubelet', 'curl nginx'], 'Welcome to nginx!'],
   [['stop kubelet node-1', 'k run a --image nginx'], /\[a → node-1]\n/],
   [['stop kubelet node-1', 'crash nginx', 'k get pod nginx'], /nginx +Running/],
-  [['stop kubelet node-1', 'crash nginx', 'start kubelet'], /\[starts on node-1].*\[reports Error]/],
+  [['stop kubelet node-1', 'crash nginx', 'start kubelet'], /\[kubelet starts on node-1].*\[reports Error]/],
   [['stop kubelet node-9'], 'Use node-1, node-2 or node-3'],
   [['stop nginx'], 'Type stop scheduler'],
   [['start scheduler'], 'already running'],
@@ -201,7 +204,7 @@ describe('the compact cluster', () => {
         },
         commands: ['stop kubelet node-1', 'k delete pod redis', 'start kubelet node-1'],
       });
-      expect(lastShown(log)).toContain('[starts on node-1][removes redis][node-1 sees nginx]\n');
+      expect(lastShown(log)).toContain('[kubelet starts on node-1][removes redis][node-1 sees nginx]\n');
       expect(log.bug).toBeUndefined();
     },
   );

@@ -151,6 +151,7 @@ test.each<[string[], string | RegExp]>([
   [['stop kubelet', 'k delete pod nginx'], 'Terminating'],
   [['k delete pod nginx --grace-period 60'], 'at once'],
   [['k get pods --as guest'], 'anyone'],
+  [['k run My_App --image nginx'], 'lowercase'],
   [['k get events'], /no Events.*Step 13/],
   [['k set image pod/nginx nginx=redis', 'crash nginx'], 'the restart used the old image, `nginx`'],
   [['k label pod nginx a=b', 'crash nginx'], 'the old labels'],

@@ -111,7 +111,7 @@ function createCopyRecorder(name: string, journal: Journal) {
     if (kind !== 'Pod' || to.part === 'kubectl' || !isNews) return;
     seen.add(metadata.uid);
     const pod = metadata.name;
-    const words = [to.node, 'sees', pod, change === 'DELETED' && 'deleted'].filter(Boolean).join(' ');
+    const words = `${name} sees ${pod}${change === 'DELETED' ? ' deleted' : ''}`;
     journal.record(to.part, words, { type: 'watched', pod, to, change }, findCause());
   };
 }

@@ -103,7 +103,7 @@ export async function stopOrStart(
     );
   for (const part of parts) {
     const type = verb === 'stop' ? 'stopped' : 'started';
-    cluster.journal.record(column, scheduler ? `${verb}s` : `${verb}s on ${part}`, {
+    cluster.journal.record(column, scheduler ? `scheduler ${verb}s` : `kubelet ${verb}s on ${part}`, {
       type,
       part: senderOf(part),
     });

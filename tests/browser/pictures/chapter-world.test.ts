@@ -238,7 +238,7 @@ test.each(['node-1', 'node-2', 'node-3'])('each step of nginx’s trip to %s has
   });
   const steps: [words: string, shot: Shot, labels: Record<string, unknown>][] = [
     ['adds team=web', 'admission', { nginx: ['mutate adds team=web'] }],
-    ['sees nginx', 'scheduler', { 'a copy of nginx': [] }],
+    ['scheduler sees nginx', 'scheduler', { 'a copy of nginx': [] }],
     [`nginx → ${node}`, 'scheduler', { [`nginx → ${node}`]: [] }],
     [`${node} sees nginx`, 'whole', { 'a copy of nginx': [] }],
     ['sandbox for nginx', 'node of nginx', { 'nginx’s sandbox': [`10.244.${node.at(-1)}.2`], runtime: [] }],

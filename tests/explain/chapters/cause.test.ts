@@ -40,7 +40,7 @@ test('each event names its lines, also after lines are added to each file', asyn
     'stores nginx': post,
     'rejects Big': post,
     'rejects miner': /^admission.ts: throw .*'no mining here'\);$/,
-    'sees nginx': /^scheduler.ts: api.watch\('\/pods[^;]*;$/,
+    'scheduler sees nginx': /^scheduler.ts: api.watch\('\/pods[^;]*;$/,
     'scores node-1: 50, node-2: 20, node-3: 30': /^scheduler.ts: let points.*return points;$/,
     'nginx → node-1': /^scheduler.ts: if \(node\) await api.bind\(pod, node\);$/,
     'node-1 sees nginx': watch,

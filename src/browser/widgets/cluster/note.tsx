@@ -9,7 +9,7 @@ export const drawNote = ({ words, needsPlayground }: Note, root = '../../'): VNo
     <TextWithCode of={words} />{' '}
     {needsPlayground && (
       <>
-        For the others, use <a href={`${root}playground/`}>the Playground</a>.
+        For a full cluster, use <a href={`${root}playground/`}>the Playground</a>.
       </>
     )}
   </p>

@@ -2,7 +2,7 @@
 import { host } from '#engine';
 import { imageOf, isSame } from '../../cluster/objects.ts';
 import type { Typed } from '../../driver/entries.ts';
-import { ifFails, ifSucceeds, type NoteRule } from '../../driver/notes.ts';
+import { ifFails, ifMatches, ifSucceeds, type NoteRule } from '../../driver/notes.ts';
 import type { CompactCluster } from '../cluster.ts';
 import { eventsOf } from '../journal.ts';
 import { adviceOn, NO_CLOCK, NO_CPU, NO_EVENTS, NO_PROBES, withAdvice } from './left-out.ts';
@@ -29,11 +29,15 @@ export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
   ifFails(/\/events\b|resource type "ev(ents?)?"/, NO_EVENTS),
   ifFails(
     /only has Pods|have a resource type|^(\S+ +)?(scale|rollout|expose|autoscale) /,
-    'The compact cluster only runs Pods on Nodes, in one namespace. It has no Deployments, Services or Events.',
+    'This cluster runs Pods in one namespace. It has no Deployments or Services, and only stores ReplicaSets without acting on them.',
   ),
   ifFails(
     /(activeDeadlineSeconds|schedulingGates).*may only change images/s,
     'Kubernetes allows a few more changes, such as setting a deadline or removing a scheduling gate.',
+  ),
+  ifMatches(
+    /isn't a valid name/,
+    'A name has up to 253 lowercase letters, digits, hyphens and dots. It starts and ends with a letter or a digit, as in `my-app`.',
   ),
   noteOnError,
   ifSucceeds(/^.* --(as|token|username|client-certificate)\b/, NO_USERS),
