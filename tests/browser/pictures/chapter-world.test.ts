@@ -130,7 +130,7 @@ describe('the stacks', () => {
 
   test('show the room that earned the points, and the room that’s left', async () => {
     expect(textsOf(await runChapter(3))).toMatchObject({
-      'node-1': ['room 4 → 3'],
+      'node-1': ['room: 4 → 3'],
       'node-2': ['room for 2', 'disk=ssd'],
     });
   });

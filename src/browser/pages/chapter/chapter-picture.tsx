@@ -16,7 +16,7 @@ import type { ShownRun } from './chapter-runs.ts';
 
 /** The sizes of the pictures that the build draws. */
 const STILL_SIZES = {
-  opening: { width: 770, height: 430 },
+  opening: { width: 770, height: 414 },
   wide: { width: 688, height: 340 },
   narrow: { width: 380, height: 340 },
 } as const;

@@ -123,7 +123,8 @@ export class ChapterRuns {
       if (!isAtGuess.value) return this.#showCard();
       const run = this.#showText('guess', guess.value);
       const range = { from: momentAfter(run.log, run.log.folded), to: Number.POSITIVE_INFINITY };
-      const note = run.note ?? 'This experiment runs on a copy of your cluster.';
+      const cluster = this.showsEdited.value ? 'a copy of your cluster' : 'the book’s files';
+      const note = run.note ?? `This experiment runs on ${cluster}.`;
       return { ...run, range, note, shot: guesses[file].shot, summary: this.guessResult.value?.summary };
     });
   }

@@ -25,7 +25,7 @@ export interface NodeFacts {
 }
 
 export interface ScoreFacts extends NodeScore {
-  /** The node's traits. If its room has changed since it was scored, they say so: `room 4 → 3`. */
+  /** The node's traits. If its room has changed since it was scored, they say so: `room: 4 → 3`. */
   readonly traits: readonly string[];
   /** Whether the scheduler goes on to bind the Pod to this node. */
   readonly isChosen: boolean;
@@ -107,7 +107,7 @@ function readTraits({ nodes, pods }: ClusterState, name: string, scoredPods = po
   return [
     node.spec?.unschedulable && 'cordoned',
     node.spec?.taints?.length && 'tainted',
-    room !== scoredRoom ? `room ${scoredRoom} → ${room}` : room > 0 ? `room for ${room}` : 'no room',
+    room !== scoredRoom ? `room: ${scoredRoom} → ${room}` : room > 0 ? `room for ${room}` : 'no room',
     disk ? `disk=${disk}` : undefined,
   ].filter((trait) => typeof trait === 'string');
 }
