@@ -1,4 +1,4 @@
-/** The result at the bottom of a chapter's card: an error, or the verdict on a task. */
+/** The result at the bottom of a chapter's card: an error, a task's verdict, or that the code waits for Run. */
 import type { RenderableProps, VNode } from 'preact';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useRepairAnnouncement } from '../../base/dom/announce.ts';
@@ -25,9 +25,22 @@ export function ChapterResult({
     goToLine: (line: number, column: number, file?: string) => void cell.editors.open(line, column, file),
     run: (timeoutMs?: number) => void cell.run({ timeoutMs }),
   };
+  const start = (): void => {
+    // The pressed button is about to disappear, so move the focus to Run.
+    document.querySelector<HTMLElement>('.chapter-result ~ * .run')?.focus({ preventScroll: true });
+    actions.run();
+  };
   return (
     <div class="chapter-result" ref={keepCursorAbove}>
       {error && <ClusterError error={error} isOld={isOld} actions={actions} />}
+      {cell.origin.value.waitsForRun && (
+        <p class="not-yet">
+          Code from a link, a handout or a file doesn’t run by itself.{' '}
+          <button type="button" onClick={start}>
+            Start the cluster
+          </button>
+        </p>
+      )}
       {children}
       {verdict && (
         <p class={verdict.isDone ? 'outcome' : 'not-yet'}>
