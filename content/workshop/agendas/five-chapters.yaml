@@ -15,6 +15,7 @@ rows:
 
       - **Kubernetes** runs programs on a group of machines, a **cluster**.
       - **kubectl** is the command that tells it what you want.
+      - A **Pod** is what you ask for: a program to run on one machine.
       - **nginx** is a web server. In 90 minutes, yours will answer.
     minutes: 2
     notes: >-
@@ -35,6 +36,20 @@ rows:
       - >-
         Point at the laptop, the API server and the three nodes. This
         picture stays all day, and each chapter adds one file to it.
+      - >-
+        A container is a program that runs apart from the others on its
+        machine, with its own files. A Pod is one or more containers
+        that run together on one node. Today, each Pod has one.
+      - >-
+        The path names a namespace, which is like a folder for Pods. We
+        only use the one called `default`.
+      - ''
+      - ''
+      - ''
+      - ''
+      - >-
+        `run` builds an object, sends it, and returns a line to print.
+        Ask which line starts nginx. None does.
 
   - slide: |
       # Type your first commands
@@ -63,29 +78,42 @@ rows:
   - show: answer/chapter-1
     minutes: 1
     notes: >-
-      Ask whether the cheat worked. It didn't: you write `spec`, and
-      the cluster writes `status`. Chapter 5 shows which part does
-      that.
+      The new line claims that the Pod runs, but the API server drops a
+      new Pod's `status`. You write `spec`, and the cluster writes
+      `status`. Chapter 5 shows which part does that.
 
   - show: chapter-2
     minutes: 6
     slideNotes:
       - >-
-        The second Pod, redis, is a program that the data team runs.
-        Ask where people would put a rule that no one can get around.
+        The second Pod, redis, is a program that the data team runs. Ask
+        where people would put a rule that no one can get around.
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - >-
+        `mutate` changes the Pod, and `validate` throws to reject it.
+        Read the `if` aloud, because the task needs another one like it.
 
   - task: chapter-2
     minutes: 6
     notes: >-
-      Watch for `=` in place of `===`. To hand out a working file,
-      press “Open the task’s page”, then “Make this change”, and then
-      “Hand admission.ts to the room”.
+      Watch for `=` in place of `===`. To hand out a working file, press
+      “Open the task’s page”, then “Make this change”, and then “Hand
+      admission.ts to the room”. A handout doesn't run by itself, so
+      tell people to press Open, and then “Start the cluster” below
+      their code.
 
   - show: answer/chapter-2
     minutes: 1
     notes: >-
-      A broken `admission.ts` also breaks the next chapter. Its page
-      says so, and has a button to go on with the book's file.
+      helper has a harmless name, but its image is `miner`. The new `if`
+      checks the image, and throws, so the Pod is never stored. If
+      someone's file is still broken, the next chapter offers them the
+      book's.
 
   - show: chapter-3
     minutes: 7
@@ -93,6 +121,17 @@ rows:
       - >-
         Ask how people would choose a node, and collect two or three
         ideas.
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - >-
+        Start with `placePods`: it skips each Pod that has a node, and
+        binds the others. `pickNode` calls `filter` and `score`. The
+        task only changes `score`.
 
   - task: chapter-3
     minutes: 6
@@ -104,8 +143,9 @@ rows:
   - show: answer/chapter-3
     minutes: 1
     notes: >-
-      node-2 now has the most points for redis. Ask why nginx didn't
-      move: its team is web.
+      The 50 points need both a Pod of the data team and a node with an
+      SSD, so node-2 now wins for redis. Ask why nginx didn't move: its
+      team is web.
 
   - slide: |
       # Stop your scheduler
@@ -131,8 +171,22 @@ rows:
     minutes: 9
     slideNotes:
       - >-
-        Ask how node-1 could find out about nginx. Someone will
-        remember the scheduler's watch.
+        Ask how node-1 could find out about nginx. Someone will remember
+        the scheduler's watch. The slides run the book's files, without
+        the tasks' answers. So redis is on node-1 here, and on node-2
+        for everyone who solved chapter 3.
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - >-
+        The watch in `start` calls `sync` for a new Pod, and `cleanUp`
+        for a deleted one. Ask why blog stayed: `cleanUp` is empty.
 
   - task: chapter-4
     minutes: 5
@@ -143,14 +197,26 @@ rows:
   - show: answer/chapter-4
     minutes: 1
     notes: >-
-      Ask what `kubectl delete` did by itself. It only changed the
-      database, and the kubelet did the rest.
+      `kubectl delete` only changed the database. The kubelet's watch
+      reports that, and `cleanUp` now has the runtime remove blog's
+      container and sandbox.
 
   - show: chapter-5
     minutes: 6
     slideNotes:
       - >-
         Ask what's still missing before nginx can answer.
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - ''
+      - >-
+        Show the crash before the task: type `crash nginx`, and then
+        `curl nginx`. The connection is refused. nginx stays dead,
+        because `keepRunning` does nothing for a container that has
+        exited.
 
   - task: chapter-5
     minutes: 6
@@ -161,8 +227,10 @@ rows:
   - show: answer/chapter-5
     minutes: 1
     notes: >-
-      The new container is in the old sandbox, so nginx keeps its
-      address. `kubectl get pods` counts the restart.
+      A container only runs once, so the new line creates another, and
+      the line above starts it on the next round. It's in the old
+      sandbox, so nginx keeps its address. `kubectl get pods` counts the
+      restart.
 
   - slide: |
       # Five files, one Pod
@@ -184,21 +252,26 @@ rows:
   - slide: |
       # Ask your own nginx
 
-      Type this in [chapter 5](/5-first-breath/#try-it):
+      Type these in [chapter 5](/5-first-breath/#try-it), one at a time:
 
       ```console
+      $ kubectl delete pod nginx
+      $ kubectl run nginx --image nginx
+      $ kubectl get pods
       $ curl nginx
       ```
 
       Raise your hand when you see **Welcome to nginx!**
-
-      Then scroll down, and press **Follow nginx through my code**.
     minutes: 5
     notes: >-
-      Wait for every hand. If the connection is refused, nginx has
-      crashed and stayed dead, and “Make this change” brings it back.
-      If an earlier file is broken, the page offers the book's version
-      below the code.
+      The new nginx goes through all five of their files. Wait for every
+      hand. If an earlier file is broken, the page offers the book's
+      version below the code. Quick people can scroll down, and press
+      “Follow nginx through my code”.
 
   - show: end
     minutes: 3
+    notes: >-
+      Wait until everyone has saved their work. Then say what to learn
+      next: Deployments replace lost Pods, Services give them one stable
+      address, and you describe both in YAML files.

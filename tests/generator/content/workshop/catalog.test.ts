@@ -71,6 +71,9 @@ test('five-chapters has a vote and a task for each chapter, and notes for each s
   expect(slides.flatMap((slide) => (slide.kind === 'votes' ? slide.question.id : []))).toEqual(ids);
   expect(slides.flatMap((slide) => (slide.kind === 'task' ? slide.task.id : []))).toEqual(ids);
   expect(slides.filter((slide) => !collectNotes(agenda, slide))).toEqual([]);
+  // A chapter's last note is about its whole file, so it has to move if the chapter gains a passage.
+  for (const { row, part } of slides.filter(({ kind }) => kind === 'card'))
+    expect(agenda.rows[row]?.slideNotes).toHaveLength(part + 1);
 });
 
 test.for([
