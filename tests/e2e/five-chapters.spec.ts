@@ -1,4 +1,5 @@
 /** An instructor teaches `five-chapters` from the workshop pack. Ada solves each task, and Sam gets stuck. */
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
 import { applyEdits, type Edit, filesIn, withFiles } from '../../src/explain/chapters/files.ts';
@@ -89,11 +90,11 @@ test('Page Down takes a class through the five chapters, until each participantâ
   await test.step('a crash of the server loses no request for help, and no result', async () => {
     await pageDownTo('Stop helper');
     for (const page of [ada, sam]) await followLink(page, '2-gate');
-    await edit(sam, 'chapter-2', [['const { team }', 'oops; const { team }']]);
+    await edit(sam, 'chapter-2', [['const { team }', 'if (; const { team }']]);
     await expect(column).toContainText('1 has an errorSam1 hasnâ€™t startedAda');
     await expect(cardOf(sam)).toContainText('sends all of your files so far');
     await press(sam, 'Ask for help');
-    await expect(column).toContainText('oops is not defined');
+    await expect(column).toContainText('admission.ts, line 13: This ( is never closed.');
     await room.crash();
     await edit(ada, 'chapter-2');
     await expect(cardOf(ada)).toContainText('âœ“ Done');
@@ -101,18 +102,15 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await expect(column).toContainText('1 of 2 is done');
     await press(column, /^Sam/);
     await press(column, 'Read: Sam');
-    await expect(presenter.locator('dialog figcaption')).toHaveText([
-      'run.ts',
-      'admission.ts',
-      'commands-2.yaml',
-    ]);
+    await expect(presenter.locator('dialog figcaption')).toHaveText(['admission.ts', 'run.ts']);
     await press(presenter, 'Close');
-    await press(column, 'Mark as handled: Sam');
   });
 
   await test.step('the next chapter names the broken file, and offers the bookâ€™s, with Undo', async () => {
     await pageDownTo('Send redis to the SSD');
     for (const page of [ada, sam]) await followLink(page, '3-handoff');
+    await expect(column).toContainText('Asked in chapter 2.');
+    await press(column, 'Mark as handled: Sam');
     await expect(column).toContainText('1 has an errorSam');
     await press(sam, 'Go on with the bookâ€™s admission.ts');
     await expect(column).toContainText('1 is tryingSam');
@@ -138,7 +136,14 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await expect.poll(() => codeOf(cardOf(sam))).toBe(before);
     await press(sam, 'Open the handout');
     await expect.poll(() => codeOf(cardOf(sam))).toBe(withFiles(before, { 'admission.ts': handout }));
-    await run(cardOf(sam));
+    await cardOf(sam).locator('[data-tab="scheduler.ts"]').click();
+    await edit(sam, 'chapter-3', []);
+    const start = sam.getByRole('button', { name: 'Start the cluster' });
+    await expect(start).toBeInViewport();
+    await start.click();
+    await expect(cardOf(sam).locator('[data-action="run"]')).toBeFocused();
+    await press(sam, 'Ask for help');
+    await expect(column).toContainText('Asked in chapter 3. The files run');
   });
 
   await test.step('the instructor projects an offered answer', async () => {
@@ -158,9 +163,12 @@ test('Page Down takes a class through the five chapters, until each participantâ
 
   await test.step('the last slideâ€™s link leads to each participantâ€™s own nginx', async () => {
     await pageDownTo('Get blog off its node');
-    await followLink(ada, '4-node');
-    await edit(ada, 'chapter-4');
-    await expect(column).toContainText('1 of 2 is done');
+    await expect(column).toContainText('Asked in chapter 3.');
+    for (const page of [ada, sam]) {
+      await followLink(page, '4-node');
+      await edit(page, 'chapter-4');
+    }
+    await expect(column).toContainText('2 of 2 are done2 are done');
     await pageDownTo('Bring nginx back');
     await followLink(ada, '5-first-breath');
     await edit(ada, 'chapter-5');
@@ -170,9 +178,28 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await expect(slide.getByRole('link')).toHaveAttribute('href', /5-first-breath/);
     await expect(sam.locator('.class-bar')).toContainText('The page on the slide');
     await followLink(sam, '5-first-breath');
+    const commands = (await slide.locator('pre').textContent())?.match(/(?<=\$ )[^$\n]+/g) ?? [];
+    expect(commands.at(-1)).toBe('curl nginx');
     for (const page of [ada, sam]) {
-      await type(page, 'curl nginx');
+      for (const command of commands) {
+        await type(page, command);
+        await expect(page.getByRole('button', { name: `Remove ${command}` })).toBeAttached();
+      }
+      await expect(page.locator('#log')).toContainText(/deleted.*created.*Running.*Welcome to nginx!/s);
       await expect(page.locator('[data-welcome]')).toContainText('Welcome to nginx!');
     }
+  });
+
+  await test.step('the bar saves a participantâ€™s work, and the results list the chapters in order', async () => {
+    // Leave the prompt, because the dialog doesn't open by itself while someone types.
+    await sam.locator('#log input').blur();
+    await pageDownTo('Take it home');
+    await press(sam, 'Back to my page');
+    await press(sam.locator('.class-bar'), 'Save my work');
+    const download = sam.waitForEvent('download');
+    await press(sam.getByRole('dialog'), 'Save my work');
+    expect(readFileSync(await (await download).path(), 'utf8')).toContain('no mining here');
+    await press(presenter, 'Results');
+    await expect(presenter.locator('th', { hasText: /^Chapter \d$/ })).toHaveText([/1/, /2/, /3/, /4/, /5/]);
   });
 });

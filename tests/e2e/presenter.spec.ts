@@ -210,7 +210,7 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
     await expect(slide()).toContainText('Ada wins the contest');
     await expect(ada.getByRole('dialog')).toContainText('You came 1st of 1.');
     const download = ada.waitForEvent('download');
-    await press('Save my work');
+    await ada.getByRole('dialog').getByRole('button', { name: 'Save my work' }).click();
     expect(readFileSync(await (await download).path(), 'utf8')).toContain('128Mi');
   });
   expect(errors.flat()).toEqual([]);

@@ -4,7 +4,7 @@ import { download } from '../../browser/base/dom/download.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { programOfText } from '../../runtime/card-text.ts';
 import { getJson, sendClassRequest } from '../client/class-api.ts';
-import { draftKeyOf } from '../protocol/chapter-cards.ts';
+import { chapterOfCard, draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { ClassPlan } from '../protocol/contents.ts';
 import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ContentChoice } from '../protocol/lesson.ts';
@@ -183,6 +183,7 @@ export class Instructor {
         : {
             title: isOutdated ? `${name} (outdated)` : name,
             note: verdict,
+            mainFile: chapterOfCard(cell)?.file,
             files: programOfText(sent.text, firstFile.split('/').at(-1)).files,
           };
   }

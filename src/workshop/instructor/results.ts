@@ -35,7 +35,7 @@ const columnOf = ({ id, title }: ClassMystery): ResultColumn => ({ cell: progres
 /**
  * Builds the table's columns. The book's tasks wouldn't all fit on a projector, so each only gets a column
  * once it's assigned or has a result.
- * @param assigned the tasks of the handouts and submissions, whose columns come first
+ * @param assigned the tasks of the handouts and submissions, whose columns come first, after the chapters'
  */
 export function buildColumnGroups(
   plan: ClassPlan,
@@ -56,10 +56,6 @@ export function buildColumnGroups(
     (mystery) => !plan.choice.hiddenMysteries.includes(mystery.id) || hasResult(columnOf(mystery)),
   );
   const groupByStep = (isWanted: (column: ResultColumn) => boolean): ColumnGroup[] => [
-    ...clusterChapters.map(({ number }) => ({
-      title: `Chapter ${number}`,
-      columns: [...plan.questions, ...plan.goals].filter((task) => task.chapter === number && isWanted(task)),
-    })),
     ...plan.steps.flatMap(({ number, chapter }) => {
       const isHere = (task: ClassExercise): boolean => task.step === number && isWanted(task);
       return [
@@ -75,6 +71,12 @@ export function buildColumnGroups(
     },
   ];
   const groups = [
+    ...clusterChapters.map(({ number }) => ({
+      title: `Chapter ${number}`,
+      columns: [...plan.questions, ...plan.goals].filter(
+        (task) => task.chapter === number && (isAssigned(task) || hasResult(task)),
+      ),
+    })),
     ...groupByStep(isAssigned),
     { title: 'The contest', columns: hasContest ? [BILL_COLUMN] : [] },
     ...groupByStep((column) => hasResult(column) && !isAssigned(column)),

@@ -2,11 +2,12 @@
 import type { Signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { type Files, isRule } from '../../runtime/card-text.ts';
+import { type Files, isRule, isYaml } from '../../runtime/card-text.ts';
 
 export interface OpenedSubmission {
   readonly title: string;
   readonly note?: string;
+  readonly mainFile?: string | undefined;
   readonly files: Files;
 }
 
@@ -18,7 +19,10 @@ export function SubmissionDialog({
   const dialog = useRef<HTMLDialogElement>(null);
   const shown = reading.value;
   useEffect(() => shown && dialog.current?.showModal(), [shown]);
-  const files = Object.entries(shown?.files ?? {}).sort(([a], [b]) => Number(isRule(b)) - Number(isRule(a)));
+  const comesFirst = (name: string): boolean => name === shown?.mainFile || isRule(name);
+  const files = Object.entries(shown?.files ?? {})
+    .filter(([name, text]) => !isYaml(name) || text.trim())
+    .sort(([a], [b]) => Number(comesFirst(b)) - Number(comesFirst(a)));
   return (
     <dialog ref={dialog} aria-label={shown?.title} onClose={() => (reading.value = undefined)}>
       {shown && (

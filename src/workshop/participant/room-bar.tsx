@@ -20,6 +20,7 @@ interface Props {
 export function RoomBar({ name, attendance, onShow }: Props): VNode {
   const [seat, isLost] = [attendance.seat.value, attendance.isDisconnected.value];
   const { moment, link, question, hints } = seat ?? {};
+  const questionAction = question?.answer ? 'Show' : 'Vote';
   const [, redraw] = useReducer<number, Event>((count) => count + 1, 0);
   useEffect(() => {
     addEventListener('hashchange', redraw);
@@ -39,7 +40,7 @@ export function RoomBar({ name, attendance, onShow }: Props): VNode {
       )}
       {(question || moment?.kind === 'end') && (
         <button type="button" onClick={onShow}>
-          {question && !question.answer ? 'Vote' : 'Show'}
+          {question ? questionAction : 'Save my work'}
         </button>
       )}
     </section>

@@ -9,7 +9,7 @@ import { buildScene, meetsGoal } from '../../browser/pictures/close-ups/scene.ts
 import { firstError, type PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { ChapterState } from '../../browser/widgets/cell/extensions.ts';
-import { isStepProgram } from '../../browser/widgets/cell/source.ts';
+import { fileNameOf, isStepProgram } from '../../browser/widgets/cell/source.ts';
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { chapterTaskKey, goalKey } from '../../explain/progress-keys.ts';
 import { NOT_JUDGED, tickedRulesOf } from '../../explain/step-rules.ts';
@@ -88,8 +88,7 @@ export async function computeVerdict(
   await waitUntilIdle(cell);
   const run = matchingRun();
   const chapterState = cell.extensions.get('chapterState')?.();
-  if (chapterState && (run || chapterState.brokenFile))
-    return computeChapterVerdict(chapterState, run && describeError(run));
+  if (chapterState && (run || chapterState.brokenFile)) return computeChapterVerdict(chapterState, run);
   if (!run) return { task: '', verdict: 'The program hasn’t run to its end.' };
   if (practice)
     return {
@@ -109,7 +108,9 @@ export async function computeVerdict(
   return { task: '', verdict: describeError(run) ?? failed?.words ?? 'The program runs without an error.' };
 }
 
-function computeChapterVerdict({ done, problem, brokenFile }: ChapterState, error = ''): TaskVerdict {
+function computeChapterVerdict({ done, problem, brokenFile }: ChapterState, run?: PageRun): TaskVerdict {
+  const { file, line, message = '' } = firstError(run) ?? {};
+  const error = file && line ? `${fileNameOf(file)}, line ${line}: ${message}` : message;
   if (brokenFile) return { task: '', verdict: `Their ${brokenFile} breaks this chapter. ${error}`.trim() };
   const [failure, last] = [error || problem?.replaceAll('`', ''), done.at(-1)];
   if (failure || !last) return { task: '', verdict: failure ?? 'The files run, but don’t do the task yet.' };

@@ -155,14 +155,19 @@ const describeActivity = (activity: ParticipantActivity, count: number): string 
 function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask }): VNode {
   const { participants, submissions } = props.state;
   const isContest = task.id === CONTEST_TASK_ID;
-  // Someone who's stuck in one chapter is stuck in the next, too, so keep their request for help in view.
+  const people = props.instructor.room?.people ?? [];
+  const done = people.filter(({ activity }) => activity === 'done').map(({ number }) => number);
+  // Someone who's stuck in one chapter may be stuck in the next, so show their request until they're done.
   const sent = submissions.filter(
-    ({ cell, purpose, isOutdated, isHandled }) =>
+    ({ cell, participant, purpose, isOutdated, isHandled }) =>
       cell === task.cell ||
-      (purpose === 'help' && !isOutdated && !isHandled && draftKeyOf(cell) === draftKeyOf(task.cell ?? '')),
+      (purpose === 'help' &&
+        !isOutdated &&
+        !isHandled &&
+        !done.includes(participant) &&
+        draftKeyOf(cell) === draftKeyOf(task.cell ?? '')),
   );
-  const { askedForHelp, others } = groupParticipants(props.instructor.room?.people ?? [], participants, sent);
-  const done = props.instructor.room?.people.filter(({ activity }) => activity === 'done').length ?? 0;
+  const { askedForHelp, others } = groupParticipants(people, participants, sent);
   const asking = askedForHelp.flatMap(({ people }) => people).length;
   return (
     <>
@@ -170,7 +175,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
         <ContestPanel {...props} isFinale={false} isRanking={false} />
       ) : (
         <h2>
-          {done} of {participants.length} {describeActivity('done', done)}
+          {done.length} of {participants.length} {describeActivity('done', done.length)}
         </h2>
       )}
       {asking > 0 && (

@@ -2,6 +2,7 @@
 
 import type { ClassState } from '../instructor/instructor.ts';
 import { formatParticipantName } from '../instructor/results.ts';
+import { chapterOfCard } from '../protocol/chapter-cards.ts';
 import type { ParticipantActivity, Room } from '../protocol/room.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 
@@ -34,13 +35,15 @@ export function groupParticipants(
     const { activity = 'not-started', hasEdited } =
       people.find(({ number }) => number === participant.number) ?? {};
     const submission = submissions.findLast((each) => each.participant === participant.number);
+    // The verdict is about the code that was sent, so an edit makes it obsolete.
+    const verdict = hasEdited ? describeEdit(activity) : (submission?.verdict ?? '');
+    const chapter = chapterOfCard(submission?.cell);
     return {
       number: participant.number,
       name: formatParticipantName(participant, participants),
       submission,
       activity,
-      // The verdict is about the code that was sent, so an edit makes it obsolete.
-      verdict: hasEdited ? describeEdit(activity) : (submission?.verdict ?? ''),
+      verdict: chapter ? `Asked in chapter ${chapter.number}. ${verdict}` : verdict,
     };
   });
   const asking = all.filter(({ submission, activity }) => submission && needsHelp(submission, activity));
