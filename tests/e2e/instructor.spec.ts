@@ -135,20 +135,19 @@ test('the instructor’s page links to the workshop pack, the class view and a t
   }
 });
 
-test('the projector’s arrow keys pass through the questions and opening pages between two chapters', async ({
-  page,
-}) => {
+test('the projector’s arrow keys stay on the steps, or on the chapters', async ({ page }) => {
   const bar = page.locator('.projector-bar');
   await page.goto('3-handoff/watch-fan-out/#projector');
   await expect(bar).toContainText('program 1 of');
   await page.keyboard.press('ArrowLeft');
+  await expect(bar).toContainText('Three questions');
+  await page.keyboard.press('ArrowRight');
+  await page.waitForURL(/3-handoff\/watch-fan-out\/#projector/);
+
+  await page.goto('3-handoff/#projector');
   await expect(bar).toContainText('The scheduler · program 1 of 1');
   await expect(page.getByRole('figure', { name: 'The compact cluster' })).toBeVisible();
   await expect(page.getByRole('banner')).toBeHidden();
-  await page.keyboard.press('ArrowLeft');
-  await expect(bar).toContainText('Three questions');
   await page.keyboard.press('ArrowRight');
-  await expect(bar).toContainText('The scheduler · program 1 of 1');
-  await page.keyboard.press('ArrowRight');
-  await expect(page).toHaveURL(/3-handoff\/watch-fan-out\/#projector/);
+  await expect(bar).toContainText('The node · program 1 of 1');
 });
