@@ -6,9 +6,7 @@ export const webhook: MutatingHook = {
   reinvocationPolicy: 'Never',
   review({ object }) {
     const patch = patched(object, (pod) => {
-      const { metadata, spec } = pod;
-      pod.metadata.labels ??= {};
-      // Your code goes here. It can change each new Pod.
+      const { metadata, spec } = pod; // Your code goes here.
       metadata.labels = { ...metadata.labels, team: 'web' };
     });
     return { allowed: true, patch };
