@@ -137,6 +137,15 @@ test('the text leads the picture, which shows the reader’s own code or says th
     expect(await codeOf(card)).toBe(code);
   });
 
+  await test.step('the log scrolls back to a note that an edit has caused', async () => {
+    await typeAfter(
+      page,
+      '...pod.metadata',
+      " if (pod.metadata.name === 'nginx') pod.spec.restartPolicy = 'No';",
+    );
+    await expect(log.getByText('Kubernetes would refuse')).toBeInViewport();
+  });
+
   await readAt('But helper got in');
   await expect(caption).toContainText('the book’s admission.ts');
   await expect(log.locator('[aria-current]')).toContainText('stores helper');

@@ -32,11 +32,11 @@ function scrollWithin(box: HTMLElement | null, selector: string): void {
   box.scrollTop += Math.min(part.top - top, Math.max(0, part.bottom - bottom + 4));
 }
 
-/** Scrolls the log to as many of its last commands as fit whole, so that no line is cut in half at the top. */
-function scrollToEnd(log: HTMLElement): void {
+/** Scrolls a command into view, by default the last one. The view starts at a command, so no line is cut in half. */
+function scrollToCommand(log: HTMLElement, command?: HTMLElement | null): void {
   const sheet = log.firstElementChild as HTMLElement;
   const commands = [...sheet.children] as HTMLElement[];
-  const last = commands.at(-1);
+  const last = command ?? commands.at(-1);
   if (!last) return;
   const end = last.offsetTop + last.offsetHeight;
   const first = commands.find(({ offsetTop }) => end - offsetTop <= log.clientHeight) ?? last;
@@ -67,7 +67,8 @@ export function ChapterTerminal({
   // Follow the entry that's playing, and end on the last command's answer.
   useLayoutEffect(() => {
     if (selected !== undefined) scrollWithin(scroller.current, '[aria-current]');
-    else if (scroller.current && !scroller.current.querySelector('.row:focus')) scrollToEnd(scroller.current);
+    else if (scroller.current && !scroller.current.querySelector('.row:focus'))
+      scrollToCommand(scroller.current);
   }, [
     current,
     selected,
@@ -77,6 +78,14 @@ export function ChapterTerminal({
     kind,
     height,
   ]);
+
+  // An edit can put a note on one of the book's commands, which may have scrolled out of view.
+  const bookNote = log.commands.slice(0, fixed).find(({ note }) => note)?.note?.words;
+  useLayoutEffect(() => {
+    const box = scroller.current;
+    if (box && bookNote && current === undefined)
+      scrollToCommand(box, box.querySelector('.sheet > .command > .aside')?.parentElement);
+  }, [bookNote]);
 
   const remove = (index: number): void => {
     scroller.current?.focus({ preventScroll: true });
