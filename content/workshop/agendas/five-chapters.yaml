@@ -43,10 +43,10 @@ rows:
       - >-
         The path names a namespace, which is like a folder for Pods. We
         only use the one called `default`.
-      - ''
-      - ''
-      - ''
-      - ''
+      - ""
+      - ""
+      - ""
+      - ""
       - >-
         `run` builds an object, sends it, and returns a line to print.
         Ask which line starts nginx. None does.
@@ -88,12 +88,12 @@ rows:
       - >-
         The second Pod, redis, is a program that the data team runs. Ask
         where people would put a rule that no one can get around.
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
       - >-
         `mutate` changes the Pod, and `validate` throws to reject it.
         Read the `if` aloud, because the task needs another one like it.
@@ -121,13 +121,13 @@ rows:
       - >-
         Ask how people would choose a node, and collect two or three
         ideas.
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
       - >-
         Start with `placePods`: it skips each Pod that has a node, and
         binds the others. `pickNode` calls `filter` and `score`. The
@@ -175,15 +175,15 @@ rows:
         the scheduler's watch. The slides run the book's files, without
         the tasks' answers. So redis is on node-1 here, and on node-2
         for everyone who solved chapter 3.
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
       - >-
         The watch in `start` calls `sync` for a new Pod, and `cleanUp`
         for a deleted one. Ask why blog stayed: `cleanUp` is empty.
@@ -206,12 +206,12 @@ rows:
     slideNotes:
       - >-
         Ask what's still missing before nginx can answer.
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
-      - ''
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
+      - ""
       - >-
         Show the crash before the task: type `crash nginx`, and then
         `curl nginx`. The connection is refused. nginx stays dead,
