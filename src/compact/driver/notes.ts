@@ -1,4 +1,4 @@
-/** Finds the note for a command whose answer differs from Kubernetes'. The chapters and the course bring rules. */
+/** Finds the note for a command whose answer differs from Kubernetes'. The caller passes the rules. */
 
 import type { Typed } from './entries.ts';
 import type { Note } from './store-log.ts';

@@ -12,7 +12,7 @@ export interface TaskVerdict {
 }
 
 export interface JudgedTasks {
-  /** The IDs of the tasks that the reader's files do now. */
+  /** The IDs of the tasks that the reader's current files solve. */
   readonly done: ReadonlySignal<readonly string[]>;
   readonly verdict: ReadonlySignal<TaskVerdict | undefined>;
 }

@@ -71,7 +71,7 @@ export interface CardExtension {
 }
 
 export interface ChapterState {
-  /** The IDs of the tasks that the reader's files do now. */
+  /** The IDs of the tasks that the reader's current files solve. */
   readonly done: readonly string[];
   /** Why the second task isn't done, if the reader has tried it. */
   readonly problem: string | undefined;
