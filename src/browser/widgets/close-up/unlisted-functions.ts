@@ -3,13 +3,9 @@
  * scheduler never calls it.
  */
 import { computed } from '@preact/signals';
+import { joinStatements, type Statement, splitStatements } from '../../../explain/code/statements.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import { ruleFileOf } from '../../../runtime/parse-card.ts';
-import {
-  joinStatements,
-  type Statement,
-  splitStatements,
-} from '../../pictures/close-ups/places/statements.ts';
 import type { Cell } from '../cell/cell.ts';
 
 const EXTENSION_POINT =

@@ -1,7 +1,3 @@
-/** Tests that a chapter's file behaves the same once it's brought to a step. */
-import { execFile } from 'node:child_process';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { settings } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/settings.ts';
@@ -9,158 +5,14 @@ import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import { Bringer } from '../../../../src/browser/widgets/cell/bring/bringer.ts';
-import { wrapFile } from '../../../../src/browser/widgets/cell/bring/wrap-file.ts';
-import type { BringableFile } from '../../../../src/browser/widgets/cell/bring/wrappers.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { explainMistakes } from '../../../../src/browser/widgets/cell/mistakes.ts';
 import { undo } from '../../../../src/browser/widgets/cell/reset.ts';
-import type { ChapterEvent } from '../../../../src/compact/chapters/chapter-log.ts';
-import { chapterOfFile } from '../../../../src/explain/chapters/chapters.ts';
-import { ofKind } from '../../../../src/explain/questions/run.ts';
 import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
-import { runChapterWithErrors } from '../../../compact/run-chapter.ts';
-import { runText } from '../../../content/run-cell.ts';
-import { admissionFiles, bookFile, scheduler, schedulerFiles } from './chapter-files.ts';
+import { bookFile, runCleanly, scheduler, wrap } from '../../../explain/bring/chapter-files.ts';
 
 const [WEBHOOK, SCORE] = ['steps/mutating-admission.ts', 'steps/score.ts'];
-
-function wrap(file: BringableFile, code: string): string {
-  const wrapped = wrapFile(file, code, bookFile(file));
-  if ('obstacle' in wrapped) throw new Error(wrapped.obstacle);
-  return wrapped.code;
-}
-
-async function eventsInChapter(file: BringableFile, code: string): Promise<ChapterEvent[]> {
-  const edits = { [file]: [[bookFile(file), code]] };
-  const { log, errors } = await runChapterWithErrors(chapterOfFile(file).number, { edits });
-  expect(errors).toEqual([]);
-  return log.commands.flatMap(({ rows }) => rows.flatMap(({ event }) => event ?? []));
-}
-
-async function runCleanly(text: string): ReturnType<typeof runText> {
-  const run = await runText(text);
-  expect([run.error, ...(run.readerErrors ?? [])]).toEqual([undefined]);
-  return run;
-}
-
-test.each(Object.entries(admissionFiles))(
-  'an admission.ts with %s admits as in chapter 2',
-  async (_, code) => {
-    const commands = chapterOfFile('admission.ts').commands.filter((line) => line.startsWith('kubectl run'));
-    const { shown } = await runCleanly(`import { Cluster } from '#engine';
-import { webhook } from './webhook.ts';
-const cluster = new Cluster({ admission: { mutating: [webhook] } });
-const results = [];
-for (const line of ${JSON.stringify(commands)}) {
-  const { stderr } = await cluster.kubectl(line.replace('kubectl ', ''));
-  const pod = cluster.pod(line.split(' ')[2]);
-  results.push(pod ? [pod.metadata.labels, pod.spec.containers.map((each) => each.image)] : stderr);
-}
-console.log(JSON.stringify(results));
-//# file=webhook.ts
-${wrap('admission.ts', code)}`);
-    const expected = (await eventsInChapter('admission.ts', code)).flatMap((event) => {
-      if (event.type === 'rejected') return [expect.stringContaining(`denied the request: ${event.message}`)];
-      if (event.type !== 'stored') return [];
-      return [[event.object.metadata.labels, event.object.spec?.containers?.map(({ image }) => image)]];
-    });
-    expect(JSON.parse(shown.join())).toEqual(expected);
-  },
-);
-
-/** Maps each node that has points to the number of nodes that beat it. */
-const placesOf = (scores: readonly { node: string; points?: number | undefined }[]): object =>
-  Object.fromEntries(
-    scores.flatMap(({ node, points }) =>
-      points === undefined
-        ? []
-        : [[node, scores.filter((other) => (other.points ?? points) > points).length]],
-    ),
-  );
-
-test.each(Object.entries(schedulerFiles))(
-  'a scheduler.ts with %s filters and ranks as in chapter 3',
-  async (_, code) => {
-    const { events } = await runCleanly(`import { Cluster } from '#engine';
-import { plugin } from './plugin.ts';
-const nodes = [
-  { name: 'node-1', pods: '5' },
-  { name: 'node-2', pods: '2', labels: { disk: 'ssd' } },
-  { name: 'node-3', pods: '3', labels: { disk: 'hdd' } },
-];
-const cluster = new Cluster({ nodes, scheduler: { plugins: [{ plugin, weight: 100 }] } });
-for (const [name, labels] of [['nginx', 'run=nginx,team=web'], ['redis', 'team=data']]) {
-  await cluster.kubectl(\`run \${name} --image \${name} --labels \${labels}\`);
-  await cluster.sleep('100ms');
-}
-//# file=plugin.ts
-${wrap('scheduler.ts', code)}`);
-    const places = ofKind(events, 'nodes.scored').map(({ data }) => {
-      const points = data.plugins.find(({ plugin }) => plugin === 'Yours')?.normalized;
-      return placesOf(data.nodes.map((node, at) => ({ node, points: points?.[at] })));
-    });
-    const inChapter = await eventsInChapter('scheduler.ts', code);
-    expect(places).toHaveLength(2);
-    expect(places).toEqual(
-      inChapter.flatMap((each) => (each.type === 'scored' ? placesOf(each.scores) : [])),
-    );
-  },
-);
-
-test('the brought files have no type errors with the editor’s options', { tags: ['slow'] }, async () => {
-  // The folder is in the project, so that `#engine` resolves.
-  await mkdir('.cache', { recursive: true });
-  const folder = await mkdtemp('.cache/brought-');
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const files = [
-    ...Object.values(admissionFiles).map((code) => wrap('admission.ts', code)),
-    ...Object.values(schedulerFiles).map((code) => wrap('scheduler.ts', code)),
-  ];
-  await Promise.all(files.map((code, at) => writeFile(`${folder}/${at}.ts`, code)));
-  const compilerOptions = { noUncheckedIndexedAccess: false, incremental: false };
-  const config = { extends: '../../tsconfig.json', compilerOptions, include: ['*.ts'], exclude: [] };
-  await writeFile(`${folder}/tsconfig.json`, JSON.stringify(config));
-  const command = ['node_modules/@typescript/native/bin/tsc', '-p', folder];
-  await expect(
-    promisify(execFile)(process.execPath, command).catch((error) => error.stdout),
-  ).resolves.toEqual({ stdout: '', stderr: '' });
-});
-
-describe('wrapFile', () => {
-  const book = bookFile('scheduler.ts');
-
-  test('keeps the comments around the code that it leaves out', () => {
-    const code = wrap(
-      'scheduler.ts',
-      `// First.\n${book.replace('/** After', '// Middle.\n/** After')}\n// Last.`,
-    );
-    expect(code).toContain(book.slice(book.indexOf('/** Could'), book.indexOf('/** After')));
-    expect(code).toMatch(/First.*Middle.*Last/s);
-    expect(code).not.toMatch(/After each change|pickNode/);
-  });
-
-  test('only reports code that it leaves out if the reader changed that code', () => {
-    const changed = `${book.replace('await api.bind(', 'await bind(api, ')}
-const bind = (api: Client, pod: Pod, node: Node) => api.bind(pod, node);`;
-    expect(wrapFile('scheduler.ts', changed, book)).toMatchObject({ leftOut: ['schedule', 'bind'] });
-    expect(wrapFile('scheduler.ts', scheduler('1'), book)).toMatchObject({ leftOut: [] });
-  });
-
-  test.each([
-    [
-      'TEAMS from ./admission.ts',
-      scheduler('count()', "import { TEAMS } from './admission.ts';\nconst count = () => TEAMS.length;"),
-    ],
-    ['all of ./objects.ts', scheduler('+all.hasLabels(pod)', "import * as all from './objects.ts';")],
-    ['./run.ts', scheduler('1', "await import('./run.ts');")],
-    ['a function called score', book.replaceAll('score', 'rank')],
-    ['exports weight', scheduler('weight', 'export const weight = 0.5;')],
-    ['never closed', scheduler('(1')],
-  ])('says why it can’t wrap a file: %s', (reason, code) => {
-    expect(wrapFile('scheduler.ts', code, book)).toEqual({ obstacle: expect.stringContaining(reason) });
-  });
-});
 
 test('step 7’s switches work on a brought file, and switching them off restores it', async () => {
   const text = withFile(readCardText(WEBHOOK), 'webhook.ts', wrap('admission.ts', bookFile('admission.ts')));

@@ -2,11 +2,12 @@
  * Works out the flags and warnings for running the reader's plugin with `one-pod extender`, so that it
  * behaves as it did on the workbench.
  */
+
+import { searchCode } from '../../../../explain/code/search-code.ts';
 import { describeExtenderRefusal } from '../../../../explain/extender-refusal.ts';
 import { readComparison } from '../../../../explain/questions/comparison.ts';
 import type { Run } from '../../../../explain/questions/run.ts';
 import { fileIn } from '../../../../runtime/card-text.ts';
-import { searchCode } from '../../../pictures/close-ups/places/code.ts';
 
 export const PLUGIN_FILE = 'plugin.ts';
 

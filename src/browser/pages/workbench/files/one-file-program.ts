@@ -2,13 +2,10 @@
  * Converts programs saved by older releases, which have the reader's plugin or hook and the code that tests
  * it in one file. Only the testing code changes.
  */
+
+import { searchCode } from '../../../../explain/code/search-code.ts';
+import { joinStatements, type Statement, splitStatements } from '../../../../explain/code/statements.ts';
 import type { Workbench } from '../../../../explain/workbenches.ts';
-import { searchCode } from '../../../pictures/close-ups/places/code.ts';
-import {
-  joinStatements,
-  type Statement,
-  splitStatements,
-} from '../../../pictures/close-ups/places/statements.ts';
 import { switchToBusyDay } from '../../../state/saved-work/owning-card.ts';
 
 /** The functions that read the card's YAML files, which aren't available on a real cluster. */

@@ -2,8 +2,10 @@
  * Reads and writes settings inside one of the program's strings, usually a command. The `command` argument
  * identifies the string, so only one string may contain it.
  */
-import { searchCode } from './code.ts';
-import { type LocatedSetting, type Place, type Range, replaceRange } from './place.ts';
+
+import type { Range } from '../../../../explain/code/search-code.ts';
+import { searchCode } from '../../../../explain/code/search-code.ts';
+import { type LocatedSetting, type Place, replaceRange, uniqueMatch } from './place.ts';
 
 /** Escapes text for a regular expression, in which each space matches any whitespace. */
 const patternOf = (words: string): string =>
@@ -79,8 +81,8 @@ export const inString = (
         .map(({ from, to }) => ({ range: [from + 1, to - 1] }));
     // Fall back to any `run` command, because the reader may have renamed the Pod in `run nginx`.
     const match =
-      code.uniqueMatch(stringsWith(wholeWordPattern(part))) ??
-      code.uniqueMatch(part.startsWith('run ') ? stringsWith(/^run /) : []);
+      uniqueMatch(code.text, stringsWith(wholeWordPattern(part))) ??
+      uniqueMatch(code.text, part.startsWith('run ') ? stringsWith(/^run /) : []);
     if (!match) return undefined;
     const [from, to] = match.range;
     const special = new RegExp(String.raw`[\\${text[from - 1] === '`' ? '`$' : text[from - 1]}]`, 'g');

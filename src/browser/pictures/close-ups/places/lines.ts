@@ -2,8 +2,15 @@
  * Settings that add, remove or swap whole pieces of code. The pieces are predefined, and the setting's value
  * only selects among them.
  */
-import { type CodeMatch, type CodeSearch, type SearchScope, searchCode } from './code.ts';
-import { AmbiguousSettingError, type Place, type Range, replaceRange } from './place.ts';
+
+import type { Range } from '../../../../explain/code/search-code.ts';
+import {
+  type CodeMatch,
+  type CodeSearch,
+  type SearchScope,
+  searchCode,
+} from '../../../../explain/code/search-code.ts';
+import { AmbiguousSettingError, type Place, replaceRange, uniqueMatch } from './place.ts';
 
 type Position = ({ readonly after: string } | { readonly before: string }) & SearchScope;
 
@@ -14,7 +21,7 @@ type Position = ({ readonly after: string } | { readonly before: string }) & Sea
 export const lines = (piece: string, position: Position): Place => ({
   find(text) {
     const code = searchCode(text);
-    const match = code.uniqueMatch(findStatements(code, piece, position));
+    const match = uniqueMatch(code.text, findStatements(code, piece, position));
     const anchors = code.matches('after' in position ? position.after : position.before, {
       ...position,
       above: '',
@@ -55,7 +62,7 @@ export const oneOf = (pieces: Readonly<Record<string, string>>): Place => ({
       ({ range }, at) => !all.slice(0, at).some((longer) => contains(longer.range, range)),
     );
     const inCode = outer.filter(({ isCode }) => isCode);
-    const current = code.uniqueMatch(inCode.length > 0 ? inCode : outer);
+    const current = uniqueMatch(code.text, inCode.length > 0 ? inCode : outer);
     if (!current) return undefined;
     const { value, range, piece } = current;
     // Give up if a piece's constant is declared outside the match, because a swap could declare it twice.

@@ -1,5 +1,5 @@
 /** Settings whose value is a list, so that several switches can each toggle one item. */
-import { searchCode } from './code.ts';
+import { searchCode } from '../../../../explain/code/search-code.ts';
 import { between } from './command.ts';
 import { lines } from './lines.ts';
 import { literalAt } from './literal.ts';

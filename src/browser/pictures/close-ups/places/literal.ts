@@ -1,7 +1,7 @@
 /** Reads and writes settings that are literals in the program, such as the 3 in `weight: 3`. */
-import { type CodeSearch, type SearchScope, searchCode } from './code.ts';
+import { type CodeSearch, type SearchScope, searchCode } from '../../../../explain/code/search-code.ts';
 import { formatLiteral, LITERAL, parseLiteral } from './constants.ts';
-import type { LocatedSetting, Place } from './place.ts';
+import { type LocatedSetting, type Place, uniqueMatch } from './place.ts';
 
 interface LiteralOptions extends SearchScope {
   /** The code after the literal, such as `).then(`. */
@@ -13,7 +13,8 @@ export const literal = (before: string, { followedBy, ...scope }: LiteralOptions
   find(text) {
     const code = searchCode(text);
     const follows = followedBy && code.matches(followedBy).map(({ first }) => first);
-    const match = code.uniqueMatch(
+    const match = uniqueMatch(
+      code.text,
       code
         .matches(before, scope)
         .filter(({ isCode, last }) => isCode && (!follows || follows.includes(last + 2))),
@@ -32,7 +33,8 @@ export const property = (piece: string, key: string): Place => ({
     const objects = code
       .matches(piece)
       .flatMap(({ isCode, last }) => (isCode ? [code.textAt(last) === '{' ? last : code.parents[last]] : []));
-    const match = code.uniqueMatch(
+    const match = uniqueMatch(
+      code.text,
       code.matches(`${key}:`).filter(({ isCode, first }) => isCode && objects.includes(code.parents[first])),
     );
     return match && literalAt(code, match.last + 1);

@@ -3,11 +3,10 @@
  * written in the editor's files: a YAML field, a command's flag, or a literal.
  */
 
+import type { Range } from '../../../../explain/code/search-code.ts';
+
 export type Setting = boolean | number | string | readonly string[];
 export type Settings = Readonly<Record<string, Setting>>;
-
-/** Offsets in a file. */
-export type Range = readonly [from: number, to: number];
 
 export interface Place {
   /** The name of the card's file that contains the setting. Defaults to the main program. */
@@ -68,6 +67,18 @@ export class AmbiguousSettingError extends Error {
 }
 
 const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
+
+/**
+ * Returns the only match in `text`, if any. Throws `AmbiguousSettingError` if there are several, because we
+ * can't tell the book's code from the reader's.
+ */
+export function uniqueMatch<Each extends { readonly range: Range }>(
+  text: string,
+  matches: readonly Each[],
+): Each | undefined {
+  if (matches.length > 1) throw AmbiguousSettingError.among(text, ...matches.map(({ range }) => range[0]));
+  return matches[0];
+}
 
 /** Calls `use` and returns its result, or the `AmbiguousSettingError` that it throws. */
 export function catchAmbiguity<Result>(use: () => Result): Result | AmbiguousSettingError {

@@ -20,7 +20,8 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
-import { AmbiguousSettingError, type Range, replaceRange } from './place.ts';
+import type { Range } from '../../../../explain/code/search-code.ts';
+import { AmbiguousSettingError, replaceRange } from './place.ts';
 
 /** Selects one document in a YAML file. By default, the field's path decides (see `fits`). */
 export interface DocumentSelector {

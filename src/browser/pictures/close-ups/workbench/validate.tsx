@@ -1,9 +1,10 @@
 /** The close-up for testing the reader's validating policy: step 9's, with its own controls and goal. */
+
+import { searchCode } from '../../../../explain/code/search-code.ts';
 import { Choice, Switch } from '../kit/controls.tsx';
-import { searchCode } from '../places/code.ts';
 import { formatLiteral } from '../places/constants.ts';
 import { literal } from '../places/literal.ts';
-import type { Place } from '../places/place.ts';
+import { type Place, uniqueMatch } from '../places/place.ts';
 import { sendEachSettings } from '../steps/admission/send-line.ts';
 import { ruleSettings } from '../steps/validating-admission/settings.ts';
 import { closeUp as lesson, levels } from '../steps/validating-admission.tsx';
@@ -12,7 +13,10 @@ import { closeUp as lesson, levels } from '../steps/validating-admission.tsx';
 const newLevel: Place = {
   find(text) {
     const code = searchCode(text);
-    const options = code.uniqueMatch(code.matches('admission: {').filter(({ isCode }) => isCode));
+    const options = uniqueMatch(
+      code.text,
+      code.matches('admission: {').filter(({ isCode }) => isCode),
+    );
     return (
       options && {
         value: 'privileged',

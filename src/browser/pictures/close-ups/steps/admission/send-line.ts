@@ -1,7 +1,7 @@
 /**
  * Reads and writes the options of the `cluster.sendEach('objects.yaml', …)` call in a workbench's program.
  */
-import { searchCode } from '../../places/code.ts';
+import { searchCode } from '../../../../../explain/code/search-code.ts';
 import { formatLiteral, LITERAL, parseLiteral } from '../../places/constants.ts';
 import { literal } from '../../places/literal.ts';
 import {
@@ -10,6 +10,7 @@ import {
   type Places,
   type Setting,
   type Settings,
+  uniqueMatch,
 } from '../../places/place.ts';
 
 const START = "display(await cluster.sendEach('objects.yaml'";
@@ -46,7 +47,10 @@ function formatStatement(options: Settings): string {
 const placeOf = (name: string): Place => ({
   find(text) {
     const code = searchCode(text);
-    const start = code.uniqueMatch(code.matches(START).filter(({ isCode }) => isCode));
+    const start = uniqueMatch(
+      code.text,
+      code.matches(START).filter(({ isCode }) => isCode),
+    );
     if (!start) return undefined;
     const [first, last] = code.statementAround(start.first);
     const tokens = code.tokens.slice(first, last + 1).map((token) => token.text);

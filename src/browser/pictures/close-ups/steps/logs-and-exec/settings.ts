@@ -1,5 +1,5 @@
 /** Step 29's controls add lines that stop a component and then delete the Pod, after it has started. */
-import { searchCode } from '../../places/code.ts';
+import { searchCode } from '../../../../../explain/code/search-code.ts';
 import { formatLiteral } from '../../places/constants.ts';
 import { lines } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';

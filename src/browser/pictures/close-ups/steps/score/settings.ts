@@ -1,5 +1,5 @@
 /** Where step 14's controls write their values. */
-import { searchCode } from '../../places/code.ts';
+import { searchCode } from '../../../../../explain/code/search-code.ts';
 import { formatLiteral } from '../../places/constants.ts';
 import { literal, property } from '../../places/literal.ts';
 import { AmbiguousSettingError, type Place, type Places } from '../../places/place.ts';

@@ -1,9 +1,9 @@
 /** Where step 3's controls write their values. */
-import { searchCode } from '../../places/code.ts';
+import { searchCode } from '../../../../../explain/code/search-code.ts';
 import { lines } from '../../places/lines.ts';
 import { runFlags } from '../../places/lists.ts';
 import { property } from '../../places/literal.ts';
-import { type Place, type Places, replaceRange } from '../../places/place.ts';
+import { type Place, type Places, replaceRange, uniqueMatch } from '../../places/place.ts';
 
 const proxy = lines(
   `// An impostor takes over the API server's address.
@@ -19,7 +19,7 @@ const certificate = property('cluster.proxy({', 'certificate');
 /** Comments out the `cluster.proxy` call, which turns the impostor off without losing the reader's edits. */
 function commentOutProxy(text: string): string {
   const code = searchCode(text);
-  const call = code.uniqueMatch(code.matches('cluster.proxy({'));
+  const call = uniqueMatch(code.text, code.matches('cluster.proxy({'));
   if (!call) return text;
   const range = code.rangeOf(...code.statementAround(call.first));
   const lineBreak = /^(?:\r?\n|$)/.test(text.slice(range[1])) ? '' : '\n';

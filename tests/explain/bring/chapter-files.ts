@@ -1,7 +1,24 @@
 /** Versions of admission.ts and scheduler.ts, written in the different ways that readers might write them. */
-import { readText } from '../../../../src/generator/content/read-text.ts';
+
+import { expect } from 'vitest';
+import { wrapFile } from '../../../src/explain/bring/wrap-file.ts';
+import type { BringableFile } from '../../../src/explain/bring/wrappers.ts';
+import { readText } from '../../../src/generator/content/read-text.ts';
+import { runText } from '../../content/run-cell.ts';
 
 export const bookFile = (name: string): string => readText(`content/cells/cluster/${name}`).trimEnd();
+
+export function wrap(file: BringableFile, code: string): string {
+  const wrapped = wrapFile(file, code, bookFile(file));
+  if ('obstacle' in wrapped) throw new Error(wrapped.obstacle);
+  return wrapped.code;
+}
+
+export async function runCleanly(text: string): ReturnType<typeof runText> {
+  const run = await runText(text);
+  expect([run.error, ...(run.readerErrors ?? [])]).toEqual([undefined]);
+  return run;
+}
 
 /** Adds code to the end of `mutate`, and above it. */
 const admission = (lines: string, above = ''): string =>

@@ -3,8 +3,10 @@
  * semicolons and trailing commas don't count, so a formatter changes nothing.
  */
 
-import { type ScannedCode, scanCode, type Token } from '../../../../runtime/scan-code.ts';
-import { AmbiguousSettingError, type Range, replaceRange } from './place.ts';
+import { type ScannedCode, scanCode, type Token } from '../../runtime/scan-code.ts';
+
+/** Offsets in a file. */
+export type Range = readonly [from: number, to: number];
 
 /** Limits a search to the code after the start of `below`, and before `above`. */
 export interface SearchScope {
@@ -136,24 +138,15 @@ export class CodeSearch {
   }
 
   /**
-   * Returns the only match, if any. Throws `AmbiguousSettingError` if there are several, because we can't
-   * tell the book's code from the reader's.
-   */
-  uniqueMatch<Each extends { readonly range: Range }>(matches: readonly Each[]): Each | undefined {
-    if (matches.length > 1)
-      throw AmbiguousSettingError.among(this.text, ...matches.map(({ range }) => range[0]));
-    return matches[0];
-  }
-
-  /**
    * Returns the text with a range replaced. Preserves the comments in that range, except those from
    * `bookCode`.
    */
-  replace(range: Range, insert: string, bookCode = ''): string {
+  replace([start, end]: Range, insert: string, bookCode = ''): string {
     const preserved = this.comments.filter(
-      ({ from, to, text }) => from >= range[0] && to <= range[1] && !bookCode.includes(text.trim()),
+      ({ from, to, text }) => from >= start && to <= end && !bookCode.includes(text.trim()),
     );
-    return replaceRange(this.text, range, preserved.map(({ text }) => `${text}\n`).join('') + insert);
+    const comments = preserved.map(({ text }) => `${text}\n`).join('');
+    return this.text.slice(0, start) + comments + insert + this.text.slice(end);
   }
 }
 

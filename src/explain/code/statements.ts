@@ -1,5 +1,5 @@
 /** Splits a program into top-level statements, and finds the names that each declares and uses. */
-import { type CodeSearch, searchCode } from './code.ts';
+import { type CodeSearch, searchCode } from './search-code.ts';
 
 export interface Statement {
   /** The statement's source, including the comments and blank lines above it, and any trailing comment. */

@@ -1,7 +1,7 @@
 /** Turns a chapter's admission.ts or scheduler.ts into a self-contained webhook or plugin. */
-import { relativeImports } from '../../../../runtime/scan-code.ts';
-import { searchCode } from '../../../pictures/close-ups/places/code.ts';
-import { type Statement, splitStatements } from '../../../pictures/close-ups/places/statements.ts';
+import { relativeImports } from '../../runtime/scan-code.ts';
+import { searchCode } from '../code/search-code.ts';
+import { type Statement, splitStatements } from '../code/statements.ts';
 import {
   type BringableFile,
   ENGINE_IMPORT,
