@@ -7,6 +7,8 @@ export const count = (amount: number, noun: string): string =>
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
+export const withPeriod = (text: string): string => text.replace(/[^.!?]$/, '$&.');
+
 /** Joins items as "a, b and c". A long list is cut after `most` items, as in "a, b and 3 more". */
 export function formatList(items: readonly string[], conjunction = 'and', most = 4): string {
   const rest = items.length - most;

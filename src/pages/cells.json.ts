@@ -2,7 +2,9 @@
  * Maps each program to its page. The browser fetches this when a link refers to a program that's on another
  * page.
  */
-import { CHAPTERS_KEY, LAST_CHAPTER_PATH } from '../explain/chapters/chapters.ts';
+
+import { lastChapter } from '../explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../explain/chapters/key.ts';
 import { YOUR_CLUSTER } from '../explain/course.ts';
 import { legacyProgressKeys } from '../explain/mystery-keys.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../explain/workbenches.ts';
@@ -12,7 +14,7 @@ export const GET = (): Response =>
   Response.json(
     Object.fromEntries([
       ...[...contentIndex().cells].map(([file, { path }]) => [file, path]),
-      [CHAPTERS_KEY, LAST_CHAPTER_PATH],
+      [CHAPTERS_KEY, `${lastChapter.slug}/`],
       [YOUR_CLUSTER.key, YOUR_CLUSTER.path],
       ...workbenches.map((each) => [workbenchKey(each), workbenchPath(each)]),
       ...[...legacyProgressKeys.values()].map((file) => [file, MYSTERY_PROGRAMS]),

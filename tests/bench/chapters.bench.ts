@@ -2,7 +2,7 @@
  * Times a keystroke in the scheduler's score until the picture is painted, in chapters 3 and 5. The goal is at
  * most the time of a keystroke on step 14.
  */
-import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { cell } from '../e2e/cell-card.ts';
 import type { Bench } from './bench.ts';
 import { TimedStep, timeTypingInTurns } from './timed-step.ts';

@@ -10,9 +10,8 @@ import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import type { ChapterLog } from '../../src/compact/chapters/chapter-log.ts';
 import { CHAPTER_FILES, clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { clusterAt, eventsOfType } from '../../src/explain/chapters/cluster-at.ts';
-import { warmUpEdits } from '../../src/explain/chapters/warm-ups.ts';
 import { prerenderChapter } from '../../src/generator/programs/chapter-card.ts';
-import { buildChapterProgram, runChapter } from './run-chapter.ts';
+import { buildChapterProgram, runChapter, warmUpEdits } from './run-chapter.ts';
 
 const WELCOME = 'Welcome to nginx!';
 const podsIn = (log: ChapterLog) => [...clusterAt(log).pods.values()];

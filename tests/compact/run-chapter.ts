@@ -7,8 +7,8 @@ import {
   clusterChapters,
   commandsFileOf,
 } from '../../src/explain/chapters/chapters.ts';
+import type { Edit } from '../../src/explain/chapters/definitions/definition.ts';
 import { withoutChapterFile } from '../../src/explain/chapters/program.ts';
-import { warmUpEdits } from '../../src/explain/chapters/warm-ups.ts';
 import { chapterLogIn, readChapterCard } from '../../src/generator/programs/chapter-card.ts';
 import { runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { fileIn, withFile } from '../../src/runtime/card-text.ts';
@@ -24,6 +24,10 @@ export interface ChapterChanges {
   /** Leaves out the chapter's own file, as the chapter's opening does. */
   without?: boolean;
 }
+
+export const warmUpEdits = Object.fromEntries(
+  clusterChapters.map(({ file, warmUp }) => [file, warmUp.edits]),
+) as Record<ChapterFile, readonly Edit[]>;
 
 const cards: CellSource[] = [];
 

@@ -1,5 +1,5 @@
 /** Tests the dialog in which a chapter shows the modules that the reader's files call. */
-import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { cell, editorOf, openEditor } from './cell-card.ts';
 import { expect, findAxeViolations, phone, test } from './fixtures.ts';
 

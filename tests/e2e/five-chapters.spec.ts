@@ -1,9 +1,10 @@
 /** An instructor teaches `five-chapters` from the workshop pack. Ada solves each task, and Sam gets stuck. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
-import { applyEdits, type Edit, filesIn, withFiles } from '../../src/explain/chapters/files.ts';
-import { taskWithId } from '../../src/explain/chapters/tasks.ts';
+import { taskWithId } from '../../src/explain/chapters/chapters.ts';
+import type { Edit } from '../../src/explain/chapters/definitions/definition.ts';
+import { applyEdits, filesIn, withFiles } from '../../src/explain/chapters/files.ts';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { cell, codeOf, openEditor, run } from './cell-card.ts';
 import { expect, phone } from './fixtures.ts';
 import { test } from './own-pages.ts';

@@ -7,7 +7,7 @@ import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
 import { unpackParts } from '../../src/cli/site/unpack-parts.ts';
-import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { isSoak } from '../soak.ts';

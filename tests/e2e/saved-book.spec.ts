@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { type Middleware, serve } from '../../src/cli/site/site-server.ts';
-import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { cell, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { createCopyTests } from './copy-journey.ts';

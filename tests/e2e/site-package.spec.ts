@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { unzipSync } from 'fflate';
-import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { app } from '../extras/rehearsal/core/manifests.ts';
 import { cell, clickTool } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';

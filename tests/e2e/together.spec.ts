@@ -1,7 +1,7 @@
 /** Tests the checkboxes that run the reader's rules from other steps on a card, and bringing a chapter's file. */
 import { devices } from '@playwright/test';
-import { CHAPTERS_KEY } from '../../src/explain/chapters/chapters.ts';
-import { warmUpEdits } from '../../src/explain/chapters/warm-ups.ts';
+import { taskWithId } from '../../src/explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { liveCloseUp } from './close-up-controls.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
@@ -74,8 +74,8 @@ test('the chapters’ admission.ts and scheduler.ts come along to the steps and 
 }) => {
   await page.goto('3-handoff/');
   await rewrite(cell(page, CHAPTERS_KEY), (original) =>
-    warmUpEdits['scheduler.ts']
-      .reduce((text, [old, replacement]) => text.replace(old, replacement), original)
+    taskWithId('chapter-3')
+      .edits.reduce((text, [old, replacement]) => text.replace(old, replacement), original)
       .replace("team: 'web'", "team: 'data'"),
   );
 

@@ -1,64 +1,44 @@
-/** The five chapters that build one cluster. Each adds a file, and runs its own commands on the files so far. */
+/** The chapters that build one cluster. Each adds a file, and runs its own commands on the files so far. */
+import { client } from './definitions/1-client.ts';
+import { gate } from './definitions/2-gate.ts';
+import { handoff } from './definitions/3-handoff.ts';
+import { node } from './definitions/4-node.ts';
+import { firstBreath } from './definitions/5-first-breath.ts';
+import type { ChapterDefinition, TaskDefinition } from './definitions/definition.ts';
 
-/** The key of the draft that the chapters share. It's also their first file's path, below content/cells. */
-export const CHAPTERS_KEY = 'cluster/run.ts';
+const DEFINITIONS = [client, gate, handoff, node, firstBreath] as const;
 
-export const CHAPTER_FILES = ['run.ts', 'admission.ts', 'scheduler.ts', 'sync.ts', 'report.ts'] as const;
-export type ChapterFile = (typeof CHAPTER_FILES)[number];
+export type ChapterFile = (typeof DEFINITIONS)[number]['file'];
+export const CHAPTER_FILES: readonly ChapterFile[] = DEFINITIONS.map(({ file }) => file);
 
-export interface ClusterChapter {
-  /** From 1 to 5. It's also the number of files that run. */
-  readonly number: number;
-  readonly slug: string;
+export interface ChapterTask extends TaskDefinition {
+  /** The number of the chapter that sets the task. */
+  readonly chapter: number;
   readonly file: ChapterFile;
-  /** The book's commands. The reader's own follow them. */
-  readonly commands: readonly string[];
-  /** How many of those commands the opening shows, without the chapter's file. */
-  readonly openingCommands: number;
+  /** The commands that the task's button types. The list is empty if the book's commands show the problem. */
+  readonly typed: readonly string[];
 }
 
-export const NGINX = 'kubectl run nginx --image nginx';
-const REDIS = 'kubectl run redis --image redis --labels team=data';
-export const GET = 'kubectl get pods';
-export const CURL = 'curl nginx';
+export interface ClusterChapter extends Omit<ChapterDefinition<ChapterFile>, 'tasks'> {
+  /** Counts from 1. It's also the number of files that run. */
+  readonly number: number;
+  readonly warmUp: ChapterTask;
+  /** The warm-up comes first. */
+  readonly tasks: readonly ChapterTask[];
+}
 
-export const clusterChapters: readonly ClusterChapter[] = [
-  { number: 1, slug: '1-client', file: 'run.ts', openingCommands: 1, commands: [NGINX, GET, CURL] },
-  {
-    number: 2,
-    slug: '2-gate',
-    file: 'admission.ts',
-    openingCommands: 4,
-    commands: [
-      NGINX,
-      REDIS,
-      'kubectl run miner --image miner --labels team=nobody',
-      'kubectl run helper --image miner',
-      CURL,
-    ],
-  },
-  {
-    number: 3,
-    slug: '3-handoff',
-    file: 'scheduler.ts',
-    openingCommands: 3,
-    commands: [NGINX, REDIS, GET, CURL],
-  },
-  {
-    number: 4,
-    slug: '4-node',
-    file: 'sync.ts',
-    openingCommands: 2,
-    commands: [NGINX, REDIS, 'kubectl run blog --image nginx', 'kubectl delete pod blog', GET, CURL],
-  },
-  {
-    number: 5,
-    slug: '5-first-breath',
-    file: 'report.ts',
-    openingCommands: 3,
-    commands: [NGINX, REDIS, GET, CURL],
-  },
-];
+export const clusterChapters: readonly ClusterChapter[] = DEFINITIONS.map((definition, at) => {
+  const tasks = definition.tasks.map((task) => ({
+    ...task,
+    chapter: at + 1,
+    file: CHAPTER_FILES.find((file) => file === task.file) ?? definition.file,
+    typed: task.commands.every((line) => definition.commands.includes(line)) ? [] : task.commands,
+  }));
+  return { ...definition, number: at + 1, warmUp: tasks[0] as ChapterTask, tasks };
+});
+
+/** Its page shows all of the draft's files. */
+export const lastChapter = clusterChapters.at(-1) as ClusterChapter;
 
 /** Returns the name of the draft's hidden file with the commands that the reader typed in a chapter. */
 export const commandsFileOf = ({ number }: ClusterChapter): string => `commands-${number}.yaml`;
@@ -69,5 +49,8 @@ export function chapterOfFile(file: string): ClusterChapter {
   return chapter;
 }
 
-/** The page that shows all of the draft's files. */
-export const LAST_CHAPTER_PATH = `${chapterOfFile('report.ts').slug}/`;
+export function taskWithId(id: string): ChapterTask {
+  const task = clusterChapters.flatMap(({ tasks }) => tasks).find((each) => each.id === id);
+  if (!task) throw new Error(`There's no task ${id}. Add it to its chapter's definition.`);
+  return task;
+}

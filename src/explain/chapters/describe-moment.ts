@@ -1,14 +1,12 @@
 /** Describes one row of a chapter's log, for the picture's caption and the slider. */
 import type { ChapterLog, Sender } from '../../compact/chapters/chapter-log.ts';
-import { code, formatList } from '../words.ts';
+import { code, formatList, withPeriod } from '../words.ts';
 import { type ClusterState, clusterAt, type EventOf, rowsOf } from './cluster-at.ts';
 import { imageOf, statusOf } from './pod-facts.ts';
 
 /** Names a part at the start of a sentence. */
 export const nameOfPart = ({ part, node }: Sender): string =>
   ({ kubectl: 'kubectl', scheduler: 'The scheduler', kubelet: `${node}’s kubelet` })[part];
-
-export const withPeriod = (text: string): string => text.replace(/[^.!?]$/, '$&.');
 
 /** Says what has just happened at a moment. Backticks mark code. */
 export function describeMoment(log: ChapterLog, moment: number): string {

@@ -1,11 +1,19 @@
 /** Writes the caption of a chapter's picture: how far nginx got, and what the reader's edits changed. */
 import type { ChapterLog, Sender } from '../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../compact/objects.ts';
-import { code, formatList } from '../words.ts';
+import { code, formatList, withPeriod } from '../words.ts';
 import { CHAPTER_FILES, type ChapterFile, clusterChapters } from './chapters.ts';
 import { type ClusterState, clusterAt, eventsOfType, rowsOf } from './cluster-at.ts';
-import { describeMoment, nameOfPart, withPeriod } from './describe-moment.ts';
-import { imageOf, type PodFacts, readPodFacts, statusOf, subjectOf } from './pod-facts.ts';
+import { describeMoment, nameOfPart } from './describe-moment.ts';
+import {
+  describeLeftBehind,
+  findLeftBehind,
+  imageOf,
+  type PodFacts,
+  readPodFacts,
+  statusOf,
+  subjectOf,
+} from './pod-facts.ts';
 
 /** How many Pods a caption names. */
 const PODS_MAX = 2;
@@ -42,17 +50,6 @@ export function addTypedResult(caption: string, log: ChapterLog): string {
 
 const formatPods = (names: readonly string[]): string =>
   names.length > 4 ? `${names.length} Pods` : formatList(names);
-
-/** Returns the names of the deleted Pods that still have a sandbox. */
-function findLeftBehind({ runtimes, pods }: ClusterState): string[] {
-  const names = [...runtimes.values()].flatMap(({ sandboxes }) => sandboxes.map(({ pod }) => pod));
-  return [...new Set(names)].filter((name) => !pods.has(name));
-}
-
-const describeLeftBehind = (pods: readonly string[]): string =>
-  pods.length > 1
-    ? `${formatList(pods)} are deleted, but each is still on its node.`
-    : `${pods[0]} is deleted, but it’s still on its node.`;
 
 /** Says how far nginx is at the end of a run, or before there's a scheduler, which Pods are stored. */
 function describeProgress(log: ChapterLog): string {

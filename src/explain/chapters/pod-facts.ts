@@ -1,6 +1,7 @@
 /** Reads what has become of one Pod in a chapter's run, in the database and on the nodes. */
 import type { Sandbox } from '../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../compact/objects.ts';
+import { formatList, withPeriod } from '../words.ts';
 import { type ClusterState, type EventOf, eventsOfType } from './cluster-at.ts';
 
 export interface PodFacts {
@@ -31,9 +32,9 @@ export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
     stored,
     node,
     sandbox: runtimes.flatMap((runtime) => runtime?.sandboxes ?? []).findLast(({ pod }) => pod === name),
-    hosts: [...cluster.runtimes].flatMap(([host, { sandboxes }]) =>
-      sandboxes.some(({ pod }) => pod === name) ? host : [],
-    ),
+    hosts: [...cluster.runtimes]
+      .flatMap(([host, { sandboxes }]) => (sandboxes.some(({ pod }) => pod === name) ? host : []))
+      .sort(),
     rejection: eventsOfType(own, 'rejected').at(-1),
     refusal: eventsOfType(own, 'runtime').find(({ refusal }) => refusal)?.refusal,
     answer: last?.type === 'curl' ? last : undefined,
@@ -43,3 +44,24 @@ export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
 export const imageOf = (pod: KubeObject | undefined): string | undefined => pod?.spec?.containers?.[0]?.image;
 
 export const statusOf = ({ status }: KubeObject): string => `${status?.reason ?? status?.phase ?? 'Pending'}`;
+
+export const teamOf = (pod: KubeObject | undefined): string | undefined => pod?.metadata.labels?.['team'];
+
+export const formatPoints = (points: number): string => `${Number(points.toPrecision(6))}`;
+
+/** Says that a Pod isn't stored, and why, if it was rejected. */
+export function describeAbsence(cluster: ClusterState, name: string): string {
+  const { rejection } = readPodFacts(cluster, name);
+  return rejection ? withPeriod(`${name} is rejected: ${rejection.message}`) : `The database has no ${name}.`;
+}
+
+/** Returns the names of the deleted Pods that still have a sandbox. */
+export function findLeftBehind({ runtimes, pods }: ClusterState): string[] {
+  const names = [...runtimes.values()].flatMap(({ sandboxes }) => sandboxes.map(({ pod }) => pod));
+  return [...new Set(names)].filter((name) => !pods.has(name));
+}
+
+export const describeLeftBehind = (pods: readonly string[]): string =>
+  pods.length > 1
+    ? `${formatList(pods)} are deleted, but each is still on its node.`
+    : `${pods[0]} is deleted, but it’s still on its node.`;

@@ -1,9 +1,11 @@
 /** Chooses the files for the runs that a chapter's text describes. They're the reader's wherever that's possible. */
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
-import type { ChapterFile } from './chapters.ts';
+import { code, formatList } from '../words.ts';
+import { type ChapterFile, chapterOfFile } from './chapters.ts';
+import { clusterAt, firstCommands } from './cluster-at.ts';
 import { applyEdits, type ChapterFiles, editedFiles } from './files.ts';
-import { cutToGuess, guesses } from './guesses.ts';
-import { chapterStops, findStop } from './stops.ts';
+import { cutToGuess } from './guesses.ts';
+import { findStop } from './stops.ts';
 
 export interface Workspace {
   /** The file that the chapter adds. */
@@ -23,33 +25,52 @@ export interface TextRun {
   readonly note?: string | undefined;
 }
 
-const formatFiles = (files: readonly string[]): string => `\`${files.join('` and `')}\``;
+/** Runs the reader's earlier files with the book's version of the chapter's file, for the passages. */
+export function runWalk(workspace: Workspace): Promise<TextRun> {
+  const { file, own, book } = workspace;
+  const stops = Object.values(chapterOfFile(file).stops);
+  return runToMatchText(workspace, { ...own, [file]: book[file] }, (log) =>
+    stops.every((stop) => findStop(log, stop)),
+  );
+}
+
+/** Runs the reader's earlier files without the chapter's file. */
+export async function runOpening(workspace: Workspace): Promise<TextRun> {
+  const { file, own } = workspace;
+  const { commandCount, isTrueOf } = chapterOfFile(file).opening;
+  const earlier = Object.fromEntries(Object.entries(own).filter(([name]) => name !== file));
+  const run = await runToMatchText(workspace, earlier, (log) =>
+    isTrueOf(clusterAt(firstCommands(log, commandCount))),
+  );
+  return { ...run, log: run.log && firstCommands(run.log, commandCount) };
+}
 
 /**
- * Runs the reader's earlier files with the book's version of the chapter's file. If a passage's event doesn't
- * happen, this finds the file that's the reason, by putting the book's files back one at a time.
+ * Runs files for a part of the text. If the run doesn't match that text, this finds the file that's the reason,
+ * by putting the book's files back one at a time. If none of those runs matches, it puts them all back.
  */
-export async function runWalk({ file, own, book, run }: Workspace): Promise<TextRun> {
-  const earlier = editedFiles(own, book).filter((each) => each !== file);
-  const noteOn = (replaced: readonly ChapterFile[]): string =>
-    `With your ${formatFiles(replaced)}, the run wouldn’t match the text, so it uses the book’s code instead.`;
-  for (const replaced of [[], ...earlier.map((each) => [each])]) {
-    const files = { ...own, ...Object.fromEntries([file, ...replaced].map((each) => [each, book[each]])) };
+async function runToMatchText(
+  { book, run }: Workspace,
+  wanted: ChapterFiles,
+  matches: (log: ChapterLog) => boolean,
+): Promise<TextRun> {
+  const edited = editedFiles(wanted, book);
+  const runWithout = async (replaced: readonly ChapterFile[]): Promise<TextRun> => {
+    const files = { ...wanted, ...Object.fromEntries(replaced.map((each) => [each, book[each]])) };
+    const note = `With your ${formatList(replaced.map(code))}, the run wouldn’t match the text, so it uses the book’s code instead.`;
     const log = await run(files);
-    if (log && !log.bug && Object.values(chapterStops[file]).every((stop) => findStop(log, stop)))
-      return {
-        log,
-        files,
-        edited: editedFiles(files, book),
-        note: replaced.length > 0 ? noteOn(replaced) : undefined,
-      };
+    return { log, files, edited: editedFiles(files, book), note: replaced.length > 0 ? note : undefined };
+  };
+  for (const replaced of [[], ...edited.map((each) => [each])]) {
+    const attempt = await runWithout(replaced);
+    if (attempt.log && !attempt.log.bug && matches(attempt.log)) return attempt;
   }
-  return { log: await run(book), files: book, edited: [], note: noteOn(earlier) };
+  return runWithout(edited);
 }
 
 /** Runs a chapter's guess on a copy of the reader's files. */
 export async function runGuess({ file, own, book, run }: Workspace): Promise<TextRun> {
-  const guess = guesses[file];
+  const { guess } = chapterOfFile(file);
   const fits = guess.edits.every(([text]) => own[file]?.split(text).length === 2);
   const chosen: ChapterFiles = fits ? own : { ...own, [file]: book[file] };
   const files = { ...chosen, [file]: applyEdits(chosen[file] ?? '', guess.edits) };

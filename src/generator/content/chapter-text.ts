@@ -3,7 +3,6 @@ import { type MdastNode, mdxToMdast } from 'satteri';
 import { parse } from 'yaml';
 import type { ChapterFile, ClusterChapter } from '../../explain/chapters/chapters.ts';
 import { CHAPTERS_FOLDER } from '../../explain/chapters/program.ts';
-import { chapterStops } from '../../explain/chapters/stops.ts';
 import { chapterFile } from './chapters.ts';
 import { attribute, childrenOf, componentNameOf, textWithBackticks } from './mdx/mdx.ts';
 import { readText } from './read-text.ts';
@@ -20,7 +19,7 @@ export interface ChapterText {
 }
 
 export interface Passage {
-  /** A key of `chapterStops`. */
+  /** A key of the chapter's `stops`. */
   readonly stop: string;
   readonly paragraphs: readonly string[];
   readonly quote: Quote | undefined;
@@ -68,10 +67,13 @@ const propOf = (node: MdastNode, name: string): string => attribute(node, name) 
 const paragraphsIn = (nodes: readonly MdastNode[]): string[] =>
   nodes.filter((node) => node.type === 'paragraph' || isNamed('Claim')(node)).map(textWithBackticks);
 
-export function readChapterText({ slug, file, number }: ClusterChapter): ChapterText {
+export function readChapterText({ slug, file, stops, warmUp }: ClusterChapter): ChapterText {
   const nodes = childrenOf(mdxToMdast(readText(chapterFile(slug))));
-  const unknown = nodes.filter(isNamed('Cue')).find((cue) => !chapterStops[file][propOf(cue, 'stop')]);
-  if (unknown) throw new Error(`${chapterFile(slug)}: stops.ts has no stop "${propOf(unknown, 'stop')}"`);
+  const unknown = nodes.filter(isNamed('Cue')).find((cue) => !stops[propOf(cue, 'stop')]);
+  if (unknown)
+    throw new Error(
+      `${chapterFile(slug)}: the chapter's definition has no stop "${propOf(unknown, 'stop')}"`,
+    );
   const whatIf = nodes.find(isNamed('WhatIf'));
   if (!whatIf) throw new Error(`${chapterFile(slug)} needs a <WhatIf>`);
 
@@ -100,7 +102,7 @@ export function readChapterText({ slug, file, number }: ClusterChapter): Chapter
       explanation: paragraphsIn(childrenOf(whatIf)).join(' '),
     },
     tasks: [...nodes.filter(isNamed('ChapterCard')), ...nodes.filter(isNamed('ChapterTask'))].map((node) => ({
-      id: attribute(node, 'id') ?? `chapter-${number}`,
+      id: attribute(node, 'id') ?? warmUp.id,
       title: propOf(node, 'title'),
       text: textWithBackticks(node),
       hint: propOf(node, 'hint'),

@@ -5,13 +5,13 @@ import { withCommands } from '../../browser/widgets/cluster/commands-text.ts';
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import {
   CHAPTER_FILES,
-  CHAPTERS_KEY,
   type ClusterChapter,
   clusterChapters,
   commandsFileOf,
 } from '../../explain/chapters/chapters.ts';
 import { applyEdits, filesIn, withFiles } from '../../explain/chapters/files.ts';
-import { cutToGuess, guesses } from '../../explain/chapters/guesses.ts';
+import { cutToGuess } from '../../explain/chapters/guesses.ts';
+import { CHAPTERS_KEY } from '../../explain/chapters/key.ts';
 import {
   CHAPTERS_FOLDER,
   MAIN_ENTRY,
@@ -26,7 +26,7 @@ import { cacheUntilFilesChange } from '../until-files-change.ts';
 import { prerender } from './prerender.ts';
 
 export function readChapterCard(chapter: ClusterChapter): CellSource {
-  const [firstFile, ...laterFiles] = CHAPTER_FILES;
+  const [firstFile = '', ...laterFiles] = CHAPTER_FILES;
   const commandsFiles = clusterChapters.map(commandsFileOf);
   const hiddenFile = commandsFileOf(chapter);
   const commands = [
@@ -70,7 +70,7 @@ export async function prerenderChapter(
 
 /** Runs a chapter's guess on the book's files. The commands before the guess are folded. */
 export async function prerenderGuess(chapter: ClusterChapter): Promise<ChapterLog> {
-  const [source, guess] = [readChapterCard(chapter), guesses[chapter.file]];
+  const [source, guess] = [readChapterCard(chapter), chapter.guess];
   const code = applyEdits(filesIn(source.original, chapter.number)[chapter.file] ?? '', guess.edits);
   const text = withFiles(source.original, { [chapter.file]: code });
   const program = buildCardProgram(source, withCommands(text, guess.commands, commandsFileOf(chapter)));

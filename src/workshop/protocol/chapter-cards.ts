@@ -2,7 +2,9 @@
  * The five chapters share one draft, but a class has a card for each, with its own submissions and handout.
  * That card's key names the chapter's file, such as `cluster/scheduler.ts`.
  */
-import { CHAPTERS_KEY, type ClusterChapter, clusterChapters } from '../../explain/chapters/chapters.ts';
+
+import { type ClusterChapter, clusterChapters } from '../../explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../explain/chapters/key.ts';
 
 export const chapterCardKey = (file: string): string => `cluster/${file}`;
 

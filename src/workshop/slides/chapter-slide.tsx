@@ -7,10 +7,10 @@ import { createClock } from '../../browser/pictures/clock/clock.ts';
 import { ChapterWorld } from '../../browser/pictures/world/chapter/chapter-world.tsx';
 import { rowDurationMs } from '../../browser/pictures/world/chapter/timing.ts';
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
+import { chapterOfFile } from '../../explain/chapters/chapters.ts';
 import { momentAfter, rowsOf } from '../../explain/chapters/cluster-at.ts';
-import { guesses } from '../../explain/chapters/guesses.ts';
 import type { Shot } from '../../explain/chapters/shot.ts';
-import { chapterStops, findStop, type MomentRange } from '../../explain/chapters/stops.ts';
+import { findStop, type MomentRange } from '../../explain/chapters/stops.ts';
 import type { CatalogChapter, CatalogPassage } from '../agenda/catalog.ts';
 import { letterOf } from '../agenda/questions.ts';
 import { type ChapterLogs, loadPictures, useLoadOnMount } from './built-pictures.ts';
@@ -68,9 +68,9 @@ function selectClip({ chapter: { file }, passage }: Props, { log, without, guess
       log: guess,
       from: momentAfter(guess, guess.folded),
       to: rowsOf(guess).length,
-      shot: guesses[file].shot,
+      shot: chapterOfFile(file).guess.shot,
     };
-  const stop = chapterStops[file][passage.name];
+  const stop = chapterOfFile(file).stops[passage.name];
   const range = stop && findStop(log, stop);
   if (!range) return { log: without, from: rowsOf(without).length, to: rowsOf(without).length };
   // The page waits for the reader to send the run's last command, but a slide plays it.

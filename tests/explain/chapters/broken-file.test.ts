@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { findBrokenFile } from '../../../src/explain/chapters/broken-file.ts';
 import { CHAPTER_FILES, type ChapterFile, chapterOfFile } from '../../../src/explain/chapters/chapters.ts';
-import { applyEdits, type Edit, editedFiles, filesIn } from '../../../src/explain/chapters/files.ts';
-import { warmUpEdits } from '../../../src/explain/chapters/warm-ups.ts';
+import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
+import { applyEdits, editedFiles, filesIn } from '../../../src/explain/chapters/files.ts';
 import { readChapterCard } from '../../../src/generator/programs/chapter-card.ts';
-import { runChapter } from '../../compact/run-chapter.ts';
+import { runChapter, warmUpEdits } from '../../compact/run-chapter.ts';
 
 const REJECT_ALL: Edit = ['&&', '||'];
 const NO_ROOM: Edit = ['node.room > 0', 'false'];

@@ -14,7 +14,8 @@ import {
   describeEnding,
 } from '../../../src/explain/chapters/describe-run.ts';
 import { readStoredObject } from '../../../src/explain/chapters/stored-object.ts';
-import { CRASH_COMMANDS, countDoneTasks, suggestCommands } from '../../../src/explain/chapters/tasks.ts';
+import { suggestCommands } from '../../../src/explain/chapters/suggestions.ts';
+import { doesTask } from '../../../src/explain/chapters/tasks.ts';
 import { runChapter } from '../../compact/run-chapter.ts';
 
 const TEAM_DATA: [string, string] = ["{ team: 'web',", "{ team: 'data',"];
@@ -128,11 +129,11 @@ test('describeMoment tells nginx’s trip, and gives the reason for a refusal', 
 test.each(clusterChapters)(
   'chapter $number’s task is done by its warm-up, and not before',
   async (chapter) => {
-    const commands = chapter.file === 'report.ts' ? [...CRASH_COMMANDS] : [];
-    expect(countDoneTasks(chapter, await runChapter(chapter.number, { commands }))).toBe(0);
+    const commands = chapter.warmUp.typed;
+    expect(doesTask(chapter.warmUp, await runChapter(chapter.number, { commands }))).toBe(false);
     expect(
-      countDoneTasks(chapter, await runChapter(chapter.number, { commands, warmUps: [chapter.file] })),
-    ).toBe(1);
+      doesTask(chapter.warmUp, await runChapter(chapter.number, { commands, warmUps: [chapter.file] })),
+    ).toBe(true);
   },
 );
 
@@ -140,7 +141,7 @@ test('chapter 3’s tasks are judged by the run, however the edit is spelled', a
   const count = async (bonus: string, admission: [string, string][] = []): Promise<number> => {
     const scheduler: [string, string][] = [['return points;', `return points + ${bonus};`]];
     const log = await runChapter(3, { edits: { 'scheduler.ts': scheduler, 'admission.ts': admission } });
-    return countDoneTasks(chapterOfFile('scheduler.ts'), log);
+    return chapterOfFile('scheduler.ts').tasks.filter((task) => doesTask(task, log)).length;
   };
   const forData = "99 * +(node.labels.disk + pod.metadata.labels.team === 'ssddata')";
   expect(await count(forData)).toBe(1);

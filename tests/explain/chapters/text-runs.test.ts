@@ -5,24 +5,19 @@ import {
   type ChapterFile,
   chapterOfFile,
   clusterChapters,
+  taskWithId,
 } from '../../../src/explain/chapters/chapters.ts';
 import { firstCommands, logUntil, rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
-import {
-  applyEdits,
-  type ChapterFiles,
-  type Edit,
-  editedFiles,
-  filesIn,
-} from '../../../src/explain/chapters/files.ts';
-import { guesses, judgeGuess } from '../../../src/explain/chapters/guesses.ts';
-import { chapterStops, findStop } from '../../../src/explain/chapters/stops.ts';
-import { chapterTasks, countDoneTasks, judgeTrial, taskWithId } from '../../../src/explain/chapters/tasks.ts';
-import { runGuess, runWalk, type Workspace } from '../../../src/explain/chapters/text-runs.ts';
+import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
+import { applyEdits, type ChapterFiles, editedFiles, filesIn } from '../../../src/explain/chapters/files.ts';
+import { judgeGuess } from '../../../src/explain/chapters/guesses.ts';
+import { findStop } from '../../../src/explain/chapters/stops.ts';
+import { doesTask, judgeTrial } from '../../../src/explain/chapters/tasks.ts';
+import { runGuess, runOpening, runWalk, type Workspace } from '../../../src/explain/chapters/text-runs.ts';
 import { quoteCause, readTrip } from '../../../src/explain/chapters/trip.ts';
-import { warmUpEdits } from '../../../src/explain/chapters/warm-ups.ts';
 import { readChapterText } from '../../../src/generator/content/chapter-text.ts';
 import { readChapterCard } from '../../../src/generator/programs/chapter-card.ts';
-import { runChapter } from '../../compact/run-chapter.ts';
+import { runChapter, warmUpEdits } from '../../compact/run-chapter.ts';
 
 type Edits = Partial<Record<ChapterFile, readonly Edit[]>>;
 
@@ -50,7 +45,10 @@ function defined<Value>(value: Value | undefined): Value {
 const ALL_TASKS: Edits = Object.fromEntries(
   CHAPTER_FILES.map((file) => [
     file,
-    chapterTasks.filter((task) => task.file === file).flatMap(({ edits }) => edits),
+    clusterChapters
+      .flatMap(({ tasks }) => tasks)
+      .filter((task) => task.file === file)
+      .flatMap(({ edits }) => edits),
   ]),
 );
 
@@ -92,7 +90,7 @@ describe.each<[string, Edits]>([
       expect(note).toBeUndefined();
       expect(files).toEqual({ ...workspace.own, [chapter.file]: workspace.book[chapter.file] });
       const entries = readChapterText(chapter).passages.map(({ stop, quote }) => {
-        const { to } = defined(findStop(defined(log), defined(chapterStops[chapter.file][stop])));
+        const { to } = defined(findStop(defined(log), defined(chapter.stops[stop])));
         const row = rowsOf(defined(log))[to - 1];
         if (row && quote) expect(quote.code).toContain(defined(quoteCause(row, files)?.lines[0]).text.trim());
         return row?.words ?? '';
@@ -104,7 +102,7 @@ describe.each<[string, Edits]>([
   test.each(clusterChapters)('the guess of chapter $number comes out as its answer says', async (chapter) => {
     const { log, note } = await runGuess(openChapter(chapter.file, edits));
     expect([note, log?.bug]).toEqual([undefined, undefined]);
-    expect(judgeGuess(defined(log), guesses[chapter.file])).toEqual({
+    expect(judgeGuess(defined(log), chapter.guess)).toEqual({
       agrees: true,
       summary: expect.stringMatching(EXPECTED[chapter.file].guess),
     });
@@ -122,6 +120,18 @@ test.each<[string, Edit]>([
   expect(note).toContain('your `admission.ts`,');
 });
 
+test.each<[ChapterFile, ChapterFile, Edit]>([
+  ['admission.ts', 'run.ts', ['{ name, labels }', "{ name, labels: { team: 'web', ...labels } }"]],
+  ['scheduler.ts', 'run.ts', ['spec: {', "spec: { nodeName: 'node-2',"]],
+  ['sync.ts', 'scheduler.ts', ['node.room > 0', 'false']],
+  ['report.ts', 'sync.ts', ['runtime.createContainer(pod);', '']],
+])('the opening before %s replaces the reader’s %s if that contradicts it', async (file, earlier, edit) => {
+  expect((await runOpening(openChapter(file, warmUpEdits))).note).toBeUndefined();
+  const { edited, note } = await runOpening(openChapter(file, { [earlier]: [edit] }));
+  expect(edited).toEqual([]);
+  expect(note).toContain(`your \`${earlier}\``);
+});
+
 test.each<[ChapterFile, Edit, string]>([
   ['run.ts', ['{ name, labels }', "{ name: name + (await api.list('/pods')).length, labels }"], 'has 2 Pods'],
   ['admission.ts', ["team !== 'web' && ", 'false && '], 'accepted, and nginx has `team=nobody`'],
@@ -132,7 +142,7 @@ test.each<[ChapterFile, Edit, string]>([
   'a guess that comes out differently on the reader’s %s says what happened',
   async (file, edit, summary) => {
     const { log } = await runGuess(openChapter(file, { [file]: [edit] }));
-    expect(judgeGuess(defined(log), guesses[file])).toEqual({
+    expect(judgeGuess(defined(log), chapterOfFile(file).guess)).toEqual({
       agrees: false,
       summary: expect.stringContaining(summary),
     });
@@ -144,15 +154,16 @@ test('a guess whose change doesn’t fit the reader’s file uses the book’s, 
     openChapter('report.ts', { 'report.ts': [['state !== ', 'state != ']] }),
   );
   expect(note).toContain('doesn’t fit your `report.ts`');
-  expect(judgeGuess(defined(log), guesses['report.ts']).agrees).toBe(true);
+  expect(judgeGuess(defined(log), chapterOfFile('report.ts').guess).agrees).toBe(true);
 });
 
 describe('a second task', () => {
   const judge = async (id: string, edits: readonly Edit[]): Promise<string> => {
-    const { chapter, file, trial } = taskWithId(id);
-    const { commands } = defined(trial);
+    const task = taskWithId(id);
+    const { chapter, file } = task;
+    const commands = defined(task.trial);
     const log = await runChapter(chapter, { commands, warmUps: [file], edits: { [file]: edits } });
-    return judgeTrial(defined(trial), log) ?? 'done';
+    return judgeTrial(task, log) ?? 'done';
   };
   const rejectIf = (condition: string): Edit[] => [
     [
@@ -186,14 +197,14 @@ describe('a second task', () => {
       'done',
     ],
     ['the warm-up alone', [], 'redis is deleted'],
-    ['removing everything', removeIf('true'), 'removed nginx'],
+    ['removing everything', removeIf('true'), 'removes nginx'],
     ['only removing redis', removeIf("pod.metadata.name === 'redis'"), 'cache'],
   ])('of chapter 4 judges %s', async (_, edits, verdict) => {
     expect(await judge('chapter-4-catch-up', edits)).toContain(verdict);
   });
 
   test('of chapter 3 is done by the book’s answer', async () => {
-    expect(countDoneTasks(chapterOfFile('scheduler.ts'), await runChapter(3, { edits: ALL_TASKS }))).toBe(2);
+    expect(doesTask(taskWithId('chapter-3-label'), await runChapter(3, { edits: ALL_TASKS }))).toBe(true);
   });
 });
 
@@ -201,7 +212,7 @@ test('chapter 1 doesn’t say that nginx is still Pending after a PUT to its sta
   const put = "await api.send('PUT', '/namespaces/default/pods/nginx/status', pod);\n  return `";
   const log = await runChapter(1, { warmUps: ['run.ts'], edits: { 'run.ts': [['return `', put]] } });
   expect(log.commands[1]?.printed).toContain('Running');
-  expect(countDoneTasks(chapterOfFile('run.ts'), log)).toBe(0);
+  expect(doesTask(taskWithId('chapter-1'), log)).toBe(false);
 });
 
 test('chapter 5’s task stays done after nginx crashes under a stopped kubelet', async () => {
@@ -209,7 +220,7 @@ test('chapter 5’s task stays done after nginx crashes under a stopped kubelet'
     warmUps: ['report.ts'],
     commands: ['crash nginx', 'stop kubelet', 'crash nginx'],
   });
-  expect(countDoneTasks(chapterOfFile('report.ts'), log)).toBe(1);
+  expect(doesTask(taskWithId('chapter-5'), log)).toBe(true);
 });
 
 test('the log at a moment has no later entry or answer', async () => {

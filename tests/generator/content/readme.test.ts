@@ -2,10 +2,9 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { describeEditedRun, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
-import { warmUpEdits } from '../../../src/explain/chapters/warm-ups.ts';
 import { bookSteps } from '../../../src/generator/content/steps.ts';
 
-import { runChapter } from '../../compact/run-chapter.ts';
+import { runChapter, warmUpEdits } from '../../compact/run-chapter.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 const countsOf = (pattern: RegExp): number[] =>

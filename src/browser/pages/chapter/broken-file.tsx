@@ -3,7 +3,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { findBrokenFile } from '../../../explain/chapters/broken-file.ts';
 import { type ChapterFile, chapterOfFile } from '../../../explain/chapters/chapters.ts';
-import { countDoneTasks } from '../../../explain/chapters/tasks.ts';
+import { doesTask } from '../../../explain/chapters/tasks.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { type BuiltLogs, computeInBackground, runFiles } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
@@ -25,7 +25,7 @@ export function watchBrokenFile(
       !isStarting &&
       !cell.origin.value.waitsForRun &&
       earlier.every((each) => files?.[each] === card.files.value[each]);
-    return hasRun && (error || countDoneTasks(chapter, log) === 0) ? earlier : [];
+    return hasRun && (error || !doesTask(chapter.warmUp, log)) ? earlier : [];
   });
   const throwing = computed(() =>
     suspects.value.find((each) => each === fileNameOf(cardRun.value.error?.file ?? '')),

@@ -1,6 +1,12 @@
 /** Adapts a card to the draft that the five chapters share: its Reset, its warm-up, and the reader's commands. */
 import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
-import { type ChapterFile, type ClusterChapter, commandsFileOf } from '../../../explain/chapters/chapters.ts';
+import {
+  type ChapterFile,
+  type ChapterTask,
+  type ClusterChapter,
+  chapterOfFile,
+  commandsFileOf,
+} from '../../../explain/chapters/chapters.ts';
 import {
   applyEdits,
   type ChapterFiles,
@@ -8,8 +14,6 @@ import {
   filesIn,
   nameInText,
 } from '../../../explain/chapters/files.ts';
-import { type ChapterTask, CRASH_COMMANDS } from '../../../explain/chapters/tasks.ts';
-import { warmUpEdits } from '../../../explain/chapters/warm-ups.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
@@ -84,19 +88,21 @@ export class ChapterCard {
   }
 
   /** Adds a task's answer to the reader's file. If it doesn't fit there, it replaces that file, which Undo restores. */
-  async applyAnswer({ file, edits }: ChapterTask): Promise<void> {
-    const { cell, chapter } = this;
+  async applyAnswer(task: ChapterTask): Promise<void> {
+    const { cell } = this;
+    const { file, edits } = task;
     await cell.loadSavedDraft();
     const name = nameInText(file);
     const own = this.files.peek()[file] ?? '';
     const missing = edits.filter(([, replacement]) => !own.includes(replacement));
     const code = missing.every(([anchor]) => own.includes(anchor))
       ? applyEdits(own, missing)
-      : applyEdits(this.bookFiles[file] ?? '', [...new Set([...warmUpEdits[file], ...edits])]);
+      : applyEdits(this.bookFiles[file] ?? '', [...new Set([...chapterOfFile(file).warmUp.edits, ...edits])]);
     let text = withFile(cell.text.peek(), name, code);
     const typed = this.typedIn(text);
-    if (chapter.file === 'report.ts' && !typed.some((line) => line === CRASH_COMMANDS[0]))
-      text = this.withTyped(text, [...typed, ...CRASH_COMMANDS]);
+    // The answer only shows its effect after the task's commands, such as `crash nginx`.
+    if (!task.typed.every((line) => typed.includes(line)))
+      text = this.withTyped(text, [...typed, ...task.typed]);
     cell.tabs.pick(name);
     announceChange(cell.source, cell.text.peek(), text);
     await cell.write(text, 'restored');

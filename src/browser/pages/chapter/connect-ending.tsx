@@ -1,6 +1,6 @@
 /** Connects the parts that only chapter 5 has: nginx's welcome page, and its trip through the reader's files. */
 import { render, type VNode } from 'preact';
-import { CURL } from '../../../explain/chapters/chapters.ts';
+import { CURL } from '../../../explain/chapters/definitions/commands.ts';
 import type { ChapterCard } from './chapter-card.ts';
 import type { ChapterPlayback } from './chapter-playback.ts';
 import type { ChapterRuns } from './chapter-runs.ts';

@@ -1,7 +1,7 @@
 /** Connects a chapter's `<WhatIf>`. Its printed answer only shows if the run in the picture agrees with it. */
 import { batch, effect, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import type { GuessResult } from '../../../explain/chapters/guesses.ts';
+import type { GuessResult } from '../../../explain/chapters/definitions/definition.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { announce } from '../../base/dom/announce.ts';
 import type { ChapterPlayback } from './chapter-playback.ts';

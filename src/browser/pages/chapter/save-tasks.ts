@@ -13,8 +13,6 @@ export function saveTasks(
   brokenFile: ReadonlySignal<string | undefined>,
 ): void {
   const { cell, chapter } = card;
-  const warmUp = `chapter-${chapter.number}`;
-  const second = document.querySelector('.chapter-task');
   done.subscribe((ids) => {
     // Someone else's code doesn't count. Its run still shows for a moment after the reader's code is back.
     if (isForeign(cell.origin.peek()) || cell.runs.result.peek()?.code !== cell.text.peek()) return;
@@ -22,10 +20,11 @@ export function saveTasks(
   });
   document
     .querySelector('[data-action="warm-up"]')
-    ?.addEventListener('click', () => noteUsedSolution(chapterTaskKey(warmUp)));
-  second
-    ?.querySelector('details:last-of-type')
-    ?.addEventListener('toggle', () => noteUsedSolution(chapterTaskKey(second.id)));
+    ?.addEventListener('click', () => noteUsedSolution(chapterTaskKey(chapter.warmUp.id)));
+  for (const { id } of chapter.tasks.slice(1))
+    document
+      .querySelector(`#${id} details:last-of-type`)
+      ?.addEventListener('toggle', () => noteUsedSolution(chapterTaskKey(id)));
 
   cell.extensions.add({
     chapterState: () => ({

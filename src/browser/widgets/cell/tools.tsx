@@ -1,7 +1,7 @@
 /** The row that a card's Tools button opens: Changes, History, Copy link, Download and so on. */
 import type { FunctionComponent, VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { CHAPTERS_KEY } from '../../../explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../../explain/chapters/key.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';

@@ -1,7 +1,6 @@
 /** Turns the five chapters' MDX and runs into the workshop's slides, votes and tasks. */
-import { type ClusterChapter, clusterChapters } from '../../../explain/chapters/chapters.ts';
+import { type ClusterChapter, clusterChapters, taskWithId } from '../../../explain/chapters/chapters.ts';
 import { applyEdits, filesIn } from '../../../explain/chapters/files.ts';
-import { CRASH_COMMANDS, taskWithId } from '../../../explain/chapters/tasks.ts';
 import { lineDiff } from '../../../explain/object-text.ts';
 import { chapterTaskKey, questionKey } from '../../../explain/progress-keys.ts';
 import type { CatalogChapter, CatalogTask, TaskHint } from '../../../workshop/agenda/catalog.ts';
@@ -49,7 +48,11 @@ export function buildCatalogChapter(chapter: ClusterChapter): CatalogChapter {
 export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
   const book = filesIn(readChapterCard(chapter).original, chapter.number);
   return readChapterText(chapter).tasks.map(({ id, title, text, hint }, index, tasks) => {
-    const { file, edits } = taskWithId(id);
+    const {
+      file,
+      edits,
+      typed: [command],
+    } = taskWithId(id);
     const original = book[file] ?? '';
     const solved = applyEdits(original, edits);
     const following = tasks[index + 1];
@@ -57,8 +60,8 @@ export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
       id,
       key: chapterTaskKey(id),
       title,
-      // Chapter 5's task only counts once nginx has crashed.
-      text: file === 'report.ts' ? `${text} Then type \`${CRASH_COMMANDS[0]}\`.` : text,
+      // A further task's text names its commands, but a warm-up's leaves that to the page's button.
+      text: index === 0 && command ? `${text} Then type \`${command}\`.` : text,
       path: `${chapter.slug}/#${index === 0 ? 'try-it' : id}`,
       cell: chapterCardKey(chapter.file),
       hints: [{ text: hint }, buildCodeHint(file, original, solved)],

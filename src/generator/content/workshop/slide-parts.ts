@@ -108,7 +108,7 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
   });
   const chapters = clusterChapters.map(async (chapter) => {
     const [{ log, without }, guess] = await Promise.all([prerenderChapter(chapter), prerenderGuess(chapter)]);
-    return { log, without: firstCommands(without, chapter.openingCommands), guess };
+    return { log, without: firstCommands(without, chapter.opening.commandCount), guess };
   });
   return { steps: Object.fromEntries(await Promise.all(steps)), chapters: await Promise.all(chapters) };
 }

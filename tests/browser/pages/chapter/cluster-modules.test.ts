@@ -3,8 +3,7 @@ import {
   findDefinition,
   readClusterModules,
 } from '../../../../src/browser/pages/chapter/modules/cluster-modules.ts';
-import { MAIN_MODULES } from '../../../../src/browser/pages/chapter/modules/open-module.tsx';
-import { chapterOfFile } from '../../../../src/explain/chapters/chapters.ts';
+import { chapterOfFile, clusterChapters } from '../../../../src/explain/chapters/chapters.ts';
 import { CHAPTERS_FOLDER } from '../../../../src/explain/chapters/program.ts';
 import { readChapterCard } from '../../../../src/generator/programs/chapter-card.ts';
 
@@ -13,7 +12,7 @@ const modules = readClusterModules(beside);
 
 test('the viewer has each tab’s module, and none of the driver', () => {
   const names = Object.keys(modules);
-  for (const { file } of Object.values(MAIN_MODULES)) expect(names).toContain(file);
+  for (const { module } of clusterChapters) expect(names).toContain(module.file);
   expect(names.filter((name) => /^(?:driver|chapters)\//.test(name))).toEqual([]);
 });
 

@@ -6,7 +6,7 @@ import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK } from '../../../../src/browser/state/saved-work/origin.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { containerOf } from '../../../../src/browser/widgets/cell/node/container.ts';
-import { CHAPTERS_KEY } from '../../../../src/explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../../../src/explain/chapters/key.ts';
 
 const AUTOMATIC = '../../../../src/browser/widgets/cell/node/automatic.ts';
 const CHOSEN_RUNTIME = '../../../../src/browser/state/run/chosen-runtime.ts';

@@ -1,0 +1,126 @@
+import type { KubeObject } from '../../../compact/objects.ts';
+import { type ClusterState, eventsOfType } from '../cluster-at.ts';
+import { describeAbsence, formatPoints, readPodFacts, teamOf } from '../pod-facts.ts';
+import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
+import { type ChapterDefinition, insertBefore, type TaskDefinition } from './definition.ts';
+import { happens, isPlaced, isWaiting, reaches, writes } from './matchers.ts';
+
+const SSD_NODE = 'node-2';
+
+/** Says where a Pod went in place of the SSD, and how the SSD's node scored. */
+function findMissedSsd(cluster: ClusterState, name: string): string | undefined {
+  const { stored, node } = readPodFacts(cluster, name);
+  if (!stored) return describeAbsence(cluster, name);
+  const scores = eventsOfType(cluster, 'scored').find(({ pod }) => pod === name)?.scores;
+  if (!scores) return node ? `${name} goes to ${node} without being scored.` : `${name} gets no node.`;
+  if (node === SSD_NODE) return undefined;
+  const [ssd, chosen] = [SSD_NODE, node].map((each) => scores.find((score) => score.node === each)?.points);
+  const fate = node ? `${name} goes to ${node}` : `${name} gets no node`;
+  if (ssd === undefined) return `${fate}. \`filter\` rules out ${SSD_NODE}, which has the SSD.`;
+  const rival = chosen === undefined ? '' : ` with ${formatPoints(chosen)} points`;
+  return `${fate}${rival}. ${SSD_NODE}, which has the SSD, gets ${formatPoints(ssd)}${rival ? '' : ' points'}.`;
+}
+
+const isMadeData = (cluster: ClusterState): boolean =>
+  teamOf(cluster.pods.get('nginx')) === 'data' &&
+  eventsOfType(cluster, 'mutated').some(({ pod }) => pod === 'nginx');
+
+const sendRedisToSsd: TaskDefinition = {
+  id: 'chapter-3',
+  edits: [
+    insertBefore(
+      '\n  return points',
+      `
+  const isData = pod.metadata.labels.team === 'data';
+  if (isData && node.labels.disk === 'ssd') points += 50;`,
+    ),
+  ],
+  commands: [REDIS],
+  shot: 'scheduler',
+  findProblem(cluster) {
+    const { stored, node } = readPodFacts(cluster, 'nginx');
+    if (!stored) return describeAbsence(cluster, 'nginx');
+    const missed = findMissedSsd(cluster, 'redis');
+    if (missed || node !== SSD_NODE || isMadeData(cluster)) return missed;
+    return 'nginx gets the SSD, too, but the bonus is only meant for the data team.';
+  },
+};
+
+const MUTATE = `export function mutate(pod: Pod): void {
+  // This is a default, so a Pod's own team wins.
+  pod.metadata.labels = { team: 'web', ...pod.metadata.labels };`;
+
+const moveNginx: TaskDefinition = {
+  id: 'chapter-3-label',
+  file: 'admission.ts',
+  edits: [[MUTATE, MUTATE.replace("'web'", "'data'")]],
+  commands: [NGINX],
+  shot: 'scheduler',
+  findProblem(cluster) {
+    const missed = findMissedSsd(cluster, 'nginx') ?? findMissedSsd(cluster, 'redis');
+    if (missed || isMadeData(cluster)) return missed;
+    return 'nginx has the SSD, but `mutate` hasn’t put it in the data team.';
+  },
+};
+
+const isOnNode1 = ({ spec }: KubeObject): boolean => spec?.nodeName === 'node-1';
+
+export const handoff: ChapterDefinition<'scheduler.ts'> = {
+  slug: '3-handoff',
+  file: 'scheduler.ts',
+  part: 'scheduler',
+  shot: 'scheduler',
+  module: { label: 'Read pickNode', file: 'cluster/pick-node.ts' },
+  commands: [NGINX, REDIS, GET, CURL],
+  opening: {
+    commandCount: 3,
+    isTrueOf: (cluster) => isWaiting(cluster, 'nginx') && isWaiting(cluster, 'redis'),
+  },
+  stops: {
+    'The watch': { at: reaches('scheduler', 'nginx'), shot: 'scheduler' },
+    'The scores': { at: happens('scored', { pod: 'nginx' }), shot: 'scheduler' },
+    'The binding': { at: writes('scheduler', 'nginx', isOnNode1), shot: 'scheduler' },
+    'The idle SSD': {
+      from: reaches('scheduler', 'redis'),
+      at: writes('scheduler', 'redis', isOnNode1),
+      shot: 'scheduler',
+    },
+    'So far': {
+      at: happens('curl', { result: 'no-address' }),
+      isTrueOf: (cluster) => isPlaced(cluster, 'nginx'),
+      shot: 'whole',
+    },
+  },
+  guess: {
+    edits: [],
+    commands: ['stop scheduler', BLOG, SHOP, 'start scheduler'],
+    plays: [4],
+    shot: 'scheduler',
+    judge(cluster) {
+      const bound = eventsOfType(cluster, 'stored').filter(({ by }) => by.part === 'scheduler');
+      const fates = ['blog', 'shop'].map((name) => {
+        const { stored, node } = readPodFacts(cluster, name);
+        const isBound = !!node && bound.some(({ object }) => object.metadata.name === name);
+        const fate = node
+          ? `${isBound ? 'gets' : 'already has'} ${node}`
+          : stored
+            ? 'gets no node'
+            : 'isn’t stored';
+        return { isBound, text: `${name} ${fate}` };
+      });
+      return {
+        agrees: fates.every(({ isBound }) => isBound),
+        summary: `${fates.map(({ text }) => text).join(', and ')}.`,
+      };
+    },
+  },
+  tasks: [sendRedisToSsd, moveNginx],
+  ideas: [
+    BLOG,
+    'stop scheduler',
+    SHOP,
+    'start scheduler',
+    'kubectl get nodes --show-labels',
+    'kubectl delete pod redis',
+  ],
+};

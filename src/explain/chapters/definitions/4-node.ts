@@ -1,0 +1,103 @@
+import { formatList } from '../../words.ts';
+import { type ClusterState, eventsOfType } from '../cluster-at.ts';
+import { describeLeftBehind, findLeftBehind, readPodFacts } from '../pod-facts.ts';
+import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
+import type { ChapterDefinition, TaskDefinition } from './definition.ts';
+import { happens, isPlaced, reaches, runtimeDoes, writes } from './matchers.ts';
+
+const DELETE_BLOG = 'kubectl delete pod blog';
+
+/** Says which Pod that wasn't deleted has been removed from its node, or has never got there. */
+function findNeglected(cluster: ClusterState): string | undefined {
+  for (const name of cluster.pods.keys()) {
+    const { node, sandbox } = readPodFacts(cluster, name);
+    const history = cluster.events.slice(cluster.events.findLastIndex(happens('sent', { pod: name })));
+    if (history.some(runtimeDoes('remove', name)))
+      return `Your kubelet removes ${name}, which wasn’t deleted.`;
+    if (node && !sandbox) return `${name} belongs on ${node}, but has no sandbox there.`;
+  }
+  return undefined;
+}
+
+/** Says why a deleted Pod hasn't come to a node and left it again. */
+function findUnremoved(cluster: ClusterState, name: string): string | undefined {
+  const leftBehind = findLeftBehind(cluster);
+  if (leftBehind.length > 0) return describeLeftBehind(leftBehind);
+  const wasPrepared = eventsOfType(cluster, 'runtime').some(({ pod }) => pod === name);
+  return wasPrepared ? undefined : `${name} never reaches a node, so there’s nothing to remove.`;
+}
+
+const removeBlog: TaskDefinition = {
+  id: 'chapter-4',
+  edits: [['and sandbox.', 'and sandbox.\n  runtime.removePod(pod);']],
+  commands: [DELETE_BLOG],
+  shot: 'node of blog',
+  findProblem: (cluster) =>
+    findUnremoved(cluster, 'blog') ??
+    (readPodFacts(cluster, 'nginx').sandbox ? undefined : 'nginx has no sandbox on its node.'),
+};
+
+const CATCH_UP = `export async function start({ api, node, runtime }: Kubelet) {
+  const pods = await api.list('/pods');
+  const uids = pods.map((pod) => pod.metadata.uid);
+  for (const { pod } of runtime.listSandboxes())
+    if (!uids.includes(pod.metadata.uid))
+      runtime.removePod(pod);`;
+
+const catchUp: TaskDefinition = {
+  id: 'chapter-4-catch-up',
+  edits: [['export function start({ api, node, runtime }: Kubelet): void {', CATCH_UP]],
+  commands: ['stop kubelet', 'kubectl delete pod redis', 'start kubelet'],
+  shot: 'node of redis',
+  trial: [
+    'kubectl run cache --image redis',
+    'stop kubelet',
+    'kubectl delete pod redis cache',
+    'start kubelet',
+    SHOP,
+  ],
+  findProblem: (cluster) => findUnremoved(cluster, 'redis') ?? findNeglected(cluster),
+};
+
+export const node: ChapterDefinition<'sync.ts'> = {
+  slug: '4-node',
+  file: 'sync.ts',
+  part: 'kubelet',
+  shot: 'whole',
+  module: { label: 'Read the runtime', file: 'cluster/runtime.ts' },
+  commands: [NGINX, REDIS, BLOG, DELETE_BLOG, GET, CURL],
+  opening: { commandCount: 2, isTrueOf: (cluster) => isPlaced(cluster, 'nginx') },
+  stops: {
+    'The selector': { at: reaches('kubelet', 'nginx'), shot: 'whole' },
+    'The sandbox': { at: runtimeDoes('sandbox'), shot: 'node of nginx' },
+    'The image': { at: runtimeDoes('pull'), shot: 'node of nginx' },
+    'The container': { at: runtimeDoes('create'), shot: 'node of nginx' },
+    'The report': { at: writes('kubelet', 'nginx'), shot: 'whole' },
+    'A deleted Pod': {
+      from: runtimeDoes('sandbox', 'blog'),
+      at: happens('watched', { pod: 'blog', change: 'DELETED' }),
+      shot: 'node of blog',
+    },
+    'So far': {
+      at: happens('curl', { result: 'refused' }),
+      isTrueOf: (cluster) => readPodFacts(cluster, 'nginx').hosts.length === 1,
+      shot: 'whole',
+    },
+  },
+  guess: {
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: This is a part of sync.ts.
+    edits: [['&${mine}', '']],
+    commands: [],
+    plays: [0, 1],
+    shot: 'whole',
+    judge(cluster) {
+      const { hosts } = readPodFacts(cluster, 'nginx');
+      return {
+        agrees: hosts.length === 3,
+        summary: `nginx has a sandbox on ${formatList(hosts) || 'no node'}.`,
+      };
+    },
+  },
+  tasks: [removeBlog, catchUp],
+  ideas: [SHOP, 'kubectl delete pod redis'],
+};

@@ -1,0 +1,8 @@
+/** The commands that several chapters type. */
+
+export const NGINX = 'kubectl run nginx --image nginx';
+export const REDIS = 'kubectl run redis --image redis --labels team=data';
+export const BLOG = 'kubectl run blog --image nginx';
+export const SHOP = 'kubectl run shop --image nginx';
+export const GET = 'kubectl get pods';
+export const CURL = 'curl nginx';

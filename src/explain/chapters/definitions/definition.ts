@@ -1,0 +1,91 @@
+/** What the code knows about one chapter. Its MDX file has the text. */
+import type { ChapterEvent } from '../../../compact/chapters/chapter-log.ts';
+import type { ClusterState } from '../cluster-at.ts';
+import type { Shot } from '../shot.ts';
+
+export interface ChapterDefinition<File extends string = string> {
+  /** The name of the MDX file, and of the page. */
+  readonly slug: string;
+  /** The file that the chapter adds, in content/cells/cluster. */
+  readonly file: File;
+  /** The component that runs the file. */
+  readonly part: 'kubectl' | 'server' | 'scheduler' | 'kubelet';
+  /** What the picture shows, unless a passage or an edit asks for something else. */
+  readonly shot: Shot;
+  /** The module of src/compact that the button below the file opens. */
+  readonly module: { readonly label: string; readonly file: string };
+  /** The book's commands. The reader's own follow them. */
+  readonly commands: readonly string[];
+  readonly opening: Opening;
+  /** By the name in a `<Cue>`. */
+  readonly stops: Readonly<Record<string, ChapterStop>>;
+  readonly guess: Guess;
+  /** The warm-up comes first. */
+  readonly tasks: readonly [TaskDefinition, ...TaskDefinition[]];
+  /** The commands that the prompt suggests, one after the other. */
+  readonly ideas: readonly string[];
+}
+
+/** The run without the chapter's file. */
+export interface Opening {
+  /** How many of the book's commands it shows. */
+  readonly commandCount: number;
+  /** Whether the text above the first passage is true of the cluster after those commands. */
+  isTrueOf(cluster: ClusterState): boolean;
+}
+
+export type Matcher = (event: ChapterEvent) => boolean;
+
+/** The place in a run that a passage describes. */
+export interface ChapterStop {
+  /** Matches the event at which the picture rests. Without one, it rests at the start of the run. */
+  readonly at?: Matcher;
+  /** Matches the first event to play, if the passage is about several. */
+  readonly from?: Matcher;
+  /** Whether the rest of the passage is true of the cluster at that event. */
+  isTrueOf?(cluster: ClusterState): boolean;
+  readonly shot: Shot;
+  /** A command that the passage asks for. Once the reader has sent it, the passage shows their own run. */
+  readonly asksFor?: string;
+}
+
+/** Replaces a text in a file. Keep that text short, so that it survives the reader's other edits. */
+export type Edit = readonly [text: string, replacement: string];
+
+export const insertBefore = (anchor: string, lines: string): Edit => [anchor, lines + anchor];
+
+/** The experiment behind a chapter's `<WhatIf>`. */
+export interface Guess {
+  /** Changes a copy of the chapter's file. */
+  readonly edits: readonly Edit[];
+  /** The commands that follow the book's. */
+  readonly commands: readonly string[];
+  /** The indexes of the commands that the picture plays, as for `slice`. */
+  readonly plays: readonly [start: number, end?: number];
+  readonly shot: Shot;
+  judge(cluster: ClusterState): GuessResult;
+}
+
+export interface GuessResult {
+  /** Whether the run agrees with the answer in the chapter's text. */
+  readonly agrees: boolean;
+  /** What happened in the run. Backticks mark code. */
+  readonly summary: string;
+}
+
+export interface TaskDefinition {
+  /** Saved progress and agendas use this ID. A warm-up has its chapter's, such as `chapter-3`. */
+  readonly id: string;
+  /** The file to edit, if it isn't the chapter's. */
+  readonly file?: string;
+  /** The book's answer. A further task's answer builds on the chapter's warm-up. */
+  readonly edits: readonly Edit[];
+  /** The commands that show the problem. If they aren't among the book's, the task's button types them. */
+  readonly commands: readonly string[];
+  /** The close-up of that problem. */
+  readonly shot: Shot;
+  /** The commands of a run with more cases, which judges the task in place of the card's run. */
+  readonly trial?: readonly string[];
+  /** Says what keeps a run from doing the task, or returns undefined. Backticks mark code. */
+  findProblem(cluster: ClusterState): string | undefined;
+}
