@@ -2,6 +2,7 @@
 import type { RuntimeAction } from '../cluster/runtime.ts';
 import type { Command, Row, StoreLog } from '../driver/store-log.ts';
 import type { KubeObject } from '../objects.ts';
+import type { FieldChange } from './field-changes.ts';
 
 /** The client that sent a request. A kubelet has a `node`. */
 export interface Sender {
@@ -29,20 +30,30 @@ export interface NodeScore {
   points?: number;
 }
 
+/** What a request asks the API server to do with a Pod. */
+export interface PodWrite {
+  pod: string;
+  request: 'create' | 'update' | 'bind' | 'status' | 'delete';
+}
+
 /** `pod` is the name of the Pod that the event is about. */
 export type ChapterEvent =
-  /** run.ts has posted a Pod, which admission hasn't seen yet. */
-  | { type: 'sent'; pod: string; image: string }
-  /** A copy has arrived through a watch. Only a part's first copy, and a kubelet's deletions, are logged. */
-  | { type: 'watched'; pod: string; to: Sender; change: 'ADDED' | 'MODIFIED' | 'DELETED' }
+  /** run.ts has posted a Pod, which admission hasn't seen yet. After chapter 1, `body` has no `status`. */
+  | { type: 'sent'; pod: string; image: string; body: unknown }
+  /**
+   * A copy has arrived through a watch. A part's first copy and a kubelet's deletions are logged. A kubelet's
+   * later copy is only logged, with `isRepeat`, if it leads to a `runtime` event.
+   */
+  | { type: 'watched'; pod: string; to: Sender; change: 'ADDED' | 'MODIFIED' | 'DELETED'; isRepeat?: true }
   | { type: 'stopped'; part: Sender }
   | { type: 'started'; part: Sender }
   | { type: 'status-dropped'; pod: string }
-  | { type: 'mutated'; pod: string; by: Sender }
+  | { type: 'mutated'; pod: string; by: Sender; changes: FieldChange[] }
   | {
       type: 'rejected';
       pod: string;
       by: Sender;
+      request: PodWrite['request'];
       /** `server` is the API server's own check. */
       at: 'mutate' | 'validate' | 'server';
       message: string;

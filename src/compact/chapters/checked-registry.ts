@@ -5,6 +5,8 @@ import { wrap } from '../driver/wrap.ts';
 import { Status } from '../status.ts';
 import type { Store } from '../store.ts';
 import { changesBetween } from '../words.ts';
+import type { PodWrite } from './chapter-log.ts';
+import { diffFields } from './field-changes.ts';
 import { causeIn, type Journal, senderOf } from './journal.ts';
 import { noteFilledInFields } from './notes/filled-in.ts';
 import { callExport, FunctionMistake, type ReaderFiles, refusePromise } from './reader-files.ts';
@@ -54,6 +56,7 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
   const { network, terminal } = journal;
   /** The Pod that's being admitted, as it was before `mutate`. */
   let sent: Pod;
+  let request: PodWrite['request'];
   const nameOf = (pod: Pod): string => String(pod.metadata.name ?? sent.metadata.name);
 
   /** Runs one stage. If it throws, the Pod is rejected. */
@@ -69,7 +72,7 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
       const inHook = thrownAt.line ? thrownAt : { file: FILE, functionName: at };
       journal.reject(
         network.sender,
-        nameOf(pod),
+        { pod: nameOf(pod), request },
         at,
         status.message,
         at === 'server' ? network.place : inHook,
@@ -79,6 +82,10 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
   }
 
   wrap(registry, {
+    admitPod(next, pod, old) {
+      request = old ? 'update' : 'create';
+      return next(pod, old);
+    },
     mutate(next, original) {
       sent = structuredClone(original);
       const pod = pass('mutate', sent, () => next(original));
@@ -87,7 +94,8 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
       const hasMoreContainers = pod.spec.containers?.length > sent.spec.containers?.length;
       const words = hasMoreContainers ? 'adds a container' : describeChanges(changes);
       const by = senderOf(network.sender);
-      if (changes) journal.record('API server', words, { type: 'mutated', pod: nameOf(pod), by }, IN_MUTATE);
+      const event = { type: 'mutated', pod: nameOf(pod), by, changes: diffFields(sent, pod) } as const;
+      if (changes) journal.record('API server', words, event, IN_MUTATE);
       return pod;
     },
     applyOwnRules(next, pod, old) {

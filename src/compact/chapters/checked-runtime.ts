@@ -81,6 +81,8 @@ export class CheckedRuntime extends Runtime {
     }));
     const contents = { images: [...this.images], sandboxes };
     const event = { type: 'runtime', pod, node, action, ...(refusal && { refusal }), contents } as const;
+    if (this.#caller) this.#journal.pendingRepeats.get(node)?.();
+    this.#journal.pendingRepeats.delete(node);
     this.#journal.record('runtime', words, event, this.#caller ? causeIn(this.#caller) : undefined);
     const changes = eventsOf(this.#journal.network, 'runtime').filter((each) => each.node === node);
     if (changes.length > CHANGES_PER_COMMAND)

@@ -9,7 +9,8 @@ import type { ClientGuard } from '../driver/client-guard.ts';
 import { URL_OF_SERVER } from '../driver/network.ts';
 import type { Place } from '../driver/store-log.ts';
 import { wrap } from '../driver/wrap.ts';
-import { causeIn, type Journal, senderOf } from './journal.ts';
+import type { PodWrite } from './chapter-log.ts';
+import { causeIn, type Journal, type RequestCause, senderOf } from './journal.ts';
 import { noteFilledInFields } from './notes/filled-in.ts';
 import { noteOnRequest } from './notes/requests.ts';
 import { expectPod } from './reader-files.ts';
@@ -24,7 +25,7 @@ interface ConnectOptions {
   /** Watches only react after this promise, so that a reaction can't overlap an async `start`. */
   started?: Promise<void>;
   /** Returns the server for a request that the reader's line `cause` sends. */
-  serverFor?(cause: Place): Server;
+  serverFor?(cause: RequestCause): Server;
 }
 
 /** @param name `kubectl`, `scheduler`, or the name of a kubelet's node */
@@ -38,9 +39,12 @@ export function connect(
   let lastReaction = options.started ?? Promise.resolve();
   /** Has the stack of the reader's call that sent the latest request. */
   let lastCall: Error | undefined;
+  let write: PodWrite | undefined;
   /** The stack of each `updateStatus`, by its status, because that method only sends after an await. */
   const statusCalls = new WeakMap<object, Error>();
-  const api = new Client(URL_OF_SERVER, (request) => serverFor(causeIn(file, lastCall))(request));
+  const api = new Client(URL_OF_SERVER, (request) =>
+    serverFor({ ...causeIn(file, lastCall), write })(request),
+  );
   const guard = journal.terminal.guard(api, name);
   const recordCopy = createCopyRecorder(name, journal);
 
@@ -56,6 +60,7 @@ export function connect(
   wrap(api, {
     send(next, method, path, object) {
       lastCall = statusCalls.get(Object(object).status) ?? new Error();
+      write = readPodWrite(method, path, object);
       const sending = next(method, path, object);
       const note = noteOnRequest(method, path);
       if (note) journal.note(note);
@@ -78,11 +83,16 @@ export function connect(
       const call = new Error();
       return next(path, (pod, change) => {
         if (guard.isStopped) return;
-        recordCopy(pod, change, () => causeIn(file, call));
+        const recordRepeat = recordCopy(pod, change, () => causeIn(file, call));
         noteFilledInFields(pod, journal);
         const work = async (): Promise<void> => {
           host.entering(file);
-          await react(pod, change);
+          if (recordRepeat) journal.pendingRepeats.set(name, recordRepeat);
+          try {
+            await react(pod, change);
+          } finally {
+            journal.pendingRepeats.delete(name);
+          }
         };
         // A client's watches share one queue, so they never race.
         lastReaction = lastReaction.then(() => api.attempt(work));
@@ -101,18 +111,35 @@ export function connect(
   return { api: Object.assign(api, { journal }), guard };
 }
 
-/** Only logs the copies that give a part new work: a Pod to place, a kubelet's new Pod, or its deletion. */
+/** Returns undefined for a read, and for a request that isn't about a Pod. */
+export function readPodWrite(method: string, path: string, body: unknown): PodWrite | undefined {
+  const [isPod, name, part] = /\/pods(?:\/([^/?]+))?(?:\/(\w+))?\/?(?:\?|$)/.exec(path) ?? [];
+  if (!isPod || /^get$/i.test(method)) return undefined;
+  const { metadata } = Object(body);
+  const pod = String(name ?? metadata?.name ?? metadata?.generateName ?? 'a Pod');
+  if (part === 'binding' || part === 'status') return { pod, request: part === 'status' ? part : 'bind' };
+  if (/^delete$/i.test(method)) return { pod, request: 'delete' };
+  return { pod, request: /^post$/i.test(method) ? 'create' : 'update' };
+}
+
+/**
+ * Only logs the copies that give a part new work: a Pod to place, a kubelet's new Pod, or its deletion. For a
+ * kubelet's other copies, the recorder returns a function that logs them.
+ */
 function createCopyRecorder(name: string, journal: Journal) {
   const to = senderOf(name);
   const seen = new Set<string | undefined>();
-  return ({ kind, metadata, spec }: Pod, change: WatchEvent, findCause: () => Place): void => {
+  return ({ kind, metadata, spec }: Pod, change: WatchEvent, findCause: () => Place) => {
+    if (kind !== 'Pod' || to.part === 'kubectl') return undefined;
     const isFirst = change !== 'DELETED' && !seen.has(metadata.uid);
     const isNews = to.node ? isFirst || change === 'DELETED' : isFirst && !spec?.nodeName;
-    if (kind !== 'Pod' || to.part === 'kubectl' || !isNews) return;
+    const event = { type: 'watched', pod: metadata.name, to, change } as const;
+    const words = `${name} sees ${metadata.name}${change === 'DELETED' ? ' deleted' : ''}`;
+    if (!isNews)
+      return () => journal.record(to.part, `${words} again`, { ...event, isRepeat: true }, findCause());
     seen.add(metadata.uid);
-    const pod = metadata.name;
-    const words = `${name} sees ${pod}${change === 'DELETED' ? ' deleted' : ''}`;
-    journal.record(to.part, words, { type: 'watched', pod, to, change }, findCause());
+    journal.record(to.part, words, event, findCause());
+    return undefined;
   };
 }
 

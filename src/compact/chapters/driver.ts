@@ -39,11 +39,7 @@ export async function runCluster(files: ReaderFiles, lines: string[], chapter = 
     const command = chars <= CHARS_MAX && (await runCommand(line, cluster));
     chars += JSON.stringify(command).length;
     if (command && chars <= CHARS_MAX) {
-      // The status that run.ts sends is chapter 1's lesson, and would repeat for each Pod of a later chapter.
-      if (chapter > 1)
-        command.rows = command.rows.filter(
-          ({ event, file }) => event?.type !== 'status-dropped' || file !== 'run.ts',
-        );
+      if (chapter > 1) hideSentStatus(command);
       log.commands.push(command);
       Object.assign(log, nodesOf(terminal.network));
     } else log.commands.push({ line, printed: LOG_IS_FULL, failed: true, rows: [], more: 0 });
@@ -61,6 +57,14 @@ export async function runCluster(files: ReaderFiles, lines: string[], chapter = 
 async function runCommand(line: string, cluster: CompactCluster): Promise<ChapterCommand> {
   const typed = await cluster.terminal.type(line);
   return { ...buildChapterCommand(typed), note: noteOn(typed, cluster, CHAPTER_NOTES) };
+}
+
+/** The status that run.ts sends is chapter 1's lesson, and would repeat for each Pod of a later chapter. */
+function hideSentStatus(command: ChapterCommand): void {
+  command.rows = command.rows.filter(
+    ({ event, file }) => event?.type !== 'status-dropped' || file !== 'run.ts',
+  );
+  for (const { event } of command.rows) if (event?.type === 'sent') delete Object(event.body).status;
 }
 
 /** The log as Node.js prints it, with its notes and its bug. */

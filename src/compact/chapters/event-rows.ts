@@ -1,13 +1,13 @@
 /** Adds the chapters' events and columns to the driver's rows. */
 
 import { isSame } from '../cluster/objects.ts';
-import type { Entry, Typed, Write } from '../driver/entries.ts';
+import type { Entry, Refusal, Typed, Write } from '../driver/entries.ts';
 import { buildCommand } from '../driver/rows.ts';
 import type { Column } from '../driver/store-log.ts';
 import type { KubeObject } from '../objects.ts';
 import { wordsOf } from '../words.ts';
 import type { ChapterCommand, ChapterEvent, ChapterRow } from './chapter-log.ts';
-import { type EventEntry, senderOf } from './journal.ts';
+import { describeRejection, type EventEntry, type RequestCause, senderOf } from './journal.ts';
 
 export const COLUMNS: Column[] = [
   { title: 'kubectl', tone: 'kubectl', file: 'run.ts' },
@@ -26,9 +26,12 @@ function columnOf(name: string): number {
 }
 
 export function buildChapterCommand(typed: Typed): ChapterCommand {
-  const command = buildCommand(typed, { rowsShown: 20, customize, keyOf: ({ words }) => words });
+  const command = buildCommand(typed, { rowsShown: 20, customize, keyOf });
   return { ...command, ...foldRepeats(nameNodes(command.rows)) };
 }
+
+/** Refusals and errors with the same key are only shown once for a command. */
+const keyOf = ({ words, event }: ChapterRow): string => (event ? JSON.stringify(event) : words);
 
 /** Returns the node whose runtime or kubelet has acted. */
 function nodeOf({ event }: ChapterRow): string | undefined {
@@ -83,9 +86,14 @@ function customize(entry: Entry): (Partial<ChapterRow> & { column: number }) | u
         event: { type: entry.after ? 'stored' : 'deleted', by, object },
       };
     }
-    case 'refusal':
-      // Admission's refusals already have an event, and kubectl prints its own.
-      return entry.byAdmission || entry.sender === 'kubectl' ? undefined : { column };
+    case 'refusal': {
+      const { sender, message, byAdmission, write }: Refusal & RequestCause = entry;
+      // Admission's refusals already have an event, and the engine's kubectl prints its own.
+      if (byAdmission || (sender === 'kubectl' && !write)) return undefined;
+      if (!write) return { column };
+      const event: ChapterEvent = { type: 'rejected', ...write, by: senderOf(sender), at: 'server', message };
+      return { column: columnOf('API server'), words: describeRejection(write), event };
+    }
     case 'error':
       return { column, functionName: Object(entry.error).functionName };
     case 'log': {

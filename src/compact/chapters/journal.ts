@@ -6,10 +6,15 @@ import type { Network } from '../driver/network.ts';
 import { joinNotes } from '../driver/notes.ts';
 import type { Place } from '../driver/store-log.ts';
 import type { Terminal } from '../driver/terminal.ts';
-import type { ChapterEvent, Sender } from './chapter-log.ts';
+import type { ChapterEvent, PodWrite, Sender } from './chapter-log.ts';
 
 export interface EventEntry extends Logged {
   event?: ChapterEvent;
+}
+
+/** The reader's line that sent a request. The network copies it into the request's entries. */
+export interface RequestCause extends Place {
+  write?: PodWrite | undefined;
 }
 
 /** A kubelet's client has the name of its node. */
@@ -22,6 +27,11 @@ export const causeIn = (file: string, error: unknown = new Error()): Place => ({
   ...placeOf(error, CHAPTERS),
 });
 
+export function describeRejection({ pod, request }: PodWrite): string {
+  const suffix = { create: '', update: '', bind: "'s binding", status: "'s status", delete: "'s deletion" };
+  return `rejects ${pod}${suffix[request]}`;
+}
+
 export const eventsOf = <Type extends ChapterEvent['type']>({ entries }: { entries: Entry[] }, type: Type) =>
   entries
     .map((entry) => (entry as EventEntry).event)
@@ -31,6 +41,8 @@ export class Journal {
   readonly terminal: Terminal;
   readonly network: Network;
   lastEvent: ChapterEvent | undefined;
+  /** By node: logs the repeated copy that its kubelet is reacting to. The runtime calls this before it logs. */
+  readonly pendingRepeats = new Map<string, () => void>();
   #outcomes = new Map<string, string>();
 
   constructor(terminal: Terminal) {
@@ -45,10 +57,10 @@ export class Journal {
     this.network.add(entry);
   }
 
-  /** Records that the API server has rejected the Pod that `client` sent. */
-  reject(client: string, pod: string, at: keyof Hooks | 'server', message: string, cause?: Place): void {
-    const by = senderOf(client);
-    this.record('API server', `rejects ${pod}`, { type: 'rejected', pod, by, at, message }, cause);
+  /** Records that the API server has rejected the write that `client` sent. */
+  reject(client: string, write: PodWrite, at: keyof Hooks | 'server', message: string, cause?: Place): void {
+    const event: ChapterEvent = { type: 'rejected', ...write, by: senderOf(client), at, message };
+    this.record('API server', describeRejection(write), event, cause);
   }
 
   /**

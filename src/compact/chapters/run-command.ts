@@ -8,7 +8,7 @@ import type { Place } from '../driver/store-log.ts';
 import { wrap } from '../driver/wrap.ts';
 import type { Labels } from '../objects.ts';
 import type { CompactCluster } from './cluster.ts';
-import { connect } from './connect.ts';
+import { connect, readPodWrite } from './connect.ts';
 import { causeIn, type Journal } from './journal.ts';
 import { callExport } from './reader-files.ts';
 
@@ -16,32 +16,29 @@ const FILE = 'run.ts';
 const FLAG = /^(?:(--image|--labels|--namespace)(?:=|$)|(-[ln])=?)(.*)/;
 
 /** Creates kubectl's client, which stops at any error of the server. */
-function connectKubectl(typed: Typed, name: string, journal: Journal): Client {
+function connectKubectl(typed: Typed, journal: Journal): Client {
   const serverFor = (cause: Place) => async (request: Request) => {
-    const { lastEvent } = journal;
     const response = await journal.network.connect('kubectl', cause)(request);
     const [, warning] = response.headers.get('Warning')?.split('"') ?? [];
     if (warning) typed.printed.push(`Warning: ${warning}`);
     if (response.ok) return response;
     const { reason, message } = await response.json();
-    // A bad name or path fails before admission, which records its own rejections.
-    if (request.method !== 'GET' && journal.lastEvent === lastEvent)
-      journal.reject('kubectl', name, 'server', message, cause);
     throw serverError(reason, message);
   };
   const { api, guard } = connect('kubectl', FILE, journal, { serverFor });
   wrap(api, {
     send(next, method, path, object) {
-      if (/^post$/i.test(method) && /\/pods\/?(\?|$)/.test(path)) {
-        const { metadata, spec } = Object(object);
-        const pod = String(metadata?.name ?? name);
-        const image = String(spec?.containers?.[0]?.image ?? '');
-        journal.record('kubectl', `sends ${pod}`, { type: 'sent', pod, image }, causeIn(FILE));
+      const write = readPodWrite(method, path, object);
+      if (write?.request === 'create') {
+        const { pod } = write;
+        const body = JSON.parse(JSON.stringify(object ?? {}));
+        const image = String(body.spec?.containers?.[0]?.image ?? '');
+        journal.record('kubectl', `sends ${pod}`, { type: 'sent', pod, image, body }, causeIn(FILE));
       }
       // The course's API server decodes any JSON, so we make this check on its behalf.
       const problem = findDecodingProblem(object);
-      if (!problem) return guard.follow('send', next(method, path, object));
-      journal.reject('kubectl', name, 'server', problem, causeIn(FILE));
+      if (!write || !problem) return guard.follow('send', next(method, path, object));
+      journal.reject('kubectl', write, 'server', problem, causeIn(FILE));
       return guard.follow('send', Promise.reject(serverError('BadRequest', problem)));
     },
   });
@@ -58,7 +55,7 @@ export async function kubectlRun(
 ): Promise<void> {
   if (!files[FILE]) throw new CommandError("There's no run.ts yet, so nothing is sent.");
   const { name, image, labels } = parseArguments(words);
-  const api = connectKubectl(typed, name, journal);
+  const api = connectKubectl(typed, journal);
   let failure: string | undefined = "run.ts didn't finish.";
   // Don't await the reader's code, which may never finish.
   void api.attempt(async () => {

@@ -61,6 +61,17 @@ export class PodRegistry extends Registry {
     return this.get(key);
   }
 
+  override bind(key: string, nodeName = ''): KubeObject {
+    const { metadata, spec } = this.get(key);
+    if (!spec?.nodeName) return super.bind(key, nodeName);
+    throw new Status(
+      'Conflict',
+      'Operation cannot be fulfilled on pods/binding ' +
+        `"${metadata.name}": pod ${metadata.name} is already ` +
+        `assigned to node "${spec.nodeName}"`,
+    );
+  }
+
   /** Stores a new Pod, which `mutate` may have renamed. */
   insert(pod: Pod): KubeObject {
     const { name } = pod.metadata;

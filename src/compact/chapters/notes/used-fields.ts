@@ -2,9 +2,9 @@
 import { isSame } from '../../cluster/objects.ts';
 import type { Entry, Write } from '../../driver/entries.ts';
 import type { KubeObject } from '../../objects.ts';
+import { isRecord } from '../field-changes.ts';
 
 const matches = (pattern: RegExp) => (value: unknown) => typeof value === 'string' && pattern.test(value);
-const isRecord = (value: unknown): value is object => Object(value) === value && !Array.isArray(value);
 const isName = matches(/^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/);
 const isText = matches(/^/);
 /** check-pod.ts checks all of a label but its prefix, as in `app.kubernetes.io/name`. */
