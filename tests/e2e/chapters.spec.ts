@@ -53,7 +53,9 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
       'let points',
       " if (node.labels.disk + pod.metadata.labels.team === 'ssddata') points += 50;",
     );
-    await expect(caption).toHaveText('With your scheduler.ts, redis goes to node-2.');
+    await expect(caption).toHaveText(
+      'node-2 now gets 70 points for redis, instead of 20. So redis goes to node-2.',
+    );
     for (const part of [
       caption,
       card.getByText('redis gets the SSD'),

@@ -1,12 +1,27 @@
 /** Describes one row of a chapter's log, for the picture's caption and the slider. */
-import type { ChapterLog, Sender } from '../../compact/chapters/chapter-log.ts';
+import type { ChapterEvent, ChapterLog, Sender } from '../../compact/chapters/chapter-log.ts';
 import { code, formatList, withPeriod } from '../words.ts';
 import { type ClusterState, clusterAt, type EventOf, rowsOf } from './cluster-at.ts';
-import { imageOf, statusOf } from './pod-facts.ts';
+import { formatPoints, imageOf, statusOf } from './pod-facts.ts';
+
+/** A sentence in parts, so that a caption can put "now" or "no longer" in front of its verb. */
+export interface Clause {
+  readonly subject: string;
+  readonly action: string;
+  /** Only follows the action in a sentence that's about nothing else. */
+  readonly context?: string;
+  /** Follows a colon, such as the message of a refusal. */
+  readonly detail?: string | undefined;
+}
+
+const SERVER = 'The API server';
 
 /** Names a part at the start of a sentence. */
 export const nameOfPart = ({ part, node }: Sender): string =>
   ({ kubectl: 'kubectl', scheduler: 'The scheduler', kubelet: `${node}’s kubelet` })[part];
+
+export const formatClause = ({ subject, action, detail }: Clause): string =>
+  withPeriod(`${subject} ${action}${detail ? `: ${detail}` : ''}`);
 
 /** Says what has just happened at a moment. Backticks mark code. */
 export function describeMoment(log: ChapterLog, moment: number): string {
@@ -14,74 +29,101 @@ export function describeMoment(log: ChapterLog, moment: number): string {
   const row = rows[Math.min(moment, rows.length) - 1];
   if (!row) return 'kubectl hasn’t sent anything yet.';
   const { event, words, detail } = row;
-  switch (event?.type) {
-    case undefined:
-      return withPeriod([log.columns[row.column]?.title, words, detail].filter(Boolean).join(': '));
+  if (!event) return withPeriod([log.columns[row.column]?.title, words, detail].filter(Boolean).join(': '));
+  const clause = buildClause(event, clusterAt(log, moment - 1));
+  if (event.type !== 'mutated')
+    return formatClause({ ...clause, action: clause.action + (clause.context ?? '') });
+  return formatClause({ ...clause, detail: `it ${words.replace(/\S+=[^\s,]*/g, code)}` });
+}
+
+/** @param before the cluster just before the event */
+export function buildClause(event: ChapterEvent, before: ClusterState): Clause {
+  switch (event.type) {
     case 'sent':
-      return `kubectl sends ${event.pod} to the API server.`;
+      return { subject: 'kubectl', action: `sends ${event.pod}`, context: ' to the API server' };
     case 'status-dropped':
-      return `The API server drops the \`status\` that came with ${event.pod}.`;
+      return { subject: SERVER, action: `drops the \`status\` that came with ${event.pod}` };
     case 'mutated':
-      return `\`mutate\` changes ${event.pod}: it ${words.replace(/\S+=[^\s,]*/g, code)}.`;
+      return { subject: '`mutate`', action: `changes ${event.pod}` };
     case 'rejected':
-      return withPeriod(
-        `${event.at === 'server' ? 'The API server' : code(event.at)} rejects ${event.pod}: ${event.message}`,
-      );
+      return buildRejection(event);
     case 'stored':
-      return describeWrite(event, clusterAt(log, moment - 1));
+      return buildWrite(event, before);
     case 'deleted':
-      return `The API server deletes ${event.object.metadata.name} from the database.`;
-    case 'watched':
-      return event.change === 'DELETED'
-        ? `${nameOfPart(event.to)} learns that ${event.pod} was deleted.`
-        : `${nameOfPart(event.to)} gets a copy of ${event.pod} through its watch.`;
+      return { subject: SERVER, action: `deletes ${event.object.metadata.name} from the database` };
+    case 'watched': {
+      const subject = nameOfPart(event.to);
+      if (event.change === 'DELETED') return { subject, action: `learns that ${event.pod} was deleted` };
+      const action = `gets ${event.isRepeat ? 'another' : 'a'} copy of ${event.pod}`;
+      return { subject, action, context: ' through its watch' };
+    }
     case 'scored': {
       const scores = event.scores.map(({ node, points }) =>
-        points === undefined ? `${node} is ruled out` : `${node} gets ${Number(points.toPrecision(6))}`,
+        points === undefined ? `${node} is ruled out` : `${node} gets ${formatPoints(points)}`,
       );
-      return `Points for ${event.pod}: ${formatList(scores) || 'there are no nodes to score'}.`;
+      const detail = formatList(scores) || 'there are none';
+      return { subject: 'The scheduler', action: `scores the nodes for ${event.pod}`, detail };
     }
     case 'runtime':
-      return describeRuntimeCall(event, clusterAt(log, moment));
+      return buildRuntimeCall(event, before);
     case 'stopped':
-      return `${nameOfPart(event.part)} stops, and its watch ends.`;
+      return { subject: nameOfPart(event.part), action: 'stops, and its watch ends' };
     case 'started':
-      return `${nameOfPart(event.part)} starts again.`;
+      return { subject: nameOfPart(event.part), action: 'starts again' };
     case 'curl':
-      return {
-        'no-pod': `\`curl\` finds no Pod called ${event.pod}.`,
-        'no-address': `\`curl\` fails, because ${event.pod} has no address.`,
-        unreachable: `\`curl\` gets no answer from ${event.pod}.`,
-        refused: `\`curl\` reaches ${event.node}, but the connection is refused.`,
-        welcome: `${event.pod} answers from ${event.node}.`,
-      }[event.result];
+      return buildAnswer(event);
   }
 }
 
-function describeWrite({ by, object }: EventOf<'stored'>, before: ClusterState): string {
-  const { name } = object.metadata;
-  if (object.kind !== 'Pod')
-    return `The API server stores ${before.nodes.has(name) ? 'a change to ' : ''}${name}.`;
-  const [old, node, status] = [before.pods.get(name), object.spec?.nodeName, code(statusOf(object))];
-  if (!old) return `The API server stores ${name} as ${status}.`;
-  if (node !== old.spec?.nodeName) return `${nameOfPart(by)} binds ${name} to ${node}.`;
-  if (JSON.stringify(object.status) !== JSON.stringify(old.status))
-    return `${nameOfPart(by)} reports ${name} as ${status}.`;
-  return `The API server stores a change to ${name}.`;
+function buildRejection({ at, request, pod, message }: EventOf<'rejected'>): Clause {
+  const action = {
+    create: `rejects ${pod}`,
+    update: `rejects a change to ${pod}`,
+    bind: `refuses to bind ${pod}`,
+    status: `rejects a report on ${pod}`,
+    delete: `refuses to delete ${pod}`,
+  }[request];
+  // Kubernetes starts each Conflict with words that only repeat the request.
+  const detail = message.replace(/^Operation cannot be fulfilled on [^:]*: /, '');
+  return { subject: at === 'server' ? SERVER : code(at), action, detail };
 }
 
-function describeRuntimeCall(
+function buildWrite({ by, object }: EventOf<'stored'>, before: ClusterState): Clause {
+  const { name } = object.metadata;
+  if (object.kind !== 'Pod')
+    return { subject: SERVER, action: `stores ${before.nodes.has(name) ? 'a change to ' : ''}${name}` };
+  const [old, node, status] = [before.pods.get(name), object.spec?.nodeName, code(statusOf(object))];
+  if (!old) return { subject: SERVER, action: `stores ${name} as ${status}` };
+  if (node !== old.spec?.nodeName) return { subject: nameOfPart(by), action: `binds ${name} to ${node}` };
+  if (JSON.stringify(object.status) !== JSON.stringify(old.status))
+    return { subject: nameOfPart(by), action: `reports ${name} as ${status}` };
+  return { subject: SERVER, action: `stores a change to ${name}` };
+}
+
+function buildRuntimeCall(
   { pod, node, action, refusal }: EventOf<'runtime'>,
   { pods }: ClusterState,
-): string {
-  if (action === 'exit') return `${pod}’s container exits on ${node}.`;
+): Clause {
+  if (action === 'exit') return { subject: `${pod}’s container`, action: `exits on ${node}` };
   const image = imageOf(pods.get(pod));
   const [verb, object] = {
     sandbox: ['create', `a sandbox for ${pod}`],
-    pull: ['pull', image ? `the image ${code(image)}` : `${pod}’s image`],
+    pull: ['pull', image ? `the image ${code(image)} for ${pod}` : `${pod}’s image`],
     create: ['create', `a container for ${pod}`],
     start: ['start', `${pod}’s container`],
     remove: ['remove', pod],
   }[action];
-  return `${node}’s runtime ${refusal ? `can’t ${verb} ${object}: ${refusal}` : `${verb}s ${object}`}.`;
+  const call = refusal ? `fails to ${verb}` : `${verb}s`;
+  return { subject: `${node}’s runtime`, action: `${call} ${object}`, detail: refusal };
+}
+
+function buildAnswer({ pod, node, result }: EventOf<'curl'>): Clause {
+  if (result === 'welcome') return { subject: pod, action: `answers from ${node}` };
+  const action = {
+    'no-pod': `finds no Pod called ${pod}`,
+    'no-address': `fails, because ${pod} has no address`,
+    unreachable: `gets no answer from ${pod}`,
+    refused: `reaches ${node}, but the connection is refused`,
+  }[result];
+  return { subject: '`curl`', action };
 }

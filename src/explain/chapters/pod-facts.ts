@@ -13,8 +13,8 @@ export interface PodFacts {
   /** The nodes that have a sandbox for the Pod, whichever node it names. */
   readonly hosts: readonly string[];
   readonly rejection: EventOf<'rejected'> | undefined;
-  /** The runtime's first refusal to do something for the Pod. */
-  readonly refusal: string | undefined;
+  /** Whether a runtime has pulled an image for the Pod. */
+  readonly isPulled: boolean;
   /** The result of the last `curl`, unless something has happened to the Pod since. */
   readonly answer: EventOf<'curl'> | undefined;
 }
@@ -36,7 +36,7 @@ export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
       .flatMap(([host, { sandboxes }]) => (sandboxes.some(({ pod }) => pod === name) ? host : []))
       .sort(),
     rejection: eventsOfType(own, 'rejected').at(-1),
-    refusal: eventsOfType(own, 'runtime').find(({ refusal }) => refusal)?.refusal,
+    isPulled: eventsOfType(own, 'runtime').some(({ action, refusal }) => action === 'pull' && !refusal),
     answer: last?.type === 'curl' ? last : undefined,
   };
 }
@@ -44,6 +44,8 @@ export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
 export const imageOf = (pod: KubeObject | undefined): string | undefined => pod?.spec?.containers?.[0]?.image;
 
 export const statusOf = ({ status }: KubeObject): string => `${status?.reason ?? status?.phase ?? 'Pending'}`;
+
+export const hasStatus = ({ status }: KubeObject): boolean => (status?.reason ?? status?.phase) !== undefined;
 
 export const teamOf = (pod: KubeObject | undefined): string | undefined => pod?.metadata.labels?.['team'];
 
@@ -65,3 +67,23 @@ export const describeLeftBehind = (pods: readonly string[]): string =>
   pods.length > 1
     ? `${formatList(pods)} are deleted, but each is still on its node.`
     : `${pods[0]} is deleted, but it’s still on its node.`;
+
+/** A stored status that the Pod's node contradicts. */
+export interface FalseStatus {
+  /** The phase or the reason that's untrue. */
+  readonly claim: string;
+  /** What the column STATUS of `kubectl get pods` has. */
+  readonly shown: string;
+  readonly truth: 'not started' | 'running' | 'exited' | 'pulled';
+}
+
+export function findFalseStatus({ stored, sandbox, isPulled }: PodFacts): FalseStatus | undefined {
+  if (!stored || !hasStatus(stored)) return undefined;
+  const shown = statusOf(stored);
+  const state = sandbox?.container;
+  if (state === 'running') return shown === 'Running' ? undefined : { claim: shown, shown, truth: state };
+  if (state === 'exited') return shown === 'Running' ? { claim: shown, shown, truth: state } : undefined;
+  if ([shown, stored.status?.phase].includes('Running') && !sandbox?.restarts)
+    return { claim: 'Running', shown, truth: 'not started' };
+  return shown === 'ErrImagePull' && isPulled ? { claim: shown, shown, truth: 'pulled' } : undefined;
+}

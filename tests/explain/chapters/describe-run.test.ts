@@ -1,18 +1,10 @@
 /** Tests what a chapter's page says about a run: its caption, its tasks, and the stored Pod. */
 import { expect, test } from 'vitest';
-import {
-  CHAPTER_FILES,
-  type ChapterFile,
-  chapterOfFile,
-  clusterChapters,
-} from '../../../src/explain/chapters/chapters.ts';
+import { chapterOfFile, clusterChapters } from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import { describeMoment } from '../../../src/explain/chapters/describe-moment.ts';
-import {
-  addTypedResult,
-  describeEditedRun,
-  describeEnding,
-} from '../../../src/explain/chapters/describe-run.ts';
+import { addTypedResult, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
+import { haveSameEvents } from '../../../src/explain/chapters/edits/differences.ts';
 import { readStoredObject } from '../../../src/explain/chapters/stored-object.ts';
 import { suggestCommands } from '../../../src/explain/chapters/suggestions.ts';
 import { doesTask } from '../../../src/explain/chapters/tasks.ts';
@@ -38,42 +30,13 @@ test.each([
   expect(describeEnding(await runChapter(number, { commands }))).toBe(caption);
 });
 
-test.each<[number, ChapterFile, string, string, string]>([
-  [2, 'admission.ts', ...TEAM_DATA, 'With your `admission.ts`, nginx gets `team=data`'],
-  [4, 'sync.ts', 'fieldSelector=', 'unused=', 'nginx is on 3 nodes'],
-  [
-    2,
-    'run.ts',
-    'image }]',
-    "image }, { name: 'side', image }]",
-    'differs in `spec.containers`, and so does redis.',
-  ],
-  [3, 'scheduler.ts', '10 *', '20 *', 'the scores differ, but no Pod moves'],
-  [5, 'scheduler.ts', '10 *', '-10 *', 'nginx answers from node-2.'],
-  [5, 'run.ts', 'await api.send', '// await api.send', '`run.ts` doesn’t create a Pod.'],
-  [5, 'admission.ts', "{ team: 'web',", "{ team: 'ops',", '`admission.ts` rejects nginx: no team "ops".'],
-  [5, 'scheduler.ts', 'room > 0', 'room > 9', '`scheduler.ts` leaves nginx and redis without a node.'],
-  [5, 'sync.ts', 'runtime.runSandbox(pod)', '{}', '`sync.ts` leaves nginx without a container'],
-  [5, 'report.ts', 'runtime.startContainer(pod)', '{}', '`report.ts` doesn’t start nginx’s container.'],
-  [5, 'report.ts', "state !== 'created'", 'false', 'nginx is reported as ContainerCreating'],
-])('in chapter %i, changing %s from %j to %j says: %s', async (number, file, from, to, caption) => {
-  const log = await runChapter(number, { edits: { [file]: [[from, to]] } });
-  expect(describeEditedRun(log, await runChapter(number), [file])).toContain(caption);
-});
-
-test.each([
-  [2, 'With your edits, helper is rejected.'],
-  [3, 'With your edits, redis goes to node-2.'],
-  [4, 'With your edits, blog is gone from its node.'],
-  [5, 'nginx answers from node-1.'],
-])(
-  'with all warm-ups, chapter %i’s caption and log leave out the earlier lessons',
-  async (number, caption) => {
-    const warmUps = CHAPTER_FILES.slice(0, number);
-    const log = await runChapter(number, { warmUps });
-    expect(describeEditedRun(log, await runChapter(number), warmUps)).toBe(caption);
-    for (const each of [log, await runChapter(number, { warmUps, without: true })])
-      expect(rowsOf(each).map(({ words }) => words)).not.toContain('drops the status');
+test.each([2, 3, 4, 5])(
+  'chapter %i’s log leaves out the status that chapter 1’s warm-up sends',
+  async (number) => {
+    for (const without of [false, true]) {
+      const log = await runChapter(number, { warmUps: ['run.ts'], without });
+      expect(haveSameEvents(log, await runChapter(number, { without }))).toBe(true);
+    }
   },
 );
 
@@ -89,18 +52,6 @@ test.each([
   expect(addTypedResult(describeEnding(log), log)).toBe(caption.replace('…', describeEnding(log)));
 });
 
-test('a caption doesn’t blame the edits for a stopped kubelet’s stale status', async () => {
-  const commands = ['crash nginx', 'stop kubelet', 'crash nginx'];
-  const log = await runChapter(5, { commands, warmUps: CHAPTER_FILES });
-  expect(describeEditedRun(log, await runChapter(5, { commands }), CHAPTER_FILES)).toBe(describeEnding(log));
-});
-
-test('an opening’s caption leaves out a harmless edit', async () => {
-  const log = await runChapter(2, { without: true, warmUps: ['run.ts'] });
-  const book = await runChapter(2, { without: true });
-  expect(describeEditedRun(log, book, ['run.ts'], true)).toBe(describeEnding(book));
-});
-
 test('describeMoment tells nginx’s trip, and gives the reason for a refusal', async () => {
   const log = await runChapter(5, {
     commands: ['kubectl run typo --image ngnix', 'kubectl run a --image a -l team=b'],
@@ -112,17 +63,17 @@ test('describeMoment tells nginx’s trip, and gives the reason for a refusal', 
     '`mutate` changes nginx: it adds `team=web`.',
     'The API server stores nginx as `Pending`.',
     'The scheduler gets a copy of nginx through its watch.',
-    'Points for nginx: node-1 gets 50, node-2 gets 20 and node-3 gets 30.',
+    'The scheduler scores the nodes for nginx: node-1 gets 50, node-2 gets 20 and node-3 gets 30.',
     'The scheduler binds nginx to node-1.',
     'node-1’s kubelet gets a copy of nginx through its watch.',
     'node-1’s runtime creates a sandbox for nginx.',
-    'node-1’s runtime pulls the image `nginx`.',
+    'node-1’s runtime pulls the image `nginx` for nginx.',
     'node-1’s runtime creates a container for nginx.',
     'node-1’s kubelet reports nginx as `ContainerCreating`.',
     'node-1’s runtime starts nginx’s container.',
     'node-1’s kubelet reports nginx as `Running`.',
   ]);
-  expect(captions).toContainEqual(expect.stringMatching(/can’t pull .*no image ngnix/));
+  expect(captions).toContainEqual(expect.stringMatching(/fails to pull .*no image ngnix/));
   expect(captions.at(-1)).toBe('`validate` rejects a: no team "b".');
 });
 

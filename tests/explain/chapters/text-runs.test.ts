@@ -32,7 +32,8 @@ function openChapter(file: ChapterFile, edits: Edits): Workspace {
   );
   const run = (files: ChapterFiles, commands: readonly string[] = []) => {
     const whole = editedFiles(files, book).map((each) => [each, [[book[each], files[each]]]]);
-    return runChapter(chapter.number, { commands, edits: Object.fromEntries(whole) }).catch(() => undefined);
+    const changes = { commands, edits: Object.fromEntries(whole), without: !(file in files) };
+    return runChapter(chapter.number, changes).catch(() => undefined);
   };
   return { file, book, own, run };
 }
@@ -196,7 +197,7 @@ describe('a second task', () => {
       removeIf('!pods.some((each) => each.metadata.name === pod.metadata.name)'),
       'done',
     ],
-    ['the warm-up alone', [], 'redis is deleted'],
+    ['the warm-up alone', [], 'redis and cache are deleted'],
     ['removing everything', removeIf('true'), 'removes nginx'],
     ['only removing redis', removeIf("pod.metadata.name === 'redis'"), 'cache'],
   ])('of chapter 4 judges %s', async (_, edits, verdict) => {

@@ -1,7 +1,8 @@
 /** Checks that the numbers in the README match the book, and that its example works as described. */
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { describeEditedRun, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
+import { clusterAt } from '../../../src/explain/chapters/cluster-at.ts';
+import { describeEnding, describePod } from '../../../src/explain/chapters/describe-run.ts';
 import { bookSteps } from '../../../src/generator/content/steps.ts';
 
 import { runChapter, warmUpEdits } from '../../compact/run-chapter.ts';
@@ -39,7 +40,7 @@ test('the README’s edit is chapter 3’s warm-up, which its picture shows', ()
 test('the README’s edits send redis to node-2, and then nginx', async () => {
   const edits = { 'scheduler.ts': [['return points', `${exampleLines}return points`]] } as const;
   const scored = await runChapter(3, { edits });
-  expect(describeEditedRun(scored, await runChapter(3), ['scheduler.ts'])).toContain('redis goes to node-2');
+  expect(describePod(clusterAt(scored), 'redis')).toContain('redis belongs on node-2');
   expect(describeEnding(scored)).toContain('nginx belongs on node-1');
 
   const [, from = '', to = ''] = /change `(.+?)` to `(.+?)` in `admission.ts`/.exec(readme) ?? [];

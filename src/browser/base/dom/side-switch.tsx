@@ -1,15 +1,17 @@
 import type { VNode } from 'preact';
 
 export interface SideSwitchProps {
+  /** Replaces “Edited”. */
+  readonly label?: string;
   readonly showsEdited: boolean;
   choose(showsEdited: boolean): void;
 }
 
 /** The switch "Edited | Original", which chooses between the reader's run and the book's. */
-export const SideSwitch = ({ showsEdited, choose }: SideSwitchProps): VNode => (
+export const SideSwitch = ({ label = 'Edited', showsEdited, choose }: SideSwitchProps): VNode => (
   <fieldset class="sides" aria-label="Which run">
     <button type="button" aria-pressed={showsEdited} onClick={() => choose(true)}>
-      Edited
+      {label}
     </button>
     <button type="button" aria-pressed={!showsEdited} onClick={() => choose(false)}>
       Original

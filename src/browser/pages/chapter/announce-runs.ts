@@ -3,8 +3,8 @@ import { effect, type ReadonlySignal } from '@preact/signals';
 import { announce } from '../../base/dom/announce.ts';
 import { TYPING_PAUSE_MS } from '../../widgets/cell/extensions.ts';
 import { describeRun } from './chapter-picture.tsx';
-import type { ShownRun } from './chapter-runs.ts';
 import type { TaskVerdict } from './chapter-tasks.ts';
+import type { ShownRun } from './shown-run.ts';
 
 export function announceRuns(
   shown: ReadonlySignal<ShownRun>,

@@ -7,8 +7,8 @@ import { doesTask } from '../../../explain/chapters/tasks.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { type BuiltLogs, computeInBackground, runFiles } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
-import type { ShownRun } from './chapter-runs.ts';
 import { replaceFile } from './replace-file.ts';
+import type { ShownRun } from './shown-run.ts';
 
 export function watchBrokenFile(
   card: ChapterCard,

@@ -35,10 +35,15 @@ export class ChapterCard {
   readonly edited: ReadonlySignal<ChapterFile[]> = computed(() =>
     editedFiles(this.files.value, this.bookFiles),
   );
+  /** The file that the reader edited last on this page, or else the chapter's own, as long as it has edits. */
+  readonly lastEdited: ReadonlySignal<ChapterFile | undefined> = computed(() =>
+    [this.#lastChanged.value, this.chapter.file].find((file) => file && this.edited.value.includes(file)),
+  );
   /** Whether the reader had a draft when the page opened. */
   readonly hasSavedDraft: boolean;
   /** Whether that draft is still loading. */
   readonly isOpening = signal(false);
+  readonly #lastChanged = signal<ChapterFile | undefined>(undefined);
 
   constructor(cell: Cell, chapter: ClusterChapter) {
     this.cell = cell;
@@ -49,6 +54,13 @@ export class ChapterCard {
     // The text also changes without an edit: when saved work opens, or another browser tab edits it.
     cell.text.subscribe((text) => {
       if (cell.runs.hasBegun || text !== cell.source.original) cell.runs.rerunAfterPause();
+    });
+    let previous = this.bookFiles;
+    this.files.subscribe((files) => {
+      // A saved draft changes several files at once, but the reader only changes the one in the open tab.
+      const open = editedFiles(files, previous).find((file) => nameInText(file) === cell.tabs.open.peek());
+      previous = files;
+      if (open) this.#lastChanged.value = open;
     });
     effect(() => {
       const isUnsaved = cell.draft.isTryingLink;

@@ -42,7 +42,7 @@ export function connectGuess(
   effect(() => {
     const isShown = runs.shown.value.kind === 'guess';
     if (isShown) result.value = runs.guessResult.value;
-    const isPending = isShown && !result.value && runs.hasSides.value;
+    const isPending = isShown && !result.value && runs.hasEdits.value;
     whatIf.dataset['result'] = isPending ? 'pending' : result.value?.agrees === false ? 'differs' : 'agrees';
   });
   result.subscribe((now) => {

@@ -116,6 +116,7 @@ export function CardText({ cell, colors, children }: RenderableProps<Props>): VN
 export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cell'>>): VNode {
   const hasTools = useSignal(false);
   const [status, { check }] = [cell.status.value, cell.source];
+  const successText = status?.tone === 'done' ? cell.extensions.get('successText')?.value : undefined;
   const tools = useLazyModule(cell, 'the tools', loadTools, hasTools.value);
   const classButtons = cell.extensions.get('classButtons');
   const isSlow = useDelayedFlag(cell.runs.running.value !== undefined || status?.tone === 'running');
@@ -154,7 +155,7 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
           aria-live={cell.runs.followsPress || status?.tone === 'solved' ? 'polite' : 'off'}
           aria-atomic="true"
         >
-          {(isSlow || status?.tone !== 'running') && status?.text}
+          {(isSlow || status?.tone !== 'running') && (successText ?? status?.text)}
         </span>
         {cell.runs.running.value && isSlow && <span class="simulated">{cell.runs.progress}</span>}
         {check && cell.runs.isSolved.value && <span class="solved">✓ solved</span>}

@@ -25,6 +25,8 @@ export interface CardExtension {
   readonly foldedFiles?: () => readonly string[];
   /** An extra control to show at the start of the Tools row. */
   readonly tool?: VNode;
+  /** Replaces "Ran with your change", on a card that knows whether the change made a difference. */
+  readonly successText?: ReadonlySignal<string>;
   /** Moves the "Runs in" menu from the row of buttons to the Tools row. */
   readonly hasRuntimeInTools?: boolean;
   /** Shows the target of Go to Definition, if it's in another file. */

@@ -1,0 +1,98 @@
+/** Finds the event with which an edit has sent a Pod another way. */
+import { readCause } from '../cause.ts';
+import { momentAfter } from '../cluster-at.ts';
+import {
+  countRepeats,
+  findCounterpart,
+  fingerprintOf,
+  type Histories,
+  type History,
+  isRefusal,
+  type Step,
+} from './history.ts';
+
+/** `moment` is the place in the edited run. */
+export type Cause = { readonly moment: number } & (
+  | { readonly type: 'extra'; readonly step: Step; readonly repeats: number }
+  /** `step` is from the book's run. */
+  | { readonly type: 'missing'; readonly step: Step }
+  | { readonly type: 'changed'; readonly step: Step; readonly was: Step }
+  /** `step` has overtaken `late`. */
+  | { readonly type: 'early'; readonly step: Step; readonly late: Step }
+);
+
+/** Returns the Pod's earliest event that differs, or undefined if there's none. */
+export function findFirstCause(pod: Histories): Cause | undefined {
+  const { now, book } = pod;
+  for (let at = 0; at < Math.max(now.steps.length, book.steps.length); at++) {
+    const [step, was] = [now.steps[at], book.steps[at]];
+    if (step && was && isSameStep(step, was)) continue;
+    const [added, dropped] = [step && compareStep(step, pod), was && findMissing(was, pod)];
+    if (added && (!dropped || stageOf(added.step) <= stageOf(dropped.step))) return added;
+    const late = was && findCounterpart(was, book, now);
+    return dropped ?? (step && late && { type: 'early', step, late, moment: step.moment });
+  }
+  return undefined;
+}
+
+/**
+ * Looks for a cause that's closer to an outcome than the first difference, which may come from another edit in
+ * the same file, such as a new label before a new rejection. That's the latest differing step of the outcome's
+ * type whose code the reader has changed.
+ * @param step settles the outcome in the edited run
+ * @param was settles it in the book's run
+ */
+export function findCloserCause(
+  pod: Histories,
+  first: Cause,
+  step: Step | undefined,
+  was: Step | undefined,
+): Cause | undefined {
+  const { now, book } = pod;
+  const candidates = now.steps
+    .filter(({ event, moment }) => event.type === step?.event.type && moment <= step.moment)
+    .flatMap((each) => (hasEditedCode(each, now, book) && compareStep(each, pod)) || []);
+  const closer =
+    candidates.at(-1) ?? (was && hasEditedCode(was, book, now) ? findMissing(was, pod) : undefined);
+  const [place, firstPlace] = [closer?.step.row, first.step.row];
+  return place?.file === firstPlace.file && place?.line === firstPlace.line && place?.line
+    ? undefined
+    : closer;
+}
+
+/** If one step takes the place of another, the one that comes first in this order has led to the other. */
+const STAGES = ['sent', 'mutated', 'scored', 'runtime', 'refusal', 'stored'];
+
+function stageOf(step: Step): number {
+  const stage = STAGES.indexOf(isRefusal(step) ? 'refusal' : step.event.type);
+  return stage < 0 ? STAGES.length : stage;
+}
+
+const isSameStep = (a: Step, b: Step): boolean =>
+  a.command === b.command && fingerprintOf(a.event) === fingerprintOf(b.event);
+
+function compareStep(step: Step, { now, book }: Histories): Cause | undefined {
+  const { moment } = step;
+  const was = findCounterpart(step, now, book);
+  if (was?.command !== step.command)
+    return { type: 'extra', step, moment, repeats: was ? 0 : countRepeats(step, now) };
+  return isSameStep(step, was) ? undefined : { type: 'changed', step, was, moment };
+}
+
+function findMissing(step: Step, { now, book }: Histories): Cause | undefined {
+  if (findCounterpart(step, book, now)?.command === step.command) return undefined;
+  const previous = now.steps[book.steps.indexOf(step) - 1];
+  const moment =
+    previous?.command === step.command ? previous.moment : momentAfter(now.log, step.command + 1);
+  return { type: 'missing', step, moment };
+}
+
+/** Whether one of the lines that caused a step is missing from the other run's version of that file. */
+function hasEditedCode({ row }: Step, own: History, other: History): boolean {
+  const { file, lines } = readCause(row, own.files) ?? {};
+  if (!file || !lines) return false;
+  const [ownLines = [], otherLines = []] = [own, other].map(({ files }) =>
+    (files[file] ?? '').split('\n').map((line) => line.trim()),
+  );
+  return ownLines.slice(lines.from - 1, lines.to).some((line) => !otherLines.includes(line));
+}

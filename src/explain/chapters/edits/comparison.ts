@@ -1,0 +1,33 @@
+import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
+import type { Note } from '../../../compact/driver/store-log.ts';
+import type { ChapterFile } from '../chapters.ts';
+import { type Difference, findDifferences, haveSameEvents, identify } from './differences.ts';
+import type { Run } from './history.ts';
+
+/** What one file's edits have done to a run. */
+export interface Comparison {
+  readonly file: ChapterFile;
+  readonly now: Run;
+  /** The same commands and files, but with the book's version of `file`. */
+  readonly book: Run;
+  /** Those that the latest edit has brought about come first, and then the most important. */
+  readonly differences: readonly Difference[];
+  readonly hasSameEvents: boolean;
+  /** The first note that the book's run lacks. */
+  readonly note: Note | undefined;
+}
+
+/** @param before the run before the latest edit, whose differences the reader has already seen */
+export function compareRuns(file: ChapterFile, now: Run, book: Run, before?: ChapterLog): Comparison {
+  const seen = new Set(before && findDifferences({ ...now, log: before }, book).map(identify));
+  const isSeen = (difference: Difference): number => Number(seen.has(identify(difference)));
+  const bookNotes = book.log.commands.map(({ note }) => note?.words);
+  return {
+    file,
+    now,
+    book,
+    differences: findDifferences(now, book).sort((a, b) => isSeen(a) - isSeen(b)),
+    hasSameEvents: haveSameEvents(now.log, book.log),
+    note: now.log.commands.find(({ note }) => note && !bookNotes.includes(note.words))?.note,
+  };
+}

@@ -1,0 +1,103 @@
+/** Says what an edit has changed about one event. Backticks mark code. */
+import type { ChapterEvent, NodeScore } from '../../../compact/chapters/chapter-log.ts';
+import { diffFields, type FieldChange } from '../../../compact/chapters/field-changes.ts';
+import { formatList } from '../../words.ts';
+import { clusterAt, type EventOf } from '../cluster-at.ts';
+import { buildClause, type Clause, formatClause } from '../describe-moment.ts';
+import { findFalseStatus, formatPoints, hasStatus, readPodFacts, statusOf } from '../pod-facts.ts';
+import { describeFields, formatField } from './describe-fields.ts';
+import { describeTruth } from './describe-outcome.ts';
+import type { Difference } from './differences.ts';
+import type { History, Step } from './history.ts';
+
+export function describeCause({ cause, outcome, pod: { now, book } }: Difference): string {
+  const { step } = cause;
+  const { event } = step;
+  const was = cause.type === 'changed' ? cause.was.event : undefined;
+  if (event.type === 'mutated' && cause.type !== 'early') {
+    const [changes, old] = cause.type === 'missing' ? [[], event.changes] : [event.changes, changesOf(was)];
+    const mutation = describeMutation(book.name, changes, old);
+    if (mutation) return mutation;
+  }
+  if (cause.type === 'missing') {
+    const { subject, action } = clauseOf(step, book);
+    return formatClause({ subject, action: `no longer ${action}` });
+  }
+  if (event.type === 'scored' && was?.type === 'scored') return describeScores(event, was.scores);
+
+  const clause = clauseOf(step, now);
+  let { action } = clause;
+  if (cause.type === 'early') action += ` before ${describeLateStep(clauseOf(cause.late, now), clause)}`;
+  if (cause.type === 'extra' && cause.repeats > 0)
+    action += cause.repeats > 1 ? ' once more' : ' a second time';
+  if (was) action = describeChangedAction(event, was) ?? action;
+  const falseStatus =
+    event.type === 'stored' && outcome.type !== 'false-status' && findFalseStatusAt(step, now);
+  if (falseStatus && cause.type !== 'early') action += `, although ${describeTruth(falseStatus)}`;
+  // The points of a repeated or early decision are beside the point.
+  const detail = event.type === 'scored' ? undefined : clause.detail;
+  return formatClause({ subject: clause.subject, action: `now ${action}`, detail });
+}
+
+const clauseOf = ({ event, moment }: Step, { log }: History): Clause =>
+  buildClause(event, clusterAt(log, moment - 1));
+
+const changesOf = (event: ChapterEvent | undefined): readonly FieldChange[] =>
+  event?.type === 'mutated' ? event.changes : [];
+
+function findFalseStatusAt({ moment }: Step, { log, name }: History): ReturnType<typeof findFalseStatus> {
+  return findFalseStatus(readPodFacts(clusterAt(log, moment), name));
+}
+
+function describeLateStep({ subject, action }: Clause, early: Clause): string {
+  return `${subject === early.subject ? 'it' : subject.replace(/^The/, 'the')} ${action}`;
+}
+
+/** Compares what `mutate` does to a Pod with what the book's does. */
+function describeMutation(
+  pod: string,
+  changes: readonly FieldChange[],
+  old: readonly FieldChange[],
+): string | undefined {
+  const added = changes.flatMap((change) => {
+    const other = old.find(({ path }) => path === change.path);
+    if (other && JSON.stringify(other.value) === JSON.stringify(change.value)) return [];
+    return { ...change, was: other ? other.value : change.was };
+  });
+  const name = added.find(({ path }) => path === 'metadata.name');
+  if (name?.value) return `\`mutate\` now renames ${pod} to ${name.value}.`;
+  if (added.length > 0) return `\`mutate\` now passes ${pod} on ${describeFields(added)}.`;
+  const dropped = old.filter(({ path }) => !changes.some((change) => change.path === path));
+  if (dropped.length === 0) return undefined;
+  return `\`mutate\` no longer gives ${pod} ${formatList(dropped.map(({ path, value }) => formatField(path, value)))}.`;
+}
+
+function describeScores({ pod, scores }: EventOf<'scored'>, old: readonly NodeScore[]): string {
+  const oldPointsOf = (node: string): number | undefined => old.find((each) => each.node === node)?.points;
+  const changed = scores.filter(({ node, points }) => points !== oldPointsOf(node));
+  const ruledOut = changed.filter(({ points }) => points === undefined).map(({ node }) => node);
+  if (ruledOut.length > 0)
+    return `\`filter\` now rules out ${ruledOut.length === scores.length ? 'every node' : formatList(ruledOut)} for ${pod}.`;
+  const [first, ...others] = changed;
+  if (!first) return `The scheduler now scores other nodes for ${pod}, or scores them in another order.`;
+  const start = `${first.node} now gets ${formatPoints(first.points ?? 0)} points for ${pod}`;
+  const rest = others.map(({ node, points = 0 }) => `${node} gets ${formatPoints(points)}`);
+  if (rest.length > 0) return `${formatList([start, ...rest])}.`;
+  const was = oldPointsOf(first.node);
+  return `${start}, instead of ${was === undefined ? 'being ruled out' : formatPoints(was)}.`;
+}
+
+/** Returns undefined if the event's own clause already has the value that has changed. */
+function describeChangedAction(event: ChapterEvent, was: ChapterEvent): string | undefined {
+  if (event.type === 'sent' && was.type === 'sent')
+    return `sends ${event.pod} ${describeFields(diffFields(was.body, event.body))}`.trim();
+  if (event.type !== 'stored' || was.type !== 'stored') return undefined;
+  const { object, by } = event;
+  const { name } = object.metadata;
+  const [node, oldNode] = [object.spec?.nodeName, was.object.spec?.nodeName];
+  if (by.part === 'scheduler' && node && oldNode && node !== oldNode)
+    return `binds ${name} to ${node} instead of ${oldNode}`;
+  if (by.part !== 'kubelet') return `stores ${name} ${describeFields(diffFields(was.object, object))}`;
+  if (hasStatus(object) && statusOf(object) !== statusOf(was.object)) return undefined;
+  return `reports ${name} ${describeFields(diffFields(was.object, object))}`;
+}

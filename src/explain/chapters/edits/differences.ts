@@ -1,0 +1,88 @@
+/**
+ * Compares a run after an edit with a run of the same commands on the book's version of the edited file.
+ *
+ * 1. history.ts splits both runs by Pod.
+ * 2. outcomes.ts compares how each Pod ends up, rank by rank.
+ * 3. causes.ts finds the event that led to each of those outcomes.
+ * 4. describe-cause.ts and describe-outcome.ts put one difference into words.
+ */
+import type { ChapterLog, ChapterRow } from '../../../compact/chapters/chapter-log.ts';
+import { rowsOf } from '../cluster-at.ts';
+import { type Cause, findCloserCause, findFirstCause } from './causes.ts';
+import { fingerprintOf, type Histories, listSteps, pairHistories, type Run, type Step } from './history.ts';
+import { type Outcome, RANKS, readDetour } from './outcomes.ts';
+
+export interface Difference {
+  readonly pod: Histories;
+  readonly outcome: Outcome;
+  readonly cause: Cause;
+  /** The event that settles the outcome. It's missing if the outcome is that nothing more happens. */
+  readonly step: Step | undefined;
+  /** The moment by which both the cause and the outcome have happened. */
+  readonly moment: number;
+  /** An index into `RANKS`. */
+  readonly rank: number;
+}
+
+/** Lists all differences, the most important first. Within a rank, the earliest cause comes first. */
+export function findDifferences(now: Run, book: Run): Difference[] {
+  return pairHistories(now, book)
+    .flatMap(comparePod)
+    .sort((a, b) => a.rank - b.rank || a.cause.moment - b.cause.moment);
+}
+
+function comparePod(pod: Histories): Difference[] {
+  const first = findFirstCause(pod);
+  if (!first) return [];
+  const differences = RANKS.flatMap(({ compare, settle }, rank): Difference[] => {
+    const outcome = compare(pod);
+    if (!outcome) return [];
+    const step = settle(pod.now, pod.book);
+    // That two steps have swapped places explains a refusal less well than the refusal's own message.
+    const isOwnCause = step && outcome.type === 'refusal' && first.type === 'early';
+    const cause: Cause = isOwnCause
+      ? { type: 'extra', step, moment: step.moment, repeats: 0 }
+      : (findCloserCause(pod, first, step, settle(pod.book, pod.now)) ?? first);
+    return [{ pod, outcome, cause, step, moment: Math.max(cause.moment, step?.moment ?? 0), rank }];
+  });
+  if (differences.length > 0) return differences;
+  // A detour ends with the last thing that its command does to the Pod.
+  const step = pod.now.steps.findLast(({ command }) => command === first.step.command);
+  const moment = Math.max(first.moment, step?.moment ?? 0);
+  return [{ pod, outcome: readDetour(pod), cause: first, step, moment, rank: RANKS.length }];
+}
+
+/** Returns a text that's equal for the same difference in two versions of the reader's file. */
+export function identify({ pod, outcome, cause }: Difference): string {
+  return JSON.stringify([
+    pod.now.name,
+    outcome,
+    outcome.type === 'detour' && fingerprintOf(cause.step.event),
+  ]);
+}
+
+/** Whether two runs have the same events in the same order, apart from the lines that caused them. */
+export function haveSameEvents(a: ChapterLog, b: ChapterLog): boolean {
+  const [first, second] = [a, b].map((log) =>
+    listSteps(log)
+      .map(({ event, command }) => `${command} ${fingerprintOf(event)}`)
+      .join('\n'),
+  );
+  return first === second;
+}
+
+/** Returns the rows that stand out in the log: the causes, and those that read differently in the book's run. */
+export function findDifferingRows(
+  log: ChapterLog,
+  book: ChapterLog,
+  differences: readonly Difference[],
+): Set<ChapterRow> {
+  const rows = new Set(rowsOf(log));
+  for (const [at, command] of book.commands.entries())
+    for (const { words } of command.rows) {
+      const match = log.commands[at]?.rows.find((row) => rows.has(row) && row.words === words);
+      if (match) rows.delete(match);
+    }
+  for (const { cause } of differences) if (cause.type !== 'missing') rows.add(cause.step.row);
+  return rows;
+}

@@ -1,0 +1,115 @@
+/** Splits two runs of the same commands into each Pod's events, so that they can be compared Pod by Pod. */
+import type { ChapterEvent, ChapterLog, ChapterRow } from '../../../compact/chapters/chapter-log.ts';
+import { clusterAt } from '../cluster-at.ts';
+import type { ChapterFiles } from '../files.ts';
+import { type PodFacts, readPodFacts, subjectOf } from '../pod-facts.ts';
+
+export interface Run {
+  readonly log: ChapterLog;
+  readonly files: ChapterFiles;
+}
+
+/** An event, with its place in a run. */
+export interface Step {
+  readonly event: ChapterEvent;
+  readonly row: ChapterRow;
+  readonly moment: number;
+  /** The index of the command that led to the event. */
+  readonly command: number;
+  /** Is equal for events in which the same part does the same thing, whatever the values are. */
+  readonly kind: string;
+}
+
+/** One Pod's events in one run, and what has become of it at the end. */
+export interface History extends Run {
+  readonly name: string;
+  readonly steps: readonly Step[];
+  readonly facts: PodFacts;
+}
+
+/** One Pod in the edited run and in the book's. */
+export interface Histories {
+  readonly now: History;
+  readonly book: History;
+}
+
+export function pairHistories(now: Run, book: Run): Histories[] {
+  const [nowSteps, bookSteps] = [listSteps(now.log), listSteps(book.log)];
+  const renamed = findRenamedPods(nowSteps, bookSteps);
+  const names = new Set([...bookSteps, ...nowSteps].map(({ event }) => subjectOf(event)));
+  for (const name of ['', ...renamed.values()]) names.delete(name);
+  const [nowEnd, bookEnd] = [clusterAt(now.log), clusterAt(book.log)];
+  return [...names].map((name) => {
+    const newName = renamed.get(name) ?? name;
+    const isOwn = ({ event }: Step): boolean => [name, newName].includes(subjectOf(event));
+    return {
+      now: { ...now, name: newName, steps: nowSteps.filter(isOwn), facts: readPodFacts(nowEnd, newName) },
+      book: { ...book, name, steps: bookSteps.filter(isOwn), facts: readPodFacts(bookEnd, name) },
+    };
+  });
+}
+
+export function listSteps({ commands }: ChapterLog): Step[] {
+  return commands
+    .flatMap(({ rows }, command) => rows.map((row) => ({ row, command })))
+    .flatMap(({ row, command }, at) =>
+      row.event ? { event: row.event, row, moment: at + 1, command, kind: kindOf(row.event) } : [],
+    );
+}
+
+/** Maps a Pod's name in the book's run to the other name that the same command now gives it. */
+function findRenamedPods(now: readonly Step[], book: readonly Step[]): Map<string, string> {
+  /** Returns the names under which a command's Pods have left admission. */
+  const namesIn = (steps: readonly Step[], index: number): string[] =>
+    steps.flatMap(({ event, command }) =>
+      command === index && (event.type === 'stored' || event.type === 'rejected') ? subjectOf(event) : [],
+    );
+  const renamed = new Map<string, string>();
+  for (const { event, command } of book) {
+    if (event.type !== 'sent') continue;
+    const [[name = event.pod], names] = [namesIn(book, command), namesIn(now, command)];
+    const isKnown = book.some((step) => subjectOf(step.event) === names[0]);
+    if (names[0] && !names.includes(name) && !isKnown) renamed.set(name, names[0]);
+  }
+  return renamed;
+}
+
+function kindOf(event: ChapterEvent): string {
+  switch (event.type) {
+    case 'runtime':
+      return [event.action, event.node, event.refusal ? 'refused' : 'done'].join();
+    case 'watched':
+      return [event.type, event.to.node, event.change === 'DELETED', event.isRepeat ?? false].join();
+    case 'rejected':
+      return [event.type, event.by.node ?? event.by.part, event.request].join();
+    case 'stored':
+      return [event.type, event.by.node ?? event.by.part].join();
+    default:
+      return event.type;
+  }
+}
+
+/** The server's counters, and a runtime's list of all its Pods, change with other Pods' events. */
+const IGNORED_KEYS = ['uid', 'resourceVersion', 'contents'];
+
+/** Returns a text that's equal for two events that only differ in the ignored keys, or in their keys' order. */
+export const fingerprintOf = (event: ChapterEvent): string =>
+  JSON.stringify(event, (key, value: unknown) => {
+    if (IGNORED_KEYS.includes(key)) return undefined;
+    if (value?.constructor !== Object) return value;
+    return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+  });
+
+/** Whether a part has turned something down, or has ignored a part of a request. */
+export const isRefusal = ({ event }: Step): boolean =>
+  event.type === 'rejected' ||
+  event.type === 'status-dropped' ||
+  (event.type === 'runtime' && !!event.refusal);
+
+/** Counts the earlier steps of the same kind. */
+export const countRepeats = (step: Step, { steps }: History): number =>
+  steps.filter(({ kind }) => kind === step.kind).indexOf(step);
+
+/** Returns the step in the other run that corresponds to one: a second report for a second report. */
+export const findCounterpart = (step: Step, own: History, other: History): Step | undefined =>
+  other.steps.filter(({ kind }) => kind === step.kind)[countRepeats(step, own)];

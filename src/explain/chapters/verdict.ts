@@ -1,0 +1,62 @@
+/** Chooses the sentence at the bottom of a chapter's card. It describes the run that's on the screen. */
+import type { ChapterEvent, ChapterLog } from '../../compact/chapters/chapter-log.ts';
+import type { ChapterTask, ClusterChapter } from './chapters.ts';
+import { clusterAt, momentAfter } from './cluster-at.ts';
+import type { Comparison } from './edits/comparison.ts';
+import { findOpenTask, findTaskCommands } from './tasks.ts';
+
+export type Verdict =
+  | { readonly isDone: true; readonly task: ChapterTask }
+  /** Backticks mark code. */
+  | { readonly isDone: false; readonly problem: string };
+
+export interface Attempt {
+  readonly log: ChapterLog;
+  /** The IDs of the tasks that the reader's files do. */
+  readonly done: readonly string[];
+  /** Undefined before an edit. */
+  readonly comparison?: Comparison | undefined;
+  /** What went wrong in each task's trial, by the task's ID. */
+  readonly trialProblems?: Readonly<Record<string, string | undefined>>;
+}
+
+export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): Verdict | undefined {
+  const { log, done, trialProblems = {} } = attempt;
+  if (log.bug) return undefined;
+  const cluster = clusterAt(log);
+  const open = findOpenTask(chapter, log);
+  if (open && !done.includes(open.id)) {
+    const inTrial = trialProblems[open.id];
+    const problem =
+      open.findProblem(cluster) ??
+      (inTrial && `this run is right, but our test with more Pods isn’t. ${inTrial}`);
+    return problem ? { isDone: false, problem } : undefined;
+  }
+  const missed = findNearMiss(chapter, attempt);
+  if (missed) return { isDone: false, problem: missed };
+  // A task stays done, but its praise would be out of place next to a run that has gone wrong since.
+  const task = chapter.tasks.findLast(({ id }) => done.includes(id));
+  if (!task || task.findProblem(cluster) || cluster.events.some(isFailure)) return undefined;
+  return { isDone: true, task };
+}
+
+/** Admission's rejections don't count, because the book's commands cause some. */
+const isFailure = (event: ChapterEvent): boolean =>
+  (event.type === 'rejected' && event.at === 'server') || (event.type === 'runtime' && !!event.refusal);
+
+/** Says what's missing for the next task, if an edit changes what its commands do, or changes nothing at all. */
+function findNearMiss(
+  { tasks, commands }: ClusterChapter,
+  { log, done, comparison }: Attempt,
+): string | undefined {
+  const task = tasks.find(({ id }) => !done.includes(id));
+  if (!task || task.trial || task.file !== comparison?.file) return undefined;
+  const own = findTaskCommands(task, log);
+  const isAffected = comparison.differences.some(({ cause, step }) =>
+    [cause.step, step].some((each) => each && own.includes(each.command)),
+  );
+  if (!isAffected && !comparison.hasSameEvents) return undefined;
+  // Later commands, such as deleting the task's Pod, don't change what the task lacks.
+  const count = Math.max(commands.length, ...own.map((at) => at + 1));
+  return task.findProblem(clusterAt(log, momentAfter(log, count)));
+}

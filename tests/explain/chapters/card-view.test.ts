@@ -1,0 +1,216 @@
+/** Tests what a chapter's picture shows and says before an edit, after one, and after a command. */
+import { expect, test } from 'vitest';
+import { viewCommand, viewProblem } from '../../../src/explain/chapters/card-view.ts';
+import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
+import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
+import { findDifferingRows } from '../../../src/explain/chapters/edits/differences.ts';
+import { runChapter } from '../../compact/run-chapter.ts';
+import { chapterNumbered, runEdit } from './run-edit.ts';
+
+const warmUpOf = (number: number): readonly Edit[] => chapterNumbered(number).warmUp.edits;
+const SANDBOX = '  if (!runtime.hasSandbox(pod)) runtime.runSandbox(pod);\n';
+const CREATE = '  runtime.createContainer(pod);\n';
+const SEND = "  await api.send('POST', '/namespaces/default/pods', pod);\n";
+const SANDBOX_LAST: Edit[] = [
+  [SANDBOX, ''],
+  [CREATE, CREATE + SANDBOX],
+];
+
+test.each([
+  [1, 'kubectl', 'stores nginx', 'nginx arrives without a `status`, and is stored as `Pending`.'],
+  [2, 'admission', 'stores helper', 'helper gets in with the image `miner`.'],
+  [
+    3,
+    'scheduler',
+    'redis → node-1',
+    'redis goes to node-1 with 40 points. node-2, which has the SSD, gets 20.',
+  ],
+  [4, 'node of blog', 'node-1 sees blog deleted', 'blog is deleted, but it’s still on its node.'],
+  [5, 'node of nginx', 'node-1 answers', 'nginx runs on node-1, and hasn’t crashed yet.'],
+])(
+  'before an edit, chapter %i rests on the warm-up’s problem, in the shot “%s”',
+  async (number, shot, words, caption) => {
+    const log = await runChapter(number);
+    const view = viewProblem(chapterNumbered(number).warmUp, log);
+    expect(view).toMatchObject({ shot, caption });
+    expect(rowsOf(log).at((view.moment ?? 0) - 1)?.words).toBe(words);
+  },
+);
+
+test.each([
+  [
+    1,
+    'sends nginx',
+    'drops the status',
+    /^kubectl now sends nginx with `status.phase: Running`\. So .* drops .*`Pending`\.$/,
+  ],
+  [
+    2,
+    'rejects helper',
+    'rejects helper',
+    /^`validate` now rejects helper: no mining here\. So helper is never stored\.$/,
+  ],
+  [
+    3,
+    'node-2: 70',
+    'redis → node-2',
+    /^node-2 now gets 70 points for redis, instead of 20\. So redis goes to node-2\.$/,
+  ],
+  [4, 'removes blog', 'removes blog', /^node-1’s runtime now removes blog\. So blog is gone from node-1\.$/],
+  [5, 'container for nginx', 'starts nginx', /second time\. So nginx is running again, after 1 restart\.$/],
+])('chapter %i’s warm-up plays from “%s” to “%s”', async (number, from, to, caption) => {
+  const commands = chapterNumbered(number).warmUp.typed;
+  const { view, log, comparison } = await runEdit(number, warmUpOf(number), { commands });
+  expect(view.caption).toMatch(caption);
+  expect(view.caption.startsWith(view.cause?.caption ?? '?')).toBe(true);
+  const [cause, outcome] = [view.cause?.moment, view.moment].map((moment = 0) => rowsOf(log)[moment - 1]);
+  expect([cause?.words, outcome?.words]).toEqual([expect.stringContaining(from), to]);
+  const differing = findDifferingRows(log, comparison.book.log, comparison.differences);
+  expect([...differing]).toEqual(expect.arrayContaining([cause, outcome]));
+  expect(differing.size).toBeLessThan(rowsOf(log).length);
+});
+
+test.each<[string, number, Edit[], RegExp]>([
+  [
+    'a second POST',
+    1,
+    [[SEND, SEND + SEND]],
+    /sends nginx a second time\. So .*already exists\. The first try has worked/,
+  ],
+  ['no POST', 1, [[SEND, '']], /^kubectl no longer sends nginx\. So nginx is never stored/],
+  [
+    'a nodeName',
+    1,
+    [['spec: {', "spec: { nodeName: 'node-2',"]],
+    /`spec.nodeName: node-2`\. So nginx goes to node-2/,
+  ],
+  [
+    'other output',
+    1,
+    [['} created', '} made']],
+    /changes no event, only what `kubectl run nginx --image nginx` prints/,
+  ],
+  ['a comment', 1, [['// `spec`', '// So `spec`']], /does the same as the book’s/],
+  [
+    'a new name',
+    2,
+    [['// This is', "pod.metadata.name += '-x'; //"]],
+    /^`mutate` now renames nginx to nginx-x\. .*and no nginx\.$/,
+  ],
+  [
+    'a default that overwrites',
+    2,
+    [["team: 'web', ...pod.metadata.labels", "...pod.metadata.labels, team: 'web'"]],
+    /^`mutate` now passes miner on with `team=web` instead of `team=nobody`\. So miner is stored\. Also, redis/,
+  ],
+  [
+    'no default',
+    2,
+    [['pod.metadata.labels = {', '// {']],
+    /^`mutate` no longer gives nginx `team=web`\. So nginx and helper are never/,
+  ],
+  [
+    'no rule',
+    2,
+    [['const { team }', 'return; const { team }']],
+    /^`validate` no longer rejects miner\. So miner is stored\.$/,
+  ],
+  [
+    'no binding',
+    3,
+    [['await api.bind(pod, node)', 'pod.spec.nodeName = node']],
+    /no longer binds nginx.* nginx and redis stay without/,
+  ],
+  [
+    'a second binding',
+    3,
+    [['if (pod.spec.nodeName) continue;', '']],
+    /refuses to bind nginx: .*already assigned/,
+  ],
+  [
+    'a bonus for all',
+    3,
+    [['return points', "if (node.labels.disk === 'ssd') points += 50; return points"]],
+    /So nginx and redis go to node-2\.$/,
+  ],
+  [
+    'other points',
+    3,
+    [['10 *', '20 *']],
+    /100 points for nginx.* nginx and redis go to node-1, as before\.$/,
+  ],
+  [
+    'a strict filter',
+    3,
+    [['room > 0', 'room > 9']],
+    /rules out every node for nginx\. So nginx and redis stay/,
+  ],
+  [
+    'a late sandbox',
+    4,
+    SANDBOX_LAST,
+    /fails to create a container for nginx: nginx has no sandbox\. It only works .* second time/,
+  ],
+  [
+    'one selector for all',
+    4,
+    [['const mine', "node = 'node-1'; const mine"]],
+    /So nginx and redis are prepared on node-1, node-2 and node-3/,
+  ],
+  [
+    'a flipped test',
+    4,
+    [['!isPulled', 'isPulled']],
+    /`ErrImagePull`, although the pull has worked\. .*second time.*have a container/,
+  ],
+  [
+    'a false phase',
+    4,
+    [["phase: 'Pending'", "phase: 'Running'"]],
+    /as `Running`, although nothing has started\. .*the reason/,
+  ],
+  [
+    'no report',
+    5,
+    [["state !== 'created'", 'false']],
+    /no longer reports nginx.*`ContainerCreating`, although the container runs/,
+  ],
+  [
+    'a wrong address',
+    5,
+    [['runtime.addressOf(pod)', "'10.0.0.1'"]],
+    /10\.0\.0\.1.* So `curl` can’t reach nginx/,
+  ],
+])('the caption explains %s in chapter %i', async (_, number, edits, caption) => {
+  expect((await runEdit(number, edits)).view.caption).toMatch(caption);
+});
+
+test('an outcome isn’t blamed on an unrelated edit in the same file', async () => {
+  const label: Edit = ["{ team: 'web',", "{ team: 'web', a: 'b',"];
+  expect((await runEdit(2, [label, ...warmUpOf(2)])).view.caption).toMatch(/^`validate` now rejects helper/);
+  const failed: Edit = ["phase: 'Running'", "phase: state === 'exited' ? 'Failed' : 'Running'"];
+  const { view } = await runEdit(5, [failed, ...warmUpOf(5)], { commands: ['crash nginx'] });
+  expect(view.caption).toMatch(/^node-1’s runtime now creates a container/);
+});
+
+test('after the warm-up, the caption is about the next edit, although the warm-up’s outcome ranks higher', async () => {
+  const { view } = await runEdit(4, SANDBOX_LAST, { earlier: warmUpOf(4) });
+  expect(view.caption).toContain('nginx has no sandbox');
+});
+
+test('the caption is about an open task’s Pods', async () => {
+  const { typed, edits } = chapterNumbered(2).tasks[1] ?? expect.unreachable();
+  const { view } = await runEdit(2, edits, { commands: typed });
+  expect(view.caption).toMatch(
+    /^`validate` now rejects tool: unknown image\. So tool, helper, proxy and site/,
+  );
+});
+
+test('after a command, the caption only has the edit’s effect if that command shows it', async () => {
+  const captionAfter = async (command: string): Promise<string> => {
+    const { log, comparison } = await runEdit(4, warmUpOf(4), { commands: [command] });
+    return viewCommand(chapterNumbered(4), log, comparison).caption;
+  };
+  expect(await captionAfter('kubectl delete pod redis')).toMatch(/^node-1’s runtime now removes redis/);
+  expect(await captionAfter('kubectl run shop --image nginx')).toContain('reports shop');
+});

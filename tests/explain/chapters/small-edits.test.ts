@@ -1,0 +1,123 @@
+/** Drops, swaps and repeats lines of the chapters' files, and checks each caption against the end of its run. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { ChapterLog } from '../../../src/compact/chapters/chapter-log.ts';
+import { clusterChapters } from '../../../src/explain/chapters/chapters.ts';
+import { type ClusterState, clusterAt, rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
+import { applyEdits } from '../../../src/explain/chapters/files.ts';
+import { type PodFacts, readPodFacts, statusOf } from '../../../src/explain/chapters/pod-facts.ts';
+import { toYaml } from '../../../src/explain/object-text.ts';
+import { fewThenSlow, scaleForSoak } from '../../soak.ts';
+import { readBookFiles, runEdit } from './run-edit.ts';
+
+const CHANGES = {
+  drop: (lines: string[], at: number) => lines.toSpliced(at, 1),
+  repeat: (lines: string[], at: number) => lines.toSpliced(at, 0, lines[at] ?? ''),
+  swap: (lines: string[], at: number, other: number) =>
+    lines.with(at, lines[other] ?? '').with(other, lines[at] ?? ''),
+  negate: (lines: string[], at: number) =>
+    lines.with(at, lines[at]?.replace(/if \((.*?)\)(?= [a-z{]|$)/, 'if (!($1))') ?? ''),
+};
+
+/** Each chapter's file, with its warm-up or without, and with one change to a line in a function. */
+const cases = fc.sample(
+  fc
+    .record({ chapter: fc.constantFrom(...clusterChapters), isWarm: fc.boolean() })
+    .chain(({ chapter: { number, file, warmUp }, isWarm }) => {
+      const book = readBookFiles(number)[file] ?? '';
+      const lines = applyEdits(book, isWarm ? warmUp.edits : []).split('\n');
+      const line = fc.constantFrom(...lines.flatMap((text, at) => (/^ +\w.*[;,)]$/.test(text) ? at : [])));
+      return fc
+        .tuple(fc.constantFrom(...Object.entries(CHANGES)), line, line)
+        .map(([[name, change], at, other]) => ({
+          title: `${name} “${lines[at]?.trim()}” in ${file}`,
+          number,
+          book,
+          code: change(lines, at, other).join('\n'),
+          commands: warmUp.typed,
+        }));
+    }),
+  { seed: 1, numRuns: scaleForSoak(240), unbiased: true },
+);
+
+const containerOf = ({ sandbox }: PodFacts): string | undefined => sandbox?.container;
+const NAMES = String.raw`((?:[\w-]+(?:, | and ))*[\w-]+)`;
+
+/** What a caption can say about Pods, and when that's true. `#` stands for their names. */
+const CLAIMS: [string, (pod: PodFacts, words: string[]) => unknown][] = [
+  [String.raw`# (?:is|are) stored\.`, ({ stored }) => stored],
+  ['# (?:is|are) stored as `(\\w+)`', ({ stored }, [status]) => stored && statusOf(stored) === status],
+  [
+    '# (?:is|are) stored with `[^`]*?([^`=: .]+)`',
+    ({ stored }, [value = '?']) => stored && toYaml(stored).includes(value),
+  ],
+  [
+    '# (?:is|are) stored without `[^`]*?(\\w+)[=:`]',
+    ({ stored }, [key]) => stored && !toYaml(stored).includes(`${key}:`),
+  ],
+  ['# (?:is|are) (?:never stored|deleted)', ({ stored }) => !stored],
+  [String.raw`# go(?:es)? to (node-\d)`, ({ node }, [named]) => node === named],
+  ['# stays? without a node', ({ stored, node }) => stored && !node],
+  [
+    String.raw`# (?:is|are) (?:prepared|deleted, but still) on ([^.]+)\.`,
+    ({ hosts }, [named]) => hosts.join() === named?.match(/node-\d/g)?.join(),
+  ],
+  ['# (?:(?:is|are) gone from|gets? no sandbox)', ({ hosts }) => hosts.length === 0],
+  ['# (?:is|are) running', (pod) => containerOf(pod) === 'running'],
+  ['# (?:ends? up|is|are) dead', (pod) => containerOf(pod) === 'exited'],
+  ['# (?:has|have) a (?:new )?container (?:on|that doesn’t start)', (pod) => containerOf(pod) === 'created'],
+  ['# (?:has|have) a sandbox, but no container', (pod) => pod.sandbox && !containerOf(pod)],
+  ['database has # as `(\\w+)`', ({ stored }, [status = '?']) => stored && toYaml(stored).includes(status)],
+  [
+    '`curl` (?:finds no address for|can’t reach|is refused at|doesn’t find) #',
+    ({ answer }) => answer && answer.result !== 'welcome',
+  ],
+  ['# answers? `curl`', ({ answer }) => answer?.result === 'welcome'],
+  // These two are about an event, so they only need the Pod to have got that far.
+  ['It only works when the kubelet gets #', ({ hosts, stored }) => hosts.length > 0 || !stored],
+  ['(?:fails to|refuses to|rejects) [^:]*?#(?:’s container)?:', () => true],
+];
+
+/** Returns each claim in a caption, and whether it holds. */
+function checkClaims(text: string, cluster: ClusterState): [string, boolean][] {
+  return CLAIMS.flatMap(([pattern, holds]) =>
+    [...text.matchAll(new RegExp(pattern.replace('#', NAMES), 'g'))].map(
+      ([claim, names = '', ...words]): [string, boolean] => {
+        const pods = names.split(/, | and /).filter((name) => !['Also', 'end', 'worked'].includes(name));
+        return [claim, pods.every((name) => holds(readPodFacts(cluster, name), words))];
+      },
+    ),
+  );
+}
+
+const listEvents = (log: ChapterLog): unknown =>
+  JSON.parse(
+    JSON.stringify(
+      rowsOf(log).flatMap(({ event }) => event ?? []),
+      (key, value) => (key === 'uid' || key === 'resourceVersion' ? undefined : value),
+    ),
+  );
+
+for (const [group, options] of fewThenSlow(cases, 20))
+  test.for(group)(
+    'the caption is true after a change: $title',
+    options,
+    async ({ number, book, code, commands }) => {
+      const edit = await runEdit(number, [[book, code]], { commands }).catch((error: Error) => {
+        // The file doesn't compile, so there's no run to describe.
+        expect(error.message).toMatch(/shows no log|SyntaxError/);
+      });
+      if (!edit) return;
+      const { log, comparison, view } = edit;
+      if (view.caption.includes('the same') || view.caption.includes('changes no event'))
+        return expect(listEvents(log)).toEqual(listEvents(comparison.book.log));
+      if (!view.cause) return expect(view.caption).toContain('in another order');
+      const claims = checkClaims(view.caption.slice(view.cause.caption.length), clusterAt(log));
+      expect(claims, view.caption).not.toEqual([]);
+      expect(
+        claims.filter(([, holds]) => !holds),
+        view.caption,
+      ).toEqual([]);
+      expect(view.cause.moment).toBeLessThanOrEqual(view.moment ?? 0);
+    },
+  );

@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { taskWithId } from '../../../src/explain/chapters/chapters.ts';
+import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
+import { chooseVerdict } from '../../../src/explain/chapters/verdict.ts';
+import { chapterNumbered, runEdit } from './run-edit.ts';
+
+const bonus = (points: number): Edit => [
+  'return points',
+  `if (node.labels.disk + pod.metadata.labels.team === 'ssddata') points += ${points}; return points`,
+];
+const restartIf = (condition: string): Edit[] => [
+  ['{ pod, state }', '{ pod, state, restarts }'],
+  ['startContainer(pod);', `startContainer(pod);\n  if (${condition}) runtime.createContainer(pod);`],
+];
+
+test.each<[string, number, Edit[], string[], string]>([
+  [
+    'too small a bonus',
+    3,
+    [bonus(5)],
+    [],
+    'redis goes to node-1 with 40 points. node-2, which has the SSD, gets 25.',
+  ],
+  ['a bonus for every team', 3, [['10 *', '-10 *']], [], 'nginx gets the SSD, too'],
+  [
+    'a rule that never applies',
+    2,
+    [['const { team }', 'if (false) throw 1; const { team }']],
+    [],
+    'helper gets in',
+  ],
+  [
+    'a call without an effect',
+    4,
+    [['and sandbox.', '\nruntime.stopContainer(pod);']],
+    [],
+    'blog is deleted, but',
+  ],
+  ['a restart without a crash', 5, restartIf("state === 'exited'"), [], 'hasn’t crashed yet'],
+  ['a misspelled state', 5, restartIf("state === 'exit'"), ['crash nginx', 'curl nginx'], 'stays dead'],
+])('%s in chapter %i is a near miss', async (_, number, edits, commands, problem) => {
+  const { verdict } = await runEdit(number, edits, { commands });
+  expect(verdict).toEqual({ isDone: false, problem: expect.stringContaining(problem) });
+});
+
+test('an experiment that leaves the task’s commands alone gets no hint', async () => {
+  expect((await runEdit(4, [['!isPulled', 'isPulled']])).verdict).toBeUndefined();
+  expect((await runEdit(5, [["state !== 'created'", 'false']])).verdict).toBeUndefined();
+});
+
+test('a task is praised however it’s solved', async () => {
+  const filter: Edit = [
+    'room > 0',
+    "room > 0 && (pod.metadata.labels.team !== 'data' || node.labels.disk === 'ssd')",
+  ];
+  for (const edit of [bonus(21), filter])
+    expect((await runEdit(3, [edit])).verdict).toEqual({ isDone: true, task: taskWithId('chapter-3') });
+});
+
+test.each<[string, number, readonly Edit[], string[]]>([
+  ['nginx ends up dead', 5, restartIf("state === 'exited' && restarts < 1"), ['crash nginx', 'crash nginx']],
+  ['redis is deleted', 3, [bonus(50)], ['kubectl delete pod redis']],
+  ['a call is refused', 3, [bonus(50), ['if (pod.spec.nodeName) continue;', '']], []],
+])('a task stays done, but isn’t praised, if %s', async (_, number, edits, commands) => {
+  const { done, verdict } = await runEdit(number, edits, { commands });
+  expect([done, verdict]).toEqual([[`chapter-${number}`], undefined]);
+});
+
+test('an open task’s verdict describes the run on the screen first, and its trial only if that run is right', async () => {
+  const { id, typed, edits } = taskWithId('chapter-2-images');
+  const problemWith = async (changes: readonly Edit[]): Promise<unknown> => {
+    const { log, done } = await runEdit(2, changes, { commands: typed });
+    return chooseVerdict(chapterNumbered(2), { log, done, trialProblems: { [id]: 'job gets in.' } });
+  };
+  expect(await problemWith(taskWithId('chapter-2').edits)).toMatchObject({
+    problem: 'tool gets in with the image `miner:latest`.',
+  });
+  expect(await problemWith(edits)).toMatchObject({
+    problem: expect.stringMatching(/this run is right.*job gets in/),
+  });
+});
