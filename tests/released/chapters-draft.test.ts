@@ -1,13 +1,22 @@
 /**
- * Checks the draft that the five chapters share, and a link from each chapter, as release 8dcd4cb2 wrote them.
- * Each file has its warm-up's change, and each chapter has typed commands.
+ * Checks the draft that the five chapters share, and a link from each chapter, as earlier releases wrote them.
+ * Each file has its warm-up's change, and each chapter has typed commands. 00191c5a also has the second tasks.
  */
+import { openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
+import { DATABASE, migrate, type WorkSchema } from '../../src/browser/state/saved-work/schema.ts';
 import { buildCardProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { commandsIn } from '../../src/browser/widgets/cluster/commands-text.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { CHAPTER_FILES, clusterChapters, commandsFileOf } from '../../src/explain/chapters/chapters.ts';
+import {
+  CHAPTER_FILES,
+  CHAPTERS_KEY,
+  chapterOfFile,
+  clusterChapters,
+  commandsFileOf,
+} from '../../src/explain/chapters/chapters.ts';
+import { chaptersInClass } from '../../src/generator/content/workshop/chapters-in-class.ts';
 import { chapterLogIn, readChapterCard } from '../../src/generator/programs/chapter-card.ts';
 import { runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
@@ -19,8 +28,12 @@ interface ChapterLink extends RecordedLink {
   readonly commands: readonly { readonly line: string; readonly printed: string }[];
 }
 
-const workFile = readFixture('8dcd4cb2/chapter-work.json');
-const text: string = JSON.parse(workFile).revisions.at(-1).text;
+const samples = ['8dcd4cb2', '00191c5a'].flatMap((release) => {
+  const workFile = readFixture(`${release}/chapter-work.json`);
+  const text: string = JSON.parse(workFile).revisions.at(-1).text;
+  const links = readFixtureRows<ChapterLink>(`${release}/chapter-links.jsonl`);
+  return links.map((link) => ({ ...link, release, workFile, text }));
+});
 
 beforeEach(openBrowser);
 afterEach(async () => {
@@ -28,30 +41,48 @@ afterEach(async () => {
   vi.unstubAllGlobals();
 });
 
-describe.each(readFixtureRows<ChapterLink>('8dcd4cb2/chapter-links.jsonl'))(
-  '$path',
-  ({ path, hash, commands }) => {
-    const chapter = clusterChapters.find(({ slug }) => path === `${slug}/`);
-    if (!chapter) throw new Error(`No chapter is at ${path}.`);
-    const card = readChapterCard(chapter);
+describe.each(samples)('$path from $release', ({ path, hash, commands, workFile, text }) => {
+  const chapter = clusterChapters.find(({ slug }) => path === `${slug}/`);
+  if (!chapter) throw new Error(`No chapter is at ${path}.`);
+  const card = readChapterCard(chapter);
 
-    test('the saved draft and the link open with all five files and all commands', async () => {
-      expect(await openFile(workFile)).toEqual([]);
-      const draft = new Draft({ ...card, isShared: true });
-      await draft.open(await openTab());
-      expect(draft.text.value).toBe(text);
-      expect(await decodeLink(hash)).toEqual({ cell: card.key, code: text });
-      expect(shownTabs(card, text)).toEqual(CHAPTER_FILES.slice(0, chapter.number));
-    });
+  test('the saved draft and the link open with all five files and all commands', async () => {
+    expect(await openFile(workFile)).toEqual([]);
+    const draft = new Draft({ ...card, isShared: true });
+    await draft.open(await openTab());
+    expect(draft.text.value).toBe(text);
+    expect(await decodeLink(hash)).toEqual({ cell: card.key, code: text });
+    expect(shownTabs(card, text)).toEqual(CHAPTER_FILES.slice(0, chapter.number));
+  });
 
-    test('the files run, and the reader’s commands still print the same output', async () => {
-      const program = buildCardProgram(card, text);
-      const { outputs } = await runAtBuild(program.entry, { program });
-      const typed = commandsIn(text, commandsFileOf(chapter));
-      expect(outputs.filter(({ kind }) => kind === 'error')).toEqual([]);
-      expect(chapterLogIn(outputs).commands.slice(chapter.commands.length)).toMatchObject(
-        commands.slice(-typed.length),
-      );
-    });
-  },
-);
+  test('the files run, and the reader’s commands still print the same output', async () => {
+    const program = buildCardProgram(card, text);
+    const { outputs } = await runAtBuild(program.entry, { program });
+    const typed = commandsIn(text, commandsFileOf(chapter));
+    expect(outputs.filter(({ kind }) => kind === 'error')).toEqual([]);
+    expect(chapterLogIn(outputs).commands.slice(chapter.commands.length)).toMatchObject(
+      commands.slice(-typed.length),
+    );
+  });
+});
+
+test('a browser that used release 00191c5a keeps its draft, its edit times and its done tasks', async () => {
+  const saved = JSON.parse(readFixture('00191c5a/chapter-storage.json'));
+  const { version, revisions, solved } = saved.database;
+  Object.assign(localStorage, saved.localStorage);
+  const database = await openDB<WorkSchema>(DATABASE, version, {
+    upgrade: (created, from, _, transaction) => migrate(created, from, transaction),
+  });
+  for (const revision of revisions) await database.put('revisions', revision);
+  for (const task of solved) await database.put('solved', task);
+  database.close();
+
+  const tab = await openTab();
+  const draft = new Draft({ ...readChapterCard(chapterOfFile('report.ts')), isShared: true });
+  await draft.open(tab);
+  expect(draft.text.value).toBe(revisions.at(-1).text);
+  expect((await tab.history(CHAPTERS_KEY)).at(-1)?.editedAt).toEqual(revisions.at(-1).editedAt);
+  const done = (await tab.contents()).solved.map(({ cell }) => cell);
+  expect(done).toHaveLength(8);
+  expect(chaptersInClass().goals.map(({ cell }) => cell)).toEqual(expect.arrayContaining(done));
+});

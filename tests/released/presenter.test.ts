@@ -8,12 +8,14 @@ import { bytesOf, type SavedImage } from '../../src/browser/state/saved-work/ima
 import { loadImages } from '../../src/browser/state/saved-work/images.ts';
 import { bookCatalog } from '../../src/generator/content/workshop/catalog.ts';
 import { readAgendaZip } from '../../src/workshop/agenda/agenda-zip.ts';
+import { buildSlides } from '../../src/workshop/agenda/slides.ts';
 import { listRowWarnings } from '../../src/workshop/agenda/warnings.ts';
 import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts';
 import { loadEditedAgendas, loadShowState, saveShowState } from '../../src/workshop/presenter/saved-state.ts';
 import { elapsedMs, secondsLeft } from '../../src/workshop/presenter/schedule.ts';
 import { Slideshow } from '../../src/workshop/presenter/show.ts';
 import { momentOf } from '../../src/workshop/presenter/slide-info.ts';
+import { collectNotes } from '../../src/workshop/presenter/slide-note.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
 import { readFixture } from './recordings.ts';
 
@@ -180,6 +182,64 @@ test('a presenter of release 8dcd4cb2 resumes the agenda that was its default', 
   const show = await openShow();
   expect(show.file.id).toBe('hands-on');
   expect(momentOf(show)).toEqual({ kind: 'task', id: 'workbench/mutate', hintsShown: 1 });
+});
+
+describe('five-chapters, from release 00191c5a', { tags: ['slow'] }, () => {
+  const { bookAgenda, ownAgenda } = JSON.parse(readFixture('00191c5a/presenter.json'));
+
+  test.each([
+    { agenda: 'the book’s', storage: bookAgenda.paused[0], chapter: 3, id: 'the-binding', ms: 124_639 },
+    { agenda: 'the book’s', storage: bookAgenda.paused[1], chapter: 4, id: 'the-container', ms: 136_421 },
+    { agenda: 'an edited', storage: ownAgenda.paused[0], chapter: 3, id: 'the-idle-ssd', ms: 123_782 },
+    { agenda: 'an edited', storage: ownAgenda.paused[1], chapter: 4, id: 'a-deleted-pod', ms: 125_765 },
+  ])(
+    '$agenda agenda resumes at the passage $id, with its clock paused',
+    async ({ storage, chapter, id, ms }) => {
+      if (ownAgenda.paused.includes(storage)) await openFile(ownAgenda.workFile);
+      Object.assign(localStorage, storage);
+      const show = await openShow();
+      expect(show.slide).toMatchObject({ chapter: { number: chapter }, passage: { id } });
+      expect(elapsedMs(show.state, Date.now())).toBe(ms);
+    },
+  );
+
+  test('the presenter of the recorded class resumes at chapter 4’s open vote', async () => {
+    const { presenter, answers } = JSON.parse(readFixture('00191c5a/class.json'));
+    Object.assign(localStorage, presenter.localStorage);
+    expect(momentOf(await openShow())).toEqual(answers.moment);
+  });
+
+  test('each of an instructor’s own slideNotes is still on the slide that it was written for', async () => {
+    expect(await openFile(ownAgenda.workFile)).toEqual([]);
+    const { agenda } = await openShow();
+    const notes = buildSlides(agenda).map((slide) => [
+      `${agenda.rows[slide.row]?.key}: ${'passage' in slide ? slide.passage.id : slide.kind}`,
+      collectNotes(agenda, slide).split('\n')[0],
+    ]);
+    expect(agenda.title).toBe('Friday’s five chapters');
+    expect(Object.fromEntries(notes)).toMatchObject({
+      'chapter-3: without': 'Nobody has a node.',
+      'chapter-3: the-watch': 'Explain the watch.',
+      'chapter-3: the-scores': 'Add up the scores.',
+      'chapter-3: the-binding': 'Show the binding.',
+      'chapter-3: the-idle-ssd': 'Point at the SSD.',
+      'chapter-3: question': 'Let them guess.',
+      'chapter-3: votes': 'Count the votes.',
+      'chapter-3: answer': 'Explain the answer.',
+      'chapter-3: card': 'Read the file.',
+      'chapter-4: without': 'Nothing runs yet.',
+      'chapter-4: the-selector': 'Explain the selector.',
+      'chapter-4: the-sandbox': 'Draw the sandbox.',
+      'chapter-4: the-image': 'Name our registry.',
+      'chapter-4: the-container': 'Show the container.',
+      'chapter-4: the-report': 'Read the report.',
+      'chapter-4: a-deleted-pod': 'Ask about blog.',
+      'chapter-4: card': 'Read the file.',
+      'question chapter-4: question': 'Let them guess.',
+      'question chapter-4: votes': 'Count the votes.',
+      'question chapter-4: answer': 'Explain the answer.',
+    });
+  });
 });
 
 describe('an agenda with a PNG and an SVG, from release 97a88263', () => {

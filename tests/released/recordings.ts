@@ -86,6 +86,8 @@ export const allReleases: readonly Release[] = [
   readRelease('3dcb6a8f', 3),
   // Covers the warm-ups of steps 7 to 9 and 22. chapters.test.ts checks this release's chapters.
   readRelease('97a88263', 3, { hasEmbeds: false }),
+  // Covers the chapters' admission.ts in step 7, and both of the reader's files in step 14.
+  readRelease('00191c5a', 3, { hasEmbeds: false }),
 ];
 
 /** The title page's webhook and plugin, after a reader has edited both. */

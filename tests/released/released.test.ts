@@ -48,5 +48,6 @@ test('no release’s list of exports, pages and programs was edited or deleted',
     'd914606e.txt': '631a9558e1add52e',
     '97a88263.txt': 'f8cfb875799fc462',
     '8dcd4cb2.txt': 'b929f47fba13d04a',
+    '00191c5a.txt': 'c019ff35832d64b8',
   });
 });

@@ -3,6 +3,7 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { bookCatalog } from '../../src/generator/content/workshop/catalog.ts';
+import { chaptersInClass } from '../../src/generator/content/workshop/chapters-in-class.ts';
 import { loadMember, type Member } from '../../src/workshop/client/saved-member.ts';
 import { readSeatStream } from '../../src/workshop/client/seat-stream.ts';
 import { openBrowser } from '../browser/state/saved-work/fake-browser.ts';
@@ -114,4 +115,21 @@ test('a class of release 8dcd4cb2 resumes its task, with its votes, code and han
     const { value: seat } = await readSeatStream(await ask('POST', 'stream', member?.token, {})).next();
     expect(seat).toMatchObject({ link: { path: 'workbench/mutate/' }, hints: [{}] });
   }
+});
+
+test('a class of release 00191c5a resumes chapter 4’s vote, with its results, code and handout', {
+  tags: ['slow'],
+}, async () => {
+  const recorded = JSON.parse(readFixture('00191c5a/class.json'));
+  vi.setSystemTime(recorded.recordedAt);
+  const book = { ...smallBook, 'class/contents.json': JSON.stringify({ ...contents, ...chaptersInClass() }) };
+  const { ask, get } = await startRecordedClass('00191c5a/class-9.sqlite', book);
+  for (const [path, answer] of Object.entries<object>(recorded.answers))
+    expect(await get(path), path).toMatchObject(answer);
+  const votes = [];
+  for (const member of loadMembers(recorded.members)) {
+    const { value: seat } = await readSeatStream(await ask('POST', 'stream', member?.token, {})).next();
+    votes.push(seat?.question?.choices[seat.vote ?? -1]);
+  }
+  expect(votes).toEqual(['The fastest node', 'All three nodes', undefined]);
 });
