@@ -27,11 +27,9 @@ test('the next and previous links connect the pages in reading order', () => {
     const [link = ''] = new RegExp(`<a\\b[^>]*\\brel="${direction}"[^>]*>`).exec(textOf(path)) ?? [];
     return new URL(/\bhref="([^"]*)"/.exec(link)?.[1] ?? '', baseUrl + path).pathname.slice(1);
   };
-  for (const order of [chapterPages, readingOrder]) {
-    expect(order.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(order.slice(1));
-    expect(order.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(order.slice(0, -1));
-  }
-  expect(textOf('5-first-breath/').match(/rel="next" href="[^"]*\?short-path"/g)).toHaveLength(2);
+  const order = [...chapterPages, ...readingOrder];
+  expect(order.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(order.slice(1));
+  expect(order.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(order.slice(0, -1));
 });
 
 test('the “short path” links lead from the title page through 13 steps to the epilogue', () => {

@@ -87,7 +87,10 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
   await press(page, 'Crash nginx');
   await expect(welcome).toContainText('connection refused');
 
-  await press(page, 'Follow nginx through my code');
+  await page
+    .locator('#the-whole-trip')
+    .evaluate((heading) => heading.scrollIntoView({ behavior: 'instant' }));
+  await press(page, 'Replay the whole trip');
   await expect(page.locator('.pod-trip [aria-current]')).toContainText('.ts');
   await expect(page.locator('.pod-trip ins')).toHaveText([/team = 'data'/, /points \+= 50/]);
 });

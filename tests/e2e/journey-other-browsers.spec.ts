@@ -55,7 +55,13 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.expectText('.outcome', 'nginx is back');
       await reader.expectText('#picture .chapter-world', 'Welcome to nginx!');
       // The trip's lines come from this browser's stack traces.
-      for (const line of ['api.send(', 'api.bind(', 'runtime.runSandbox(', 'runtime.startContainer('])
+      await page.evaluate(() => document.getElementById('the-whole-trip')?.scrollIntoView(), undefined);
+      for (const line of [
+        'api.send(',
+        '10 * node.room',
+        'runtime.createContainer(',
+        'runtime.startContainer(',
+      ])
         await reader.expectText('.pod-trip', line);
     });
 

@@ -267,7 +267,7 @@ rows:
       The new nginx goes through all five of their files. Wait for every
       hand. If an earlier file is broken, the page offers the book's
       version below the code. Quick people can scroll down, and press
-      “Follow nginx through my code”.
+      “Replay the whole trip”.
 
   - show: end
     minutes: 3

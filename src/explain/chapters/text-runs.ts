@@ -23,28 +23,34 @@ export interface TextRun {
   readonly note?: string | undefined;
 }
 
-const formatFiles = (files: readonly string[]): string => `\`${files.join('` and `')}\``;
+export const formatFiles = (files: readonly string[]): string => `\`${files.join('` and `')}\``;
 
 /**
- * Runs the reader's earlier files with the book's version of the chapter's file. If a passage's event doesn't
- * happen, this finds the file that's the reason, by putting the book's files back one at a time.
+ * Runs as many of the reader's files as fit the text. If their run doesn't fit, this finds the file that's the
+ * reason, by putting the book's files back one at a time. If no single file is, it puts all of them back.
  */
-export async function runWalk({ file, own, book, run }: Workspace): Promise<TextRun> {
-  const earlier = editedFiles(own, book).filter((each) => each !== file);
-  const noteOn = (replaced: readonly ChapterFile[]): string =>
-    `With your ${formatFiles(replaced)}, the run wouldn’t match the text, so it uses the book’s code instead.`;
-  for (const replaced of [[], ...earlier.map((each) => [each])]) {
-    const files = { ...own, ...Object.fromEntries([file, ...replaced].map((each) => [each, book[each]])) };
+export async function runFittingFiles(
+  { own, book, run }: Workspace,
+  fits: (log: ChapterLog | undefined) => boolean,
+): Promise<TextRun & { readonly replaced: readonly ChapterFile[] }> {
+  const edited = editedFiles(own, book);
+  for (const replaced of [[], ...edited.map((each) => [each])]) {
+    const files = { ...own, ...Object.fromEntries(replaced.map((each) => [each, book[each]])) };
     const log = await run(files);
-    if (log && !log.bug && Object.values(chapterStops[file]).every((stop) => findStop(log, stop)))
-      return {
-        log,
-        files,
-        edited: editedFiles(files, book),
-        note: replaced.length > 0 ? noteOn(replaced) : undefined,
-      };
+    if (fits(log)) return { log, files, edited: editedFiles(files, book), replaced };
   }
-  return { log: await run(book), files: book, edited: [], note: noteOn(earlier) };
+  return { log: await run(book), files: book, edited: [], replaced: edited };
+}
+
+/** Runs the reader's earlier files with the book's version of the chapter's file, so that each passage's event happens. */
+export async function runWalk(workspace: Workspace): Promise<TextRun> {
+  const { file, own, book } = workspace;
+  const { replaced, ...walk } = await runFittingFiles(
+    { ...workspace, own: { ...own, [file]: book[file] } },
+    (log) => !!log && !log.bug && Object.values(chapterStops[file]).every((stop) => findStop(log, stop)),
+  );
+  const note = `With your ${formatFiles(replaced)}, the run wouldn’t match the text, so it uses the book’s code instead.`;
+  return replaced.length > 0 ? { ...walk, note } : walk;
 }
 
 /** Runs a chapter's guess on a copy of the reader's files. */

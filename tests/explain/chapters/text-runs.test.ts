@@ -6,7 +6,7 @@ import {
   chapterOfFile,
   clusterChapters,
 } from '../../../src/explain/chapters/chapters.ts';
-import { firstCommands, logUntil, rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
+import { logUntil, rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import {
   applyEdits,
   type ChapterFiles,
@@ -18,7 +18,7 @@ import { guesses, judgeGuess } from '../../../src/explain/chapters/guesses.ts';
 import { chapterStops, findStop } from '../../../src/explain/chapters/stops.ts';
 import { chapterTasks, countDoneTasks, judgeTrial, taskWithId } from '../../../src/explain/chapters/tasks.ts';
 import { runGuess, runWalk, type Workspace } from '../../../src/explain/chapters/text-runs.ts';
-import { quoteCause, readTrip } from '../../../src/explain/chapters/trip.ts';
+import { quoteCause, runTrip } from '../../../src/explain/chapters/trip.ts';
 import { warmUpEdits } from '../../../src/explain/chapters/warm-ups.ts';
 import { readChapterText } from '../../../src/generator/content/chapter-text.ts';
 import { readChapterCard } from '../../../src/generator/programs/chapter-card.ts';
@@ -217,10 +217,90 @@ test('the log at a moment has no later entry or answer', async () => {
   expect(commands.map(({ printed, rows }) => [printed, rows.length])).toEqual([['', 2]]);
 });
 
-test('the trip goes through the five files in order, with the lines that the reader wrote', async () => {
-  const { own, run } = openChapter('report.ts', ALL_TASKS);
-  const trip = readTrip(firstCommands(defined(await run(own)), 1), own);
-  expect([...new Set(trip.map(({ file }) => file))]).toEqual(CHAPTER_FILES);
-  const code = trip.flatMap(({ lines }) => lines.map(({ text }) => text)).join('\n');
-  for (const written of ["team: 'data'", 'points += 50']) expect(code).toContain(written);
+describe('the trip', () => {
+  const follow = async (edits: Edits) => {
+    const { rows, note } = await runTrip(openChapter('report.ts', edits));
+    expect(rows.map(({ file }) => file)).toEqual(CHAPTER_FILES);
+    const texts = rows.map(({ deed, lines }) => [deed, ...lines.map(({ text }) => text.trim())].join(' | '));
+    return { rows, note, texts };
+  };
+  const BOOK = [
+    "sends nginx to the API server | await api.send('POST', '/namespaces/default/pods', pod);",
+    "adds team=web, and lets it in | pod.metadata.labels = { team: 'web', ...pod.metadata.labels };",
+    'chooses node-1, with 50 points | let points = 10 * node.room;',
+    'builds its container on node-1 | runtime.createContainer(pod);',
+    "starts it, and reports that it runs | if (state === 'created') runtime.startContainer(pod);",
+  ];
+
+  test.each<[string, Edits]>([
+    ['the book’s files', {}],
+    ['the warm-ups, which do nothing to nginx', warmUpEdits],
+  ])('has the book’s lines with %s', async (_, edits) => {
+    expect(await follow(edits)).toMatchObject({ texts: BOOK, note: undefined });
+  });
+
+  test.each<[string, Edits, number, RegExp]>([
+    ['a label', ALL_TASKS, 1, /^adds team=data, and lets it in \| [^|]*team: 'data'[^|]*$/],
+    ['a bonus', ALL_TASKS, 2, /^chooses node-2, with 70 points \| const isData[^|]*\| [^|]*points \+= 50;$/],
+    [
+      'a filter',
+      { 'scheduler.ts': [['node.room > 0', 'node.room < 5']] },
+      2,
+      /node-3, with 30 points \| return node.room < 5;$/,
+    ],
+    [
+      'a binding that ignores the scores',
+      { 'scheduler.ts': [['bind(pod, node)', "bind(pod, { name: 'node-3' })"]] },
+      2,
+      /^assigns it to node-3 \| .*api.bind/,
+    ],
+    [
+      'a mutate that changes nothing',
+      { 'run.ts': [['name, labels }', "name, labels: { team: 'web' } }"]] },
+      1,
+      /^lets it in as it is$/,
+    ],
+  ])('follows the reader’s files with %s', async (_, edits, at, text) => {
+    const { texts, note } = await follow(edits);
+    expect([texts[at], note]).toEqual([expect.stringMatching(text), undefined]);
+  });
+
+  test.each<[string, ChapterFile, Edit, string]>([
+    [
+      'renames nginx',
+      'run.ts',
+      ['{ name, labels }', "{ name: name + '-1', labels }"],
+      'sends no Pod called nginx',
+    ],
+    [
+      'sets a nodeName',
+      'run.ts',
+      ['spec: { ', "spec: { nodeName: 'node-3', "],
+      '`scheduler.ts` doesn’t choose',
+    ],
+    [
+      'renames nginx',
+      'admission.ts',
+      ['// This is', "pod.metadata.name += '-1'; //"],
+      'no Pod called nginx is stored',
+    ],
+    ['rejects nginx', 'admission.ts', ["team: 'web'", "team: 'ops'"], 'no Pod called nginx is stored'],
+    ['finds no node', 'scheduler.ts', ['node.room > 0', 'false'], '`scheduler.ts` doesn’t choose'],
+    ['doesn’t compile', 'scheduler.ts', ['let points', 'let points ('], 'the run has an error'],
+    [
+      'builds no container',
+      'sync.ts',
+      ['runtime.createContainer(pod);', 'void 0;'],
+      '`sync.ts` doesn’t build',
+    ],
+    ['never reports', 'report.ts', ["state !== 'created'", 'false'], '`report.ts` doesn’t both'],
+  ])('replaces a file that %s (%s), says why, and keeps its lines', async (_, file, edit, reason) => {
+    const { rows, texts, note } = await follow({ ...warmUpEdits, [file]: [edit] });
+    expect(texts).toEqual(BOOK);
+    expect(note).toContain(reason);
+    expect(note).toContain(`the book’s \`${file}\`.`);
+    expect(rows.filter(({ isReplaced }) => isReplaced)).toMatchObject([
+      { file, written: [{ text: expect.stringContaining(edit[1]) }] },
+    ]);
+  });
 });

@@ -1,4 +1,5 @@
 /** Connects the parts that only chapter 5 has: nginx's welcome page, and its trip through the reader's files. */
+import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { CURL } from '../../../explain/chapters/chapters.ts';
 import type { ChapterCard } from './chapter-card.ts';
@@ -39,18 +40,14 @@ export function connectEnding(
     if (moment === undefined) playback.play();
     else playback.playRange({ from: moment - 1, to: moment });
   };
-  const Trip = (): VNode => {
-    const { log, files = {}, isOld } = runs.own.value;
-    if (isOld) return <p>Your lines will appear here once your files have run.</p>;
-    const moment = runs.shown.value.kind === 'trip' ? playback.current.value : undefined;
-    return <PodTrip log={log} files={files} book={card.bookFiles} moment={moment} onPlay={play} />;
-  };
 
-  for (const [View, place] of [
-    [Welcome, welcome],
-    [Trip, trip],
-  ] as const) {
-    place.replaceChildren();
-    render(<View />, place);
-  }
+  welcome.replaceChildren();
+  render(<Welcome />, welcome);
+  // The rows of the last trip keep their room until the next one has run, so that the text below stays in place.
+  effect(() => {
+    trip.ariaBusy = runs.trip.value ? null : 'true';
+    if (!runs.trip.value) return;
+    const moment = runs.shown.value.kind === 'trip' ? playback.current.value : undefined;
+    render(<PodTrip trip={runs.trip.value} moment={moment} onPlay={play} />, trip);
+  });
 }
