@@ -11,7 +11,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Cluster, type ClusterOptions, host } from '#engine';
 import { fileText } from '../engine/api/encoding/file-text.ts';
 import { filesNextTo } from '../engine/workstation/program-files.ts';
-import { cellErrorFrom } from '../runtime/errors/errors.ts';
+import { cellErrorFrom, type ShiftedFile } from '../runtime/errors/errors.ts';
 import { FROZEN_HINT, isFrozenWrite } from '../runtime/errors/frozen-write.ts';
 import { readSource } from '../runtime/link/link.ts';
 import { type LinkedModule, originalPosition } from '../runtime/link/linked-module.ts';
@@ -35,12 +35,26 @@ export interface ProgramFile {
 
 /** Marks the URLs of the program's own files. */
 const PROGRAM_URL_SUFFIX = '?program';
-const modules = new Map<string, LinkedModule>();
+const modules = new Map<string, LinkedModule & { readonly wrapped?: WrappedCode }>();
 
-/** Runs a program to its end. Call it once in a process or thread. Throws a UserError if there's no such file. */
-export async function runProgram(file: string): Promise<ProgramRun> {
+/** A file's text with other code above and below it. */
+interface WrappedCode {
+  readonly code: string;
+  readonly linesAbove: number;
+}
+
+/**
+ * Runs a program to its end. Throws a UserError if there's no such file. Call it once in a process or thread,
+ * and at most once more with `wrapped`, which then runs in place of the main file.
+ */
+export async function runProgram(file: string, wrapped?: WrappedCode): Promise<ProgramRun> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new UserError(`There's no file ${file}.`);
-  registerModuleHooks();
+  // Node.js caches a module by its URL, so the second run needs another one.
+  const url = `${pathToFileURL(realpathSync(file))}${wrapped ? '?wrapped' : ''}${PROGRAM_URL_SUFFIX}`;
+  const main = mainModule();
+  modules.clear();
+  if (main && wrapped) modules.set(url, { ...main, wrapped });
+  else registerModuleHooks();
   host.files = filesNextTo(realpathSync(file));
   const clusters: Cluster[] = [];
   const options: ClusterOptions[] = [];
@@ -49,7 +63,7 @@ export async function runProgram(file: string): Promise<ProgramRun> {
     options.push(clusterOptions);
   };
   try {
-    const running = import(`${pathToFileURL(realpathSync(file))}${PROGRAM_URL_SUFFIX}`);
+    const running = import(url);
     return { exports: await Promise.race([running, rejectWhenEventLoopEmpties()]), clusters, options };
   } catch (cause) {
     return { exports: {}, clusters, options, failure: new UserError(describeError(cause), { cause }) };
@@ -65,14 +79,23 @@ async function rejectWhenEventLoopEmpties(): Promise<never> {
 
 /** Formats an error from the program's code with its source position: `my-hook.ts:7:12: TypeError: …`. */
 export function describeError(error: unknown): string {
-  const cellError = originalPosition(
-    cellErrorFrom(error, (url) => modules.get(url)?.file),
-    [...modules.values()],
-  );
+  const cellError = originalPosition(cellErrorFrom(error, locateFile), [...modules.values()]);
   const { file, line, column, name, message, hint = isFrozenWrite(cellError) && FROZEN_HINT } = cellError;
   const place = [file, line, column].filter((part) => part !== undefined).join(':');
   return `${place && `${place}: `}${name}: ${message}${hint ? `\n${hint}` : ''}`;
 }
+
+/** Skips a wrapper's lines, so that an error names the reader's line that called the wrapper's code. */
+function locateFile(url: string, line: number): string | ShiftedFile | undefined {
+  const module = modules.get(url);
+  if (!module?.wrapped) return module?.file;
+  const lines = module.wrapped.linesAbove;
+  if (line <= lines || line > lines + module.source.split('\n').length) return undefined;
+  return { file: module.file, lines, columns: 0 };
+}
+
+/** The program's main file as the reader wrote it, or undefined if it has a syntax error. */
+export const mainModule = (): LinkedModule | undefined => modules.values().next().value;
 
 /** The program's files that have been loaded, starting with the main one. */
 export const programFiles = (): ProgramFile[] =>
@@ -90,8 +113,12 @@ function registerModuleHooks(): void {
     load(url, context, next) {
       if (!url.endsWith(PROGRAM_URL_SUFFIX)) return next(url, context);
       const path = fileURLToPath(url);
-      const module = readSource(fileText(readFileSync(path)), relative('.', path));
-      modules.set(url, module);
+      const wrapped = modules.get(url)?.wrapped;
+      // A wrapper is TypeScript, even around a .js file.
+      const module = wrapped
+        ? readSource(wrapped.code, 'wrapper.ts')
+        : readSource(fileText(readFileSync(path)), relative('.', path));
+      if (!wrapped) modules.set(url, module);
       return { format: 'module', source: module.js, shortCircuit: true };
     },
   });

@@ -17,9 +17,9 @@ import type { PluginCall, PluginOptions, PluginProgram, VerbCall } from './threa
 
 export const help = `Usage: one-pod extender FILE [OPTIONS] > config.yaml
 
-Serves a plugin.ts with its weight, or the plugins in a program, as an extender.
-Prints the configuration for a kube-scheduler that calls it. The log goes to
-standard error.
+Serves chapter 3's scheduler.ts, a plugin.ts with its weight, or the plugins in a
+program, as an extender. Prints the configuration for a kube-scheduler that calls
+it. The log goes to standard error.
 
 Options:
   --kubeconfig FILE   the cluster to watch (default: the one that kubectl uses)

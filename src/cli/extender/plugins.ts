@@ -118,7 +118,7 @@ function findSchedulerOptions(program: ProgramRun, file: string): SchedulerOptio
   return { plugins: plugins.map((plugin) => ({ plugin, weight })) };
 }
 
-const isPlugin = (value: unknown): value is PluginOrFactory =>
+export const isPlugin = (value: unknown): value is PluginOrFactory =>
   isObject(value) &&
   'name' in value &&
   ['create', ...extensionPoints.map(([, , method]) => method)].some(

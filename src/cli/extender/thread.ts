@@ -9,7 +9,7 @@ import type { RouteResponse } from '../service/service.ts';
 import { ClusterView } from './cluster-view.ts';
 import type { Credentials } from './connection.ts';
 import { parseExtenderArgs } from './extender-args.ts';
-import { type PluginFlags, type PluginSettings, setUpPlugins } from './plugins.ts';
+import { isPlugin, type PluginFlags, type PluginSettings, setUpPlugins } from './plugins.ts';
 import { ExtenderVerbs } from './verbs.ts';
 
 export interface PluginOptions extends PluginFlags {
@@ -31,7 +31,9 @@ export interface VerbCall {
 /** A call to this thread. `ready` gets the result `ok` if the view of the cluster is up to date. */
 export type PluginCall = VerbCall | 'ready';
 
-await answerCalls<PluginOptions, PluginCall>(async (program, { credentials, timeoutMs, ...flags }) => {
+const kind = { command: 'extender', fits: isPlugin } as const;
+
+await answerCalls<PluginOptions, PluginCall>(kind, async (program, { credentials, timeoutMs, ...flags }) => {
   const view = new ClusterView();
   const { framework, handle, settings } = setUpPlugins(program, flags, view);
   if (credentials) {

@@ -4,6 +4,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { host } from '#engine';
 import { describeError, type ProgramRun, runProgram } from '../program.ts';
 import { UserError } from '../user-error.ts';
+import { runChapterFile, type ServedKind } from './chapter-file.ts';
 import { log } from './log.ts';
 import { STARTUP_REPLY_ID, type ThreadCall, type ThreadData } from './thread-messages.ts';
 
@@ -14,13 +15,14 @@ export interface Answerer<Input> {
 }
 
 export async function answerCalls<Options extends { readonly file: string }, Input>(
+  kind: ServedKind,
   prepare: (program: ProgramRun, options: Options) => Promise<Answerer<Input>>,
 ): Promise<void> {
   const { options, lastStarted } = workerData as ThreadData<Options>;
   // The server turns standard output into log entries.
   globalThis.console = new Console(process.stdout);
   await reply(STARTUP_REPLY_ID, async () => {
-    const { description, answer } = await prepare(await runQuietly(options.file), options);
+    const { description, answer } = await prepare(await runQuietly(options.file, kind), options);
     parentPort?.on('message', ({ id, input }: ThreadCall<Input>) => {
       lastStarted[0] = id;
       void reply(id, async () => input && answer(input));
@@ -33,12 +35,13 @@ export async function answerCalls<Options extends { readonly file: string }, Inp
  * Runs the program with the engine's output muted. A failure after the program has created a cluster is only
  * logged, because its hooks and plugins can still be served.
  */
-async function runQuietly(file: string): Promise<ProgramRun> {
+async function runQuietly(file: string, kind: ServedKind): Promise<ProgramRun> {
   const { output, readerError } = host;
   const errors = new Map<string, unknown>();
   host.output = () => {};
   host.readerError = (name, error) => void errors.set(name, error);
-  const program = await runProgram(file);
+  const asWritten = await runProgram(file);
+  const program = (await runChapterFile(file, asWritten, kind)) ?? asWritten;
   Object.assign(host, { output, readerError });
   for (const [name, error] of errors)
     log('warn', 'your code failed in the simulated cluster', { name, error: describeError(error) });

@@ -27,6 +27,7 @@ export const installHelp = `\
  */
 const PROGRAM_BYTES_MAX = 250_000;
 const PREFIX = 'one-pod-';
+const NAME_CHARACTERS = 'lowercase letters, digits and hyphens';
 
 export function parseInstallation(
   file: string,
@@ -38,12 +39,15 @@ export function parseInstallation(
     .slice(0, 50)
     .match(/[a-z][a-z\d]*|(?<=[a-z].*)\d+/g);
   const { name = words?.join('-') ?? 'program', namespace = PREFIX + name } = flags;
-  const rule = 'lowercase letters, digits and hyphens';
   if (!/^[a-z](?:[a-z\d-]{0,53}[a-z\d])?$/.test(name))
-    throw new UsageError(`--name must start with a letter, and can have up to 55 ${rule}.`);
-  if (!/^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(namespace))
-    throw new UsageError(`--namespace can have up to 63 ${rule}.`);
+    throw new UsageError(`--name must start with a letter, and can have up to 55 ${NAME_CHARACTERS}.`);
+  checkNamespaceName('--namespace', namespace);
   return { name, namespace };
+}
+
+export function checkNamespaceName(flag: string, namespace: string): void {
+  if (!/^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(namespace))
+    throw new UsageError(`${flag} can have up to 63 ${NAME_CHARACTERS}.`);
 }
 
 /**

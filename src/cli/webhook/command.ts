@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { requireOneFile } from '../arguments.ts';
 import { loadOrCreateAuthority } from '../server/certificates.ts';
 import { addressFlags, addressHelp, resolveServiceAddress } from '../service/address.ts';
-import { installFlags, installHelp, parseInstallation } from '../service/manifests.ts';
+import { checkNamespaceName, installFlags, installHelp, parseInstallation } from '../service/manifests.ts';
 import { ProgramThread } from '../service/program-thread.ts';
 import { runService } from '../service/service.ts';
 import type { HookOptions, WireResponse } from './hooks.ts';
@@ -13,12 +13,15 @@ import type { HookCall, HookProgram } from './thread.ts';
 
 export const help = `Usage: one-pod webhook FILE [OPTIONS] > webhook.yaml
 
-Serves a webhook.ts, or the admission hooks in a program, over HTTPS. Prints the
-manifests that install them. The log goes to standard error.
+Serves chapter 2's admission.ts, a webhook.ts, or the admission hooks in a
+program, over HTTPS. Prints the manifests that install them. The log goes to
+standard error.
 
 Options:
 ${addressHelp(PORT)}
 ${installHelp}
+  --only-namespace NAME
+                      call the hooks for this namespace, and skip all others
   --validating        treat exported hooks as validating instead of mutating
   --quiet             serve without printing the manifests`;
 
@@ -32,11 +35,14 @@ export async function run(args: string[]): Promise<void> {
     options: {
       ...addressFlags,
       ...installFlags,
+      'only-namespace': { type: 'string' },
       validating: { type: 'boolean', default: false },
       quiet: { type: 'boolean' },
     },
   });
-  const options: HookOptions = { file: requireOneFile(positionals), validating: values.validating };
+  const { validating, 'only-namespace': onlyNamespace } = values;
+  if (onlyNamespace !== undefined) checkNamespaceName('--only-namespace', onlyNamespace);
+  const options: HookOptions = { file: requireOneFile(positionals), validating, onlyNamespace };
   const installation = parseInstallation(options.file, values);
   const thread = new ProgramThread<HookCall, WireResponse>(new URL('./thread.ts', import.meta.url), options);
   const program = await thread.start<HookProgram>();

@@ -22,6 +22,7 @@ export interface HookSettings extends Pick<Hook, 'name' | 'rules'> {
   readonly timeoutSeconds: number;
   readonly sideEffects: 'None' | 'NoneOnDryRun';
   readonly namespaceSelector: Hook['namespaceSelector'];
+  readonly onlyNamespace: string | undefined;
   readonly objectSelector: Hook['objectSelector'];
   readonly matchConditions: Hook['matchConditions'];
   readonly reinvocationPolicy: Hook['reinvocationPolicy'];
@@ -38,6 +39,8 @@ export interface HookOptions {
    * Whether to treat exported hooks as validating. Only their TypeScript types say so, and those are erased.
    */
   readonly validating: boolean;
+  /** Limits every hook to this namespace. */
+  readonly onlyNamespace?: string | undefined;
 }
 
 /** The `response` of an AdmissionReview, without its uid. */
@@ -50,9 +53,14 @@ export interface WireResponse extends Omit<ReviewResponse, 'patch'> {
  * Returns the hooks of the program's last cluster that has any, or else the exported hooks. Throws a
  * UserError if there are none.
  */
-export function findHooks(program: ProgramRun, { file, validating }: HookOptions): ServedHook[] {
+export function findHooks(
+  program: ProgramRun,
+  { file, validating, onlyNamespace }: HookOptions,
+): ServedHook[] {
   const collectHooks = (values: readonly unknown[] = [], mutates: boolean): ServedHook[] =>
-    [...new Set(values)].filter(isHook).map((hook) => ({ hook, settings: settingsOf(hook, mutates) }));
+    [...new Set(values)]
+      .filter(isHook)
+      .map((hook) => ({ hook, settings: settingsOf(hook, mutates, onlyNamespace) }));
   const servedHooks =
     program.options
       .map(({ admission }) => [
@@ -72,9 +80,10 @@ export function findHooks(program: ProgramRun, { file, validating }: HookOptions
   return servedHooks;
 }
 
-const isHook = (value: unknown): value is Hook => isObject(value) && typeof value['review'] === 'function';
+export const isHook = (value: unknown): value is Hook =>
+  isObject(value) && typeof value['review'] === 'function';
 
-function settingsOf(hook: Hook, mutates: boolean): HookSettings {
+function settingsOf(hook: Hook, mutates: boolean, onlyNamespace?: string): HookSettings {
   const { name, rules, failurePolicy = 'Fail', timeoutSeconds = 10, sideEffects = 'None' } = hook;
   const need = (condition: boolean, what: string): void => {
     if (!condition) throw new UserError(`The hook "${name}" needs ${what}.`);
@@ -99,6 +108,7 @@ function settingsOf(hook: Hook, mutates: boolean): HookSettings {
     // Kubernetes doesn't accept `Some` or `Unknown` here, so `callHook` rejects dry runs for such hooks.
     sideEffects: sideEffects === 'None' ? 'None' : 'NoneOnDryRun',
     namespaceSelector: hook.namespaceSelector,
+    onlyNamespace,
     objectSelector: hook.objectSelector,
     matchConditions: hook.matchConditions,
     reinvocationPolicy: mutates ? hook.reinvocationPolicy : undefined,

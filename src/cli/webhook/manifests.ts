@@ -140,7 +140,8 @@ function buildWebhookConfigurations(
   exempt: readonly string[],
   clientConfig: (path: string) => object,
 ): object[] {
-  const notExempt = { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: exempt };
+  const key = 'kubernetes.io/metadata.name';
+  const notExempt = { key, operator: 'NotIn', values: exempt };
   return [true, false]
     .map((mutating) => ({
       apiVersion: 'admissionregistration.k8s.io/v1',
@@ -148,7 +149,7 @@ function buildWebhookConfigurations(
       metadata: { name: clusterWideName(installation) },
       webhooks: hooks
         .filter(({ mutates }) => mutates === mutating)
-        .map(({ mutates: _, path, rules, namespaceSelector, ...settings }) => ({
+        .map(({ mutates: _, path, rules, namespaceSelector, onlyNamespace, ...settings }) => ({
           ...settings,
           admissionReviewVersions: ['v1'],
           rules: rules.map(({ apiGroups = ['*'], apiVersions = ['*'], ...rule }) => ({
@@ -158,7 +159,11 @@ function buildWebhookConfigurations(
           })),
           namespaceSelector: {
             ...namespaceSelector,
-            matchExpressions: [...(namespaceSelector?.matchExpressions ?? []), notExempt],
+            matchExpressions: [
+              ...(namespaceSelector?.matchExpressions ?? []),
+              notExempt,
+              ...(onlyNamespace ? [{ key, operator: 'In', values: [onlyNamespace] }] : []),
+            ],
           },
           clientConfig: clientConfig(path),
         })),

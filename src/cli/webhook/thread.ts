@@ -3,7 +3,7 @@ import { type ProgramFile, programFiles } from '../program.ts';
 import { answerCalls } from '../service/answer-calls.ts';
 import { UserError } from '../user-error.ts';
 import { refuseClusterUse, withoutCluster } from './cluster-use.ts';
-import { callHook, findHooks, type HookOptions, type HookSettings } from './hooks.ts';
+import { callHook, findHooks, type HookOptions, type HookSettings, isHook } from './hooks.ts';
 
 export interface HookProgram {
   readonly hooks: readonly HookSettings[];
@@ -16,7 +16,9 @@ export interface HookCall {
   readonly body: string;
 }
 
-await answerCalls<HookOptions, HookCall>(async (program, options) => {
+const kind = { command: 'webhook', fits: isHook } as const;
+
+await answerCalls<HookOptions, HookCall>(kind, async (program, options) => {
   const hooks = findHooks(program, options);
   refuseClusterUse(program);
   return {

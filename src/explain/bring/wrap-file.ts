@@ -16,6 +16,8 @@ export type WrapResult =
       readonly code: string;
       /** The start of `code`, up to the end of the reader's part. */
       readonly head: string;
+      /** The number of lines in `code` above the reader's part. */
+      readonly linesAbove: number;
       /** The declarations that the reader wrote or changed, but that `code` lacks, such as `schedule`. */
       readonly leftOut: readonly string[];
       readonly mayReadPodLabels: boolean;
@@ -23,8 +25,16 @@ export type WrapResult =
   /** Why the file can't be wrapped, and what to do about that. */
   | { readonly obstacle: string };
 
-/** @param original the book's version of `code` */
-export function wrapFile(file: BringableFile, code: string, original: string): WrapResult {
+/**
+ * @param original the book's version of `code`
+ * @param keepsLines replaces dropped code with spaces, so that each of the reader's lines moves by `linesAbove`
+ */
+export function wrapFile(
+  file: BringableFile,
+  code: string,
+  original: string,
+  keepsLines = false,
+): WrapResult {
   const wrapper: Wrapper = wrappers[file];
   if ((searchCode(code).parents.at(-1) ?? -1) >= 0)
     return { obstacle: 'One of its brackets is never closed. Fix that first.' };
@@ -46,7 +56,7 @@ export function wrapFile(file: BringableFile, code: string, original: string): W
   for (const [{ names }, source] of dependents)
     if (names.length === 0 || names.some((name) => calls.includes(name)))
       return {
-        obstacle: `It needs ${source}, which only the chapters have. Define what it needs in ${file} itself.`,
+        obstacle: `It needs ${source}, which only the chapters have. Define what it needs in the same file.`,
       };
   const dropped = own.filter(
     (each) => dependents.has(each) || (file === 'scheduler.ts' && each.names.includes('schedule')),
@@ -58,14 +68,12 @@ export function wrapFile(file: BringableFile, code: string, original: string): W
   if (reserved)
     return { obstacle: `It exports ${reserved}, which means something else here. Rename it first.` };
 
-  const body = statements
-    .map((each) => (kept.includes(each) ? each.text : commentsAround(each)))
-    .join('')
-    .trim();
+  const drop = keepsLines ? ({ text }: Statement): string => text.replace(/./g, ' ') : commentsAround;
+  const body = statements.map((each) => (kept.includes(each) ? each.text : drop(each))).join('');
   const bookStatements = splitStatements(original).map(tokensOf);
   return {
     ...surround(
-      body,
+      keepsLines ? body : body.trim(),
       wrapper,
       localNames,
       kept.flatMap(({ names }) => names),
@@ -143,7 +151,7 @@ function surround(
   wrapper: Wrapper,
   localNames: ReadonlyMap<string, string>,
   declared: readonly string[],
-): { code: string; head: string } {
+): { code: string; head: string; linesAbove: number } {
   const taken = [...declared, ...localNames.values()];
   const freeName = (name: string): string => (taken.includes(name) ? freeName(`${name}_`) : name);
   const fillIn = (template: string): string =>
@@ -156,5 +164,6 @@ function surround(
     .filter(([name]) => localNames.has(name) || wrapper.code.includes(`$${name}`))
     .map(([, value]) => value);
   const head = [...[ENGINE_IMPORT, ...values].map(fillIn), body].join('\n\n');
-  return { head, code: [head, fillIn(wrapper.code), fillIn(SUPPLIED_TYPES)].join('\n\n') };
+  const linesAbove = head.split('\n').length - body.split('\n').length;
+  return { head, linesAbove, code: [head, fillIn(wrapper.code), fillIn(SUPPLIED_TYPES)].join('\n\n') };
 }

@@ -23,8 +23,8 @@ export interface StackFrame {
   column: number;
 }
 
-/** Finds the program's file for a script's URL. Returns undefined if the script isn't the reader's. */
-export type LocateFile = (url: string) => string | ShiftedFile | undefined;
+/** Finds the program's file for a script's URL. Returns undefined if that line of it isn't the reader's. */
+export type LocateFile = (url: string, line: number) => string | ShiftedFile | undefined;
 
 /** A file whose script has other code in front of it. */
 export interface ShiftedFile {
@@ -61,7 +61,7 @@ export function positionOf(
   locate: LocateFile,
 ): Pick<CellError, 'file' | 'line' | 'column'> {
   for (const frame of parseStack(stack ?? '')) {
-    const file = locate(frame.url);
+    const file = locate(frame.url, frame.line);
     if (file === undefined) continue;
     if (typeof file === 'string') return { file, line: frame.line, column: frame.column };
     const line = frame.line - file.lines;

@@ -1,0 +1,104 @@
+// @module-tag slow
+/** Tests `one-pod webhook` and `one-pod extender` with the files that readers write in chapters 2 and 3. */
+import { expect, onTestFinished, test } from 'vitest';
+import { applyEdits } from '../../src/explain/chapters/files.ts';
+import { warmUpEdits } from '../../src/explain/chapters/warm-ups.ts';
+import { type Files, objectsIn, readCellFile, runOnePod, startService } from './running-service.ts';
+
+const admission = readCellFile('cluster/admission.ts');
+const scheduler = readCellFile('cluster/scheduler.ts');
+
+const fromWindows = (text: string): string => `\uFEFF${text.replaceAll('\n', '\r\n')}`;
+
+async function start(line: string, files: Files): ReturnType<typeof startService> {
+  const service = await startService(line, files);
+  onTestFinished(async () => void (await service.stop()));
+  return service;
+}
+
+const podOf = (team?: string): object => ({
+  metadata: { name: 'pod', labels: team && { team } },
+  spec: { containers: [{ name: 'main', image: 'nginx' }] },
+});
+
+/** Returns the position of `text` in a file, as an error message gives it. */
+function positionOf(code: string, text: string): string {
+  const lines = code.slice(0, code.indexOf(text)).split('\n');
+  return `${lines.length}:${(lines.at(-1)?.length ?? 0) + 1}`;
+}
+
+test('the webhook serves a renamed admission.ts in UTF-16, and its errors name the reader’s line', async () => {
+  const code = `import { hasLabels } from './objects.ts';\n${admission}`.replace(
+    '  if (team !==',
+    "  if (team === 'odd') (pod as Pod).spec.nothing.here;\n  if (team === 'null') hasLabels(null, { team });\n$&",
+  );
+  const webhook = await start('webhook rules.ts --only-namespace mine', {
+    'rules.ts': Buffer.from(fromWindows(code), 'utf16le'),
+  });
+  const review = async (team?: string) => {
+    const body = {
+      apiVersion: 'admission.k8s.io/v1',
+      kind: 'AdmissionReview',
+      request: { uid: '1', object: podOf(team) },
+    };
+    return (await webhook.post('/mutate/yours.example.com', body)).response;
+  };
+  expect(JSON.parse(atob((await review()).patch))).toEqual([
+    { op: 'add', path: '/metadata/labels', value: { team: 'web' } },
+  ]);
+  expect(await review('nobody')).toMatchObject({ allowed: false, status: { message: 'no team "nobody"' } });
+  expect((await review('odd')).status.message).toContain(`rules.ts:${positionOf(code, 'here;')}: TypeError`);
+  expect((await review('null')).status.message).toContain(
+    `rules.ts:${positionOf(code, 'hasLabels(')}: TypeError`,
+  );
+  expect(objectsIn(webhook.printed)[0].webhooks[0].namespaceSelector.matchExpressions).toContainEqual({
+    key: 'kubernetes.io/metadata.name',
+    operator: 'In',
+    values: ['mine'],
+  });
+});
+
+test('the extender serves chapter 3’s warm-up, and logs the reader’s line below the dropped `schedule`', async () => {
+  const code = `${applyEdits(scheduler, warmUpEdits['scheduler.ts']).replace('node.room > 0', 'isKnown(pod)')}
+const isKnown = (pod: Pod): boolean => pod.metadata.labels.team.length > 0;`;
+  const extender = await start('extender scheduler.ts', { 'scheduler.ts': fromWindows(code) });
+  const nodeOf = (disk: string): object => ({
+    metadata: { name: disk, labels: { disk } },
+    status: { allocatable: { pods: '110' } },
+  });
+  const Nodes = { items: ['hdd', 'ssd'].map(nodeOf) };
+  expect(await extender.post('/prioritize', { Pod: podOf('data'), Nodes })).toEqual([
+    { Host: 'hdd', Score: 0 },
+    { Host: 'ssd', Score: 10 },
+  ]);
+  await extender.post('/filter', { Pod: podOf(), Nodes });
+  await expect
+    .poll(() => JSON.stringify(extender.log))
+    .toContain(`scheduler.ts:${positionOf(code, 'length >')}:`);
+});
+
+test('--image stores a chapter’s file as it is, without the chapter’s other files', async () => {
+  const files = { 'admission.ts': admission, 'status.ts': 'export class Status {}' };
+  const { stdout } = await runOnePod('webhook admission.ts --image mine', files);
+  expect(objectsIn(stdout).find(({ kind }) => kind === 'ConfigMap').data).toEqual({
+    '0-admission.ts': admission,
+  });
+});
+
+test('a file that exports `score` next to a plugin of its own isn’t wrapped', async () => {
+  const { stdout } = await runOnePod('extender a.ts --image mine', {
+    'a.ts': "export const score = () => 1;\nexport const mine = { name: 'Mine', score };",
+  });
+  expect(stdout).toMatch(/prioritizeVerb: prioritize\s+weight: 1\n/);
+});
+
+test.each([
+  ['Run one-pod extender a.ts', scheduler],
+  ['a function called validate', admission.replace('function validate', 'function check')],
+  ['TEAMS from ./run.ts', `import { TEAMS } from './run.ts';\n${admission.replace("'data'", 'TEAMS[0]')}`],
+  ['a.ts:2:11: SyntaxError', `\nconst a = ;\n${admission}`],
+  ['a.ts:2:1: ReferenceError', `\nmissing();\n${admission}`],
+  ['Cannot find module', `${admission}\nexport const webhook = {};`],
+])('the webhook says why it can’t serve a file: %s', async (message, code) => {
+  expect((await runOnePod('webhook a.ts', { 'a.ts': code })).stderr).toContain(message);
+});
