@@ -9,7 +9,7 @@ import { app } from '../extras/rehearsal/core/manifests.ts';
 import { cell, clickTool } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
-test('the rehearsal’s npx command and a chapter’s download install the package from this site, and run', async ({
+test('the rehearsal’s npx command and the chapters’ downloads install the package from this site, and run', async ({
   page,
   baseURL,
 }) => {
@@ -37,6 +37,14 @@ test('the rehearsal’s npx command and a chapter’s download install the packa
   const saved = page.waitForEvent('download');
   await clickTool(card, 'Download');
   const files = unzipSync(readFileSync(await (await saved).path()));
+  await page.goto('3-handoff/score/');
+  await page.getByRole('link', { name: 'file on a real cluster' }).click();
+  const passage = page.locator('.take-along');
+  const savedForCluster = page.waitForEvent('download');
+  await passage.getByRole('button', { name: 'Download' }).click();
+  await expect(passage.getByRole('status')).toContainText('the book’s admission.ts and your scheduler.ts');
+  Object.assign(files, unzipSync(readFileSync(await (await savedForCluster).path())));
+  const shownCommands = await passage.locator('pre').allTextContents();
   await page.close();
   try {
     const { stdout } = await promisify(exec)(command, { cwd, env });
@@ -55,6 +63,20 @@ test('the rehearsal’s npx command and a chapter’s download install the packa
       const commands = read('README.md').match(/^npm .*/gm) ?? [];
       const started = await promisify(exec)(commands.join(' && '), { cwd: project, env });
       expect(started.stdout).toMatch(/redis +Pending +0 +node-2/);
+    });
+
+    await test.step('the prologue’s download has the page’s commands, and the package accepts both files', async () => {
+      const project = join(cwd, 'real-cluster');
+      const read = (name: string): string => readFileSync(join(project, name), 'utf8');
+      const commands = read('README.md').match(/^(?:np[mx]|kubectl|kube-scheduler) .*/gm) ?? [];
+      expect(commands).toEqual(shownCommands);
+      expect(read('scheduler.ts')).toContain('points += 50');
+      // With --image, the servers print their manifests and exit, so they need no cluster.
+      const servers = commands.filter((each) => each.includes('MY_IP'));
+      const script = [commands[0], ...servers].join(' && ').replaceAll('--host MY_IP', '--image mine');
+      await promisify(exec)(script, { cwd: project, env });
+      expect(read('webhook.yaml')).toContain('MutatingWebhookConfiguration');
+      expect(read('scheduler.yaml')).toContain('schedulerName: yours');
     });
   } finally {
     rmSync(cwd, { recursive: true });

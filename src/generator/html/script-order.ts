@@ -5,7 +5,7 @@
 import type { ParsedHtml, Tag } from './parsed-html.ts';
 
 /** The components with a script that an MDX text can contain, in the order in which their scripts run. */
-const TEXT_COMPONENTS = ['Cell', 'OpenLinks', 'ShowBytes', 'SmallDownload', 'More'];
+const TEXT_COMPONENTS = ['Cell', 'OpenLinks', 'ShowBytes', 'SmallDownload', 'TakeAlong', 'More'];
 
 export const isBundledScript = ({ name, attributes }: Tag): boolean =>
   name === 'script' && attributes['src']?.includes('/_astro/') === true;

@@ -11,7 +11,9 @@ import { packagesOf } from '../../../runtime/webcontainer/install-packages.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 
 /** The package is next to the folder of the site's scripts. */
-const PACKAGE_URL = new URL(/* @vite-ignore */ '../one-pod.tgz', import.meta.url).href;
+const { href, protocol } = new URL(/* @vite-ignore */ '../one-pod.tgz', import.meta.url);
+/** The package's address for npm, which doesn't decode the %20s in a `file:` URL. */
+export const PACKAGE_URL: string = protocol === 'file:' ? decodeURI(href) : href;
 
 const README = `# Run your program
 
@@ -40,12 +42,13 @@ function formatPackageJson({ files, entry }: Program): string {
   return JSON.stringify(manifest, null, 2);
 }
 
-function zipProject(program: Program, folder = ''): Uint8Array<ArrayBuffer> {
-  const files: Files = { ...program.files, 'README.md': README, 'package.json': formatPackageJson(program) };
-  return zipSync(
+export const zipFiles = (files: Files, folder: string): Uint8Array<ArrayBuffer> =>
+  zipSync(
     Object.fromEntries(Object.entries(files).map(([name, text]) => [folder + name, strToU8(`${text}\n`)])),
   );
-}
+
+const zipProject = (program: Program, folder = ''): Uint8Array<ArrayBuffer> =>
+  zipFiles({ ...program.files, 'README.md': README, 'package.json': formatPackageJson(program) }, folder);
 
 const rewriteImportsForNode = (code: string): string =>
   withImportPaths(code, (path) =>

@@ -1,0 +1,39 @@
+/** Downloads the reader's admission.ts and scheduler.ts, with a README that runs them on a real cluster. */
+import { formatRealClusterReadme } from '../../../../explain/bring/real-cluster.ts';
+import { CHAPTERS_KEY } from '../../../../explain/chapters/chapters.ts';
+import { fileIn, joinFiles } from '../../../../runtime/card-text.ts';
+import { downloadAs } from '../../../base/dom/download.ts';
+import { hasStoragePerPage } from '../../../base/dom/storage-per-page.ts';
+import { Draft } from '../../../state/saved-work/draft.ts';
+import { pageWork } from '../../../state/saved-work/page-work.ts';
+import { PACKAGE_URL, zipFiles } from '../download-program.ts';
+import { BOOK_FILES } from './bringer.ts';
+
+/** Returns the zip, and a message that says whose files it has. */
+export function zipForRealCluster(draft: Draft): { zip: Uint8Array<ArrayBuffer>; message: string } {
+  // The README runs these files with the reader's credentials, so leave out code that they haven't chosen to run.
+  const { waitsForRun } = draft.origin.value;
+  const text = (waitsForRun ? draft.ownText : draft.savedText) ?? '';
+  const files: Record<string, string> = { 'README.md': formatRealClusterReadme(PACKAGE_URL) };
+  const labels: string[] = [];
+  for (const [name, book] of Object.entries(BOOK_FILES)) {
+    files[name] = fileIn(text, name) ?? book;
+    labels.push(`${files[name] === book ? 'the book’s' : 'your'} ${name}`);
+  }
+  const leftOut = ' Code from a link, a handout or a file is left out until you run it in its chapter.';
+  return {
+    zip: zipFiles(files, 'real-cluster/'),
+    message: `The download has ${labels.join(' and ')}.${waitsForRun ? leftOut : ''}`,
+  };
+}
+
+/** Downloads the zip, and returns a message for the reader. */
+export async function downloadForRealCluster(): Promise<string> {
+  const draft = new Draft({ key: CHAPTERS_KEY, original: joinFiles({ first: '', others: BOOK_FILES }) });
+  await draft.load(await pageWork());
+  const { zip, message } = zipForRealCluster(draft);
+  downloadAs(new Blob([zip], { type: 'application/zip' }), 'real-cluster.zip');
+  return draft.savedText === undefined && (draft.saveError.value || hasStoragePerPage())
+    ? `${message} This page may be unable to read your saved work, so copy any edits from chapters 2 and 3.`
+    : message;
+}
