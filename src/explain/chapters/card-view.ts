@@ -9,8 +9,8 @@ import { describeCause } from './edits/describe-cause.ts';
 import { describeOutcome, summarizeOutcome } from './edits/describe-outcome.ts';
 import type { Difference } from './edits/differences.ts';
 import type { Shot } from './shot.ts';
+import { shotOf } from './shot.ts';
 import { findOpenTask, findTaskCommands } from './tasks.ts';
-import { shotOf } from './trip.ts';
 
 /** A frame of the picture. Backticks in its caption mark code. */
 export interface Frame {

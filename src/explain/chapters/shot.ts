@@ -1,2 +1,16 @@
+import type { ChapterRow } from '../../compact/chapters/chapter-log.ts';
+
 /** What the camera of a chapter's picture shows. `node of nginx` is a close-up of the node that nginx is on. */
 export type Shot = 'kubectl' | 'admission' | 'scheduler' | 'whole' | `node of ${string}`;
+
+/** Returns the shot that shows a row's event best. */
+export function shotOf({ event }: ChapterRow): Shot {
+  if (event?.type === 'runtime') return `node of ${event.pod}`;
+  if (event?.type === 'sent') return 'kubectl';
+  if (event?.type === 'scored') return 'scheduler';
+  if (event?.type === 'status-dropped') return 'admission';
+  const sender = event && ('by' in event ? event.by : 'to' in event ? event.to : undefined);
+  return ({ kubectl: 'admission', scheduler: 'scheduler', kubelet: 'whole' } as const)[
+    sender?.part ?? 'kubelet'
+  ];
+}

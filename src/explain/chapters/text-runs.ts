@@ -25,6 +25,30 @@ export interface TextRun {
   readonly note?: string | undefined;
 }
 
+export const formatFiles = (files: readonly string[]): string => formatList(files.map(code));
+
+/**
+ * Runs as many of the reader's files as fit the text. If their run doesn't fit, this finds the file that's the
+ * reason, by putting the book's files back one at a time. If no single file is, it puts all of them back.
+ */
+export async function runFittingFiles(
+  { own, book, run }: Workspace,
+  fits: (log: ChapterLog | undefined) => boolean,
+): Promise<TextRun & { readonly replaced: readonly ChapterFile[] }> {
+  const edited = editedFiles(own, book);
+  const putBack = (names: readonly ChapterFile[]): ChapterFiles => ({
+    ...own,
+    ...Object.fromEntries(names.map((name) => [name, book[name]])),
+  });
+  for (const replaced of [[], ...edited.map((each) => [each])]) {
+    const files = putBack(replaced);
+    const log = await run(files);
+    if (fits(log)) return { log, files, edited: editedFiles(files, book), replaced };
+  }
+  const files = putBack(edited);
+  return { log: await run(files), files, edited: [], replaced: edited };
+}
+
 /** Runs the reader's earlier files with the book's version of the chapter's file, for the passages. */
 export function runWalk(workspace: Workspace): Promise<TextRun> {
   const { file, own, book } = workspace;
@@ -45,27 +69,17 @@ export async function runOpening(workspace: Workspace): Promise<TextRun> {
   return { ...run, log: run.log && firstCommands(run.log, commandCount) };
 }
 
-/**
- * Runs files for a part of the text. If the run doesn't match that text, this finds the file that's the reason,
- * by putting the book's files back one at a time. If none of those runs matches, it puts them all back.
- */
 async function runToMatchText(
-  { book, run }: Workspace,
-  wanted: ChapterFiles,
+  workspace: Workspace,
+  own: ChapterFiles,
   matches: (log: ChapterLog) => boolean,
 ): Promise<TextRun> {
-  const edited = editedFiles(wanted, book);
-  const runWithout = async (replaced: readonly ChapterFile[]): Promise<TextRun> => {
-    const files = { ...wanted, ...Object.fromEntries(replaced.map((each) => [each, book[each]])) };
-    const note = `With your ${formatList(replaced.map(code))}, the run wouldn’t match the text, so it uses the book’s code instead.`;
-    const log = await run(files);
-    return { log, files, edited: editedFiles(files, book), note: replaced.length > 0 ? note : undefined };
-  };
-  for (const replaced of [[], ...edited.map((each) => [each])]) {
-    const attempt = await runWithout(replaced);
-    if (attempt.log && !attempt.log.bug && matches(attempt.log)) return attempt;
-  }
-  return runWithout(edited);
+  const { replaced, ...run } = await runFittingFiles(
+    { ...workspace, own },
+    (log) => !!log && !log.bug && matches(log),
+  );
+  const note = `With your ${formatFiles(replaced)}, the run wouldn’t match the text, so it uses the book’s code instead.`;
+  return replaced.length > 0 ? { ...run, note } : run;
 }
 
 /** Runs a chapter's guess on a copy of the reader's files. */

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../compact/objects.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, formatPoints, readPodFacts, teamOf } from '../pod-facts.ts';
 import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
-import { type ChapterDefinition, insertBefore, type TaskDefinition } from './definition.ts';
+import { type ChapterDefinition, deedOf, insertBefore, type TaskDefinition } from './definition.ts';
 import { happens, isPlaced, isWaiting, reaches, writes } from './matchers.ts';
 
 const SSD_NODE = 'node-2';
@@ -123,4 +123,18 @@ export const handoff: ChapterDefinition<'scheduler.ts'> = {
     'kubectl get nodes --show-labels',
     'kubectl delete pod redis',
   ],
+  trip: {
+    readDeed({ findOwnRow, node }) {
+      const [binding, row] = [findOwnRow(writes('scheduler', 'nginx')), findOwnRow(happens('scored', {}))];
+      const scores = row?.event?.type === 'scored' ? row.event.scores : [];
+      const fitting = scores.filter(({ points }) => points !== undefined);
+      const points = fitting.find((each) => each.node === node)?.points;
+      // The reader's `schedule` may bind a node that didn't win.
+      if (!binding || !row || points !== Math.max(...fitting.map(({ points = 0 }) => points)))
+        return deedOf(node ? binding : undefined, `assigns it to ${node}`);
+      const results = { filter: fitting.map((each) => each.node).join(), score: JSON.stringify(scores) };
+      return { row, text: `chooses ${node}, with ${formatPoints(points)} points`, results };
+    },
+    problem: '`scheduler.ts` doesn’t choose a node for nginx',
+  },
 };

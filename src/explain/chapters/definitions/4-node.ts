@@ -2,7 +2,7 @@ import { formatList } from '../../words.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeLeftBehind, findLeftBehind, readPodFacts } from '../pod-facts.ts';
 import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
-import type { ChapterDefinition, TaskDefinition } from './definition.ts';
+import { type ChapterDefinition, deedOf, type TaskDefinition } from './definition.ts';
 import { happens, isPlaced, reaches, runtimeDoes, writes } from './matchers.ts';
 
 const DELETE_BLOG = 'kubectl delete pod blog';
@@ -100,4 +100,9 @@ export const node: ChapterDefinition<'sync.ts'> = {
   },
   tasks: [removeBlog, catchUp],
   ideas: [SHOP, 'kubectl delete pod redis'],
+  trip: {
+    readDeed: ({ findOwnRow, hosts }) =>
+      deedOf(findOwnRow(runtimeDoes('create')), `builds its container on ${formatList(hosts)}`),
+    problem: '`sync.ts` doesn’t build nginx’s container',
+  },
 };

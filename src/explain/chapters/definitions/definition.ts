@@ -1,6 +1,7 @@
 /** What the code knows about one chapter. Its MDX file has the text. */
-import type { ChapterEvent } from '../../../compact/chapters/chapter-log.ts';
+import type { ChapterEvent, ChapterRow } from '../../../compact/chapters/chapter-log.ts';
 import type { ClusterState } from '../cluster-at.ts';
+import type { PodFacts } from '../pod-facts.ts';
 import type { Shot } from '../shot.ts';
 
 export interface ChapterDefinition<File extends string = string> {
@@ -24,7 +25,34 @@ export interface ChapterDefinition<File extends string = string> {
   readonly tasks: readonly [TaskDefinition, ...TaskDefinition[]];
   /** The commands that the prompt suggests, one after the other. */
   readonly ideas: readonly string[];
+  readonly trip: TripPart;
 }
+
+/** The file's row in the list that ends the last chapter. */
+export interface TripPart {
+  /** Returns undefined if the file doesn't do its part for nginx. */
+  readDeed(nginx: TripFacts): Deed | undefined;
+  /** What the ending says in that case. */
+  readonly problem: string;
+}
+
+/** What has become of nginx after `kubectl run`. */
+export interface TripFacts extends PodFacts {
+  /** Finds one of nginx's events. */
+  findRow(matches: Matcher): ChapterRow | undefined;
+  /** Finds one that the chapter's file has caused. */
+  findOwnRow(matches: Matcher): ChapterRow | undefined;
+}
+
+/** What a file does to nginx in one run. */
+export interface Deed {
+  readonly text: string;
+  readonly row: ChapterRow;
+  /** The result of each function that decided, by the function's name, to compare with another run's. */
+  readonly results?: Readonly<Record<string, string>>;
+}
+
+export const deedOf = (row: ChapterRow | undefined, text: string): Deed | undefined => row && { row, text };
 
 /** The run without the chapter's file. */
 export interface Opening {
