@@ -2,7 +2,7 @@
 /** Tests `one-pod webhook` and `one-pod extender` with the files that readers write in chapters 2 and 3. */
 import { expect, onTestFinished, test } from 'vitest';
 import { applyEdits } from '../../src/explain/chapters/files.ts';
-import { warmUpEdits } from '../../src/explain/chapters/warm-ups.ts';
+import { warmUpEdits } from '../compact/run-chapter.ts';
 import { type Files, objectsIn, readCellFile, runOnePod, startService } from './running-service.ts';
 
 const admission = readCellFile('cluster/admission.ts');
