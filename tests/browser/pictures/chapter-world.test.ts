@@ -1,7 +1,8 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
-import { onScreen } from '../../../src/browser/pictures/world/camera.ts';
+import { shifted } from '../../../src/browser/pictures/shapes/projection.ts';
+import { blockCorners, onScreen } from '../../../src/browser/pictures/world/camera.ts';
 import { layOutCallouts } from '../../../src/browser/pictures/world/chapter/callouts.ts';
 import {
   ChapterWorld,
@@ -13,17 +14,18 @@ import { buildStage } from '../../../src/browser/pictures/world/chapter/stage.ts
 import { rowDurationMs } from '../../../src/browser/pictures/world/chapter/timing.ts';
 import { buildView } from '../../../src/browser/pictures/world/chapter/view.ts';
 import { overlap } from '../../../src/browser/pictures/world/labels.ts';
+import { DISK } from '../../../src/browser/pictures/world/layout.ts';
 import { gateSigns, signAt } from '../../../src/browser/pictures/world/scenery/api-server.tsx';
 import type { ChapterLog } from '../../../src/compact/chapters/chapter-log.ts';
 import { CHAPTER_FILES } from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import type { Shot } from '../../../src/explain/chapters/shot.ts';
-import { runChapter } from '../../compact/run-chapter.ts';
+import { type ChapterChanges, runChapter } from '../../compact/run-chapter.ts';
 
 type Size = readonly [width: number, height: number];
-const LAPTOP: Size = [720, 340];
+const LAPTOP: Size = [774, 400];
 const PHONE: Size = [380, 250];
-const SIZES: Size[] = [[688, 470], [688, 300], [770, 314], [640, 360], [1100, 600], PHONE];
+const SIZES: Size[] = [[774, 400], [688, 352], [774, 297], [640, 360], [1094, 588], PHONE];
 
 const frameOf = (log: ChapterLog, time = Infinity): ChapterFrame =>
   buildChapterFrame(buildStage(log), time, []);
@@ -293,4 +295,89 @@ test('curl’s trail and answer are gone after another command, or with hidesEve
     expect(render(log, { hidesEvent: true })).not.toContain(sign);
     expect(render(later)).not.toContain(sign);
   }
+});
+
+test.each([1, 2, 3, 4, 5])(
+  'chapter %i’s whole shot has every building, and names its parts',
+  async (chapter) => {
+    const log = await runChapter(chapter);
+    const { plots, scheduler } = buildStage(log);
+    const corners = [...plots.values()].flatMap(({ at, width, depth }) => blockCorners(at, width, depth));
+    const names = [...plots.keys(), ...CHAPTER_FILES.slice(0, chapter), 'API server', 'database'];
+    for (const size of SIZES) {
+      const { camera } = layOut(log, size, Infinity, 'whole').view;
+      const outside = [...corners, shifted(DISK, 0, 0, 70), scheduler?.roof ?? DISK]
+        .map((point) => onScreen(camera, point))
+        .filter(([x, y]) => x < 0 || y < 0 || x > size[0] || y > size[1]);
+      expect(outside, `${size}`).toEqual([]);
+    }
+    for (let time = 0; time <= rowsOf(log).length; time++)
+      expect(Object.keys(textsOf(log, LAPTOP, time, 'whole'))).toEqual(expect.arrayContaining(names));
+  },
+);
+
+describe('a close-up labels the event that it rests on', () => {
+  const NODE: Shot = 'node of nginx';
+  const CRASH: ChapterChanges = { warmUps: ['report.ts'], commands: ['crash nginx'] };
+  const inSync = (text: string, replacement: string): ChapterChanges => ({
+    edits: { 'sync.ts': [[text, replacement]] },
+  });
+  const NO_SANDBOX = inSync('runtime.runSandbox(pod)', '{}');
+  const BINDS_TWICE: ChapterChanges = {
+    edits: {
+      'scheduler.ts': [['await api.bind(pod, node)', 'for (const _ of "12") await api.bind(pod, node)']],
+    },
+  };
+  const RENAMES: ChapterChanges = {
+    edits: { 'admission.ts': [['// This is a default', 'pod.metadata.name += "-x"; //']] },
+  };
+  test.each<[words: string, chapter: number, changes: ChapterChanges, shot: Shot, label: RegExp]>([
+    ['removes blog', 4, { warmUps: ['sync.ts'] }, 'node of blog', /blog is gone/],
+    ['nginx has no sandbox', 4, NO_SANDBOX, NODE, /the runtime refuses nginx has no sandbox/],
+    ['no address', 4, NO_SANDBOX, NODE, /no sandbox for nginx.*no address stored for nginx/],
+    ['nginx exits', 5, CRASH, NODE, /nginx’s container exited/],
+    ['reports Error', 5, CRASH, NODE, /node-1 reports nginx phase: Running reason: Error podIP: 10.244.1.2/],
+    ['starts nginx', 5, CRASH, NODE, /nginx’s container running, 1 restart/],
+    ['node-1 answers', 5, {}, NODE, /Welcome to nginx! from node-1/],
+    ["rejects redis's binding", 3, BINDS_TWICE, 'scheduler', /points for redis.*rejects redis's binding/],
+    ['stores nginx-x', 2, RENAMES, 'admission', /stores nginx-x mutate sets name=nginx-/],
+  ])('%s', async (words, chapter, changes, shot, label) => {
+    const log = await runChapter(chapter, changes);
+    const moment = rowsOf(log).findLastIndex((row) => row.words === words) + 1;
+    for (const size of SIZES)
+      expect(
+        Object.entries(textsOf(log, size, moment, shot))
+          .flat(2)
+          .join(' '),
+        `${size}`,
+      ).toMatch(label);
+  });
+});
+
+test('a removed Pod’s label is at its place, and the other Pods stay in theirs', async () => {
+  const log = await runChapter(4, { warmUps: ['sync.ts'], commands: ['kubectl delete pod nginx'] });
+  const placesAt = (time: number): unknown =>
+    frameOf(log, time).state.nodes['node-1']?.pods.map(({ id, place }) => `${id} ${place}`);
+  expect(placesAt(momentOf(log, 'removes blog'))).toEqual(['nginx 0', 'redis 1']);
+  expect(placesAt(Infinity)).toEqual(['redis 1']);
+  expect(frameOf(log).facts.nodes[0]?.removed).toMatchObject([{ pod: 'nginx', place: 0 }, { pod: 'blog' }]);
+  expect(textsOf(log, LAPTOP, Infinity, 'node of nginx')).toHaveProperty('nginx is gone');
+});
+
+test('the node of a Pod is one that has its sandbox, even if the Pod is bound to another', async () => {
+  const log = await runChapter(4, { edits: { 'sync.ts': [['spec.nodeName=', 'spec.nodeName!=']] } });
+  const followedAt = (time: number): unknown => layOut(log, LAPTOP, time, 'node of nginx').view.followed.node;
+  expect(followedAt(momentOf(log, 'node-2: sandbox for nginx'))).toBe('node-2');
+  const selfish = await runChapter(4, {
+    edits: { 'sync.ts': [['const mine =', 'node = node === "node-3" ? "node-1" : "none"; const mine =']] },
+  });
+  expect(textsOf(selfish).database?.[0]).toContain('nginx node-1');
+  expect(layOut(selfish, LAPTOP, Infinity, 'node of nginx').view.followed.node).toBe('node-3');
+});
+
+test('without a scheduler, the database shows a nodeName that run.ts has set', async () => {
+  const log = await runChapter(1, { edits: { 'run.ts': [['spec: {', 'spec: { nodeName: "node-2",']] } });
+  for (const size of SIZES)
+    for (const shot of ['whole', 'kubectl', 'admission'] as const)
+      expect(textsOf(log, size, Infinity, shot).database?.[0], `${shot} in ${size}`).toContain('node-2');
 });

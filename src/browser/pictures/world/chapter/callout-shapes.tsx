@@ -30,7 +30,7 @@ export const CalloutBox = memo<PlacedCallout & { fontSize: number }>((callout) =
       class="world-callout"
       data-tone={tone}
       data-loud={isLoud ? '' : undefined}
-      data-quiet={file && !callout.isEssential ? '' : undefined}
+      data-quiet={callout.isQuiet ? '' : undefined}
       transform={`translate(${box.left} ${box.top})`}
     >
       <rect width={width} height={box.bottom - box.top} rx="7" />

@@ -29,10 +29,8 @@ interface ChapterSceneryProps {
 export function ChapterScenery({ stage, frame, view }: ChapterSceneryProps): ComponentChildren {
   const { state, passedGates, lastRow } = frame;
   const { x, y, zoom } = view.camera;
-  const { files, writers, scheduler, hasKubelets } = stage;
-  const gates = files.includes('admission.ts')
-    ? Object.values(ADMISSION_GATES).map((gate) => GATES[gate])
-    : [];
+  const { hasAdmission, writers, scheduler, hasKubelets } = stage;
+  const gates = hasAdmission ? Object.values(ADMISSION_GATES).map((gate) => GATES[gate]) : [];
   const plots = [...stage.plots].toReversed();
   const drawPipe = ({ id, pipe, tone }: Station): ComponentChildren =>
     !state.stopped.has(id) && <Pipe way={pipe} tone={tone} lit={state.pipes[id] ?? 0} />;
@@ -58,7 +56,7 @@ export function ChapterScenery({ stage, frame, view }: ChapterSceneryProps): Com
       {writers.map(({ id, road, tone }) =>
         state.roads[id] ? <LitRoad key={id} way={road} tone={tone} share={state.roads[id]} /> : null,
       )}
-      {!scheduler && view.chapter === 3 && (
+      {!scheduler && view.chapter?.part === 'scheduler' && (
         <Line
           d={lidOf([PLATFORM.width, PLATFORM.depth, 20], 0)}
           transform={facing(PLATFORM.at)}

@@ -27,7 +27,7 @@ export const formatContainer = ({ container, restarts }: SandboxFacts): string =
 export const describeAnswer = ({ pod, result }: EventOf<'curl'>): string =>
   ({
     'no-pod': `no Pod called ${pod}`,
-    'no-address': `${pod} has no address`,
+    'no-address': `no address stored for ${pod}`,
     unreachable: `${pod} is unreachable`,
     refused: 'connection refused',
     welcome: 'Welcome to nginx!',
@@ -35,7 +35,7 @@ export const describeAnswer = ({ pod, result }: EventOf<'curl'>): string =>
 
 /** Returns the picture's text alternative, with one entry for each part of the cluster. */
 export function describePicture(
-  { files }: ChapterStage,
+  { chapters }: ChapterStage,
   { facts, lastRow, outgoing }: ChapterFrame,
 ): string[] {
   const { pods, rejected, scoring, nodes } = facts;
@@ -48,13 +48,16 @@ export function describePicture(
     ({ node, points }) => `${node} ${points === undefined ? 'was filtered out' : `got ${points}`}`,
   );
   return [
-    `The cluster has an API server, and runs ${files.join(', ') || 'none of your files'}.`,
+    `The cluster has an API server, and runs ${chapters.map(({ file }) => file).join(', ') || 'none of your files'}.`,
     ...facts.stopped.map((part) => `${nameOfPart(part)} is stopped.`),
     outgoing && `kubectl has written the Pod ${outgoing.pod} (image ${outgoing.image || 'missing'}).`,
     event?.type === 'watched' && `${nameOfPart(event.to)} has a copy of ${event.pod} from its watch.`,
     `The database has ${stored.join(', ') || 'no Pods'}.`,
     facts.hasDroppedStatus && 'The API server dropped the status that kubectl sent.',
     ...rejected.map(({ pod, message }) => `The API server rejected ${pod}: ${message}`),
+    event?.type === 'rejected' &&
+      event.by.part !== 'kubectl' &&
+      `${nameOfPart(event.by)} is refused: ${event.message}`,
     points && `The scheduler’s points for ${scoring?.pod}: ${points.join(', ') || 'none'}.`,
     ...nodes.map(({ name, traits, images, sandboxes }) => {
       const contents = [

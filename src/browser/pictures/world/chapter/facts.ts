@@ -1,18 +1,26 @@
 /** Reads the facts that a chapter's picture shows at one moment. The labels and the text alternative share them. */
-import type { ChapterLog, NodeScore, Sandbox, Sender } from '../../../../compact/chapters/chapter-log.ts';
+import type {
+  ChapterEvent,
+  ChapterLog,
+  NodeScore,
+  Sandbox,
+  Sender,
+} from '../../../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../../../compact/objects.ts';
 import { roomOn } from '../../../../compact/scheduling.ts';
 import {
   type ClusterState,
   clusterAt,
   type EventOf,
-  eventsOfType,
   rowsOf,
 } from '../../../../explain/chapters/cluster-at.ts';
+import { subjectOf } from '../../../../explain/chapters/pod-facts.ts';
 
 export interface SandboxFacts extends Sandbox {
   /** Whether the database no longer has the Pod that this sandbox was made for. */
   readonly isOrphan: boolean;
+  /** Its slot on the node. It stays there when other sandboxes are removed. */
+  readonly place: number;
 }
 
 export interface NodeFacts {
@@ -22,6 +30,10 @@ export interface NodeFacts {
   readonly isCordoned: boolean;
   readonly images: readonly string[];
   readonly sandboxes: readonly SandboxFacts[];
+  /** The sandboxes that the runtime has removed, until others take their places. */
+  readonly removed: readonly SandboxFacts[];
+  /** Whether the runtime has had a call, even one that it refused. */
+  readonly isUsed: boolean;
 }
 
 export interface ScoreFacts extends NodeScore {
@@ -34,10 +46,10 @@ export interface ScoreFacts extends NodeScore {
 export interface ChapterFacts {
   readonly pods: readonly KubeObject[];
   readonly nodes: readonly NodeFacts[];
-  /** Each Pod's latest rejection, unless the same client has since stored that Pod. */
+  /** The latest rejection of each Pod that kubectl sent or changed, unless kubectl has since stored that Pod. */
   readonly rejected: readonly EventOf<'rejected'>[];
-  /** The image that kubectl last sent for each Pod, by the Pod's name. */
-  readonly sentImages: ReadonlyMap<string, string>;
+  /** The image that kubectl sent, by the rejected Pod's name. The log has none for a change to a stored Pod. */
+  readonly rejectedImages: ReadonlyMap<string, string>;
   readonly hasDroppedStatus: boolean;
   readonly stopped: readonly Sender[];
   /** The scheduler's latest decision, until it stops or sees the next Pod. */
@@ -49,52 +61,82 @@ const MAX_STACKS = 3;
 export function readFacts(log: ChapterLog, moment: number): ChapterFacts {
   const cluster = clusterAt(log, moment);
   const rejected = new Map<string, EventOf<'rejected'>>();
+  const rejectedImages = new Map<string, string>();
+  let image = '';
   for (const event of cluster.events) {
+    if (event.type === 'sent') image = event.image;
+    if (!('by' in event) || event.by.part !== 'kubectl') continue;
     if (event.type === 'rejected') rejected.set(event.pod, event);
-    if (event.type === 'stored' && rejected.get(event.object.metadata.name)?.by.part === event.by.part)
-      rejected.delete(event.object.metadata.name);
+    if (event.type === 'stored') rejected.delete(event.object.metadata.name);
+    if (event.type === 'rejected') rejectedImages.set(event.pod, cluster.pods.has(event.pod) ? '' : image);
   }
   return {
     pods: [...cluster.pods.values()],
     nodes: log.initialNodes.map(({ metadata }) => readNode(cluster, metadata.name)),
     rejected: [...rejected.values()],
-    sentImages: new Map(eventsOfType(cluster, 'sent').map(({ pod, image }) => [pod, image])),
+    rejectedImages,
     hasDroppedStatus: cluster.events.some(({ type }) => type === 'status-dropped'),
     stopped: cluster.stopped,
     scoring: readScoring(log, moment, cluster),
   };
 }
 
-/** Returns the node that a Pod is or was bound to at a moment, or else the first node that it will get. */
-export function findNodeOf(log: ChapterLog, pod: string, moment: number): string | undefined {
-  const nodes = rowsOf(log).map(({ event }) =>
-    event?.type === 'stored' && event.object.metadata.name === pod ? event.object.spec?.nodeName : undefined,
+/** Returns the node on which an event happens, if it happens on one. */
+function siteOf(event: ChapterEvent): string | undefined {
+  if ('node' in event) return event.node;
+  return 'by' in event ? event.by.node : 'to' in event ? event.to.node : undefined;
+}
+
+/**
+ * Returns the node to show for a Pod at a moment: the one that's acting on it, or one that has its sandbox.
+ * Otherwise, it's the last node that had to do with the Pod, or the first that will.
+ */
+export function findNodeOf(
+  log: ChapterLog,
+  pod: string,
+  moment: number,
+  { nodes }: ChapterFacts,
+): string | undefined {
+  const events = rowsOf(log).map(({ event }) => (event && subjectOf(event) === pod ? event : undefined));
+  const current = events[moment - 1];
+  const named = events.map(
+    (event) => event && (siteOf(event) ?? ('object' in event ? event.object.spec?.nodeName : undefined)),
   );
-  return nodes.slice(0, moment).findLast(Boolean) ?? nodes.find(Boolean);
+  const latest = named.slice(0, moment).findLast(Boolean) ?? named.find(Boolean);
+  const hosts = nodes.filter(({ sandboxes }) => sandboxes.some((sandbox) => sandbox.pod === pod));
+  const host = hosts.find(({ name }) => name === latest) ?? hosts[0];
+  return (current && siteOf(current)) ?? host?.name ?? latest;
 }
 
 function readNode(cluster: ClusterState, name: string): NodeFacts {
-  // Compare addresses, because a deleted Pod's sandbox has the same name as its replacement's.
-  let orphans: Sandbox[] = [];
-  let sandboxes: Sandbox[] = [];
-  const isIn = (list: Sandbox[], { address }: Sandbox): boolean =>
-    list.some((each) => each.address === address);
+  let sandboxes: SandboxFacts[] = [];
+  /** The latest sandbox in each place. */
+  const places: SandboxFacts[] = [];
   for (const event of cluster.events) {
     if (event.type === 'deleted' && event.object.kind === 'Pod')
-      orphans.push(...sandboxes.filter(({ pod }) => pod === event.object.metadata.name));
+      sandboxes = sandboxes.map((each) =>
+        each.pod === subjectOf(event) ? { ...each, isOrphan: true } : each,
+      );
     if (event.type !== 'runtime' || event.node !== name) continue;
-    sandboxes = event.contents.sandboxes;
-    orphans = orphans.filter((orphan) => isIn(sandboxes, orphan));
+    const old = sandboxes;
+    let free = 0;
+    while (old.some(({ place }) => place === free)) free++;
+    sandboxes = event.contents.sandboxes.map((sandbox) => {
+      // Compare addresses, because a deleted Pod's sandbox has the same name as its replacement's.
+      const { place = free++, isOrphan = false } =
+        old.find(({ address }) => address === sandbox.address) ?? {};
+      return { ...sandbox, place, isOrphan };
+    });
+    for (const sandbox of sandboxes) places[sandbox.place] = sandbox;
   }
   return {
     name,
     traits: readTraits(cluster, name),
     isCordoned: cluster.nodes.get(name)?.spec?.unschedulable ?? false,
     images: cluster.runtimes.get(name)?.images ?? [],
-    sandboxes: sandboxes.map((each) => ({
-      ...each,
-      isOrphan: isIn(orphans, each) || !cluster.pods.has(each.pod),
-    })),
+    sandboxes: sandboxes.map((each) => ({ ...each, isOrphan: each.isOrphan || !cluster.pods.has(each.pod) })),
+    removed: places.filter(({ place }) => sandboxes.every((each) => each.place !== place)),
+    isUsed: cluster.runtimes.has(name),
   };
 }
 

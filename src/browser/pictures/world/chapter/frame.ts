@@ -68,7 +68,8 @@ export function buildChapterFrame(
 
   const state = emptyState();
   state.screen = wrapForScreen(typed?.line ?? '');
-  if (edited.includes('scheduler.ts')) state.readers.add('scheduler');
+  if (stage.chapters.some(({ part, file }) => part === 'scheduler' && edited.includes(file)))
+    state.readers.add('scheduler');
   state.scores = buildStacks(
     facts.scoring?.scores ?? facts.nodes.map(() => ({ points: 0 })),
     state.readers.has('scheduler') ? 'reader' : 'scheduler',

@@ -29,6 +29,8 @@ export interface Callout {
   readonly tone: Tone;
   /** Whether it's filled with its tone. */
   readonly isLoud?: boolean;
+  /** Whether it's gray, as are the files that the shot isn't about. */
+  readonly isQuiet?: boolean;
   /** Whether it heads a group of callouts. It then has no line to `at`. */
   readonly isHeading?: boolean;
   readonly file?: ChapterFile;

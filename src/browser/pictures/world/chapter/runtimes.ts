@@ -1,4 +1,4 @@
-/** Draws the images, sandboxes and containers that a node's runtime has, whatever was reported. */
+/** Draws the images, sandboxes and containers that a node's runtime has, even if its kubelet reported something else. */
 import { between, mix, pop } from '../../clock/motion.ts';
 import type { Point } from '../../shapes/projection.ts';
 import { inPlot, middleOf, placeOf } from '../floor-plan.ts';
@@ -20,30 +20,29 @@ export const lookOf = ({ container = 'created', isOrphan }: SandboxFacts): Pick<
 
 /** Returns a node's state at the fraction `share` of its change from `before` to `after`. */
 export function buildNodeState(before: NodeFacts, after: NodeFacts, share: number): NodeState {
-  const isUsed = ({ sandboxes, images }: NodeFacts): number => Math.sign(sandboxes.length + images.length);
   const { sandboxes } = share < 1 && before.sandboxes.length > after.sandboxes.length ? before : after;
-  const pods = sandboxes.map((sandbox, place): SmallPod => {
+  const pods = sandboxes.map((sandbox): SmallPod => {
     const [was, is] = [before, after].map((node) =>
       node.sandboxes.find(({ address }) => address === sandbox.address),
     );
     const start = !was?.container ? 0 : is?.container && is.container !== was.container ? 0.6 : 1;
     return {
       id: sandbox.pod,
-      place,
+      place: sandbox.place,
       tray: mix(was ? 1 : 0, is ? 1 : 0, share),
       size: is?.container ? mix(start, 1, pop(share)) : mix(start, 0, share),
       ...lookOf(sandbox),
     };
   });
   return {
-    open: mix(isUsed(before), isUsed(after), between(share, 0, 0.8)),
+    open: mix(Number(before.isUsed), Number(after.isUsed), between(share, 0, 0.8)),
     isCordoned: after.isCordoned,
     images: after.images.slice(0, MAX_IMAGES).map((image, index) => ({
       layers: Math.ceil((index ? 3 : 5) * (before.images.includes(image) ? 1 : share)),
       tone: 'runtime',
     })),
     pods,
-    places: Math.max(MIN_PLACES, pods.length),
+    places: Math.max(MIN_PLACES, after.sandboxes.length + after.removed.length),
   };
 }
 

@@ -1,6 +1,6 @@
 /** The parts of a chapter's picture that don't change during a run: what exists, and where. */
 import type { ChapterLog, Sender } from '../../../../compact/chapters/chapter-log.ts';
-import { CHAPTER_FILES, type ChapterFile } from '../../../../explain/chapters/chapters.ts';
+import { type ClusterChapter, clusterChapters } from '../../../../explain/chapters/chapters.ts';
 import { clusterAt, eventsOfType } from '../../../../explain/chapters/cluster-at.ts';
 import { type Point, sideways } from '../../shapes/projection.ts';
 import type { FloorArea } from '../floor-plan.ts';
@@ -8,8 +8,9 @@ import { buildStation, buildWorldLayout, FLOOR, type Plot, type Station, type Wr
 
 export interface ChapterStage {
   readonly log: ChapterLog;
-  /** The files that ran. */
-  readonly files: readonly ChapterFile[];
+  /** The chapters whose files ran. */
+  readonly chapters: readonly ClusterChapter[];
+  readonly hasAdmission: boolean;
   readonly kubectl: Writer;
   readonly scheduler: Station | undefined;
   /** Each node's plot, by the node's name. A machine stays if its Node is deleted. */
@@ -36,15 +37,17 @@ export const stackAt = (index: number): Point => sideways([4, -424, FLOOR], inde
 export const rejectedAt = (index: number): Point => [270 - index * 44, 112, 0];
 
 export function buildStage(log: ChapterLog): ChapterStage {
-  const files = CHAPTER_FILES.slice(0, log.fileCount);
+  const chapters = clusterChapters.slice(0, log.fileCount);
+  const parts = new Set(chapters.map(({ part }) => part));
   const { kubectl, plots, end } = buildWorldLayout(log.initialNodes.map(({ metadata }) => metadata));
-  const scheduler = files.includes('scheduler.ts')
+  const scheduler = parts.has('scheduler')
     ? buildStation('scheduler', 'scheduler', [360, -350, FLOOR], 480, -190)
     : undefined;
-  const hasKubelets = files.includes('sync.ts');
+  const hasKubelets = parts.has('kubelet');
   return {
     log,
-    files,
+    chapters,
+    hasAdmission: parts.has('server'),
     kubectl,
     scheduler,
     plots: new Map(plots.flatMap((plot) => plot.nodes.map((name) => [name, plot] as const))),
@@ -54,7 +57,7 @@ export function buildStage(log: ChapterLog): ChapterStage {
       ...eventsOfType(clusterAt(log), 'stored').map(({ object }) => object.metadata.name.length),
     ),
     writers: [
-      files.includes('run.ts') ? kubectl : [],
+      parts.has('kubectl') ? kubectl : [],
       scheduler ?? [],
       hasKubelets ? plots.map(({ kubelet }) => kubelet) : [],
     ].flat(),
