@@ -69,6 +69,7 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
     await expect(card.getByRole('tab', { name: 'admission.ts' })).toBeFocused();
     await typeAfter(page, '...pod.metadata', " pod.metadata.labels.team = 'data';");
     await expect(card).toContainText('nginx gets the SSD, too!');
+    await log.getByRole('button', { name: /events of kubectl run nginx/ }).press('Enter');
     await log.getByRole('button', { name: 'nginx → node-2' }).press('Enter');
     await expect(log.locator('ins').last()).toHaveText('nodeName: node-2');
     await expect(caption).toContainText('api.bind(pod, node)');
@@ -112,6 +113,20 @@ test('the text leads the picture, which shows the reader’s own code or says th
   await readAt('At the second gate');
   await expect(log.locator('[aria-current]')).toContainText('rejects miner');
   await expect(log).not.toContainText('helper');
+  const drawing = page.locator('#picture .chapter-stage');
+  const firstBox = await drawing.boundingBox();
+
+  await test.step('the last passage keeps the picture while it’s high on the screen', async () => {
+    await readAt('But helper got in');
+    await expect(log.locator('[aria-current]')).toContainText('stores helper');
+    await page.locator('#try-it').evaluate(async (heading) => {
+      scrollBy({ top: heading.getBoundingClientRect().top - 250, behavior: 'instant' });
+      await new Promise(requestAnimationFrame);
+    });
+    await expect(page.locator('#try-it')).toHaveAttribute('data-pale');
+    await page.mouse.wheel(0, 120);
+    await expect(page.locator('#try-it')).not.toHaveAttribute('data-pale');
+  });
 
   await test.step('the slider says its event, and marks its line in the card', async () => {
     await card.getByRole('tab', { name: 'admission.ts' }).click();
@@ -143,13 +158,21 @@ test('the text leads the picture, which shows the reader’s own code or says th
     expect(await codeOf(card)).toBe(code);
   });
 
-  await test.step('the log scrolls back to a note that an edit has caused', async () => {
-    await typeAfter(
-      page,
-      '...pod.metadata',
-      " if (pod.metadata.name === 'nginx') pod.spec.restartPolicy = 'No';",
-    );
-    await expect(log.getByText('Kubernetes would refuse')).toBeInViewport();
+  await test.step('only the picture’s command shows its events, and the reader can pick another', async () => {
+    await card.getByRole('tab', { name: 'admission.ts' }).click();
+    await log.getByRole('button', { name: /events of kubectl run redis/ }).press('Enter');
+    await expect(log.locator('.row')).toHaveText([/sends redis/, /stores redis/]);
+    await expect(log.locator('[aria-current]')).toContainText('stores redis');
+    await expect(log, 'later commands stay').toContainText('curl nginx');
+  });
+
+  await test.step('the drawing has kept its size, above eight lines of log', async () => {
+    expect(await drawing.boundingBox()).toEqual(firstBox);
+    expect(firstBox?.height).toBeGreaterThanOrEqual(400);
+    const lines = await log
+      .getByRole('region', { name: 'Log' })
+      .evaluate((box) => box.clientHeight / Number.parseFloat(getComputedStyle(box).lineHeight));
+    expect(lines).toBeGreaterThanOrEqual(8);
   });
 
   await readAt('But helper got in');
@@ -199,6 +222,11 @@ test('on a phone, a reader does each chapter’s warm-up, and they’re saved as
     expect(await overflow(page), slug).toBeLessThanOrEqual(0);
   }
   await expect(page.locator('#log .command').last()).toContainText('Welcome to nginx!');
+  await test.step('the picture stays while the reader edits', async () => {
+    await typeAfter(page, 'This only writes', ' Edited.');
+    await expect(page.locator('#picture .chapter-world > svg')).toBeInViewport({ ratio: 0.9 });
+    await expect(page.locator('html')).toHaveAttribute('data-picture', 'pinned');
+  });
   await page.goto('4-node/');
   await page.getByText('Answer', { exact: true }).click();
   await press(page, 'Use this answer');

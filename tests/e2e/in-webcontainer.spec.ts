@@ -211,7 +211,7 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
   await expect(status, 'a command starts no WebContainer').toHaveText('Ran in a Web Worker.');
   const allowBoot = await holdBack(page, /\/headless\?/);
   await press('Make this change');
-  await expect(log).toContainText('redis → node-2');
+  await expect(log).toContainText(/redis +Pending.*node-2/);
   await run(card);
   await expect(status).toHaveText('Ran in a Web Worker. A WebContainer is starting…');
   allowBoot();
@@ -219,6 +219,7 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
   await runPod('blog');
   await expect(status).toHaveText('Ran in a WebContainer.');
   const inContainer = await readOutputs();
+  await log.getByRole('button', { name: /events of kubectl run redis/ }).click();
   await log.getByRole('button', { name: 'redis → node-2' }).click();
   await expect(page.locator('#picture')).toContainText('api.bind(pod, node)');
 

@@ -2,7 +2,7 @@
  * Draws a run of the small control plane on the course's pages: a log of the writes to its object
  * store, with a column for each component that writes, and the nodes below.
  */
-import { createContext, type VNode } from 'preact';
+import { type ComponentChildren, createContext, type VNode } from 'preact';
 import { useContext, useState } from 'preact/hooks';
 import { storeLogIn } from '../../../compact/driver/check.ts';
 import type { Column, Command, Note, Row, StoreLog } from '../../../compact/driver/store-log.ts';
@@ -37,6 +37,12 @@ interface SheetProps extends Pick<ErrorActions, 'onLine'> {
   readonly log: StoreLog;
   /** The log from before the reader's edit. Rows that it lacks are marked as new. */
   readonly before?: StoreLog | undefined;
+  /** The rows to mark as new, if the caller has already compared the runs. */
+  readonly differing?: ReadonlySet<Row> | undefined;
+  /** Whether to leave out a row of the command with the index `at`. */
+  readonly hidesRow?: (row: Row, at: number) => boolean;
+  /** Draws a control between a command's output and its rows. */
+  readonly drawControl?: (at: number) => ComponentChildren;
   readonly onRemove?: ((index: number) => void) | undefined;
   /** How many of the first commands can't be removed. */
   readonly fixed?: number;
@@ -86,8 +92,10 @@ interface CommandProps extends SheetProps {
 function CommandRows(props: CommandProps): VNode {
   const { log, before, command, at, fixed = 0, current, onRemove, onSelect, onLine, drawNote } = props;
   const { line, by, printed, failed, note, rows, more } = command;
-  const isNew = ({ words, admission }: Row): boolean =>
-    before?.commands[at]?.rows.every((old) => old.words !== words || old.admission !== admission) ?? false;
+  const isNew = (row: Row): boolean =>
+    props.differing?.has(row) ??
+    before?.commands[at]?.rows.every((old) => old.words !== row.words || old.admission !== row.admission) ??
+    false;
   // Drop a row's detail if kubectl has already printed it, as for a refused request.
   const brief = (row: Row): Row => (printed.includes(row.detail ?? '') ? { ...row, detail: undefined } : row);
   return (
@@ -110,18 +118,21 @@ function CommandRows(props: CommandProps): VNode {
           ×
         </button>
       )}
-      {rows.map((row, index) => (
-        <LogRow
-          key={index}
-          row={brief(row)}
-          writer={log.columns[row.column]}
-          isNew={isNew(row)}
-          isWrong={row.revision !== undefined && row.revision === log.wrongRevision}
-          isCurrent={row === current}
-          onSelect={onSelect && (() => onSelect(row))}
-          onLine={onLine}
-        />
-      ))}
+      {props.drawControl?.(at)}
+      {rows
+        .filter((row) => !props.hidesRow?.(row, at))
+        .map((row) => (
+          <LogRow
+            key={rows.indexOf(row)}
+            row={brief(row)}
+            writer={log.columns[row.column]}
+            isNew={isNew(row)}
+            isWrong={row.revision !== undefined && row.revision === log.wrongRevision}
+            isCurrent={row === current}
+            onSelect={onSelect && (() => onSelect(row))}
+            onLine={onLine}
+          />
+        ))}
       {more > 0 && <p class="aside">… and {formatCount(more, 'more write')}</p>}
       {note && drawNote?.(note)}
     </div>

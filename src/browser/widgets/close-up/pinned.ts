@@ -12,8 +12,16 @@ import { PHONE_QUERY, scrollToCode } from './scroll-to-code.ts';
 const HEADER_TOGGLE_PX = 48;
 const root = document.documentElement;
 
-/** Sets up the pinned picture. Returns a function that shrinks the picture and scrolls to the card's code. */
-export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageStore): () => void {
+/**
+ * Sets up the pinned picture. Returns a function that shrinks the picture and scrolls to the card's code.
+ * With `staysOpen`, editing doesn't shrink the picture, which suits a card that has no output of its own.
+ */
+export function pinPicture(
+  place: HTMLElement,
+  card: HTMLElement,
+  store: PageStore,
+  { staysOpen = false } = {},
+): () => void {
   const open = place.querySelector('.open-picture') as HTMLElement;
   // `showLinkedCode` may have shrunk the picture before this module loaded.
   const size = signal<'pinned' | 'large' | 'folded' | 'editing'>(
@@ -35,7 +43,8 @@ export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageSto
 
   // While the reader edits on a phone, only the caption stays. A tap on it brings the picture back, as does reading on.
   const phone = matchMedia(PHONE_QUERY);
-  const makeRoom = (): void => void (phone.matches && size.peek() === 'pinned' && (size.value = 'editing'));
+  const makeRoom = (): void =>
+    void (!staysOpen && phone.matches && size.peek() === 'pinned' && (size.value = 'editing'));
   const stopEditing = (): void => void (size.peek() === 'editing' && (size.value = 'pinned'));
   const noteEdit = (): void => void (card.querySelector(':is(.code, .editor) :focus') && makeRoom());
   for (const type of ['click', 'input']) card.addEventListener(type, noteEdit);
