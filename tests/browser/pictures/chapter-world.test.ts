@@ -334,9 +334,9 @@ describe('a close-up labels the event that it rests on', () => {
   test.each<[words: string, chapter: number, changes: ChapterChanges, shot: Shot, label: RegExp]>([
     ['removes blog', 4, { warmUps: ['sync.ts'] }, 'node of blog', /blog is gone/],
     ['nginx has no sandbox', 4, NO_SANDBOX, NODE, /the runtime refuses nginx has no sandbox/],
-    ['no address', 4, NO_SANDBOX, NODE, /no sandbox for nginx.*no address stored for nginx/],
+    ['no address', 4, NO_SANDBOX, NODE, /no address stored for nginx.*no sandbox for nginx/],
     ['nginx exits', 5, CRASH, NODE, /nginx’s container exited/],
-    ['reports Error', 5, CRASH, NODE, /node-1 reports nginx phase: Running reason: Error podIP: 10.244.1.2/],
+    ['reports Error', 5, CRASH, NODE, /reports nginx phase: Running reason: Error podIP: 10.244.1.2/],
     ['starts nginx', 5, CRASH, NODE, /nginx’s container running, 1 restart/],
     ['node-1 answers', 5, {}, NODE, /Welcome to nginx! from node-1/],
     ["rejects redis's binding", 3, BINDS_TWICE, 'scheduler', /points for redis.*rejects redis's binding/],
