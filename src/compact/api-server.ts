@@ -25,10 +25,9 @@ export function apiServer(
   {
     columns = columnsByKind,
     registry = new Registry(store),
+    writes = new Writes(registry),
   } = {},
 ): Server {
-  const writes = new Writes(registry);
-
   // This never awaits, so no other request can write between
   // its read of an object and its write.
   function route(request: Request, text: string): Response {

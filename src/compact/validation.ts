@@ -2,7 +2,7 @@ import { hasLabels, type KubeObject } from './objects.ts';
 import { podOf, type ReplicaSet } from './replica-set.ts';
 import { Status, unsupported } from './status.ts';
 
-const NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/;
+export const NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/;
 const REPLICAS_MAX = 100;
 const IGNORED = ['command', 'args', 'env', 'volumeMounts'];
 

@@ -82,7 +82,7 @@ const PARSE_STEPS_MAX = 30_000;
 const PARSE_MS_MAX = 2_000;
 
 /** Returns the root of the syntax tree. If a limit is reached, the tree only covers the start of the code. */
-function parse(code: string): SyntaxNode {
+export function parse(code: string): SyntaxNode {
   // Lezer doesn't know that a backslash before CRLF continues a string.
   const parsing = typescript.startParse(code.replaceAll('\\\r\n', ' \\\n'));
   const deadline = Date.now() + PARSE_MS_MAX;
@@ -95,7 +95,7 @@ function parse(code: string): SyntaxNode {
 }
 
 /** Returns the nodes in `root` that have this name in Lezer's grammar. */
-function findNodes(root: SyntaxNode, name: string): SyntaxNode[] {
+export function findNodes(root: SyntaxNode, name: string): SyntaxNode[] {
   const nodes: SyntaxNode[] = [];
   root.cursor().iterate((each) => {
     if (each.name === name) nodes.push(each.node);

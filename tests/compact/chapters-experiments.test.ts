@@ -27,7 +27,23 @@ test.each<[string[], string | RegExp]>([
   [['k -n default run a --image=nginx -l "team=data,b=c"', 'get pod a --show-labels'], 'b=c,team=data'],
   [['k run a --image nginx --dry-run=client', 'k get pod a'], 'NotFound'],
   [['k run a --image nginx --port 80'], "doesn't take --port"],
-  [['k run Big --image nginx'], '[rejects Big]'],
+  [
+    ['k run Big --image nginx'],
+    /\(Invalid\): Pod "Big" is invalid: metadata.name.*RFC 1123.*\[rejects Big]/s,
+  ],
+  [['k run a --image nginx', 'k get pods'], /\na .*\nnginx .*\nredis /],
+  [
+    ['stop scheduler', 'k run b --image nginx', 'k run a --image nginx', 'start scheduler'],
+    /sees a].*sees b].*\[a → .*\[b → /,
+  ],
+  [['k get pod a'], '(NotFound): pods "a" not found'],
+  [['k cordon a'], '(NotFound): nodes "a" not found'],
+  [['k delete rs a'], '(NotFound): replicasets.apps "a" not found'],
+  [
+    [`k patch pod nginx -p '{"metadata":{"resourceVersion":"1"}}'`],
+    'pods "nginx": the object has been modified',
+  ],
+  [["k get pods --field-selector 'spec.nodeName=a b'"], 'No resources found'],
   [['k run a --image busybox'], /reports ErrImagePull.*\n.*`nginx`, `redis` and `miner`/],
   [['k run a --image nginx:nope'], '[reports ErrImagePull]'],
   [['k run a --image nope', 'k set image pod/a a=nginx:1.29', 'curl a'], 'Welcome to nginx!'],
@@ -70,6 +86,14 @@ test.each<[string, ChapterChanges, string | RegExp]>([
   ['removes the containers in mutate', inMutate('delete pod.spec;'), /Invalid.*containers: Required/],
   ['sends one container without a list', edit('run.ts', '[{ name, image }]', '{ name, image }'), 'a list'],
   ['sends another version', edit('run.ts', "'v1'", "'v2'"), '[rejects nginx]'],
+  ['sends no kind', edit('run.ts', "kind: 'Pod',", ''), '[stores nginx]'],
+  ['sends an empty version', edit('run.ts', "'v1'", "''"), '[stores nginx]'],
+  [
+    'sends another kind',
+    edit('run.ts', "'Pod'", "'Node'"),
+    'Node in version "v1" cannot be handled as a Pod',
+  ],
+  ['sends no name', edit('run.ts', '{ name, labels }', '{ labels }'), 'name or generateName is required'],
   ['asks for replicas', inSpec('replicas: 3'), 'no field `spec.replicas`'],
   ['adds a nodeSelector', inSpec("nodeSelector: { disk: 'ssd' }"), 'would have ruled out node-1'],
   ['names an unknown node', inSpec("nodeName: 'node-9'"), 'no Node called node-9'],
@@ -134,6 +158,12 @@ describe('the compact cluster', () => {
   test('rejects a Pod without containers before there are hooks', async () => {
     const log = await runChapter(1, edit('run.ts', 'spec: { containers: [{ name, image }] },', ''));
     expect(eventsOfType(clusterAt(log), 'rejected')).toMatchObject([{ pod: 'nginx', at: 'server' }]);
+  });
+
+  test('mentions Status if a hook throws an Error', async () => {
+    const log = await runChapter(2, inValidate("throw new Error('no miners');"));
+    expect(log.commands[0]?.printed).toContain('validate threw an Error instead of a Status: no miners');
+    expect(log.bug?.hint).toContain("throw new Status('Forbidden'");
   });
 
   test('shows ContainerCreating and RESTARTS within 44 columns', async () => {

@@ -2,8 +2,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
+import { NO_EVENTS } from '../../src/compact/chapters/notes/left-out.ts';
 import { listFields, USED_FIELDS } from '../../src/compact/chapters/notes/used-fields.ts';
 import { storeLogIn } from '../../src/compact/driver/check.ts';
+import { withAssignmentNote } from '../../src/explain/chapters/assignment-note.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../src/explain/chapters/chapters.ts';
 import { runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { buildChapterProgram, type ChapterChanges, runChapter } from './run-chapter.ts';
@@ -16,6 +18,9 @@ const inMutate = (code: string) =>
 const inScore = (code: string) => insert('scheduler.ts', 'return points', code);
 const inReport = (code: string) => insert('report.ts', '// This only', code);
 const inStatus = (code: string) => insert('report.ts', 'restarts,\n', code);
+const replace = (file: ChapterFile, text: string, code: string): ChapterChanges => ({
+  edits: { [file]: [[text, code]] },
+});
 const patch = (changes: object): string => `k patch pod nginx -p '${JSON.stringify(changes)}'`;
 const patchNode = (changes: object): string => patch(changes).replace('pod nginx', 'node node-1');
 
@@ -78,9 +83,11 @@ describe('the referee', () => {
       const batch = pods.splice(0, 19);
       const { commands } = await runChapter(1, {
         edits: { 'run.ts': [["pods', pod)", `pods', [${batch}][name] ?? pod)`]] },
-        commands: batch.map((_, at) => `k run ${at} --image nginx`),
+        // After `clear`, a note may repeat an earlier one.
+        commands: batch.flatMap((_, at) => ['clear', `k run ${at} --image nginx`]),
       });
-      for (const [at, { failed, note }] of commands.slice(-batch.length).entries()) {
+      const runs = commands.filter(({ line }) => line.startsWith('k run'));
+      for (const [at, { failed, note }] of runs.entries()) {
         if (failed) continue;
         const { status } = await new Cluster({ nodes: [] }).request({
           ...request,
@@ -136,7 +143,7 @@ test.each<[string[], string | RegExp]>([
   [['k run nginx-1.29 --image nginx:1.29'], /containers\[0].name.*must not contain dots/],
   [[patch({ metadata: { lables: {} } })], 'no field `metadata.lables`'],
   [
-    [[{ operator: 'Exists' }], null].map((tolerations) => patch({ spec: { tolerations } })),
+    [[{ operator: 'Exists' }], null].flatMap((tolerations) => ['clear', patch({ spec: { tolerations } })]),
     'existing toleration',
   ],
   [['k get pods --sort-by=.metadata.creationTimestamp'], 'Our Pods have no `creationTimestamp`'],
@@ -203,8 +210,82 @@ test.each<[string | RegExp, ChapterChanges]>([
   ['no clock', inReport('Date.now();')],
   ['no field `status.ready`', inStatus('ready: true,')],
   ['no phase `CrashLoopBackOff`', inStatus("phase: 'CrashLoopBackOff',")],
+  ['stored this Pod as `web-nginx`', inMutate("metadata.name = 'web-' + metadata.name")],
+  [
+    'stored this Pod as `nginx-1`',
+    replace('run.ts', '{ name, labels }', "{ generateName: name + '-', labels }"),
+  ],
+  [
+    /^`scheduler.ts` only changed `spec.nodeName`.*`api.bind`/,
+    replace('scheduler.ts', 'await api.bind(pod, node)', 'pod.spec.nodeName = node'),
+  ],
+  [
+    /^`sync.ts` only changed `status.phase`.*`api.updateStatus`/,
+    insert('sync.ts', 'const reason', "pod.status.phase = 'Up';"),
+  ],
+  [/^`report.ts` only changed `metadata.labels.a`.*`api.update`/, inReport("pod.metadata.labels.a = 'b';")],
+  [
+    /^Kubernetes accepts.*no Pod here matches.*check the quotes/,
+    replace('sync.ts', `\`fieldSelector=spec.nodeName=$\{node}\``, `'fieldSelector=spec.nodeName=$\{node}'`),
+  ],
+  ['accepts `labelSelector=spec.nodeName=node-1`', replace('sync.ts', 'fieldSelector', 'labelSelector')],
+  [/`Failed` is final.*`Always`, the default/, inStatus("phase: 'Failed',")],
+  [
+    /`Succeeded` is final[^`]*$/,
+    insert(
+      'run.ts',
+      'return `',
+      "await api.send('PUT', '/pods/nginx/status', { status: { phase: 'Succeeded' } });",
+    ),
+  ],
 ])('an edit gets the note %s', async (expected, changes) => {
   expect(await readNote(changes)).toMatch(expected);
+});
+
+test.each<[string, ChapterChanges]>([
+  ['binds a Pod again', replace('scheduler.ts', 'continue', '{}')],
+  [
+    'changes its copy, and stores the same change',
+    insert('scheduler.ts', '// Write', 'pod.spec.nodeName = node.name;'),
+  ],
+  [
+    'selects a later Pod',
+    insert('scheduler.ts', '// Write', "await api.list('/pods?labelSelector=team=data');"),
+  ],
+])('a scheduler that %s gets no note', async (_title, changes) => {
+  const { commands } = await runChapter(3, changes);
+  expect(commands.flatMap(({ note }) => note ?? [])).toEqual([]);
+});
+
+test('a sentence only appears in one note, until the log is cleared', async () => {
+  const log = await runChapter(3, {
+    commands: ['k get events', 'k describe pod nginx', 'k get events', 'clear', 'k get events'],
+  });
+  const notes = log.commands.slice(-5).map(({ note }) => note?.words);
+  expect(notes).toEqual([
+    NO_EVENTS,
+    expect.stringMatching(/^Our status.*ours\.$/),
+    undefined,
+    undefined,
+    NO_EVENTS,
+  ]);
+});
+
+test.each([
+  ['if (a = 1) b();', true],
+  ["if (a && !(b.c = 'x')) d();", true],
+  ["const isData = labels.team = 'data';", true],
+  ["report({ reason: state = 'exited' ? 'Error' : undefined });", true],
+  ["const mine = pods.filter((pod) => pod.node = 'a');", true],
+  ['if (a) b = c = 1;', false],
+  ['if ((calls = calls + 1) > 2) b();', false],
+  ['pods.forEach((pod) => pod.a = 1);', false],
+  ["log('if (a = 1)'); // if (a = 1)", false],
+])('the note about = in place of === applies to %s: %s', async (code, isNoted) => {
+  const { commands } = withAssignmentNote(await runChapter(1), { 'run.ts': `\r\n${code}` }, ['run.ts']);
+  expect(commands[0]?.note?.words).toEqual(
+    isNoted ? expect.stringContaining('line 2 of `run.ts`') : undefined,
+  );
 });
 
 test('reading a field that only the engine’s running Pod has gets a note', async () => {

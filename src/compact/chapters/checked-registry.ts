@@ -13,6 +13,7 @@ import { callExport, FunctionMistake, type ReaderFiles, refusePromise } from './
 
 const FILE = 'admission.ts';
 const IN_MUTATE = { file: FILE, functionName: 'mutate' };
+const WRITE_A_STATUS = "Write throw new Status('Forbidden', 'your message').";
 /** Each keystroke runs everything again, so stay small. */
 const PODS_MAX = 20;
 
@@ -57,7 +58,8 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
   /** The Pod that's being admitted, as it was before `mutate`. */
   let sent: Pod;
   let request: PodWrite['request'];
-  const nameOf = (pod: Pod): string => String(pod.metadata.name ?? sent.metadata.name);
+  const nameOf = (pod: Pod): string =>
+    String(pod.metadata.name || sent.metadata.name || Object(sent.metadata).generateName || 'a Pod');
 
   /** Runs one stage. If it throws, the Pod is rejected. */
   function pass<Result>(at: keyof Hooks | 'server', pod: Pod, stage: () => Result): Result {
@@ -65,7 +67,10 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
       return stage();
     } catch (thrown) {
       const error = explainThrown(at, thrown);
-      const status = error instanceof Status ? error : new Status('InternalError', `${at} failed`);
+      const problem = isPlainError(error) ? `threw an Error instead of a Status: ${error.message}` : 'failed';
+      const status = error instanceof Status ? error : new Status('InternalError', `${at} ${problem}`);
+      if (isPlainError(error))
+        Reflect.set(error, 'hint', `To reject a Pod, throw a Status. ${WRITE_A_STATUS}`);
       if (status !== error) network.fail(FILE, error);
       network.admission = { isRefused: true };
       const thrownAt = causeIn(FILE, error);
@@ -114,6 +119,9 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
   });
 }
 
+/** Whether this is a `new Error(…)`, as opposed to a Status, a Mistake, or a bug such as a TypeError. */
+const isPlainError = (error: unknown): error is Error => Object(error).constructor === Error;
+
 /** Turns `+a=1 +b=2 −b=1 −c=3` into `adds a=1, sets b=2, removes c=3`. */
 function describeChanges(changes: string): string {
   const all = changes.split(/ (?=[+−])/);
@@ -129,9 +137,5 @@ function describeChanges(changes: string): string {
 /** Explains a rejection that lacks a reason or a message, such as `throw 'no'`. Other errors stay as they are. */
 function explainThrown(hook: string, thrown: unknown): unknown {
   if (thrown instanceof Status ? thrown.message : Object(thrown).stack !== undefined) return thrown;
-  return new FunctionMistake(
-    hook,
-    'A rejection needs a reason and a message.',
-    "Write throw new Status('Forbidden', 'your message').",
-  );
+  return new FunctionMistake(hook, 'A rejection needs a reason and a message.', WRITE_A_STATUS);
 }

@@ -34,7 +34,9 @@ export class CheckedRuntime extends Runtime {
         if (method.length > 0) expectPod(`runtime.${name}`, pod);
         this.#caller = file;
         try {
-          return method.call(this, pod);
+          const result = method.call(this, pod);
+          if (Array.isArray(result)) for (const each of result) this.#journal.copies.add(file, each.pod);
+          return result;
         } finally {
           this.#caller = undefined;
         }

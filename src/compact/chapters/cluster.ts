@@ -3,12 +3,12 @@
 import type { Client } from '../cluster/client.ts';
 import type { Kubelet } from '../cluster/kubelet.ts';
 import type { Pod } from '../cluster/objects.ts';
+import { clusterServer, SortedStore } from '../cluster/server.ts';
 import { CHAPTERS } from '../driver/bugs.ts';
 import type { Typed } from '../driver/entries.ts';
 import { node } from '../driver/manifests.ts';
 import { Terminal } from '../driver/terminal.ts';
 import type { KubeObject, Labels } from '../objects.ts';
-import { Store } from '../store.ts';
 import { type Columns, columnsByKind } from '../tables.ts';
 import { createRegistry, logAdmission } from './checked-registry.ts';
 import { CheckedRuntime } from './checked-runtime.ts';
@@ -37,7 +37,7 @@ export class CompactCluster {
   /** @param shell runs one command */
   constructor(files: ReaderFiles, shell: (typed: Typed, cluster: CompactCluster) => Promise<void>) {
     this.files = files;
-    const store = new Store();
+    const store = new SortedStore();
     for (const [name, room, disk] of NODES) {
       const labels = {
         ...disk,
@@ -51,8 +51,7 @@ export class CompactCluster {
     this.terminal = new Terminal({
       store,
       own: CHAPTERS,
-      columns: this.columns,
-      registry,
+      server: clusterServer(registry, this.columns),
       shell: async (typed, terminal) => {
         if (terminal.typed.length === 1) await this.start(['scheduler', ...this.runtimes.keys()]);
         await shell(typed, this);

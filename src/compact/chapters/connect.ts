@@ -48,6 +48,11 @@ export function connect(
   const guard = journal.terminal.guard(api, name);
   const recordCopy = createCopyRecorder(name, journal);
 
+  function trackCopy(object: Pod): void {
+    journal.copies.add(file, object);
+    noteFilledInFields(object, journal);
+  }
+
   function fail(error: unknown, call: Error | undefined): void {
     // A refused write already has its row.
     if (error instanceof Refused) return;
@@ -64,17 +69,19 @@ export function connect(
       const sending = next(method, path, object);
       const note = noteOnRequest(method, path);
       if (note) journal.note(note);
+      if (write?.request === 'create' || write?.request === 'update') journal.copies.forget(write.pod);
+      const addQuery = (): void => {
+        if (!write && !journal.queries.has(path))
+          journal.queries.set(path, journal.terminal.typed.length - 1);
+      };
       // Without an await, a refusal would be an unhandled rejection in client.ts.
-      sending.catch(() => {});
+      sending.then(addQuery, () => {});
       return sending;
     },
     list(next, path) {
       const listing = next(path);
-      const addNotes = (objects: Pod[]): void => {
-        for (const object of objects) noteFilledInFields(object, journal);
-      };
       // The caller gets any error from `listing` itself.
-      listing.then(addNotes).catch(() => {});
+      listing.then((objects) => objects.forEach(trackCopy)).catch(() => {});
       return listing;
     },
     watch(next, path, react) {
@@ -84,7 +91,7 @@ export function connect(
       return next(path, (pod, change) => {
         if (guard.isStopped) return;
         const recordRepeat = recordCopy(pod, change, () => causeIn(file, call));
-        noteFilledInFields(pod, journal);
+        trackCopy(pod);
         const work = async (): Promise<void> => {
           host.entering(file);
           if (recordRepeat) journal.pendingRepeats.set(name, recordRepeat);

@@ -3,13 +3,15 @@ import { host, readFile } from '#engine';
 import { bugWords, CHAPTERS, report } from '../driver/bugs.ts';
 import { parseCommands } from '../driver/command-file.ts';
 import { CHARS_MAX, nodesOf } from '../driver/log-of.ts';
-import { noteOn } from '../driver/notes.ts';
+import { joinNotes, noteOn } from '../driver/notes.ts';
 import { textOf } from '../driver/store-log.ts';
 import type { ChapterCommand, ChapterLog } from './chapter-log.ts';
 import { CompactCluster } from './cluster.ts';
 import { runChapterLine } from './commands.ts';
 import { buildChapterCommand, COLUMNS } from './event-rows.ts';
 import { askReferee } from './notes/ask-referee.ts';
+import { withoutRepeatedNotes } from './notes/repeats.ts';
+import { noteOnSelector } from './notes/requests.ts';
 import { CHAPTER_NOTES } from './notes/rules.ts';
 import type { ReaderFiles } from './reader-files.ts';
 
@@ -45,17 +47,29 @@ export async function runCluster(files: ReaderFiles, lines: string[], chapter = 
     } else log.commands.push({ line, printed: LOG_IS_FULL, failed: true, rows: [], more: 0 });
   }
 
+  for (const [path, at] of cluster.journal.queries) {
+    const [command, words] = [log.commands[at], noteOnSelector(path, terminal.store)];
+    if (!command || !words) continue;
+    command.note = joinNotes({ words }, command.note);
+    // The other kubelets have the same mistake.
+    break;
+  }
+
   const { thrown } = terminal.network;
   if (thrown) {
     report(thrown, CHAPTERS);
     log.bug = thrown.bug;
   }
-  host.output(log as never, formatLog(log));
+  const shown = withoutRepeatedNotes(log);
+  host.output(shown as never, formatLog(shown));
   await askReferee(log, terminal.typed);
 }
 
 async function runCommand(line: string, cluster: CompactCluster): Promise<ChapterCommand> {
-  const typed = await cluster.terminal.type(line);
+  const { terminal, journal } = cluster;
+  const typed = await terminal.type(line);
+  const aboutCopy = journal.copies.takeNote(typed.entries, terminal.objects('Pod'));
+  if (aboutCopy) journal.note(aboutCopy);
   return { ...buildChapterCommand(typed), note: noteOn(typed, cluster, CHAPTER_NOTES) };
 }
 

@@ -7,6 +7,7 @@ import { joinNotes } from '../driver/notes.ts';
 import type { Place } from '../driver/store-log.ts';
 import type { Terminal } from '../driver/terminal.ts';
 import type { ChapterEvent, PodWrite, Sender } from './chapter-log.ts';
+import { OwnCopies } from './notes/own-copies.ts';
 
 export interface EventEntry extends Logged {
   event?: ChapterEvent;
@@ -43,6 +44,9 @@ export class Journal {
   lastEvent: ChapterEvent | undefined;
   /** By node: logs the repeated copy that its kubelet is reacting to. The runtime calls this before it logs. */
   readonly pendingRepeats = new Map<string, () => void>();
+  readonly copies = new OwnCopies();
+  /** The paths that the reader's files have listed or watched, each with the index of its first command. */
+  readonly queries = new Map<string, number>();
   #outcomes = new Map<string, string>();
 
   constructor(terminal: Terminal) {

@@ -1,6 +1,5 @@
 /** Reads the arguments of `kubectl run`, and calls run.ts. */
 import { Refused } from '../client.ts';
-import { findDecodingProblem } from '../cluster/check-pod.ts';
 import type { Client } from '../cluster/client.ts';
 import type { Typed } from '../driver/entries.ts';
 import { CommandError } from '../driver/shell.ts';
@@ -9,7 +8,7 @@ import { wrap } from '../driver/wrap.ts';
 import type { Labels } from '../objects.ts';
 import type { CompactCluster } from './cluster.ts';
 import { connect, readPodWrite } from './connect.ts';
-import { causeIn, type Journal } from './journal.ts';
+import { causeIn, eventsOf, type Journal } from './journal.ts';
 import { callExport } from './reader-files.ts';
 
 const FILE = 'run.ts';
@@ -23,7 +22,7 @@ function connectKubectl(typed: Typed, journal: Journal): Client {
     if (warning) typed.printed.push(`Warning: ${warning}`);
     if (response.ok) return response;
     const { reason, message } = await response.json();
-    throw serverError(reason, message);
+    throw new Refused(`Error from server (${reason}): ${message}`);
   };
   const { api, guard } = connect('kubectl', FILE, journal, { serverFor });
   wrap(api, {
@@ -35,18 +34,11 @@ function connectKubectl(typed: Typed, journal: Journal): Client {
         const image = String(body.spec?.containers?.[0]?.image ?? '');
         journal.record('kubectl', `sends ${pod}`, { type: 'sent', pod, image, body }, causeIn(FILE));
       }
-      // The course's API server decodes any JSON, so we make this check on its behalf.
-      const problem = findDecodingProblem(object);
-      if (!write || !problem) return guard.follow('send', next(method, path, object));
-      journal.reject('kubectl', write, 'server', problem, causeIn(FILE));
-      return guard.follow('send', Promise.reject(serverError('BadRequest', problem)));
+      return guard.follow('send', next(method, path, object));
     },
   });
   return api;
 }
-
-const serverError = (reason: string, message: string): Refused =>
-  new Refused(`Error from server (${reason}): ${message}`);
 
 export async function kubectlRun(
   words: string[],
@@ -71,6 +63,20 @@ export async function kubectlRun(
   });
   await journal.network.rest();
   if (failure) throw new CommandError(failure);
+  noteNewName(typed, journal);
+}
+
+/** Notes a Pod that got its name from `mutate` or `generateName`, unless run.ts has printed that name. */
+function noteNewName({ printed }: Typed, journal: Journal): void {
+  const sent = eventsOf(journal.network, 'sent').map(({ pod }) => pod);
+  const known = [...sent, ...printed.join(' ').split(/[^\w.-]+/)];
+  for (const entry of journal.network.entries) {
+    const pod = entry.kind === 'write' && entry.sender === 'kubectl' && !entry.before && entry.after;
+    if (pod && pod.kind === 'Pod' && !known.includes(pod.metadata.name))
+      journal.note(
+        `The API server stored this Pod as \`${pod.metadata.name}\`. The real kubectl prints the name in the server's answer, which \`api.send\` returns.`,
+      );
+  }
 }
 
 function parseArguments(words: string[]): { name: string; image: string; labels: Labels } {

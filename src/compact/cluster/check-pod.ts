@@ -1,6 +1,8 @@
 /** The API server's own checks, which no hook can skip. */
+import type { Resource } from '../discovery.ts';
+import type { KubeObject } from '../objects.ts';
 import { json, Status } from '../status.ts';
-import { check } from '../validation.ts';
+import { check, NAME } from '../validation.ts';
 import { isSame, type Pod } from './objects.ts';
 
 const LABEL_KEY =
@@ -8,6 +10,14 @@ const LABEL_KEY =
 const LABEL_VALUE = /^([a-z\d]([\w.-]{0,61}[a-z\d])?)?$/i;
 
 class Invalid extends Status {
+  constructor({ kind, metadata }: KubeObject, problem: string) {
+    const name = metadata.name ?? '';
+    super(
+      'BadRequest',
+      `${kind} "${name}" is invalid: ${problem}`,
+    );
+  }
+
   override toResponse(): Response {
     const { message } = this;
     const type = { apiVersion: 'v1', kind: 'Status' };
@@ -26,37 +36,67 @@ class Invalid extends Status {
 
 /** @param old the stored Pod, if this is an update */
 export function checkPod(pod: Pod, old?: Pod): void {
-  const undecodable = findDecodingProblem(pod);
-  if (undecodable) throw new Status('BadRequest', undecodable);
+  Object.assign(
+    pod,
+    decode(pod, { apiVersion: 'v1', kind: 'Pod' }),
+  );
+  checkName(pod);
   check(pod, 'Pod');
   const problem =
     findProblem(pod) ?? (old && findForbiddenChange(pod, old));
-  if (problem)
-    throw new Invalid(
-      'BadRequest',
-      `Pod "${pod.metadata.name}" is invalid: ${problem}`,
-    );
+  if (problem) throw new Invalid(pod, problem);
+}
+
+export function checkName(object: KubeObject): void {
+  const { name } = object.metadata;
+  if (matches(name, NAME)) return;
+  const rule =
+    name?.length > 253
+      ? 'must be no more than 253 characters'
+      : 'a lowercase RFC 1123 subdomain must consist of ' +
+        "lower case alphanumeric characters, '-' or '.', " +
+        'and must start and end with an alphanumeric ' +
+        'character';
+  throw new Invalid(
+    object,
+    name
+      ? `${invalidValue('metadata.name', name)}: ${rule}`
+      : 'metadata.name: Required value: name or generateName ' +
+          'is required',
+  );
 }
 
 /**
- * Says why a real API server couldn't read this as a Pod in the
- * namespace `default`.
+ * Reads a request's body. The path supplies a missing kind,
+ * version or namespace.
  */
-export function findDecodingProblem(
-  sent: object | undefined,
-): string | undefined {
-  const {
-    kind,
-    apiVersion = 'v1',
-    metadata,
-    spec,
-  } = Object(sent);
-  if (kind !== 'Pod') return undefined;
-  if (apiVersion !== 'v1')
-    return (
-      `there's no kind "Pod" ` +
-      `in the version "${apiVersion}"`
-    );
+export function decode(
+  sent: KubeObject,
+  expected: Omit<Resource, 'name'>,
+): KubeObject {
+  const kind = sent.kind || expected.kind;
+  const apiVersion = sent.apiVersion || expected.apiVersion;
+  const version = `${apiVersion}`.split('/').at(-1);
+  const refusal =
+    `${kind} in version "${version}" ` +
+    `cannot be handled as a ${expected.kind}`;
+  if (kind !== expected.kind)
+    throw new Status('BadRequest', refusal);
+  const problem =
+    apiVersion === expected.apiVersion
+      ? findDecodingProblem(sent)
+      : `${refusal}: no kind "${kind}" is registered ` +
+        `for version "${apiVersion}"`;
+  if (problem) throw new Status('BadRequest', problem);
+  const metadata = { ...sent.metadata };
+  if (kind !== 'Node') metadata.namespace = 'default';
+  return { ...sent, apiVersion, kind, metadata };
+}
+
+function findDecodingProblem({
+  metadata,
+  spec,
+}: KubeObject): string | undefined {
   if (typeof (metadata ?? {}) !== 'object')
     return 'metadata must be an object';
   if ((metadata?.namespace || 'default') !== 'default')

@@ -16,6 +16,7 @@ export interface Hooks {
 export class PodRegistry extends Registry {
   #hooks: Hooks;
   #nextId = 1;
+  #generated = 0;
 
   constructor(store: Store, hooks: Hooks) {
     super(store);
@@ -40,6 +41,12 @@ export class PodRegistry extends Registry {
     pod.status = old?.status ?? { phase: 'Pending' };
     pod.metadata.uid =
       old?.metadata.uid ?? `pod-${this.#nextId}`;
+    const { generateName } = Object(pod.metadata);
+    while (generateName && !pod.metadata.name) {
+      const name = `${generateName}${++this.#generated}`;
+      if (!this.store.get(`pods/${name}`))
+        pod.metadata.name = name;
+    }
     checkPod(pod, old);
   }
 
@@ -48,9 +55,19 @@ export class PodRegistry extends Registry {
     this.#hooks.validate(structuredClone(pod));
   }
 
+  override get(key: string): KubeObject {
+    if (this.store.get(key)) return super.get(key);
+    throw new Status(
+      'NotFound',
+      `${describeKey(key)} not found`,
+    );
+  }
+
   override create(key: string, sent: KubeObject): KubeObject {
-    if (sent.kind !== 'Pod') return super.create(key, sent);
-    return this.insert(this.admitPod(sent));
+    if (sent.kind === 'Pod')
+      return this.insert(this.admitPod(sent));
+    this.#checkIsFree(key);
+    return super.create(key, sent);
   }
 
   override update(key: string, sent: KubeObject): KubeObject {
@@ -74,16 +91,24 @@ export class PodRegistry extends Registry {
 
   /** Stores a new Pod, which `mutate` may have renamed. */
   insert(pod: Pod): KubeObject {
-    const { name } = pod.metadata;
-    if (this.store.get(`pods/${name}`))
-      throw new Status(
-        'AlreadyExists',
-        `pods "${name}" already exists`,
-      );
+    const key = `pods/${pod.metadata.name}`;
+    this.#checkIsFree(key);
     this.#nextId++;
-    return this.store.put(`pods/${name}`, pod);
+    return this.store.put(key, pod);
+  }
+
+  #checkIsFree(key: string): void {
+    if (!this.store.get(key)) return;
+    const message = `${describeKey(key)} already exists`;
+    throw new Status('AlreadyExists', message);
   }
 }
+
+/** `pods/nginx` becomes `pods "nginx"`. */
+export const describeKey = (key: string): string =>
+  key
+    .replace(/^replicasets/, '$&.apps')
+    .replace(/\/(.*)/, ' "$1"');
 
 function copyWithDefaults(sent: KubeObject): Pod {
   const pod = JSON.parse(JSON.stringify(sent));

@@ -21,8 +21,8 @@ export interface NetworkOptions {
   own?: string | undefined;
   /** The columns of kubectl's tables, by kind. */
   columns?: Record<string, Columns>;
-  /** Replaces the rules for writing, and their hooks. */
-  registry?: Registry;
+  /** Replaces the API server, and its rules for writing. */
+  server?: Server;
 }
 
 export class Network {
@@ -43,13 +43,11 @@ export class Network {
   /** One request at a time, so each run has the same order. */
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    store: Store,
-    { own, columns = columnsByKind, registry = new Registry(store) }: NetworkOptions,
-  ) {
+  constructor(store: Store, { own, columns = columnsByKind, server }: NetworkOptions) {
     this.own = own;
     this.store = store;
-    this.#server = apiServer(store, { columns, registry });
+    const registry = new Registry(store);
+    this.#server = server ?? apiServer(store, { columns, registry });
     wrap(registry, {
       admit: (next, sent) => {
         const before = structuredClone(sent);

@@ -25,12 +25,11 @@ export function noteOn<Cluster>(
 /** Joins two notes, without repeating a sentence. */
 export function joinNotes(first: Note | undefined, second: Note | undefined): Note | undefined {
   if (!first || !second) return first ?? second;
-  const added = second.words
-    .replaceAll('. ', '.\n')
-    .split('\n')
-    .filter((sentence) => !first.words.includes(sentence));
+  const added = splitSentences(second).filter((sentence) => !first.words.includes(sentence));
   return { ...first, ...second, words: [first.words, ...added].join(' ') };
 }
+
+export const splitSentences = ({ words }: Note): string[] => words.replaceAll('. ', '.\n').split('\n');
 
 /** A rule for a pattern in the command's line or its output. */
 export const ifMatches =

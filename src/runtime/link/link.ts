@@ -125,7 +125,8 @@ function explainParseError(
   if (mistake) return new CellException({ name: 'SyntaxError', file, ...mistake });
   const reason = message.replace(/ \(\d+:\d+\)$/, '');
   const token = reason === 'Unexpected token' && js.slice(pos, raisedAt);
-  return errorAt('SyntaxError', token ? `${reason} '${token}'` : reason, stripped, pos);
+  const hint = reason === 'Assigning to rvalue' ? '`=` assigns a value. To compare, write `===`.' : undefined;
+  return errorAt('SyntaxError', token ? `${reason} '${token}'` : reason, stripped, pos, hint);
 }
 
 function strip(source: string, file: string): string {

@@ -6,6 +6,7 @@ import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import { type Comparison, compareRuns } from '../../../explain/chapters/edits/comparison.ts';
 import type { Run } from '../../../explain/chapters/edits/history.ts';
 import { editedFiles } from '../../../explain/chapters/files.ts';
+import { scanner } from '../../widgets/cell/load-scanner.ts';
 import { followLog } from '../../widgets/cluster/shown-log.ts';
 import { type BuiltLogs, computeInBackground, runFiles } from './background-runs.ts';
 import { watchBrokenFile } from './broken-file.tsx';
@@ -30,12 +31,11 @@ export class CardRun {
     const { cell, chapter, bookFiles } = card;
     const ownLog = followLog(cell, built.log, (text) => [...chapter.commands, ...card.typedIn(text)]);
     // Only read the files when a log arrives, so that its line numbers refer to them.
-    this.own = computed(() => ({
-      ...ownLog.value,
-      kind: 'card',
-      files: card.files.peek(),
-      edited: card.edited.peek(),
-    }));
+    this.own = computed(() => {
+      const [run, files, edited] = [ownLog.value, card.files.peek(), card.edited.peek()];
+      const log = scanner.peek()?.withAssignmentNote(run.log, files, edited) ?? run.log;
+      return { ...run, log, kind: 'card', files, edited };
+    });
     this.brokenFile = watchBrokenFile(card, built, this.own);
     const changedFile = computed(() => card.lastEdited.value ?? this.brokenFile.value);
 

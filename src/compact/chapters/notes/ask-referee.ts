@@ -2,6 +2,7 @@ import { host } from '#engine';
 import type { Typed } from '../../driver/entries.ts';
 import { joinNotes } from '../../driver/notes.ts';
 import type { ChapterLog } from '../chapter-log.ts';
+import { withoutRepeatedNotes } from './repeats.ts';
 import { findUnusualWrites } from './used-fields.ts';
 
 /** If a command stored an unusual Pod or Node, loads the referee, and outputs the log again with its notes. */
@@ -19,5 +20,5 @@ export async function askReferee(log: ChapterLog, typed: Typed[]): Promise<void>
     command.note = joinNotes({ words }, isRefused ? typed[at]?.note : command.note);
     text += `\nAbout ${command.line}:\n${words}`;
   }
-  host.output(log as never, text);
+  host.output(withoutRepeatedNotes(log) as never, text);
 }

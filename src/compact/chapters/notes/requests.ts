@@ -1,8 +1,15 @@
+/** Notes about the paths that the reader's code requests. */
+import type { KubeObject } from '../../objects.ts';
+import type { Store } from '../../store.ts';
+
 /** The query parameters that our API server acts on, or refuses with a message. */
 const USED_PARAMETERS = /^(watch|(label|field)Selector|resourceVersion|dryRun|sendInitialEvents)$/;
 
 /** Notes a request from the reader's code that Kubernetes would answer differently. */
 export function noteOnRequest(method: string, path: string): string | undefined {
+  const [placeholder] = /\$\{.*?\}/.exec(path) ?? [];
+  if (placeholder)
+    return `JavaScript only fills in \`${placeholder}\` between backticks, so check the quotes around it.`;
   const [pathname, query] = path.split('?');
   const ignored = [...new URLSearchParams(query).keys()].find((name) => !USED_PARAMETERS.test(name));
   if (ignored)
@@ -10,5 +17,25 @@ export function noteOnRequest(method: string, path: string): string | undefined 
   // This leaves out `PUT /pods/NAME`, which our own `api.update` sends.
   if (/^(POST \/pods|(GET|PATCH|DELETE) \/pods\/.|PUT \/pods\/.+\/status)/i.test(`${method} ${pathname}`))
     return `Kubernetes needs the Pod's namespace in this path, as in \`/namespaces/default${pathname}\`.`;
+  return undefined;
+}
+
+/** Notes a selector for Pods that none has matched during the whole run. An empty node is no mistake, though. */
+export function noteOnSelector(path: string, store: Store): string | undefined {
+  const [pathname = '', query] = path.split('?');
+  const pods: KubeObject[] = [];
+  store.watch(0, ({ after }) => after?.kind === 'Pod' && pods.push(after))();
+  if (!pathname.endsWith('/pods') || pods.length === 0) return undefined;
+  for (const [parameter, selector] of new URLSearchParams(query)) {
+    if (!/^(field|label)Selector$/.test(parameter)) continue;
+    for (const [term, key = '', value] of selector.matchAll(/([\w./-]+)==?([^,]*)/g)) {
+      const keys = parameter === 'labelSelector' ? ['metadata', 'labels', key] : key.split('.');
+      const read = (pod: KubeObject) =>
+        keys.reduce<unknown>((parent, each) => Object(parent)[each], pod) ?? '';
+      const isNode = keys.join('.') === 'spec.nodeName' && store.get(`nodes/${value}`);
+      if (!isNode && !pods.some((pod) => read(pod) === value))
+        return `Kubernetes accepts \`${parameter}=${term}\`, but no Pod here matches it.`;
+    }
+  }
   return undefined;
 }

@@ -6,7 +6,7 @@ import { ifFails, ifMatches, ifSucceeds, type NoteRule } from '../../driver/note
 import type { CompactCluster } from '../cluster.ts';
 import { eventsOf } from '../journal.ts';
 import { adviceOn, NO_CLOCK, NO_CPU, NO_EVENTS, NO_PROBES, withAdvice } from './left-out.ts';
-import { isKubeletStopped, noteOnWrites } from './writes.ts';
+import { isKubeletStopped, noteOnFinalPhase, noteOnWrites } from './writes.ts';
 
 const NO_USERS =
   'Our API server lets anyone do anything. Steps 5 and 6 check who you are, and what you may do.';
@@ -36,12 +36,13 @@ export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
     'Kubernetes allows a few more changes, such as setting a deadline or removing a scheduling gate.',
   ),
   ifMatches(
-    /isn't a valid name/,
+    /RFC 1123 subdomain/,
     'A name has up to 253 lowercase letters, digits, hyphens and dots. It starts and ends with a letter or a digit, as in `my-app`.',
   ),
   noteOnError,
   ifSucceeds(/^.* --(as|token|username|client-certificate)\b/, NO_USERS),
   noteOnRejection,
+  noteOnFinalPhase,
   noteOnContainers,
   noteOnWrites,
   noteOnTie,
@@ -113,7 +114,7 @@ function noteOnContainers(typed: Typed, cluster: CompactCluster): string | undef
       action === 'sandbox' &&
       events.some((each) => each.action === action && each.pod === name && each.node !== node)
     )
-      return `Several kubelets took ${name}, and they overwrite each other's \`podIP\`. In \`sync.ts\`, each kubelet should only watch its own node's Pods.`;
+      return `Several kubelets took the same Pod, and they overwrite each other's \`podIP\`. In \`sync.ts\`, each kubelet should only watch its own node's Pods.`;
     if (action !== 'exit' && action !== 'create') continue;
     const container = cluster.runtimes
       .get(node)
@@ -136,13 +137,18 @@ function noteOnContainers(typed: Typed, cluster: CompactCluster): string | undef
   return undefined;
 }
 
-function noteOnTie(typed: Typed, cluster: CompactCluster): string | undefined {
-  for (const { pod, scores } of eventsOf(typed, 'scored')) {
+function noteOnTie({ entries }: Typed, cluster: CompactCluster): string | undefined {
+  for (const [at, entry] of entries.entries()) {
+    if (entry.kind !== 'write' || entry.before?.spec?.nodeName || !entry.after?.spec?.nodeName) continue;
+    const pod = entry.after.metadata.name;
+    // Only the last scores before the binding have decided anything.
+    const scored = eventsOf({ entries: entries.slice(0, at) }, 'scored');
+    const { scores = [] } = scored.findLast((event) => event.pod === pod) ?? {};
     const points = scores.flatMap((score) => score.points ?? []);
     const best = scores.filter((score) => score.points === Math.max(...points));
     // Ties are common, so the chapters after the scheduler's only mention a score that decides nothing.
     const matters = !cluster.files['sync.ts'] || best.length === points.length;
-    if (matters && best.length > 1 && cluster.storedPod(pod)?.spec.nodeName === best[0]?.node)
+    if (matters && best.length > 1 && entry.after.spec.nodeName === best[0]?.node)
       return `The best score for ${pod} is a tie, which the first node wins here. Step 14 shows how Kubernetes breaks ties.`;
   }
   return undefined;

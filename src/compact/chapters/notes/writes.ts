@@ -2,12 +2,36 @@
 import { imageOf, isSame, type Pod } from '../../cluster/objects.ts';
 import type { Write } from '../../driver/entries.ts';
 import type { NoteRule } from '../../driver/notes.ts';
-import { hasLabels, type KubeObject } from '../../objects.ts';
+import { hasFinished, hasLabels, type KubeObject } from '../../objects.ts';
 import { roomOn } from '../../scheduling.ts';
 import type { CompactCluster } from '../cluster.ts';
 
 export const noteOnWrites: NoteRule<CompactCluster> = ({ entries }, cluster) =>
   entries.map((entry) => entry.kind === 'write' && noteOnWrite(entry, cluster)).find(Boolean);
+
+/** Notes the phase Failed or Succeeded, unless a real Pod would have ended like this, too. */
+export const noteOnFinalPhase: NoteRule<CompactCluster> = ({ entries }, { runtimes }) => {
+  for (const entry of entries) {
+    if (entry.kind !== 'write' || entry.after?.kind !== 'Pod') continue;
+    const { before, after, sender } = entry;
+    const finished = [after, before].find((pod) => pod && hasFinished(pod)) as Pod | undefined;
+    if (!finished) continue;
+    const { metadata, spec, status } = finished;
+    const final = `In Kubernetes, the phase \`${status?.phase}\` is final: the kubelet stops the Pod's containers, and never restarts them.`;
+    const policy = spec.restartPolicy ?? 'Always';
+    if (
+      runtimes.has(sender) &&
+      (policy === 'Always' || (policy === 'OnFailure' && status?.phase === 'Failed'))
+    )
+      return `${final} With the \`restartPolicy\` \`${policy}\`${spec.restartPolicy ? '' : ', the default'}, a real kubelet tries again instead of reporting that phase.`;
+    const containers = runtimes.get(spec.nodeName ?? '')?.listContainers();
+    const isAlive = containers?.some(
+      ({ pod, state }) => pod.metadata.uid === metadata.uid && state !== 'exited',
+    );
+    if (isAlive || !hasFinished(after)) return final;
+  }
+  return undefined;
+};
 
 export const isKubeletStopped = (node: string, { files, runtimes, terminal }: CompactCluster): boolean =>
   'sync.ts' in files && runtimes.has(node) && !terminal.isRunning(node);
