@@ -35,6 +35,12 @@ const samples = ['8dcd4cb2', '00191c5a'].flatMap((release) => {
   return links.map((link) => ({ ...link, release, workFile, text }));
 });
 
+/** These releases listed Pods in the order of their creation. Kubernetes sorts them by name. */
+function sortTable(printed: string): string {
+  const [header = '', ...rows] = printed.split('\n');
+  return header.startsWith('NAME ') ? [header, ...rows.sort()].join('\n') : printed;
+}
+
 beforeEach(openBrowser);
 afterEach(async () => {
   await allSaved();
@@ -61,7 +67,7 @@ describe.each(samples)('$path from $release', ({ path, hash, commands, workFile,
     const typed = commandsIn(text, commandsFileOf(chapter));
     expect(outputs.filter(({ kind }) => kind === 'error')).toEqual([]);
     expect(chapterLogIn(outputs).commands.slice(chapter.commands.length)).toMatchObject(
-      commands.slice(-typed.length),
+      commands.slice(-typed.length).map(({ line, printed }) => ({ line, printed: sortTable(printed) })),
     );
   });
 });
