@@ -13,6 +13,12 @@ claims:
     - { cell: cluster/scheduler.ts, holds: [50, nginx → node-1] }
   binds:
     - { claim: story/binding }
+  rush:
+    - { cell: cluster/scheduler.ts, slider: 9, holds: [web-1 → node-1, web-6 → node-2, web-9 → node-2, redis → node-3] }
+    - { claim: story/binding }
+  ten-places:
+    - { cell: cluster/scheduler.ts, slider: 9, holds: [web-9 → node-2, redis → node-3] }
+    - { cell: cluster/scheduler.ts, slider: 10, holds: [every place is taken] }
   catches-up:
     - { cell: cluster/scheduler.ts, whatIf: Stop the scheduler, holds: [blog → node-1, shop → node-3] }
   real:

@@ -13,6 +13,11 @@ claims:
     - { claim: sync-pod/reports-first }
   refused:
     - { cell: cluster/sync.ts, holds: [refused] }
+  six-changes:
+    - { cell: cluster/sync.ts, slider: 0, holds: [stores docs, stores shop, deletes redis, stores wiki, deletes docs, stores mail] }
+  new-watch:
+    - { cell: cluster/sync.ts, slider: 4, holds: [wiki and mail arrive anyway, no kubelet saw their deletion] }
+    - { claim: story/watches }
   force:
     - { claim: deleting/mark }
     - { claim: deleting/force }

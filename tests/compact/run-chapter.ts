@@ -8,7 +8,7 @@ import {
   commandsFileOf,
 } from '../../src/explain/chapters/chapters.ts';
 import type { Edit } from '../../src/explain/chapters/definitions/definition.ts';
-import { withoutChapterFile } from '../../src/explain/chapters/program.ts';
+import { FRESH_ENTRY, withoutChapterFile } from '../../src/explain/chapters/program.ts';
 import { chapterLogIn, readChapterCard } from '../../src/generator/programs/chapter-card.ts';
 import { runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { fileIn, withFile } from '../../src/runtime/card-text.ts';
@@ -23,6 +23,8 @@ export interface ChapterChanges {
   commands?: readonly string[];
   /** Leaves out the chapter's own file, as the chapter's opening does. */
   without?: boolean;
+  /** Leaves out the book's commands, as trials and experiments do. */
+  isFresh?: boolean;
 }
 
 export const warmUpEdits = Object.fromEntries(
@@ -33,7 +35,7 @@ const cards: CellSource[] = [];
 
 export function buildChapterProgram(
   number: number,
-  { warmUps = [], edits = {}, commands = [], without }: ChapterChanges = {},
+  { warmUps = [], edits = {}, commands = [], without, isFresh }: ChapterChanges = {},
 ): Program {
   const chapter = clusterChapters[number - 1];
   if (!chapter) throw new Error(`There's no chapter ${number}.`);
@@ -59,6 +61,7 @@ export function buildChapterProgram(
     }
   }
   const program = buildCardProgram(source, text);
+  if (isFresh) return { ...program, entry: FRESH_ENTRY };
   return without ? withoutChapterFile(program, chapter) : program;
 }
 

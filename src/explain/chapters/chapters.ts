@@ -4,7 +4,7 @@ import { gate } from './definitions/2-gate.ts';
 import { handoff } from './definitions/3-handoff.ts';
 import { node } from './definitions/4-node.ts';
 import { firstBreath } from './definitions/5-first-breath.ts';
-import type { ChapterDefinition, TaskDefinition } from './definitions/definition.ts';
+import type { ChapterDefinition, Experiment, TaskDefinition } from './definitions/definition.ts';
 
 const DEFINITIONS = [client, gate, handoff, node, firstBreath] as const;
 
@@ -47,6 +47,13 @@ export function chapterOfFile(file: string): ClusterChapter {
   const chapter = clusterChapters.find((each) => each.file === file);
   if (!chapter) throw new Error(`No chapter adds ${file}. Use one of ${CHAPTER_FILES.join(', ')}.`);
   return chapter;
+}
+
+export function experimentOfFile(file: string): Experiment {
+  const { experiment } = chapterOfFile(file);
+  if (!experiment)
+    throw new Error(`The chapter that adds ${file} has no experiment. Add one to its definition.`);
+  return experiment;
 }
 
 export function taskWithId(id: string): ChapterTask {

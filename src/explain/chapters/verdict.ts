@@ -1,7 +1,8 @@
 /** Chooses the sentence at the bottom of a chapter's card. It describes the run that's on the screen. */
 import type { ChapterEvent, ChapterLog } from '../../compact/chapters/chapter-log.ts';
-import type { ChapterTask, ClusterChapter } from './chapters.ts';
+import { type ChapterTask, type ClusterChapter, clusterChapters, taskWithId } from './chapters.ts';
 import { clusterAt, momentAfter } from './cluster-at.ts';
+import type { Experiment } from './definitions/definition.ts';
 import type { Comparison } from './edits/comparison.ts';
 import { findOpenTask, findTaskCommands } from './tasks.ts';
 
@@ -21,23 +22,44 @@ export interface Attempt {
 }
 
 export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): Verdict | undefined {
-  const { log, done, trialProblems = {} } = attempt;
+  const { log, done } = attempt;
   if (log.bug) return undefined;
   const cluster = clusterAt(log);
   const open = findOpenTask(chapter, log);
-  if (open && !done.includes(open.id)) {
-    const inTrial = trialProblems[open.id];
-    const problem =
-      open.findProblem(cluster) ??
-      (inTrial && `this run is right, but our test with more Pods isn’t. ${inTrial}`);
-    return problem ? { isDone: false, problem } : undefined;
-  }
+  if (open && !done.includes(open.id)) return judgeOpenTask(open, attempt);
   const missed = findNearMiss(chapter, attempt);
   if (missed) return { isDone: false, problem: missed };
   // A task stays done, but its praise would be out of place next to a run that has gone wrong since.
-  const task = chapter.tasks.findLast(({ id }) => done.includes(id));
-  if (!task || task.findProblem(cluster) || cluster.events.some(isFailure)) return undefined;
-  return { isDone: true, task };
+  const task = chapter.tasks.findLast((each) => done.includes(each.id) && !each.findProblem(cluster));
+  return task && !cluster.events.some(isFailure) ? { isDone: true, task } : undefined;
+}
+
+/** Chooses the verdict while the picture shows a chapter's experiment, whose run is `attempt.log`. */
+export function chooseExperimentVerdict(
+  { task }: Experiment,
+  position: number,
+  attempt: Attempt,
+): Verdict | undefined {
+  const { chapter } = taskWithId(task.id);
+  const isWarm = attempt.done.includes(clusterChapters[chapter - 1]?.warmUp.id ?? '');
+  if (attempt.log.bug || position !== (task.position ?? position)) return undefined;
+  const verdict = judgeOpenTask(taskWithId(task.id), attempt);
+  // The task builds on the warm-up, so it gives no hint before that.
+  return verdict?.isDone || isWarm ? verdict : undefined;
+}
+
+function judgeOpenTask(task: ChapterTask, { log, done, trialProblems = {} }: Attempt): Verdict | undefined {
+  const cluster = clusterAt(log);
+  const problem = task.findProblem(cluster);
+  if (done.includes(task.id))
+    return problem || cluster.events.some(isFailure) ? undefined : { isDone: true, task };
+  if (problem) return { isDone: false, problem };
+  // If the screen shows the trial's own commands, its last result is only out of date.
+  const isTrial = log.commands.map(({ line }) => line).join() === task.trial?.join();
+  const inTrial = !isTrial && trialProblems[task.id];
+  return inTrial
+    ? { isDone: false, problem: `this run is right, but not a harder one that we tried. ${inTrial}` }
+    : undefined;
 }
 
 /** Admission's rejections don't count, because the book's commands cause some. */

@@ -8,12 +8,15 @@ import {
   type ClusterChapter,
   clusterChapters,
   commandsFileOf,
+  experimentOfFile,
 } from '../../explain/chapters/chapters.ts';
+import type { Edit } from '../../explain/chapters/definitions/definition.ts';
 import { applyEdits, filesIn, withFiles } from '../../explain/chapters/files.ts';
 import { cutToGuess } from '../../explain/chapters/guesses.ts';
 import { CHAPTERS_KEY } from '../../explain/chapters/key.ts';
 import {
   CHAPTERS_FOLDER,
+  FRESH_ENTRY,
   MAIN_ENTRY,
   WITHOUT_ENTRY,
   withoutChapterFile,
@@ -47,6 +50,7 @@ export function readChapterCard(chapter: ClusterChapter): CellSource {
     beside: {
       ...readImportedFiles(...CHAPTER_FILES, DRIVER),
       [MAIN_ENTRY]: writeEntry(chapter, chapter.number, commands),
+      [FRESH_ENTRY]: writeEntry(chapter, chapter.number, commands.slice(-1)),
       [WITHOUT_ENTRY]: writeEntry(chapter, chapter.number - 1, commands),
     },
     hiddenFile,
@@ -70,11 +74,33 @@ export async function prerenderChapter(
 
 /** Runs a chapter's guess on the book's files. The commands before the guess are folded. */
 export async function prerenderGuess(chapter: ClusterChapter): Promise<ChapterLog> {
-  const [source, guess] = [readChapterCard(chapter), chapter.guess];
-  const code = applyEdits(filesIn(source.original, chapter.number)[chapter.file] ?? '', guess.edits);
+  const { guess } = chapter;
+  return cutToGuess(await prerenderEdit(chapter, guess.edits, guess.commands, MAIN_ENTRY), guess);
+}
+
+/** Runs one position of a chapter's experiment, on the book's files with the chapter's warm-up. */
+export const prerenderExperiment = (chapter: ClusterChapter, position: number): Promise<ChapterLog> =>
+  prerenderEdit(
+    chapter,
+    chapter.warmUp.edits,
+    experimentOfFile(chapter.file).listCommands(position),
+    FRESH_ENTRY,
+  );
+
+async function prerenderEdit(
+  chapter: ClusterChapter,
+  edits: readonly Edit[],
+  commands: readonly string[],
+  entry: string,
+): Promise<ChapterLog> {
+  const source = readChapterCard(chapter);
+  const code = applyEdits(filesIn(source.original, chapter.number)[chapter.file] ?? '', edits);
   const text = withFiles(source.original, { [chapter.file]: code });
-  const program = buildCardProgram(source, withCommands(text, guess.commands, commandsFileOf(chapter)));
-  return cutToGuess(chapterLogIn((await prerender(program.entry, { program })).outputs), guess);
+  const program = {
+    ...buildCardProgram(source, withCommands(text, commands, commandsFileOf(chapter))),
+    entry,
+  };
+  return chapterLogIn((await prerender(entry, { program })).outputs);
 }
 
 export function chapterLogIn(outputs: readonly Output[]): ChapterLog {

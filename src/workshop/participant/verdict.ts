@@ -114,7 +114,10 @@ function computeChapterVerdict({ done, problem, brokenFile }: ChapterState, run?
   if (brokenFile) return { task: '', verdict: `Their ${brokenFile} breaks this chapter. ${error}`.trim() };
   const [failure, last] = [error || problem?.replaceAll('`', ''), done.at(-1)];
   if (failure || !last) return { task: '', verdict: failure ?? 'The files run, but don’t do the task yet.' };
-  return { task: chapterTaskKey(last), verdict: done.length > 1 ? 'Solved both tasks.' : 'Solved one task.' };
+  return {
+    task: chapterTaskKey(last),
+    verdict: done.length > 1 ? `Solved ${done.length} tasks.` : 'Solved one task.',
+  };
 }
 
 /** Returns the verdict for the last of a step's goals that the run meets or nearly meets. */

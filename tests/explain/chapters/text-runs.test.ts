@@ -164,7 +164,12 @@ describe('a second task', () => {
     const task = taskWithId(id);
     const { chapter, file } = task;
     const commands = defined(task.trial);
-    const log = await runChapter(chapter, { commands, warmUps: [file], edits: { [file]: edits } });
+    const log = await runChapter(chapter, {
+      commands,
+      isFresh: true,
+      warmUps: [file],
+      edits: { [file]: edits },
+    });
     return judgeTrial(task, log) ?? 'done';
   };
   const rejectIf = (condition: string): Edit[] => [
@@ -254,7 +259,7 @@ describe('the trip', () => {
 
   test.each<[string, Edits, number, RegExp]>([
     ['a label', ALL_TASKS, 1, /^adds team=data, and lets it in \| [^|]*team: 'data'[^|]*$/],
-    ['a bonus', ALL_TASKS, 2, /^chooses node-2, with 70 points \| const isData[^|]*\| [^|]*points \+= 50;$/],
+    ['a bonus', ALL_TASKS, 2, /^chooses node-2, with 70 points \| const isData[^|]*\| [^|]*points \+= 50;/],
     [
       'a filter',
       { 'scheduler.ts': [['node.room > 0', 'node.room < 5']] },

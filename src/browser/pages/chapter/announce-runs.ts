@@ -6,28 +6,36 @@ import { describeRun } from './chapter-picture.tsx';
 import type { TaskVerdict } from './chapter-tasks.ts';
 import type { ShownRun } from './shown-run.ts';
 
+/** How long a slider has to rest before its result is announced. */
+const SLIDING_PAUSE_MS = 400;
+
+/** @param isExperimentInUse whether the reader has used the experiment, and hasn't only scrolled to it */
 export function announceRuns(
   shown: ReadonlySignal<ShownRun>,
   verdict: ReadonlySignal<TaskVerdict | undefined>,
   bookCommandCount: number,
+  isExperimentInUse?: ReadonlySignal<boolean>,
 ): void {
-  let commandCount = bookCommandCount;
+  /** How many of the reader's commands have been announced, for each cluster that takes commands. */
+  const typedCounts: Partial<Record<ShownRun['kind'], number>> = { card: 0, experiment: 0 };
   let lastResult = describeRun(shown.peek());
   effect(() => {
     const [run, task = ''] = [shown.value, verdict.value?.text];
-    const pause = setTimeout(() => {
+    const isExperiment = run.kind === 'experiment' && isExperimentInUse?.value;
+    const tell = (): void => {
       // The text describes its own runs.
-      if (run.isStarting || (run.kind !== 'card' && run.kind !== 'guess')) return;
-      const printed = (run.kind === 'card' ? run.log.commands.slice(commandCount) : []).map(
-        (command) => command.printed,
-      );
+      if (run.isStarting || (run.kind !== 'card' && run.kind !== 'guess' && !isExperiment)) return;
+      const typed = run.kind in typedCounts ? run.log.commands.slice(run.fixedCount ?? bookCommandCount) : [];
+      const printed = typed.slice(typedCounts[run.kind]).map((command) => command.printed);
       const result = `${describeRun(run)} ${task}`.trim();
       // The card's alert already reads an error.
       const news = [...printed, result === lastResult || run.error ? '' : result.replaceAll('`', '')];
-      if (run.kind === 'card') commandCount = run.log.commands.length;
+      if (run.kind in typedCounts) typedCounts[run.kind] = typed.length;
       lastResult = result;
       if (news.some(Boolean)) announce(news.join('\n'));
-    }, TYPING_PAUSE_MS);
+    };
+    const isSliding = document.activeElement?.matches('.experiment-slider input');
+    const pause = setTimeout(tell, isSliding ? SLIDING_PAUSE_MS : TYPING_PAUSE_MS);
     return () => clearTimeout(pause);
   });
 }

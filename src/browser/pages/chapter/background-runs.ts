@@ -2,8 +2,8 @@
 import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import { type ChapterFiles, editedFiles, withFiles } from '../../../explain/chapters/files.ts';
-import { withoutChapterFile } from '../../../explain/chapters/program.ts';
-import type { CellRuntime } from '../../../runtime/protocol.ts';
+import { FRESH_ENTRY, withoutChapterFile } from '../../../explain/chapters/program.ts';
+import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
 import type { ChapterCard } from './chapter-card.ts';
@@ -32,15 +32,25 @@ export async function runFiles(
   const isWhole = chapter.file in files;
   if (commands.length === 0 && editedFiles(files, bookFiles).length === 0)
     return isWhole ? built.log : built.without;
-  const whole = buildCardProgram(
-    cell.source,
-    card.withTyped(withFiles(cell.source.original, files), commands),
-  );
+  const whole = buildProgram(card, files, commands);
   const program = isWhole ? whole : withoutChapterFile(whole, chapter);
   return (await runInBackground(runtime ?? cell.store.runtimes.sandbox, program, onNotes)).log as
     | ChapterLog
     | undefined;
 }
+
+/** Runs `commands` without the book's. */
+export async function runOnFreshCluster(
+  card: ChapterCard,
+  files: ChapterFiles,
+  commands: readonly string[],
+): Promise<ChapterLog | undefined> {
+  const program = { ...buildProgram(card, files, commands), entry: FRESH_ENTRY };
+  return (await runInBackground(card.cell.store.runtimes.sandbox, program)).log as ChapterLog | undefined;
+}
+
+const buildProgram = (card: ChapterCard, files: ChapterFiles, commands: readonly string[]): Program =>
+  buildCardProgram(card.cell.source, card.withTyped(withFiles(card.cell.source.original, files), commands));
 
 /**
  * Computes a result whenever its input changes, one at a time. The signal is undefined until the result for

@@ -15,6 +15,8 @@ export interface ShownRun extends ShownLog<ChapterLog> {
   readonly files?: ChapterFiles;
   /** The files in this run that have the reader's edits. */
   readonly edited: readonly ChapterFile[];
+  /** How many of the log's commands aren't the reader's, if those aren't the chapter's commands. */
+  readonly fixedCount?: number;
   /** The rows that the book's run doesn't have. */
   readonly differing?: ReadonlySet<ChapterRow> | undefined;
   /** Says which of the reader's files didn't run, and why. */

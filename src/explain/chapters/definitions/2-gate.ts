@@ -46,6 +46,9 @@ const keepStrangerOut: TaskDefinition = {
   commands: STRANGERS_PODS,
   shot: 'admission',
   trial: [
+    NGINX,
+    REDIS,
+    HELPER,
     ...STRANGERS_PODS,
     'kubectl run backup --image docker.io/library/miner --labels team=data',
     'kubectl run queue --image redis-coins --labels team=data',

@@ -1,11 +1,10 @@
 import type { KubeObject } from '../../../compact/objects.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, formatPoints, readPodFacts, teamOf } from '../pod-facts.ts';
-import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
+import { BLOG, CURL, GET, NGINX, REDIS, SHOP, SSD_NODE } from './commands.ts';
 import { type ChapterDefinition, deedOf, insertBefore, type TaskDefinition } from './definition.ts';
 import { happens, isPlaced, isWaiting, reaches, writes } from './matchers.ts';
-
-const SSD_NODE = 'node-2';
+import { rushHour, savePlace } from './rush-hour.ts';
 
 /** Says where a Pod went in place of the SSD, and how the SSD's node scored. */
 function findMissedSsd(cluster: ClusterState, name: string): string | undefined {
@@ -114,7 +113,8 @@ export const handoff: ChapterDefinition<'scheduler.ts'> = {
       };
     },
   },
-  tasks: [sendRedisToSsd, moveNginx],
+  tasks: [sendRedisToSsd, moveNginx, savePlace],
+  experiment: rushHour,
   ideas: [
     BLOG,
     'stop scheduler',

@@ -3,6 +3,7 @@ import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeLeftBehind, findLeftBehind, readPodFacts } from '../pod-facts.ts';
 import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
 import { type ChapterDefinition, deedOf, type TaskDefinition } from './definition.ts';
+import { kubeletsBreak } from './kubelets-break.ts';
 import { happens, isPlaced, reaches, runtimeDoes, writes } from './matchers.ts';
 
 const DELETE_BLOG = 'kubectl delete pod blog';
@@ -50,6 +51,8 @@ const catchUp: TaskDefinition = {
   commands: ['stop kubelet', 'kubectl delete pod redis', 'start kubelet'],
   shot: 'node of redis',
   trial: [
+    NGINX,
+    REDIS,
     'kubectl run cache --image redis',
     'stop kubelet',
     'kubectl delete pod redis cache',
@@ -99,6 +102,7 @@ export const node: ChapterDefinition<'sync.ts'> = {
     },
   },
   tasks: [removeBlog, catchUp],
+  experiment: kubeletsBreak,
   ideas: [SHOP, 'kubectl delete pod redis'],
   trip: {
     readDeed: ({ findOwnRow, hosts }) =>

@@ -1,4 +1,4 @@
-/** The commands that several chapters type. */
+/** The commands that several chapters type, and the node that they talk about. */
 
 export const NGINX = 'kubectl run nginx --image nginx';
 export const REDIS = 'kubectl run redis --image redis --labels team=data';
@@ -6,3 +6,5 @@ export const BLOG = 'kubectl run blog --image nginx';
 export const SHOP = 'kubectl run shop --image nginx';
 export const GET = 'kubectl get pods';
 export const CURL = 'curl nginx';
+
+export const SSD_NODE = 'node-2';

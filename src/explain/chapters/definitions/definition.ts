@@ -26,6 +26,25 @@ export interface ChapterDefinition<File extends string = string> {
   /** The commands that the prompt suggests, one after the other. */
   readonly ideas: readonly string[];
   readonly trip: TripPart;
+  readonly experiment?: Experiment;
+}
+
+/** A slider in the text that chooses among lists of commands, which run on a fresh cluster. */
+export interface Experiment {
+  readonly title: string;
+  /** The slider's label. */
+  readonly label: string;
+  /** The slider's last position. Its first is 0. */
+  readonly max: number;
+  listCommands(position: number): string[];
+  /** Returns the caption for the end of a run. Backticks mark code. */
+  describe(cluster: ClusterState, position: number): string;
+  /** What the frame adds until the chapter's warm-up is done. */
+  readonly withoutWarmUp?: string;
+  /** The position that makes the experiment's point, for a still picture. */
+  readonly stillPosition: number;
+  /** The task that follows, and the position that it's about, if it isn't about all of them. */
+  readonly task: { readonly id: string; readonly position?: number };
 }
 
 /** The file's row in the list that ends the last chapter. */
@@ -112,7 +131,7 @@ export interface TaskDefinition {
   readonly commands: readonly string[];
   /** The close-up of that problem. */
   readonly shot: Shot;
-  /** The commands of a run with more cases, which judges the task in place of the card's run. */
+  /** The commands of a run on a fresh cluster, which judges the task in place of the card's run. */
   readonly trial?: readonly string[];
   /** Says what keeps a run from doing the task, or returns undefined. Backticks mark code. */
   findProblem(cluster: ClusterState): string | undefined;

@@ -9,10 +9,11 @@ import { basename, dirname, join } from 'node:path';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
 import { textOf } from '../../../compact/driver/store-log.ts';
-import { chapterOfFile } from '../../../explain/chapters/chapters.ts';
+import { chapterOfFile, experimentOfFile } from '../../../explain/chapters/chapters.ts';
+import { clusterAt } from '../../../explain/chapters/cluster-at.ts';
 import { CHAPTERS_KEY } from '../../../explain/chapters/key.ts';
 import { fileOfCell } from '../../programs/card-files.ts';
-import { prerenderChapter, prerenderGuess } from '../../programs/chapter-card.ts';
+import { prerenderChapter, prerenderExperiment, prerenderGuess } from '../../programs/chapter-card.ts';
 import { runAtBuild } from '../../programs/prerender.ts';
 import { cacheUntilFilesChange } from '../../until-files-change.ts';
 import { releases, type UpstreamProject, upstreamUrl } from '../links.ts';
@@ -42,10 +43,12 @@ const evidence = z.union([
   }),
   /**
    * A cell whose output must contain `holds`. `whatIf` is the label of a `<WhatIf>` button to press first.
+   * `slider` is a position of a chapter's experiment, after its warm-up.
    */
   z.strictObject({
     cell: z.string(),
     whatIf: z.string().optional(),
+    slider: z.int().optional(),
     holds: texts,
   }),
   /** Another claim, such as `post/one-request`, whose evidence counts here too. */
@@ -126,6 +129,16 @@ async function resolvePiece(piece: Exclude<LedgerEvidence, { claim: string }>): 
   }
   if ('cell' in piece && dirname(piece.cell) === dirname(CHAPTERS_KEY)) {
     const chapter = chapterOfFile(basename(piece.cell));
+    if (piece.slider !== undefined) {
+      const { title, describe } = experimentOfFile(chapter.file);
+      const log = await prerenderExperiment(chapter, piece.slider);
+      assertContains(
+        `${textOf(log)}\n${describe(clusterAt(log), piece.slider)}`,
+        piece.holds,
+        `what ${title} shows`,
+      );
+      return { words: 'shown by', name: `${piece.cell}, in “${title}” at ${piece.slider}` };
+    }
     const log = piece.whatIf ? await prerenderGuess(chapter) : (await prerenderChapter(chapter)).log;
     assertContains(textOf(log), piece.holds, `what ${piece.cell} shows`);
     return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };

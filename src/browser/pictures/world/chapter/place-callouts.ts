@@ -49,6 +49,8 @@ export interface PlacedCallout extends Callout {
   readonly columns: readonly number[];
 }
 
+type Viewport = Pick<ChapterView, 'camera' | 'fontSize' | 'width' | 'height'>;
+
 /** These lengths are in em. */
 export const LINE_HEIGHT = 1.2;
 export const PADDING = 0.45;
@@ -66,7 +68,7 @@ const CROSSING_COST = 8;
 /** Places callouts, and shortens their tables if that keeps them much closer to the things that they label. */
 export function placeCallouts(
   callouts: readonly Callout[],
-  view: ChapterView,
+  view: Viewport,
   obstacles: readonly ScreenBox[],
 ): PlacedCallout[] {
   const longest = Math.max(...callouts.map(({ rows = [] }) => rows.length));
@@ -82,7 +84,7 @@ export function placeCallouts(
 /** Gives each callout the free spot that's nearest to the one that it prefers. */
 function placeInOrder(
   callouts: readonly Callout[],
-  view: ChapterView,
+  view: Viewport,
   obstacles: readonly ScreenBox[],
   rowLimit: number,
 ): { placed: PlacedCallout[]; cost: number } {
@@ -179,7 +181,7 @@ function measure(
 function findFreeBox(
   [x, y]: ScreenPoint,
   [width, height]: ScreenPoint,
-  view: ChapterView,
+  view: Viewport,
   taken: readonly ScreenBox[],
   farthest: number,
   crosses: (box: ScreenBox) => boolean,

@@ -1,0 +1,78 @@
+/** Chapter 4's experiment, in which the kubelets miss the last of six changes. */
+import { count, formatList } from '../../words.ts';
+import { type ClusterState, eventsOfType } from '../cluster-at.ts';
+import { findLeftBehind, readPodFacts } from '../pod-facts.ts';
+import { NGINX, REDIS, SHOP } from './commands.ts';
+import type { Experiment } from './definition.ts';
+import { happens } from './matchers.ts';
+
+const CHANGES = [
+  'kubectl run docs --image nginx',
+  SHOP,
+  'kubectl delete pod redis',
+  'kubectl run wiki --image nginx',
+  'kubectl delete pod docs',
+  'kubectl run mail --image nginx',
+];
+
+function listCommands(missed: number): string[] {
+  const duringBreak = missed > 0 ? ['stop kubelet', ...CHANGES.slice(-missed), 'start kubelet'] : [];
+  return [NGINX, REDIS, ...CHANGES.slice(0, CHANGES.length - missed), ...duringBreak];
+}
+
+/** Returns a sentence about some Pods, or nothing if there are none. */
+const say = (names: readonly string[], aboutOne: string, aboutSeveral: string): string[] =>
+  names.length > 0 ? [`${formatList(names)} ${names.length > 1 ? aboutSeveral : aboutOne}`] : [];
+
+function describe(cluster: ClusterState, missed: number): string {
+  const { events, pods } = cluster;
+  const wasSeen = (pod: string): boolean => events.some(happens('watched', { pod, change: 'DELETED' }));
+  const isPrepared = (pod: string): boolean => readPodFacts(cluster, pod).hosts.length > 0;
+  const stop = events.findIndex(({ type }) => type === 'stopped');
+  const created =
+    stop < 0 ? [] : eventsOfType({ ...cluster, events: events.slice(stop) }, 'sent').map(({ pod }) => pod);
+  const unseen = eventsOfType(cluster, 'deleted')
+    .map(({ object }) => object.metadata.name)
+    .filter(
+      (pod) =>
+        created.includes(pod) && !events.some((event) => event.type === 'runtime' && event.pod === pod),
+    );
+  const leftBehind = findLeftBehind(cluster);
+  const problems = [
+    ...say(
+      leftBehind.filter((pod) => !wasSeen(pod)),
+      'is left behind, because no kubelet saw its deletion.',
+      'are left behind, because no kubelet saw their deletion.',
+    ),
+    ...say(
+      leftBehind.filter(wasSeen),
+      'stays, because `cleanUp` doesn’t remove it.',
+      'stay, because `cleanUp` doesn’t remove them.',
+    ),
+    ...say(
+      [...pods.keys()].filter((pod) => !isPrepared(pod)),
+      'has no sandbox.',
+      'have no sandbox.',
+    ),
+  ];
+  return [
+    missed > 0 ? `The kubelets miss ${count(missed, 'change')}.` : 'The kubelets see every change.',
+    ...say(
+      created.filter((pod) => pods.has(pod) && isPrepared(pod)),
+      'arrives anyway.',
+      'arrive anyway.',
+    ),
+    ...say(unseen, 'came and went unseen.', 'came and went unseen.'),
+    ...(problems.length > 0 ? problems : ['Nothing is left behind.']),
+  ].join(' ');
+}
+
+export const kubeletsBreak: Experiment = {
+  title: 'The kubelets’ break',
+  label: 'Changes that the kubelets miss',
+  max: CHANGES.length,
+  listCommands,
+  describe,
+  stillPosition: 4,
+  task: { id: 'chapter-4-catch-up' },
+};
