@@ -1,4 +1,4 @@
-# The short path: the steps for one evening, in order. It ends at the epilogue.
+# The short path: the main steps, in order. Contents circles them, the prologue offers them, and they end at the epilogue.
 # A page that follows a gap opens with `meanwhile`, one or two sentences about the skipped steps. Backticks mark code.
 
 steps:

@@ -223,10 +223,21 @@ test('the glossary’s header works by keyboard', async ({ page }) => {
     await page.getByRole('banner').locator('summary').press('Enter');
     expect(await findAxeViolations(page, { part: 'header.bar' })).toEqual([]);
     await page.keyboard.press('Tab');
-    await expect(page.getByRole('banner').getByRole('link', { name: 'The story' })).toBeFocused();
-    // The steps come after the menu and the theme's button.
-    await page.getByRole('button', { name: 'Theme' }).focus();
-    for (const key of ['Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+    const link = (name: string | RegExp) => page.getByRole('banner').getByRole('link', { name });
+    for (const name of [
+      'the story',
+      /^1 kubectl/,
+      /^2 /,
+      /^3 /,
+      /^4 /,
+      /^5 nginx/,
+      'The prologue',
+      'The main 13',
+    ]) {
+      await expect(page.locator(':focus').and(link(name))).toBeVisible();
+      await page.keyboard.press('Tab');
+    }
+    await page.keyboard.press('Enter');
     await expect(page).toHaveURL(/1-client\/command-line\/$/);
   });
 });

@@ -32,10 +32,10 @@ test('the next and previous links connect the pages in reading order', () => {
   expect(order.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(order.slice(0, -1));
 });
 
-test('the “short path” links lead from the title page through 13 steps to the epilogue', () => {
+test('the “short path” links lead from the prologue through 13 steps to the epilogue', () => {
   const steps = [7, 13, 14, 17, 19, 21, 22, 23, 24, 25, 26, 27, 28].map((number) => stepPages[number - 1]);
   const paths = [...steps, '6-epilogue/'] as string[];
-  const way = ['#short-path', ...paths.map((path) => `${path}?short-path`)];
+  const way = ['0-prologue/', ...paths.map((path) => `${path}?short-path`)];
   for (const [at, path] of paths.entries()) {
     const targets = [...textOf(path).matchAll(/<a data-replaces="\w+" href="([^"]*)"/g)].map(
       ([, href = '']) => new URL(href, baseUrl + path).href.replace(baseUrl, ''),

@@ -30,7 +30,7 @@ test('on a laptop, a step’s picture controls, header, output and terminal all 
     await expect(header.getByRole('link', { name: 'Next' })).toHaveAttribute('href', /\bbind\/$/);
     const contents = await openContents(page);
     await expect(contents.getByRole('link', { name: /^Step \d+:/ })).toHaveCount(stepPages.length);
-    for (const name of ['Step 28: A node dies', 'Scheduler plugin', 'Extras', 'For instructors'])
+    for (const name of ['Step 28: A node dies', 'Scheduler workbench', 'Extras', 'For instructors'])
       await expect(contents.getByRole('link', { name })).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('Escape');
     await expect(contents.getByRole('navigation')).toBeHidden();

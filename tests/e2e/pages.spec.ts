@@ -87,6 +87,7 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     const steps = await openContents(page);
     await expect(steps.getByRole('link', { name: /^Step / })).toHaveCount(stepPages.length);
     await expect(steps.locator('[aria-current=page]')).toHaveText(/^4 /);
+    await expect(steps.locator('.main')).toHaveCount(13);
     await steps.getByRole('link', { name: 'Step 14: Score' }).click();
     await page.waitForURL(/3-handoff\/score\/$/);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
@@ -94,7 +95,7 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
   });
 
   await test.step('a phase’s overview leads to its steps', async () => {
-    await (await openContents(page)).getByRole('link', { name: 'The scheduler', exact: true }).click();
+    await (await openContents(page)).getByRole('link', { name: /^3 The scheduler/ }).click();
     await page.waitForURL(/3-handoff\/$/);
     const steps = page.locator('.step-list').getByRole('listitem');
     await expect(steps).toHaveCount(5);
@@ -109,14 +110,19 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     const menus: string[][] = [];
     const readMenus = async (): Promise<void> => {
       for (const place of [page.getByRole('contentinfo'), await openContents(page)])
-        menus.push(await place.locator('.uses > div').allTextContents());
+        menus.push(await place.locator('.more-places > a').allTextContents());
     };
     await page.setViewportSize(desktop);
     await readMenus();
     await page.goto('glossary/');
     await readMenus();
-    const uses = [/^\s*Read/, /^\s*Try your own code/, /^\s*Look up/, /^\s*More/];
-    expect(menus[0]).toEqual(uses.map((use) => expect.stringMatching(use)));
+    expect(menus[0]).toContain('The sequel');
+    await expect(page.getByRole('contentinfo').getByRole('listitem')).toHaveText([
+      /story/,
+      /chapters/,
+      /prologue/,
+      /steps/,
+    ]);
     expect(menus).toEqual(Array(4).fill(menus[0]));
     await (await openContents(page)).getByRole('link', { name: /^Extras/ }).click();
     const extras = page.getByRole('main').getByRole('link');

@@ -61,7 +61,9 @@ async function solve(page: Page, exercise: string): Promise<void> {
   await rewrite(card, () => answer(exercise));
   await run(card);
   await expect(card.locator('.sentence')).toContainText('Solved:');
-  await expect(page.locator(`nav a[data-to-exercise="${exercise}"]`)).toHaveAttribute('data-solved');
+  await expect
+    .poll(() => page.evaluate(() => document.progress?.marker.value.solved))
+    .toHaveProperty([exercise]);
 }
 
 async function makeSuggestedChanges(page: Page): Promise<void> {
@@ -106,6 +108,8 @@ test('the course’s download has the reader’s passing answers, but no experim
     'schedule.ts': answer('small/schedule.ts'),
     'reconcile.ts': answer(key),
   });
+  await page.goto('8-small/');
+  await expect(page.locator('.small-pages [data-solved]')).toHaveCount(2);
 });
 
 for (const { path, exercise } of coursePages)

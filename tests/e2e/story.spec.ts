@@ -5,7 +5,6 @@ import { recordedStory } from '../released/recordings.ts';
 import { soakUnless } from '../soak.ts';
 import { cell } from './cell-card.ts';
 import { expect, findAxeViolations, holdBack, overflow, phone, test } from './fixtures.ts';
-import { openContents } from './header.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -282,36 +281,29 @@ test('on a phone, changing a scene and undoing the change keep the right text in
 test('the title page offers examples, links into the book, and a poster', async ({ page }) => {
   await page.goto('');
 
-  await test.step('the first screen has two buttons and four links, and the examples open by keyboard', async () => {
+  await test.step('the first screen has two buttons and three links, and the examples open by keyboard', async () => {
     const title = scene(page, 'title');
     await expect(title.getByText('a free book')).toBeInViewport();
     await expect(title.getByRole('button')).toHaveText(['Follow it', EXAMPLES]);
-    await expect(title.getByRole('link')).toHaveText([
-      /five chapters/,
-      'Read the 29 steps',
-      /scoring/,
-      /admission hook/,
-    ]);
+    await expect(title.getByRole('link')).toHaveText(['Start chapter 1', /scoring/, /admission hook/]);
     await button(page, EXAMPLES).press('Enter');
     await expect(title.getByRole('group').getByRole('button')).toHaveCount(6);
     await page.keyboard.press('Tab');
     await expect(button(page, 'A plain Pod')).toBeFocused();
   });
 
-  await test.step('the story’s end and the Contents menu link to the course and three featured steps, and #contents opens', async () => {
-    const offers = [/sequel/, /rollout loses? requests/, /deleting takes? 30 seconds/, /dead node.s Pod/];
-    await expect(scene(page, 'onward').getByRole('link')).toHaveText([
-      /^Build a cluster in five chapters/,
-      /Read the/,
-      /^Take the short path/,
-      ...offers,
-    ]);
+  await test.step('the story only leads to the chapters, and #contents opens with them', async () => {
+    const chapters = [/^\s*1 kubectl/, /^\s*2 /, /^\s*3 /, /^\s*4 /, /^\s*5 /];
+    await expect(scene(page, 'onward').getByRole('link')).toHaveText(['Start chapter 1', ...chapters]);
     await expect(page.locator('#contents')).toBeHidden();
     await page.goto('#contents');
-    await expect(page.locator('#phase-1')).toBeInViewport();
-    const links = (await openContents(page)).getByRole('link');
-    for (const hasText of offers) await expect(links.filter({ hasText }).first()).toBeVisible();
-    await page.getByRole('banner').locator('summary').click();
+    await expect(page.locator('#contents .chapter-cards')).toBeInViewport();
+    await expect(page.locator('#contents').getByRole('link')).toContainText([
+      'the story',
+      ...chapters,
+      'The prologue',
+      'Authentication',
+    ]);
   });
 
   await test.step('the poster can be saved, and printed by itself', async () => {
@@ -335,15 +327,16 @@ for (const [where, options] of Object.entries({
   test.describe(where, soakUnless(where === 'on a phone'), () => {
     test.use(options);
 
-    test('the first screen’s links open the cards of steps 14 and 7', async ({ page }) => {
+    test('the first screen’s links open the cards of chapters 3 and 2', async ({ page }) => {
       for (const [name, file] of [
-        ['Change the scheduler’s scoring', 'steps/score.ts'],
-        ['Write an admission hook', 'steps/mutating-admission.ts'],
+        ['Change the scheduler’s scoring', 'scheduler.ts'],
+        ['Write an admission hook', 'admission.ts'],
       ] as const) {
         await page.goto('');
         await scene(page, 'title').getByRole('link', { name }).press('Enter');
-        await expect(cell(page, file).locator('.line:visible').first()).toBeInViewport();
-        if (where === 'on a phone') await expect(cell(page, file).locator('.go .run')).toBeInViewport();
+        const card = cell(page, 'cluster/run.ts');
+        await expect(card.getByText(file, { exact: true }).first()).toBeInViewport();
+        await expect(card.locator('.line:visible').first()).toBeInViewport();
       }
     });
   });
@@ -366,9 +359,9 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
 test('a step’s opening, counter and links follow the “short path” only for readers who chose it', async ({
   page,
 }) => {
-  await page.goto('');
-  const start = new URL('#short-path', page.url()).href;
-  await page.getByRole('link', { name: 'Take the short path' }).click();
+  await page.goto('#short-path');
+  const start = new URL('0-prologue/', page.url()).href;
+  await page.getByRole('main').getByRole('link', { name: 'The main 13' }).click();
   await page.waitForURL(/\/mutating-admission\//);
   const [count, onward] = [page.locator('.bar .count'), page.locator('.step-ending').getByRole('link')];
   const targetsOf = (rel: string): Promise<string[]> =>
@@ -383,7 +376,7 @@ test('a step’s opening, counter and links follow the “short path” only for
   await expect(linkTo('step 28')).toHaveAttribute('href', /node-dies\/\?short-path$/);
   expect(await targetsOf('prev')).toEqual([start]);
   // The header, the ending, the exercise and the end of the page all lead to the same step.
-  expect(await targetsOf('next')).toEqual([new URL('3-handoff/filter/?short-path', start).href]);
+  expect(await targetsOf('next')).toEqual([new URL('../3-handoff/filter/?short-path', start).href]);
   await expect(onward).toHaveText([/^Next on the short path/]);
   await page.goto('2-gate/mutating-admission/');
   await expect(count).toHaveText('7 of 29');
@@ -404,7 +397,7 @@ test('a step’s opening, counter and links follow the “short path” only for
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('the story is an article with a picture for each scene, and a link opens a step’s card', async ({
+  test('the story is an article with a picture for each scene, and a link opens a chapter’s card', async ({
     page,
   }) => {
     await page.goto('');
@@ -412,6 +405,6 @@ test.describe('without JavaScript', () => {
     await expect(scene(page, 'schedule')).toContainText('node-1 beat node-2 by 3 points');
     await expect(page.locator('one-pod-story').getByRole('button')).toHaveCount(0);
     await scene(page, 'title').getByRole('link', { name: 'Change the scheduler’s scoring' }).press('Enter');
-    await expect(cell(page, 'steps/score.ts').locator('.line:visible').first()).toBeInViewport();
+    await expect(cell(page, 'cluster/run.ts').locator('.line:visible').first()).toBeInViewport();
   });
 });

@@ -23,8 +23,11 @@ const leaveOut = (part: Element | null, isLeftOut: boolean): void =>
 
 /** Returns a function that applies the instructor's choice to this page, replacing any earlier choice. */
 export function createChoiceApplier(): (choice: ContentChoice) => void {
-  // The five chapters have their own Back and Next, so a detour neither skips one nor leads to one.
-  const pages = queryAll<HTMLAnchorElement>('.steps section a:not([data-to-chapter])').map(pageOf);
+  // The five chapters come before all of these pages, so a detour neither skips one nor leads to one.
+  // The link with a query starts the short path, at a step that's listed again later.
+  const pages = queryAll<HTMLAnchorElement>('.contents-menu .steps a')
+    .filter(({ search }) => !search)
+    .map(pageOf);
   const currentPage = pages.find(({ link }) => link.ariaCurrent && link.dataset['toStep']);
   const pageAt = ({ pathname }: HTMLAnchorElement): BookPage | undefined =>
     pages.find(({ link }) => link.pathname === pathname);
@@ -73,9 +76,9 @@ export function createChoiceApplier(): (choice: ContentChoice) => void {
 function hideLinks({ hiddenSteps, hiddenMysteries }: ContentChoice): void {
   const isHidden = (link: HTMLElement): boolean => hiddenSteps.includes(numberOf(link));
   for (const link of queryAll('a[data-to-step]')) leaveOut(link.closest('li'), isHidden(link));
-  for (const chapter of queryAll('.steps > section, .contents > section')) {
-    const links = queryAll('a[data-to-step]', chapter);
-    leaveOut(chapter, links.length > 0 && links.every(isHidden));
+  for (const part of queryAll('.steps > section > .group, .contents > section')) {
+    const links = queryAll('a[data-to-step]', part.closest('section') ?? part);
+    leaveOut(part, links.length > 0 && links.every(isHidden));
   }
   for (const part of queryAll('[data-to-mystery]'))
     leaveOut(part.closest('li') ?? part, hiddenMysteries.includes(part.dataset['toMystery'] ?? ''));

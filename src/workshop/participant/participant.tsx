@@ -40,7 +40,7 @@ export async function mountClassWidgets(): Promise<void> {
   mount(<MemberLine membership={membership} />, (host) =>
     document.querySelector('body > footer')?.prepend(host),
   );
-  mount(<AllHandouts />, (host) => document.querySelector('.contents-menu .side')?.prepend(host));
+  mount(<AllHandouts />, (host) => document.querySelector('.contents-menu nav')?.prepend(host));
   membership.start();
   followRoom(membership);
   const cards = await findClassCards();
