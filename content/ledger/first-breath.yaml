@@ -4,6 +4,8 @@ claims:
     - { claim: pleg/new-container }
   whole-run:
     - { cell: cluster/report.ts, holds: ['Welcome to nginx!'] }
+  five-files:
+    - { claim: first-breath/whole-run }
   whole-story:
     - { claim: story/no-orders }
     - { claim: first-breath/whole-run }
