@@ -9,13 +9,9 @@ claims:
     - { recording: story/claims.json, at: about, holds: Evidence }
 waived:
   said again:
-    - You type kubectl run nginx --image nginx
-    - You'll go through that second
-    - About a second later
     - The programs are written in
     - We added six more
   direction:
-    - The five chapters build
     - Each step starts with a question
-    - Then it asks what
+    - If you skipped the five chapters
     - One day, a Pod of yours

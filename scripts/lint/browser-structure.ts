@@ -26,6 +26,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   pages: [
     'chapter',
     'column',
+    'prologue',
     'story',
     'playground',
     'workbench',

@@ -97,6 +97,8 @@ test('the prologue is readable at each width, before and after a run', { tag: '@
   await page.goto('0-prologue/');
   await atEachWidth(page, () => readLines(page));
   await run(page.locator('main one-pod-cell:visible').first());
+  // A paragraph below the pointer shows its daggers, which sit on top of periods.
+  await page.mouse.move(0, 0);
   await atEachWidth(page, () => readLines(page));
 });
 

@@ -79,6 +79,20 @@ test('the chapters’ admission.ts and scheduler.ts come along to the steps and 
       .replace("team: 'web'", "team: 'data'"),
   );
 
+  await test.step('the prologue runs a copy of both, and saves nothing', async () => {
+    const readSavedKeys = () => page.evaluate(() => JSON.parse(localStorage['one-pod.kept']).texts);
+    await page.goto('0-prologue/');
+    const result = page.getByRole('region', { name: 'Result' });
+    await expect(result).toContainText('nginx and redis run on node-2.');
+    await expect(page.locator('body > [aria-live]')).toContainText(
+      'Your admission.ts labeled nginx team=data.',
+    );
+    await page.getByRole('button', { name: 'redis' }).click();
+    await expect(result).toContainText('Your scheduler.ts gave node-2 the most points for redis');
+    await expect(page.locator('#picture .close-up-caption')).toContainText('node-2');
+    expect(await readSavedKeys()).toEqual([CHAPTERS_KEY]);
+  });
+
   await test.step('step 7 runs admission.ts, and Undo restores its webhook', async () => {
     await page.goto(`${pageOf(WEBHOOK)}#${WEBHOOK}`);
     const card = cell(page, WEBHOOK);
@@ -99,12 +113,13 @@ test('the chapters’ admission.ts and scheduler.ts come along to the steps and 
   });
 
   await test.step('in step 14, both files together send nginx to node-2', async () => {
-    await page.goto(`${pageOf(SCORE)}#${SCORE}`);
-    const card = cell(page, SCORE);
-    await card.getByRole('button', { name: 'Bring my scheduler.ts' }).press('Enter');
-    await expect(card.locator('.notices')).toContainText('110 Pods');
-    await expect(card.getByRole('button', { name: 'Bring my admission.ts' })).toBeFocused();
-    await page.keyboard.press('Enter');
+    await page.goto(pageOf(SCORE));
+    const [card, offer] = [cell(page, SCORE), page.locator('.title-offer')];
+    await expect(offer).toBeInViewport({ ratio: 1 });
+    await offer.getByRole('button', { name: 'Bring both files' }).press('Enter');
+    await expect(offer).toContainText('Your scheduler.ts gave node-2 the most points for nginx');
+    await expect(offer).toBeFocused();
+    await expect(page.locator('#picture .close-up-caption')).toContainText('thanks to your plugin');
     await expect(card.getByRole('checkbox', BOX)).toBeChecked();
     await expect(outputOf(card)).toContainText('node-2 has the highest total');
   });

@@ -17,10 +17,13 @@ export const ENGINE_IMPORT = "import * as $engine from '#engine';";
 /** Step 7's switches and its warm-up add their code below this line of the webhook. */
 export const LABELS_LINE = 'metadata.labels = { ...metadata.labels };';
 
+export const WEBHOOK_NAME = 'yours.example.com';
+export const PLUGIN_NAME = 'Yours';
+
 const WEBHOOK = `// The rest turns your functions into a webhook. It only sees
 // new Pods, after the built-in plugins have changed them.
 export const $webhook: $engine.MutatingHook = {
-  name: 'yours.example.com',
+  name: '${WEBHOOK_NAME}',
   rules: [{ operations: ['CREATE'], resources: ['pods'] }],
   reinvocationPolicy: 'Never',
   review({ object }) {
@@ -45,12 +48,15 @@ export const $webhook: $engine.MutatingHook = {
   },
 };`;
 
-const PLUGIN = `// The rest turns your functions into a plugin. A plugin's
+/** The comment above the plugin's wrapper, by which we recognize a brought plugin. */
+export const PLUGIN_COMMENT = '// The rest turns your functions into a plugin.';
+
+const PLUGIN = `${PLUGIN_COMMENT} A plugin's
 // scores are whole numbers, so this map has your exact ones.
 const $exact = new Map<string, number>();
 
 export const $plugin: $engine.AnyPlugin = {
-  name: 'Yours',
+  name: '${PLUGIN_NAME}',
   filter: (pod, node) =>
     $filter($toPod(pod), $toNode(node))
       ? undefined
@@ -105,7 +111,7 @@ export const wrappers = {
     calls: ['filter', 'score'],
     code: PLUGIN,
     differences:
-      'Here, each node has room for 110 Pods, your ranking becomes 0 to 100 points, and other plugins vote too. So preferring hdd isn’t enough: node-3’s taint costs it 300 points, which is all that you can give at weight 3.',
+      'Here, each node has room for 110 Pods, your ranking becomes 0 to 100 points, and other plugins vote too.',
   },
 } as const satisfies Record<string, Wrapper>;
 

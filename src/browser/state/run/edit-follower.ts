@@ -3,6 +3,7 @@
  * program, lets both clusters keep running, and compares what happens to the Pod.
  */
 
+import { PLUGIN_COMMENT } from '../../../explain/bring/wrappers.ts';
 import { type ContinuedRun, type PodLife, readPodLife } from '../../../explain/questions/pod-life.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { type StepRule, stepRules } from '../../../explain/step-rules.ts';
@@ -113,7 +114,10 @@ export class EditFollower {
     const causes = await findCauses(edited, original, hasOtherRules, (changes) =>
       runWith(leaveOut(changes, edited)),
     );
-    const hints = await describeEmptyNodes(edited, rules, () => runWith(WATCH_LOAD));
+    // A brought plugin's wrapper always reads `node.pods`, so that says nothing about the reader's `score`.
+    const isBrought = Object.values(edit.program.files).some((code) => code.includes(PLUGIN_COMMENT));
+    const written = rules.filter((kind) => kind !== 'score' || !isBrought);
+    const hints = await describeEmptyNodes(edited, written, () => runWith(WATCH_LOAD));
     return { ...causes, notes: [...causes.notes, ...hints] };
   }
 

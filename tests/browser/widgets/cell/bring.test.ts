@@ -1,6 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { settings } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/settings.ts';
+import { settings as scoreSettings } from '../../../../src/browser/pictures/close-ups/steps/score/settings.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
@@ -8,6 +9,7 @@ import { Bringer } from '../../../../src/browser/widgets/cell/bring/bringer.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { explainMistakes } from '../../../../src/browser/widgets/cell/mistakes.ts';
 import { undo } from '../../../../src/browser/widgets/cell/reset.ts';
+import { tickedRulesOf } from '../../../../src/explain/step-rules.ts';
 import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { bookFile, runCleanly, scheduler, wrap } from '../../../explain/bring/chapter-files.ts';
@@ -19,6 +21,15 @@ test('step 7’s switches work on a brought file, and switching them off restore
   const switched = withSettings(text, { swapsImage: true, addsCache: true }, settings);
   expect((await runCleanly(switched)).shown.join().match(/runs \S*redis/g)).toHaveLength(2);
   expect(withSettings(switched, { swapsImage: false, addsCache: false }, settings)).toBe(text);
+});
+
+test('step 14’s slider works on a brought file that has a weight of its own', () => {
+  const code = wrap('scheduler.ts', scheduler('weight * node.room', 'const weight = 10;'));
+  const text = withFile(readCardText(SCORE), 'plugin.ts', code);
+  expect(readSettings(text, scoreSettings)['yourWeight']).toBe(3);
+  expect(withSettings(text, { yourWeight: 4 }, scoreSettings)).toBe(
+    text.replace('weight_ = 3', 'weight_ = 4'),
+  );
 });
 
 test('a line from chapter 2 works in step 7’s starter', async () => {
@@ -54,15 +65,28 @@ describe('Bringer', () => {
     ["+(node.labels.disk === 'hdd')", undefined],
   ])('after the score %s, offers %s', async (score, next) => {
     const { bringer } = await openStep14(scheduler(score));
-    await bringer.bring('scheduler.ts');
-    expect(bringer.offer?.file).toBe(next);
+    await bringer.bring(['scheduler.ts']);
+    expect(bringer.offer?.files[0]).toBe(next);
+  });
+
+  test('one press brings both edited files and ticks the webhook, and one Undo removes both', async () => {
+    const { cell, bringer } = await openStep14(scheduler('-node.room'));
+    const admission = bookFile('admission.ts').replace("team: 'web'", "team: 'data'");
+    bringer.sourceDraft.write(withFile(bringer.sourceDraft.text.value, 'admission.ts', admission), 'typed');
+    await bringer.bring(bringer.offer?.files ?? []);
+    expect(fileIn(cell.text.value, 'plugin.ts')).toContain('-node.room');
+    expect(fileIn(cell.text.value, 'webhook.ts')).toContain("team: 'data'");
+    expect(tickedRulesOf(SCORE, cell.text.value)).toMatchObject([{ kind: 'webhook' }]);
+    expect(bringer.offer).toBeUndefined();
+    await undo(cell);
+    expect(cell.text.value).toBe(cell.source.original);
   });
 
   test('code from a link waits for Run, and Undo restores the reader’s own', async () => {
     const { cell, bringer } = await openStep14(scheduler('-node.room'), FROM_LINK);
     const own = cell.source.original.replace("'none'", "'node-3'");
     await cell.write(own, 'typed');
-    await bringer.bring('scheduler.ts');
+    await bringer.bring(['scheduler.ts']);
     expect(fileIn(cell.text.value, 'plugin.ts')).toContain('-node.room');
     expect(cell.origin.value).toMatchObject({ kind: 'outside', waitsForRun: true });
     await undo(cell);

@@ -1,13 +1,12 @@
 /** Downloads the reader's admission.ts and scheduler.ts, with a README that runs them on a real cluster. */
 import { formatRealClusterReadme } from '../../../../explain/bring/real-cluster.ts';
-import { CHAPTERS_KEY } from '../../../../explain/chapters/chapters.ts';
-import { fileIn, joinFiles } from '../../../../runtime/card-text.ts';
+import { fileIn } from '../../../../runtime/card-text.ts';
 import { downloadAs } from '../../../base/dom/download.ts';
 import { hasStoragePerPage } from '../../../base/dom/storage-per-page.ts';
-import { Draft } from '../../../state/saved-work/draft.ts';
+import type { Draft } from '../../../state/saved-work/draft.ts';
 import { pageWork } from '../../../state/saved-work/page-work.ts';
 import { PACKAGE_URL, zipFiles } from '../download-program.ts';
-import { BOOK_FILES } from './bringer.ts';
+import { BOOK_FILES, createChaptersDraft } from './chapters-draft.ts';
 
 /** Returns the zip, and a message that says whose files it has. */
 export function zipForRealCluster(draft: Draft): { zip: Uint8Array<ArrayBuffer>; message: string } {
@@ -29,7 +28,7 @@ export function zipForRealCluster(draft: Draft): { zip: Uint8Array<ArrayBuffer>;
 
 /** Downloads the zip, and returns a message for the reader. */
 export async function downloadForRealCluster(): Promise<string> {
-  const draft = new Draft({ key: CHAPTERS_KEY, original: joinFiles({ first: '', others: BOOK_FILES }) });
+  const draft = createChaptersDraft();
   await draft.load(await pageWork());
   const { zip, message } = zipForRealCluster(draft);
   downloadAs(new Blob([zip], { type: 'application/zip' }), 'real-cluster.zip');

@@ -1,14 +1,16 @@
 /** The line "Run with your ☐ webhook (step 7)" above a card's tabs, and the offer to bring a chapter's file. */
 import type { VNode } from 'preact';
 import { NOT_JUDGED, otherRulesOf } from '../../../../explain/step-rules.ts';
-import { BringOffer } from '../bring/bring-offer.tsx';
+import { mount } from '../../../base/dom/mount.ts';
+import { BringOffer, TitleOffer } from '../bring/bring-offer.tsx';
 import { Bringer } from '../bring/bringer.ts';
 import type { Cell } from '../cell.ts';
 import { tabsOf } from '../source.ts';
 import { RuleBox } from './rule-box.ts';
 import { withTicksOf } from './tick-rule.ts';
 
-export async function showRuleBoxes(cell: Cell): Promise<void> {
+/** @param showCard makes the step's picture show the card's run */
+export async function showRuleBoxes(cell: Cell, showCard: () => void): Promise<void> {
   const { source, tabs } = cell;
   const work = await cell.loadSavedDraft();
   if (!work) return;
@@ -26,6 +28,9 @@ export async function showRuleBoxes(cell: Cell): Promise<void> {
     ),
     amendBookText: (text) => bringer.withLinesOf(text) ?? withTicksOf(source.key, cell.text.peek(), text),
   });
+  mount(<TitleOffer cell={cell} bringer={bringer} showCard={showCard} />, (host) =>
+    document.querySelector('main > header')?.append(host),
+  );
   // Go back to the card's own rule if the open tab was a copy, and has been removed.
   cell.text.subscribe((text) => {
     const picked = tabs.picked.peek();

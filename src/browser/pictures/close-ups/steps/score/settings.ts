@@ -11,8 +11,11 @@ const yourWeight: Place = {
   file: 'plugin.ts',
   legacyPlace: property('const yours = {', 'weight'),
   find(text) {
+    // A brought file exports another name as `weight`, if the reader has a `weight` of their own.
+    const alias = /^export \{ (\w+) as weight \}/m.exec(text)?.[1];
+    const declared = alias ? `const ${alias}` : 'export const weight';
     const exportedWeight =
-      literal('export const weight = ').find(text) ?? literal('export const weight: number = ').find(text);
+      literal(`${declared} = `).find(text) ?? literal(`${declared}: number = `).find(text);
     if (exportedWeight) return exportedWeight;
     const code = searchCode(text);
     const declaration = code.matches('weight').find(({ isCode, first }) => {
