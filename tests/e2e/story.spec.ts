@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { recordedStory } from '../released/recordings.ts';
 import { soakUnless } from '../soak.ts';
 import { cell } from './cell-card.ts';
-import { expect, findAxeViolations, holdBack, overflow, phone, test } from './fixtures.ts';
+import { chapterPages, expect, findAxeViolations, holdBack, overflow, phone, test } from './fixtures.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -353,6 +353,20 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
     await expect.poll(() => isUncovered(part)).toBe(true);
   await page.setViewportSize({ width: 820, height: 1180 });
   await expect(page.locator('one-pod-story .picture')).toHaveCSS('width', '820px');
+});
+
+test('each page’s main button leads from the title page through the five chapters and the prologue to step 1', async ({
+  page,
+}) => {
+  await page.goto('');
+  await button(page, 'Follow it').click();
+  await expectAtScene(page, 'send');
+  await scene(page, 'onward').locator('.main-button').click();
+  for (const path of [...chapterPages, '0-prologue/']) {
+    await page.waitForURL(path);
+    await page.locator('main a.main-button').first().click();
+  }
+  await page.waitForURL('1-client/command-line/');
 });
 
 // built-pages.spec.ts follows the short path to its end.
