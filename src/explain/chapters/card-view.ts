@@ -63,7 +63,9 @@ export function viewEdit(chapter: ClusterChapter, comparison: Comparison): CardV
   if (!difference)
     return { ...viewProblem(task ?? chapter.warmUp, now.log), caption: describeNoDifference(comparison) };
   const { cause, moment, pod, step } = difference;
-  const shot = shotOfOutcome(difference);
+  const [causeShot, outcomeShot] = [shotOf(cause.step.row), shotOfOutcome(difference)];
+  // kubectl's shot includes the gates, so the camera needn't move on to those.
+  const shot = causeShot === 'kubectl' && outcomeShot === 'admission' ? causeShot : outcomeShot;
   const { command } = step ?? cause.step;
   const originalMoment = pod.book.steps.findLast((each) => each.command <= command)?.moment;
   const original = describePod(clusterAt(pod.book.log, originalMoment), pod.book.name);
@@ -73,7 +75,7 @@ export function viewEdit(chapter: ClusterChapter, comparison: Comparison): CardV
     caption: describeDifference(difference, differences),
     cause: {
       moment: cause.moment,
-      shot: cause.moment < moment ? shotOf(cause.step.row) : shot,
+      shot: cause.moment < moment ? causeShot : shot,
       caption: describeCause(difference),
     },
     original: { moment: originalMoment, shot, caption: original },

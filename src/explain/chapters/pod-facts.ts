@@ -54,7 +54,9 @@ export const formatPoints = (points: number): string => `${Number(points.toPreci
 /** Says that a Pod isn't stored, and why, if it was rejected. */
 export function describeAbsence(cluster: ClusterState, name: string): string {
   const { rejection } = readPodFacts(cluster, name);
-  return rejection ? withPeriod(`${name} is rejected: ${rejection.message}`) : `The database has no ${name}.`;
+  return rejection?.request === 'create'
+    ? withPeriod(`${name} is rejected: ${rejection.message}`)
+    : `The database has no ${name}.`;
 }
 
 /** Returns the names of the deleted Pods that still have a sandbox. */

@@ -6,7 +6,7 @@ import type { Experiment } from './definitions/definition.ts';
 import type { Comparison } from './edits/comparison.ts';
 import { findOpenTask, findTaskCommands } from './tasks.ts';
 
-export type Verdict =
+export type CardVerdict =
   | { readonly isDone: true; readonly task: ChapterTask }
   /** Backticks mark code. */
   | { readonly isDone: false; readonly problem: string };
@@ -21,7 +21,7 @@ export interface Attempt {
   readonly trialProblems?: Readonly<Record<string, string | undefined>>;
 }
 
-export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): Verdict | undefined {
+export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVerdict | undefined {
   const { log, done } = attempt;
   if (log.bug) return undefined;
   const cluster = clusterAt(log);
@@ -39,7 +39,7 @@ export function chooseExperimentVerdict(
   { task }: Experiment,
   position: number,
   attempt: Attempt,
-): Verdict | undefined {
+): CardVerdict | undefined {
   const { chapter } = taskWithId(task.id);
   const isWarm = attempt.done.includes(clusterChapters[chapter - 1]?.warmUp.id ?? '');
   if (attempt.log.bug || position !== (task.position ?? position)) return undefined;
@@ -48,7 +48,10 @@ export function chooseExperimentVerdict(
   return verdict?.isDone || isWarm ? verdict : undefined;
 }
 
-function judgeOpenTask(task: ChapterTask, { log, done, trialProblems = {} }: Attempt): Verdict | undefined {
+function judgeOpenTask(
+  task: ChapterTask,
+  { log, done, trialProblems = {} }: Attempt,
+): CardVerdict | undefined {
   const cluster = clusterAt(log);
   const problem = task.findProblem(cluster);
   if (done.includes(task.id))

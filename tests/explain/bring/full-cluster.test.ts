@@ -16,10 +16,9 @@ import {
 } from '../../../src/explain/bring/full-cluster.ts';
 import { type PodOutcome, readPodOutcomes } from '../../../src/explain/bring/pod-outcome.ts';
 import { applyEdits } from '../../../src/explain/chapters/files.ts';
-import { warmUpEdits } from '../../../src/explain/chapters/warm-ups.ts';
 import { runAtBuild } from '../../../src/generator/programs/prerender.ts';
 import type { Program } from '../../../src/runtime/protocol.ts';
-import { runChapterWithErrors } from '../../compact/run-chapter.ts';
+import { runChapterWithErrors, warmUpEdits } from '../../compact/run-chapter.ts';
 import { bookFile, scheduler } from './chapter-files.ts';
 
 const book: BringableFiles = {

@@ -4,7 +4,7 @@ import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import { type CardView, viewCommand, viewEdit, viewProblem } from '../../../explain/chapters/card-view.ts';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import { type Comparison, compareRuns } from '../../../explain/chapters/edits/comparison.ts';
-import type { Run } from '../../../explain/chapters/edits/history.ts';
+import type { ComparedRun } from '../../../explain/chapters/edits/history.ts';
 import { editedFiles } from '../../../explain/chapters/files.ts';
 import { scanner } from '../../widgets/cell/load-scanner.ts';
 import { followLog } from '../../widgets/cluster/shown-log.ts';
@@ -19,8 +19,13 @@ export class CardRun {
   readonly brokenFile: ReadonlySignal<ChapterFile | undefined>;
   /** Whether the reader's last action was a command, and not an edit. */
   readonly followsCommand = signal(false);
-  /** The run with the book's version of the last edited file, or before an edit, with all of the book's files. */
-  readonly baseline: ReadonlySignal<Run | undefined>;
+  /**
+   * The run with the book's version of the last edited file, or before an edit, with all of the book's files.
+   * It's false if those files don't run together.
+   */
+  readonly baseline: ReadonlySignal<ComparedRun | false | undefined>;
+  /** Whether an edit's run or its baseline is still on its way. */
+  readonly isComparing: ReadonlySignal<boolean>;
   /** Undefined until the reader edits a file that matters in this chapter, and while a run is pending. */
   readonly edit: ReadonlySignal<Comparison | undefined>;
   /** The edited file because of which the run differs from the baseline, if it does. */
@@ -39,7 +44,10 @@ export class CardRun {
     this.brokenFile = watchBrokenFile(card, built, this.own);
     const changedFile = computed(() => card.lastEdited.value ?? this.brokenFile.value);
 
-    this.baseline = computeInBackground<{ files: Run['files']; commands: string[] }, Run | undefined>(
+    this.baseline = computeInBackground<
+      { files: ComparedRun['files']; commands: string[] },
+      ComparedRun | false
+    >(
       () => {
         if (card.edited.value.length === 0 || cell.origin.value.waitsForRun) return false;
         const file = changedFile.value;
@@ -50,18 +58,25 @@ export class CardRun {
         const log = await runFiles(card, built, files, commands, {
           onNotes: (log) => update({ log, files }),
         });
-        return log && { log, files };
+        return log !== undefined && { log, files };
       },
     );
     const comparison = computed(() => {
-      const [{ log, files = {}, before, isOld }, book] = [this.own.value, this.baseline.value];
-      if (!book || isOld || linesOf(book.log) !== linesOf(log)) return undefined;
+      const [{ log, files = {}, before }, book] = [this.own.value, this.baseline.value];
+      if (!book || linesOf(book.log) !== linesOf(log)) return undefined;
       const [file, ...others] = editedFiles(files, book.files);
       // The card's run lags behind the text, so for a moment it may have other edits than the baseline expects.
       if (!file || (changedFile.value && (file !== changedFile.value || others.length > 0))) return undefined;
       return compareRuns(file, { log, files }, book, before);
     });
     this.edit = computed(() => (changedFile.value ? comparison.value : undefined));
+    this.isComparing = computed(
+      () =>
+        changedFile.value !== undefined &&
+        this.baseline.value !== false &&
+        !this.edit.value &&
+        !this.own.value.isOld,
+    );
     this.differingFile = computed(() => {
       const { file, differences = [], hasSameEvents = true } = comparison.value ?? {};
       if (hasSameEvents) return undefined;

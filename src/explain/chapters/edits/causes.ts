@@ -12,7 +12,7 @@ import {
 } from './history.ts';
 
 /** `moment` is the place in the edited run. */
-export type Cause = { readonly moment: number } & (
+export type EditCause = { readonly moment: number } & (
   | { readonly type: 'extra'; readonly step: Step; readonly repeats: number }
   /** `step` is from the book's run. */
   | { readonly type: 'missing'; readonly step: Step }
@@ -22,7 +22,7 @@ export type Cause = { readonly moment: number } & (
 );
 
 /** Returns the Pod's earliest event that differs, or undefined if there's none. */
-export function findFirstCause(pod: Histories): Cause | undefined {
+export function findFirstCause(pod: Histories): EditCause | undefined {
   const { now, book } = pod;
   for (let at = 0; at < Math.max(now.steps.length, book.steps.length); at++) {
     const [step, was] = [now.steps[at], book.steps[at]];
@@ -44,10 +44,10 @@ export function findFirstCause(pod: Histories): Cause | undefined {
  */
 export function findCloserCause(
   pod: Histories,
-  first: Cause,
+  first: EditCause,
   step: Step | undefined,
   was: Step | undefined,
-): Cause | undefined {
+): EditCause | undefined {
   const { now, book } = pod;
   const candidates = now.steps
     .filter(({ event, moment }) => event.type === step?.event.type && moment <= step.moment)
@@ -71,7 +71,7 @@ function stageOf(step: Step): number {
 const isSameStep = (a: Step, b: Step): boolean =>
   a.command === b.command && fingerprintOf(a.event) === fingerprintOf(b.event);
 
-function compareStep(step: Step, { now, book }: Histories): Cause | undefined {
+function compareStep(step: Step, { now, book }: Histories): EditCause | undefined {
   const { moment } = step;
   const was = findCounterpart(step, now, book);
   if (was?.command !== step.command)
@@ -79,7 +79,7 @@ function compareStep(step: Step, { now, book }: Histories): Cause | undefined {
   return isSameStep(step, was) ? undefined : { type: 'changed', step, was, moment };
 }
 
-function findMissing(step: Step, { now, book }: Histories): Cause | undefined {
+function findMissing(step: Step, { now, book }: Histories): EditCause | undefined {
   if (findCounterpart(step, book, now)?.command === step.command) return undefined;
   const previous = now.steps[book.steps.indexOf(step) - 1];
   const moment =

@@ -2,14 +2,14 @@ import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { Note } from '../../../compact/driver/store-log.ts';
 import type { ChapterFile } from '../chapters.ts';
 import { type Difference, findDifferences, haveSameEvents, identify } from './differences.ts';
-import type { Run } from './history.ts';
+import type { ComparedRun } from './history.ts';
 
 /** What one file's edits have done to a run. */
 export interface Comparison {
   readonly file: ChapterFile;
-  readonly now: Run;
+  readonly now: ComparedRun;
   /** The same commands and files, but with the book's version of `file`. */
-  readonly book: Run;
+  readonly book: ComparedRun;
   /** Those that the latest edit has brought about come first, and then the most important. */
   readonly differences: readonly Difference[];
   readonly hasSameEvents: boolean;
@@ -18,7 +18,12 @@ export interface Comparison {
 }
 
 /** @param before the run before the latest edit, whose differences the reader has already seen */
-export function compareRuns(file: ChapterFile, now: Run, book: Run, before?: ChapterLog): Comparison {
+export function compareRuns(
+  file: ChapterFile,
+  now: ComparedRun,
+  book: ComparedRun,
+  before?: ChapterLog,
+): Comparison {
   const seen = new Set(before && findDifferences({ ...now, log: before }, book).map(identify));
   const isSeen = (difference: Difference): number => Number(seen.has(identify(difference)));
   const bookNotes = book.log.commands.map(({ note }) => note?.words);

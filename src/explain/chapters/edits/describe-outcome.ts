@@ -44,18 +44,20 @@ export function describeOutcome(difference: Difference, others: readonly Differe
   const { outcome } = difference;
   if (outcome.type === 'refusal') return describeRefusal(difference, outcome, others);
   if (outcome.type !== 'detour') return `So ${summarizeOutcome(difference, others)}.`;
-  const pods = new Pods([difference, ...others].map(nameOf));
-  const start = outcome.hasSecondCopy ? `The kubelet gets ${nameOf(difference)} a second time, and in` : 'In';
+  const pods = new Pods([difference, ...others].map(podNameOf));
+  const start = outcome.hasSecondCopy
+    ? `The kubelet gets ${podNameOf(difference)} a second time, and in`
+    : 'In';
   return `${start} the end, ${describeStanding(pods, outcome.standing)}, as before.`;
 }
 
-const nameOf = ({ pod }: Difference): string => pod.now.name;
+const podNameOf = ({ pod }: Difference): string => pod.now.name;
 
 /** Returns a clause without its period, such as "redis goes to node-2". */
 export function summarizeOutcome(difference: Difference, others: readonly Difference[]): string {
   const { outcome, cause, step, pod } = difference;
   const all = [difference, ...others];
-  const pods = new Pods(all.map(nameOf));
+  const pods = new Pods(all.map(podNameOf));
   switch (outcome.type) {
     case 'renamed':
       return `the database has ${pods.names}, and no ${pod.book.name}`;
@@ -137,7 +139,7 @@ function describeRefusal(
   return [
     step !== cause.step && `So ${summarizeOutcome(difference, others)}.`,
     aftermath,
-    others.length > 0 && `That also happens to ${formatList(others.map(nameOf), 'and', 3)}.`,
+    others.length > 0 && `That also happens to ${formatList(others.map(podNameOf), 'and', 3)}.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -8,14 +8,21 @@
  */
 import type { ChapterLog, ChapterRow } from '../../../compact/chapters/chapter-log.ts';
 import { rowsOf } from '../cluster-at.ts';
-import { type Cause, findCloserCause, findFirstCause } from './causes.ts';
-import { fingerprintOf, type Histories, listSteps, pairHistories, type Run, type Step } from './history.ts';
+import { type EditCause, findCloserCause, findFirstCause } from './causes.ts';
+import {
+  type ComparedRun,
+  fingerprintOf,
+  type Histories,
+  listSteps,
+  pairHistories,
+  type Step,
+} from './history.ts';
 import { type Outcome, RANKS, readDetour } from './outcomes.ts';
 
 export interface Difference {
   readonly pod: Histories;
   readonly outcome: Outcome;
-  readonly cause: Cause;
+  readonly cause: EditCause;
   /** The event that settles the outcome. It's missing if the outcome is that nothing more happens. */
   readonly step: Step | undefined;
   /** The moment by which both the cause and the outcome have happened. */
@@ -25,7 +32,7 @@ export interface Difference {
 }
 
 /** Lists all differences, the most important first. Within a rank, the earliest cause comes first. */
-export function findDifferences(now: Run, book: Run): Difference[] {
+export function findDifferences(now: ComparedRun, book: ComparedRun): Difference[] {
   return pairHistories(now, book)
     .flatMap(comparePod)
     .sort((a, b) => a.rank - b.rank || a.cause.moment - b.cause.moment);
@@ -40,10 +47,13 @@ function comparePod(pod: Histories): Difference[] {
     const step = settle(pod.now, pod.book);
     // That two steps have swapped places explains a refusal less well than the refusal's own message.
     const isOwnCause = step && outcome.type === 'refusal' && first.type === 'early';
-    const cause: Cause = isOwnCause
+    const cause: EditCause = isOwnCause
       ? { type: 'extra', step, moment: step.moment, repeats: 0 }
       : (findCloserCause(pod, first, step, settle(pod.book, pod.now)) ?? first);
-    return [{ pod, outcome, cause, step, moment: Math.max(cause.moment, step?.moment ?? 0), rank }];
+    // A write goes on without its dropped status, so its outcome comes one step later.
+    const last =
+      step?.event.type === 'status-dropped' ? pod.now.steps[pod.now.steps.indexOf(step) + 1] : step;
+    return [{ pod, outcome, cause, step, moment: Math.max(cause.moment, last?.moment ?? 0), rank }];
   });
   if (differences.length > 0) return differences;
   // A detour ends with the last thing that its command does to the Pod.

@@ -4,7 +4,7 @@ import { clusterAt } from '../cluster-at.ts';
 import type { ChapterFiles } from '../files.ts';
 import { type PodFacts, readPodFacts, subjectOf } from '../pod-facts.ts';
 
-export interface Run {
+export interface ComparedRun {
   readonly log: ChapterLog;
   readonly files: ChapterFiles;
 }
@@ -14,6 +14,8 @@ export interface Step {
   readonly event: ChapterEvent;
   readonly row: ChapterRow;
   readonly moment: number;
+  /** The name of the event's Pod. A Pod that's on its way in already has the name that it will get. */
+  readonly pod: string;
   /** The index of the command that led to the event. */
   readonly command: number;
   /** Is equal for events in which the same part does the same thing, whatever the values are. */
@@ -21,7 +23,7 @@ export interface Step {
 }
 
 /** One Pod's events in one run, and what has become of it at the end. */
-export interface History extends Run {
+export interface History extends ComparedRun {
   readonly name: string;
   readonly steps: readonly Step[];
   readonly facts: PodFacts;
@@ -33,15 +35,15 @@ export interface Histories {
   readonly book: History;
 }
 
-export function pairHistories(now: Run, book: Run): Histories[] {
+export function pairHistories(now: ComparedRun, book: ComparedRun): Histories[] {
   const [nowSteps, bookSteps] = [listSteps(now.log), listSteps(book.log)];
   const renamed = findRenamedPods(nowSteps, bookSteps);
-  const names = new Set([...bookSteps, ...nowSteps].map(({ event }) => subjectOf(event)));
+  const names = new Set([...bookSteps, ...nowSteps].map(({ pod }) => pod));
   for (const name of ['', ...renamed.values()]) names.delete(name);
   const [nowEnd, bookEnd] = [clusterAt(now.log), clusterAt(book.log)];
   return [...names].map((name) => {
     const newName = renamed.get(name) ?? name;
-    const isOwn = ({ event }: Step): boolean => [name, newName].includes(subjectOf(event));
+    const isOwn = ({ pod }: Step): boolean => pod === name || pod === newName;
     return {
       now: { ...now, name: newName, steps: nowSteps.filter(isOwn), facts: readPodFacts(nowEnd, newName) },
       book: { ...book, name, steps: bookSteps.filter(isOwn), facts: readPodFacts(bookEnd, name) },
@@ -50,26 +52,31 @@ export function pairHistories(now: Run, book: Run): Histories[] {
 }
 
 export function listSteps({ commands }: ChapterLog): Step[] {
-  return commands
-    .flatMap(({ rows }, command) => rows.map((row) => ({ row, command })))
-    .flatMap(({ row, command }, at) =>
-      row.event ? { event: row.event, row, moment: at + 1, command, kind: kindOf(row.event) } : [],
-    );
+  const rows = commands.flatMap((each, command) => each.rows.map((row) => ({ row, command })));
+  return rows.flatMap(({ row, command }, at) => {
+    const { event } = row;
+    if (!event) return [];
+    const isArriving = ['sent', 'mutated', 'status-dropped'].includes(event.type);
+    const arrival =
+      isArriving && rows.slice(at).find((each) => each.command === command && isArrival(each.row.event));
+    const pod = subjectOf((arrival && arrival.row.event) || event);
+    return { event, row, moment: at + 1, pod, command, kind: kindOf(event) };
+  });
 }
+
+const isArrival = (event: ChapterEvent | undefined): boolean =>
+  event?.type === 'stored' || event?.type === 'rejected';
 
 /** Maps a Pod's name in the book's run to the other name that the same command now gives it. */
 function findRenamedPods(now: readonly Step[], book: readonly Step[]): Map<string, string> {
-  /** Returns the names under which a command's Pods have left admission. */
-  const namesIn = (steps: readonly Step[], index: number): string[] =>
-    steps.flatMap(({ event, command }) =>
-      command === index && (event.type === 'stored' || event.type === 'rejected') ? subjectOf(event) : [],
-    );
   const renamed = new Map<string, string>();
-  for (const { event, command } of book) {
+  for (const { event, pod, command } of book) {
     if (event.type !== 'sent') continue;
-    const [[name = event.pod], names] = [namesIn(book, command), namesIn(now, command)];
-    const isKnown = book.some((step) => subjectOf(step.event) === names[0]);
-    if (names[0] && !names.includes(name) && !isKnown) renamed.set(name, names[0]);
+    const names = now.flatMap((step) =>
+      step.command === command && step.event.type === 'sent' ? step.pod : [],
+    );
+    const isKnown = book.some((step) => step.pod === names[0]);
+    if (names[0] && !names.includes(pod) && !isKnown) renamed.set(pod, names[0]);
   }
   return renamed;
 }
