@@ -57,9 +57,8 @@ export function listSteps({ commands }: ChapterLog): Step[] {
     const { event } = row;
     if (!event) return [];
     const isArriving = ['sent', 'mutated', 'status-dropped'].includes(event.type);
-    const arrival =
-      isArriving && rows.slice(at).find((each) => each.command === command && isArrival(each.row.event));
-    const pod = subjectOf((arrival && arrival.row.event) || event);
+    const arrival = rows.slice(at).find((each) => each.command === command && isArrival(each.row.event));
+    const pod = subjectOf((isArriving && arrival?.row.event) || event);
     return { event, row, moment: at + 1, pod, command, kind: kindOf(event) };
   });
 }
