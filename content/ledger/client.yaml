@@ -9,10 +9,15 @@ claims:
   twice:
     - { cell: cluster/run.ts, whatIf: Run the command twice, holds: AlreadyExists }
     - { claim: post/name-taken }
+  almost-any:
+    - { cell: cluster/run.ts, holds: [stores nginx] }
+    - { cell: cluster/admission.ts, holds: [stores helper] }
   real:
     - { claim: kubeconfig/entries }
     - { claim: story/https }
+    - { claim: tcp-and-tls/decrypt }
 waived:
   direction:
+    - It will take four more chapters
     - Here are three idle machines
     - In five chapters

@@ -7,6 +7,15 @@ claims:
   whole-story:
     - { claim: story/no-orders }
     - { claim: first-breath/whole-run }
+  controllers:
+    - { claim: story/controller }
+    - { claim: coming-back/counts }
+    - { claim: node-dies/unknown }
+  node-knows:
+    - { cell: cluster/report.ts, holds: [starts nginx, reports Running] }
+    - { claim: story/reports }
+  runc:
+    - { claim: story/ordinary }
   starts:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.startContainer }
     - { claim: pleg/round }
@@ -16,7 +25,10 @@ claims:
   disagree:
     - { cell: cluster/report.ts, whatIf: Never report, holds: [ContainerCreating, 'Welcome to nginx!'] }
   real:
-    - { claim: pleg/liveness }
     - { claim: pleg/back-off }
   only-stored:
     - { claim: story/only-stored }
+waived:
+  direction:
+    - After four chapters
+    - That's all of

@@ -12,9 +12,13 @@ claims:
   turned-away:
     - { cell: cluster/admission.ts, holds: [rejects miner, Forbidden] }
     - { claim: gate/hooks }
+  etcd:
+    - { claim: story/majority }
+    - { claim: etcd-and-raft/raft }
   edits:
     - { cell: cluster/admission.ts, whatIf: Relabel nginx, holds: rejects nginx }
   operations:
+    - { claim: mutating-admission/webhook-contract }
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/rules/rules.go, function: Matcher.operation }
   real:
     - { claim: story/who }

@@ -18,6 +18,7 @@ claims:
   real:
     - { claim: filter/requests }
     - { claim: score/who-scores }
+    - { claim: score/totals }
 waived:
   direction:
     - To try it on your own

@@ -1,16 +1,32 @@
 claims:
   asks:
     - { claim: story/own-node }
+  shared:
+    - { claim: run-pod-sandbox/port-taken }
+  container:
+    - { claim: runc/namespaces }
+    - { claim: runc/pivot }
   runtime:
     - { claim: story/sync }
   sandbox:
     - { claim: story/network }
     - { claim: run-pod-sandbox/own-ports }
+  cri-and-cni:
+    - { claim: sync-pod/cri }
+    - { claim: cni-add/contract }
+  own-files:
+    - { claim: runc/pivot }
+    - { claim: image-pull/contents }
   pull:
     - { claim: story/pull }
+  image-stays:
+    - { cell: cluster/sync.ts, holds: ["sandbox for blog\n  - runtime: container for blog"] }
+    - { claim: image-pull/head }
   created:
     - { cell: cluster/sync.ts, holds: [ContainerCreating] }
     - { claim: sync-pod/reports-first }
+  left-behind:
+    - { cell: cluster/sync.ts, holds: [container for blog, deletes blog, node-1 sees blog deleted] }
   refused:
     - { cell: cluster/sync.ts, holds: [refused] }
   force:
@@ -22,4 +38,5 @@ claims:
     - { source: plugin/pkg/auth/authorizer/node/node_authorizer.go, function: NodeAuthorizer.authorizePod }
   real:
     - { claim: sync-pod/reports-first }
-    - { claim: image-pull/waits }
+    - { claim: cni-add/address-last }
+    - { claim: sync-pod/fills-volume }

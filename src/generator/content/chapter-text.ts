@@ -7,6 +7,8 @@ import { chapterFile } from './chapters.ts';
 import { attribute, childrenOf, componentNameOf, textWithBackticks } from './mdx/mdx.ts';
 import { readText } from './read-text.ts';
 
+export const ASIDE_LABEL = 'In the real thing';
+
 /** In all of these texts, backticks mark code. */
 export interface ChapterText {
   /** The paragraphs about the cluster without the chapter's file. */
@@ -23,6 +25,7 @@ export interface Passage {
   readonly stop: string;
   readonly paragraphs: readonly string[];
   readonly quote: Quote | undefined;
+  readonly aside: string | undefined;
 }
 
 export interface Quote {
@@ -38,9 +41,13 @@ export interface GuessText {
   /** The right one of the options. */
   readonly answer: string;
   readonly explanation: string;
+  readonly aside: string | undefined;
 }
 
-export type TaskText = Readonly<Record<'id' | 'title' | 'text' | 'hint' | 'outcome', string>>;
+export interface TaskText extends Readonly<Record<'id' | 'title' | 'text' | 'hint' | 'outcome', string>> {
+  /** The aside right below the task, if there is one. */
+  readonly aside: string | undefined;
+}
 
 /** Returns `count` lines of one of the book's files, outdented. Throws unless exactly one line starts with `from`. */
 export function quoteLines(file: ChapterFile, from: string, count = 1): Quote {
@@ -66,6 +73,10 @@ const propOf = (node: MdastNode, name: string): string => attribute(node, name) 
 /** MDX parses a paragraph that only has claims as those components. */
 const paragraphsIn = (nodes: readonly MdastNode[]): string[] =>
   nodes.filter((node) => node.type === 'paragraph' || isNamed('Claim')(node)).map(textWithBackticks);
+const asideIn = (nodes: readonly MdastNode[]): string | undefined => {
+  const asides = nodes.filter(isNamed('Aside')).flatMap((aside) => paragraphsIn(childrenOf(aside)));
+  return asides.length > 0 ? `${ASIDE_LABEL}: ${asides.join(' ')}` : undefined;
+};
 
 export function readChapterText({ slug, file, stops, warmUp }: ClusterChapter): ChapterText {
   const nodes = childrenOf(mdxToMdast(readText(chapterFile(slug))));
@@ -90,6 +101,7 @@ export function readChapterText({ slug, file, stops, warmUp }: ClusterChapter): 
       return {
         stop: propOf(cue, 'stop'),
         paragraphs: paragraphsIn(section),
+        aside: asideIn(section),
         quote: quote && quoteLines(file, propOf(quote, 'from'), Number(attribute(quote, 'lines') ?? 1)),
       };
     }),
@@ -100,6 +112,7 @@ export function readChapterText({ slug, file, stops, warmUp }: ClusterChapter): 
       options: parse(propOf(whatIf, 'options')),
       answer: propOf(whatIf, 'answer'),
       explanation: paragraphsIn(childrenOf(whatIf)).join(' '),
+      aside: asideIn(childrenOf(whatIf)),
     },
     tasks: [...nodes.filter(isNamed('ChapterCard')), ...nodes.filter(isNamed('ChapterTask'))].map((node) => ({
       id: attribute(node, 'id') ?? warmUp.id,
@@ -107,6 +120,7 @@ export function readChapterText({ slug, file, stops, warmUp }: ClusterChapter): 
       text: textWithBackticks(node),
       hint: propOf(node, 'hint'),
       outcome: propOf(node, 'outcome'),
+      aside: asideIn(nodes.slice(nodes.indexOf(node) + 1).slice(0, 1)),
     })),
   };
 }

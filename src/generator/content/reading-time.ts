@@ -1,3 +1,8 @@
+import { clusterChapters } from '../../explain/chapters/chapters.ts';
+import { chapterFile } from './chapters.ts';
+import { sentencesIn } from './checks/prose.ts';
+import { readText } from './read-text.ts';
+
 /** Five minutes to read a step, and two to try its program. Exercises aren't included. */
 const MINUTES_PER_STEP = 7;
 
@@ -7,5 +12,19 @@ export function formatReadingTime(steps: readonly unknown[]): string {
   return `${Math.floor(halfHours / 2) || ''}${halfHours % 2 ? '½' : ''} ${halfHours > 2 ? 'hours' : 'hour'}`;
 }
 
-/** Each of the five chapters takes five minutes for its text and code, three for its warm-up, and two for its guess. */
-export const CHAPTERS_MINUTES = 5 * (5 + 3 + 2);
+/** Counts the words in a chapter's paragraphs, tasks and asides. */
+export const countWords = (slug: string): number =>
+  sentencesIn(readText(chapterFile(slug))).flatMap(({ text }) => text.split(/\s+/)).length;
+
+/** A slow pace, which leaves time for the picture and the quoted code. */
+const WORDS_PER_MINUTE = 130;
+/** A warm-up includes reading its file. The experiments are the sliders in chapters 3 and 4. */
+const MINUTES = { warmUp: 4, furtherTask: 6, guess: 1, bothExperiments: 6 };
+
+const minutes = clusterChapters.reduce((sum, { slug, tasks }) => {
+  const doing = MINUTES.warmUp + (tasks.length - 1) * MINUTES.furtherTask + MINUTES.guess;
+  return sum + countWords(slug) / WORDS_PER_MINUTE + doing;
+}, MINUTES.bothExperiments);
+
+/** The time for the five chapters with all their tasks, to the nearest five minutes. */
+export const CHAPTERS_MINUTES = 5 * Math.round(minutes / 5);

@@ -98,6 +98,8 @@ export interface CatalogQuestion {
   readonly choices: readonly CatalogChoice[];
   /** The commands that prove the right choice. */
   readonly proof: readonly PrintedCommand[];
+  /** More speaker notes for the slide with the answer. */
+  readonly notes?: string | undefined;
 }
 
 export interface PrintedCommand {
@@ -134,6 +136,8 @@ export interface CatalogTask {
   readonly answer: readonly AnswerFile[];
   /** A further goal for people who finish early. */
   readonly next?: string;
+  /** Speaker notes for the task's slide. */
+  readonly notes?: string | undefined;
 }
 
 export interface TaskHint {

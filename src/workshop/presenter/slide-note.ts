@@ -51,6 +51,8 @@ function bookNotesOf(slide: SlideContent): string | undefined {
         : `If the room is split, have neighbors convince each other, and vote again. ${describeAnswer(slide.question)}`;
     case 'answer':
       return explainChoices(slide.question);
+    case 'task':
+      return slide.task.notes;
     case 'last-call':
       return 'Wait until everyone has entered their newest plugin. The finale has other days and other node names than the practice.';
     case 'ranking':
@@ -75,5 +77,5 @@ function explainChoices(question: CatalogQuestion): string {
   const objections = choices.flatMap(({ isRight, because }, index) =>
     !isRight && because ? `Why not ${letterOf(index)}? ${because}` : [],
   );
-  return [`${describeAnswer(question)} ${reason}`, ...objections].join('\n\n');
+  return [`${describeAnswer(question)} ${reason}`, ...objections].concat(question.notes ?? []).join('\n\n');
 }

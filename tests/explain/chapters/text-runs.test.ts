@@ -126,6 +126,7 @@ test.each<[ChapterFile, ChapterFile, Edit]>([
   ['admission.ts', 'run.ts', ['{ name, labels }', "{ name, labels: { team: 'web', ...labels } }"]],
   ['scheduler.ts', 'run.ts', ['spec: {', "spec: { nodeName: 'node-2',"]],
   ['sync.ts', 'scheduler.ts', ['node.room > 0', 'false']],
+  ['sync.ts', 'run.ts', ['spec: {', "spec: { nodeName: 'node-2',"]],
   ['report.ts', 'sync.ts', ['runtime.createContainer(pod);', '']],
 ])('the opening before %s replaces the reader’s %s if that contradicts it', async (file, earlier, edit) => {
   expect((await runOpening(openChapter(file, warmUpEdits))).note).toBeUndefined();

@@ -77,8 +77,8 @@ export const gate: ChapterDefinition<'admission.ts'> = {
   opening: {
     commandCount: 4,
     isTrueOf: ({ pods }) =>
-      ['nginx', 'miner', 'helper'].every((name) => pods.has(name)) &&
-      imageOf(pods.get('helper')) === 'miner' &&
+      ['miner', 'helper'].every((name) => imageOf(pods.get(name)) === 'miner') &&
+      pods.has('nginx') &&
       teamOf(pods.get('nginx')) === undefined &&
       teamOf(pods.get('redis')) === 'data',
   },

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../compact/objects.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
-import { describeAbsence, formatPoints, readPodFacts, teamOf } from '../pod-facts.ts';
+import { describeAbsence, formatPoints, readPodFacts, statusOf, teamOf } from '../pod-facts.ts';
 import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
 import { type ChapterDefinition, deedOf, insertBefore, type TaskDefinition } from './definition.ts';
 import { happens, isPlaced, isWaiting, reaches, writes } from './matchers.ts';
@@ -87,7 +87,10 @@ export const handoff: ChapterDefinition<'scheduler.ts'> = {
     },
     'So far': {
       at: happens('curl', { result: 'no-address' }),
-      isTrueOf: (cluster) => isPlaced(cluster, 'nginx'),
+      isTrueOf(cluster) {
+        const nginx = cluster.pods.get('nginx');
+        return !!nginx && isPlaced(cluster, 'nginx') && statusOf(nginx) === 'Pending';
+      },
       shot: 'whole',
     },
   },

@@ -66,7 +66,10 @@ export const node: ChapterDefinition<'sync.ts'> = {
   shot: 'whole',
   module: { label: 'Read the runtime', file: 'cluster/runtime.ts' },
   commands: [NGINX, REDIS, BLOG, DELETE_BLOG, GET, CURL],
-  opening: { commandCount: 2, isTrueOf: (cluster) => isPlaced(cluster, 'nginx') },
+  opening: {
+    commandCount: 2,
+    isTrueOf: (cluster) => isPlaced(cluster, 'nginx') && cluster.events.some(writes('scheduler', 'nginx')),
+  },
   stops: {
     'The selector': { at: reaches('kubelet', 'nginx'), shot: 'whole' },
     'The sandbox': { at: runtimeDoes('sandbox'), shot: 'node of nginx' },
@@ -76,6 +79,7 @@ export const node: ChapterDefinition<'sync.ts'> = {
     'A deleted Pod': {
       from: runtimeDoes('sandbox', 'blog'),
       at: happens('watched', { pod: 'blog', change: 'DELETED' }),
+      isTrueOf: (cluster) => findLeftBehind(cluster).includes('blog'),
       shot: 'node of blog',
     },
     'So far': {

@@ -26,10 +26,11 @@ export function buildCatalogChapter(chapter: ClusterChapter): CatalogChapter {
     ...{ id, number, title, path, file },
     passages: [
       { id: 'without', name: `Without \`${file}\``, notes: opening.join('\n\n'), code: '' },
-      ...passages.map(({ stop, paragraphs, quote }) => ({
+      ...passages.map(({ stop, paragraphs, quote, aside }) => ({
         id: slugOf(stop),
         name: stop,
-        notes: paragraphs.join('\n\n'),
+        // The aside goes last, because a slide without code shows the first paragraph of its notes.
+        notes: paragraphs.concat(aside ?? []).join('\n\n'),
         code: quote?.code ?? '',
       })),
     ],
@@ -41,13 +42,14 @@ export function buildCatalogChapter(chapter: ClusterChapter): CatalogChapter {
       commands: [],
       choices,
       proof: [],
+      notes: guess.aside,
     },
   };
 }
 
 export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
   const book = filesIn(readChapterCard(chapter).original, chapter.number);
-  return readChapterText(chapter).tasks.map(({ id, title, text, hint }, index, tasks) => {
+  return readChapterText(chapter).tasks.map(({ id, title, text, hint, aside }, index, tasks) => {
     const {
       file,
       edits,
@@ -66,6 +68,7 @@ export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
       cell: chapterCardKey(chapter.file),
       hints: [{ text: hint }, buildCodeHint(file, original, solved)],
       answer: [buildAnswerFile(file, changedParagraphs(original, solved), original)],
+      notes: aside,
       ...(following && { next: `Try “${following.title}”, below the code.` }),
     };
   });

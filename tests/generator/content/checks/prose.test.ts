@@ -1,6 +1,7 @@
 /** Tests the automatic prose checks, and runs them on the book's text. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { clusterChapters } from '../../../../src/explain/chapters/chapters.ts';
 import { claimsIn, sentencesIn } from '../../../../src/generator/content/checks/prose.ts';
 import {
   checkWording,
@@ -9,6 +10,7 @@ import {
 } from '../../../../src/generator/content/checks/prose-mistakes.ts';
 import { ledgerFiles } from '../../../../src/generator/content/evidence/claims.ts';
 import { recordedLedger } from '../../../../src/generator/content/evidence/ledger.ts';
+import { countWords } from '../../../../src/generator/content/reading-time.ts';
 
 const text = `
 A letter has two parts. <Claim id="one">It goes out on stream 1.</Claim> \`kubectl\` waits.
@@ -47,12 +49,11 @@ test('claimsIn returns each claim’s ID and plain text', () => {
   ]);
 });
 
-test.each(proseFiles())(
-  '%s: has no facts outside a <Claim>, overlong sentences or misspellings',
-  async (file) => {
-    expect(await checkWording(file)).toEqual([]);
-  },
-);
+test.each(proseFiles())('%s: has no facts outside a <Claim>, overlong text or misspellings', async (file) => {
+  expect(await checkWording(file)).toEqual([]);
+  const chapter = clusterChapters.find(({ slug }) => file.endsWith(`${slug}.mdx`));
+  if (chapter) expect(countWords(chapter.slug), 'words in the chapter').toBeLessThanOrEqual(800);
+});
 
 // Slow, because it runs the programs that the claims cite, unless a build has cached them.
 test.each(proseFiles())('%s: every claim has evidence', { tags: ['slow'] }, async (file) => {

@@ -1,6 +1,7 @@
 // @module-tag slow
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { ASIDE_LABEL } from '../../../../src/generator/content/chapter-text.ts';
 import {
   AGENDA_IDS,
   bookCatalog,
@@ -74,6 +75,15 @@ test('five-chapters has a vote and a task for each chapter, and notes for each s
   // A chapter's last note is about its whole file, so it has to move if the chapter gains a passage.
   for (const { row, part } of slides.filter(({ kind }) => kind === 'card'))
     expect(agenda.rows[row]?.slideNotes).toHaveLength(part + 1);
+  // Asides go into the notes of passages, answers and tasks, but never into the text that a slide shows.
+  const withAside = slides.filter((slide) => collectNotes(agenda, slide).includes(ASIDE_LABEL));
+  expect(new Set(withAside.map(({ kind }) => kind))).toEqual(new Set(['passage', 'answer', 'task']));
+  for (const slide of withAside) {
+    const shown = slide.kind === 'passage' ? slide.passage.notes.split('\n\n')[0] : slide;
+    expect(JSON.stringify(shown, (key, value) => (key === 'notes' ? undefined : value))).not.toContain(
+      ASIDE_LABEL,
+    );
+  }
 });
 
 test.for([
