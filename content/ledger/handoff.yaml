@@ -24,6 +24,7 @@ claims:
   real:
     - { claim: filter/requests }
     - { claim: score/who-scores }
+    - { claim: score/totals }
 waived:
   direction:
     - To try it on your own
