@@ -180,6 +180,49 @@ test('the text leads the picture, which shows the reader’s own code or says th
   await expect(log.locator('[aria-current]')).toContainText('stores helper');
 });
 
+test('in rush hour, edits and commands go to the cluster on the screen, and all three tasks stay done', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const [card, caption, log] = [cardOf(page), captionOf(page), page.locator('#log')];
+  await page.goto('3-handoff/');
+  await page.getByRole('slider', { name: 'Web Pods that arrive first' }).press('End');
+  await expect(caption).toContainText('After 10 web Pods, redis is left waiting');
+  await expect(page.locator('body > [aria-live]', { hasText: 'After 10 web Pods' })).toBeAttached();
+  await press(page, 'get pods');
+  await expect(log.locator('.command').last()).toContainText(/redis .*<none>.*web-10 .*node-3/s);
+  expect(await codeOf(card)).not.toContain('get pods');
+  expect(await findAxeViolations(page)).toEqual([]);
+
+  await press(page, 'Edit the scheduler, with nine web Pods');
+  await press(page, 'Make this change');
+  await expect(card.locator('.not-yet')).toContainText('web-6 and web-9 got to the SSD first');
+  await typeAfter(
+    page,
+    'that still fit',
+    "\nif (pod.metadata.labels.team + node.labels.disk === 'webssd') return node.room > 1;",
+  );
+  await expect(card.locator('.outcome')).toContainText('All ten Pods have a node');
+  await press(page, 'Leave it');
+  await expect(caption).toContainText('So redis goes to node-2.');
+
+  await card.getByRole('tab', { name: 'admission.ts' }).click();
+  await typeAfter(
+    page,
+    '...pod.metadata',
+    " if (pod.metadata.name === 'nginx') pod.metadata.labels.team = 'data';",
+  );
+  await expect(card.locator('.outcome')).toContainText('nginx gets the SSD, too!');
+  await test.step('an edit’s note is on the card, and not in the log', async () => {
+    await page.keyboard.insertText(" pod.spec.restartPolicy = 'No';");
+    await expect(card.getByText('Kubernetes would refuse')).toBeInViewport();
+    await expect(log).not.toContainText('Kubernetes would refuse');
+  });
+  await page.reload();
+  await expect(page.locator('.chapter-task[data-done]')).toHaveCount(2);
+  await expect(card.locator('[data-action="warm-up"]')).toHaveText('✓ Done');
+});
+
 test.describe('in Monaco', () => {
   test.use({ editor: 'monaco' });
 
@@ -292,5 +335,10 @@ test.describe('without JavaScript', () => {
     for (const text of ['They disagree. nginx answers', 'Answered by nginx on node-1'])
       await expect(page.getByText(text)).toBeVisible();
     await expect(page.getByRole('figure').locator('svg').first()).toBeVisible();
+    await page.goto('4-node/', { waitUntil: 'load' });
+    await expect(page.locator('figcaption')).toHaveText(/redis and docs are left behind/, {
+      useInnerText: true,
+    });
+    await expect(page.getByRole('slider')).toHaveCount(0);
   });
 });

@@ -38,7 +38,7 @@ export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVe
 export function chooseExperimentVerdict(
   { task }: Experiment,
   position: number,
-  attempt: Attempt,
+  attempt: Pick<Attempt, 'log' | 'done'>,
 ): CardVerdict | undefined {
   const { chapter } = taskWithId(task.id);
   const isWarm = attempt.done.includes(clusterChapters[chapter - 1]?.warmUp.id ?? '');
@@ -57,9 +57,7 @@ function judgeOpenTask(
   if (done.includes(task.id))
     return problem || cluster.events.some(isFailure) ? undefined : { isDone: true, task };
   if (problem) return { isDone: false, problem };
-  // If the screen shows the trial's own commands, its last result is only out of date.
-  const isTrial = log.commands.map(({ line }) => line).join() === task.trial?.join();
-  const inTrial = !isTrial && trialProblems[task.id];
+  const inTrial = trialProblems[task.id];
   return inTrial
     ? { isDone: false, problem: `this run is right, but not a harder one that we tried. ${inTrial}` }
     : undefined;

@@ -18,13 +18,13 @@ export const countWords = (slug: string): number =>
 
 /** A slow pace, which leaves time for the picture and the quoted code. */
 const WORDS_PER_MINUTE = 130;
-/** A warm-up includes reading its file. The experiments are the sliders in chapters 3 and 4. */
-const MINUTES = { warmUp: 4, furtherTask: 6, guess: 1, bothExperiments: 6 };
+/** A warm-up includes reading its file. */
+const MINUTES = { warmUp: 4, furtherTask: 6, guess: 1, experiment: 3 };
 
-const minutes = clusterChapters.reduce((sum, { slug, tasks }) => {
+const minutes = clusterChapters.reduce((sum, { slug, tasks, experiment }) => {
   const doing = MINUTES.warmUp + (tasks.length - 1) * MINUTES.furtherTask + MINUTES.guess;
-  return sum + countWords(slug) / WORDS_PER_MINUTE + doing;
-}, MINUTES.bothExperiments);
+  return sum + countWords(slug) / WORDS_PER_MINUTE + doing + (experiment ? MINUTES.experiment : 0);
+}, 0);
 
 /** The time for the five chapters with all their tasks, to the nearest five minutes. */
 export const CHAPTERS_MINUTES = 5 * Math.round(minutes / 5);

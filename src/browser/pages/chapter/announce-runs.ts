@@ -27,7 +27,10 @@ export function announceRuns(
       if (run.isStarting || (run.kind !== 'card' && run.kind !== 'guess' && !isExperiment)) return;
       const typed = run.kind in typedCounts ? run.log.commands.slice(run.fixedCount ?? bookCommandCount) : [];
       const printed = typed.slice(typedCounts[run.kind]).map((command) => command.printed);
-      const result = `${describeRun(run)} ${task}`.trim();
+      const caption = describeRun(run);
+      // A near miss may be put in the caption's own words.
+      const result =
+        `${caption} ${caption.includes(task.replace(/^Not yet: /, '')) ? task.split(':')[0] : task}`.trim();
       // The card's alert already reads an error.
       const news = [...printed, result === lastResult || run.error ? '' : result.replaceAll('`', '')];
       if (run.kind in typedCounts) typedCounts[run.kind] = typed.length;

@@ -7,6 +7,7 @@ import { happens, sent, writes } from './matchers.ts';
 
 export const client: ChapterDefinition<'run.ts'> = {
   slug: '1-client',
+  teaser: 'A command becomes a Pod.',
   file: 'run.ts',
   part: 'kubectl',
   shot: 'whole',

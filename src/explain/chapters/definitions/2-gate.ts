@@ -72,6 +72,7 @@ const keepStrangerOut: TaskDefinition = {
 
 export const gate: ChapterDefinition<'admission.ts'> = {
   slug: '2-gate',
+  teaser: 'It’s checked, and stored.',
   file: 'admission.ts',
   part: 'server',
   shot: 'admission',

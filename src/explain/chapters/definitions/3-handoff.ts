@@ -66,6 +66,7 @@ const isOnNode1 = ({ spec }: KubeObject): boolean => spec?.nodeName === 'node-1'
 
 export const handoff: ChapterDefinition<'scheduler.ts'> = {
   slug: '3-handoff',
+  teaser: 'It’s given a node.',
   file: 'scheduler.ts',
   part: 'scheduler',
   shot: 'scheduler',

@@ -64,6 +64,7 @@ const catchUp: TaskDefinition = {
 
 export const node: ChapterDefinition<'sync.ts'> = {
   slug: '4-node',
+  teaser: 'The node builds its container.',
   file: 'sync.ts',
   part: 'kubelet',
   shot: 'whole',

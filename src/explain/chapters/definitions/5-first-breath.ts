@@ -31,6 +31,7 @@ const isRunning = ({ status }: KubeObject): boolean => status?.phase === 'Runnin
 
 export const firstBreath: ChapterDefinition<'report.ts'> = {
   slug: '5-first-breath',
+  teaser: 'It runs, and word gets back.',
   file: 'report.ts',
   part: 'kubelet',
   shot: 'whole',

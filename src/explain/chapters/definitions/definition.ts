@@ -7,6 +7,8 @@ import type { Shot } from '../shot.ts';
 export interface ChapterDefinition<File extends string = string> {
   /** The name of the MDX file, and of the page. */
   readonly slug: string;
+  /** A few words for the chapter's link on the title page and in Contents. */
+  readonly teaser: string;
   /** The file that the chapter adds, in content/cells/cluster. */
   readonly file: File;
   /** The component that runs the file. */

@@ -12,13 +12,18 @@ import { type Callout, placeCallouts } from './place-callouts.ts';
 
 /** These lengths are in the world's units. */
 const [POD, POD_HEIGHT, PITCH, ROW, DECK, DECK_DEPTH, RIM] = [66, 30, 86, 132, 14, 100, 17];
-/** The camera holds still as long as no row has more places than this. */
-const PLACES_MIN = 5;
+/** The camera holds still as long as no more Pods than this are waiting. */
+const QUEUE_MIN = 2;
+
+/** The Pods that wait for a node queue up to the right of the last row. */
+const QUEUE: Point = [230, 430, 0];
 
 interface Row {
-  readonly label: Omit<Callout, 'at' | 'gap'>;
-  /** How many places the row's platform has. The Pods that wait for a node have no platform. */
-  readonly size: number;
+  readonly label: Callout;
+  /** The corner of the first place. */
+  readonly at: Point;
+  /** How many places to leave room for. */
+  readonly length: number;
   readonly pods: readonly PlacedPod[];
 }
 
@@ -34,33 +39,46 @@ const toneOf = ({ isLeftBehind, team }: PlacedPod): Tone =>
   isLeftBehind ? 'bad' : team === 'data' ? 'reader' : 'kubectl';
 const formatRoom = (room: number): string => (room > 0 ? `room for ${room}` : 'full');
 
-function buildRow({ name, disk, size, room, pods }: NodePlaces): Row {
+function buildRow({ name, disk, size, room, pods }: NodePlaces, row: number): Row {
   const leftBehind = pods.filter(({ isLeftBehind }) => isLeftBehind).length;
-  const title = disk ? `${name}, ${disk.toUpperCase()}` : name;
-  const notes = [leftBehind > 0 ? `${leftBehind} left behind` : formatRoom(room)];
-  const tone = leftBehind > 0 ? 'bad' : disk === 'ssd' ? 'good' : 'quiet';
-  return { label: { title: truncateLabel(title, 14), notes, tone }, size, pods };
+  const label: Callout = {
+    title: truncateLabel(disk ? `${name}, ${disk.toUpperCase()}` : name, 14),
+    notes: [leftBehind > 0 ? `${leftBehind} left behind` : formatRoom(room)],
+    tone: leftBehind > 0 ? 'bad' : disk === 'ssd' ? 'good' : 'quiet',
+    at: [4, row * ROW + DECK_DEPTH / 2, DECK / 2],
+    gap: [-0.9, 0.1],
+    isEssential: true,
+  };
+  return { label, at: placeAt(row, 0), length: Math.max(size, pods.length), pods };
+}
+
+function buildQueue(pods: readonly PlacedPod[]): Row {
+  const at = shifted(QUEUE, 0, POD);
+  const label: Callout = {
+    title: 'waiting for a node',
+    tone: 'bad',
+    at,
+    gap: [0, 0.3],
+    isLoud: true,
+    isEssential: true,
+  };
+  return { label, at: QUEUE, length: Math.max(QUEUE_MIN, pods.length), pods };
 }
 
 export function PlacesWorld({ places: { nodes, waiting }, width, height }: Props): VNode {
-  const queue: Row = {
-    label: { title: 'waiting', notes: ['for a node'], tone: 'bad', isLoud: true },
-    size: 0,
-    pods: waiting,
-  };
-  const rows = [...nodes.map(buildRow), queue];
+  const rows = [...nodes.map(buildRow), buildQueue(waiting)];
   const fontSize = width < 560 || height < 280 ? 12 : Math.round(Math.max(15, width / 52));
-  const corners = rows.flatMap(({ size, pods }, row) => {
-    const length = Math.max(size, pods.length, row === 0 ? PLACES_MIN : 1) * PITCH + RIM;
-    return blockCorners([0, row * ROW, 0], length, DECK_DEPTH, DECK + POD_HEIGHT);
-  });
-  // The left margin has the first node's label.
-  const camera = fitCamera(corners, { left: 5.5 * fontSize, top: 4, right: width - 4, bottom: height - 4 });
-  const callouts = rows.flatMap(({ label, size, pods }, row): Callout[] =>
-    size + pods.length > 0
-      ? [{ ...label, at: [4, row * ROW + DECK_DEPTH / 2, DECK / 2], gap: [-0.9, 0.1], isEssential: true }]
-      : [],
+  const corners = rows.flatMap(({ at, length }) =>
+    blockCorners(shifted(at, -RIM, -RIM, -DECK), length * PITCH + RIM, DECK_DEPTH, DECK + POD_HEIGHT),
   );
+  // The left margin has the first node's label.
+  const camera = fitCamera(corners, {
+    left: 4.5 * fontSize,
+    top: 4,
+    right: width,
+    bottom: height - fontSize,
+  });
+  const callouts = rows.slice(0, waiting.length > 0 ? undefined : -1).map(({ label }) => label);
   const labels = placeCallouts(callouts, { camera, fontSize, width, height }, []);
   return (
     <div class="chapter-world">
@@ -68,23 +86,18 @@ export function PlacesWorld({ places: { nodes, waiting }, width, height }: Props
         <g
           transform={`translate(${rounded(camera.x)} ${rounded(camera.y)}) scale(${rounded(camera.zoom, 4)})`}
         >
-          <Block
-            material="land"
-            at={[-190, -70, -24]}
-            size={[800, rows.length * ROW + 150, 24]}
-            radius={140}
-          />
+          <Block material="land" at={[-190, -70, -24]} size={[780, 680, 24]} radius={140} />
           {nodes.map((node, row) => (
             <Platform key={node.name} node={node} row={row} />
           ))}
           {/* A row's later Pods are further back, so they're drawn first. */}
-          {rows.flatMap(({ pods }, row) =>
+          {rows.flatMap(({ at, pods }, row) =>
             pods
               .map((pod, place) => (
                 <Pod
                   key={`${row} ${pod.name}`}
                   pod={pod}
-                  at={placeAt(row, place)}
+                  at={shifted(at, place * PITCH, 0)}
                   fontSize={fontSize / camera.zoom}
                 />
               ))
