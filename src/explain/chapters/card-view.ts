@@ -6,6 +6,7 @@ import { clusterAt, momentAfter, rowsOf } from './cluster-at.ts';
 import { addTypedResult, describeEnding, describePod } from './describe-run.ts';
 import type { Comparison } from './edits/comparison.ts';
 import { describeCause } from './edits/describe-cause.ts';
+import { describeFields } from './edits/describe-fields.ts';
 import { describeOutcome, summarizeOutcome } from './edits/describe-outcome.ts';
 import type { Difference } from './edits/differences.ts';
 import type { Shot } from './shot.ts';
@@ -44,7 +45,10 @@ export function viewProblem(task: ChapterTask, log: ChapterLog): CardView {
 
 /** Shows the end of the run, after the reader has typed a command. */
 export function viewCommand(chapter: ClusterChapter, log: ChapterLog, comparison?: Comparison): CardView {
-  const last = log.commands.findLastIndex(({ rows }) => rows.length > 0);
+  // Commands such as `get` and `curl` only look at what an earlier one has done.
+  const last = log.commands.findLastIndex(({ rows }) =>
+    rows.some(({ event }) => event && event.type !== 'curl'),
+  );
   const differences = comparison?.differences ?? [];
   const difference =
     last >= chapter.commands.length &&
@@ -98,7 +102,10 @@ function describeDifference(difference: Difference, all: readonly Difference[]):
   const sharing = (one: Difference): Difference[] =>
     all.filter((each) => each !== one && JSON.stringify(each.outcome) === JSON.stringify(one.outcome));
   const group = [difference, ...sharing(difference)];
-  const caption = `${describeCause(difference)} ${describeOutcome(difference, group.slice(1))}`;
+  const [cause, outcome] = [describeCause(difference), describeOutcome(difference, group.slice(1))];
+  // Don't list the same fields twice.
+  const fields = difference.outcome.type === 'fields' && describeFields(difference.outcome.changes);
+  const caption = `${cause} ${fields && cause.includes(fields) ? outcome.replace(fields, 'that way') : outcome}`;
   const other = all.find((each) => !group.some(({ pod }) => pod === each.pod) && !isSideEffect(each));
   const longer = other && `${caption} Also, ${withPeriod(summarizeOutcome(other, sharing(other)))}`;
   return longer && longer.length <= CAPTION_LENGTH_MAX ? longer : caption;

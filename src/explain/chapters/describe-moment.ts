@@ -20,6 +20,10 @@ const SERVER = 'The API server';
 export const nameOfPart = ({ part, node }: Sender): string =>
   ({ kubectl: 'kubectl', scheduler: 'The scheduler', kubelet: `${node}’s kubelet` })[part];
 
+/** Prepares a sentence for the middle of another. A Pod's name is already in lowercase. */
+export const lowerFirstWord = (sentence: string): string =>
+  sentence.replace(/^[A-Z]/, (letter) => letter.toLowerCase());
+
 export const formatClause = ({ subject, action, detail }: Clause): string =>
   withPeriod(`${subject} ${action}${detail ? `: ${detail}` : ''}`);
 

@@ -72,8 +72,8 @@ function findNearMiss(
   { tasks, commands }: ClusterChapter,
   { log, done, comparison }: Attempt,
 ): string | undefined {
-  const task = tasks.find(({ id }) => !done.includes(id));
-  if (!task || task.trial || task.file !== comparison?.file) return undefined;
+  const task = tasks.find(({ id, file }) => !done.includes(id) && file === comparison?.file);
+  if (!task || task.trial || !comparison) return undefined;
   const own = findTaskCommands(task, log);
   const isAffected = comparison.differences.some(({ cause, step }) =>
     [cause.step, step].some((each) => each && own.includes(each.command)),

@@ -77,6 +77,35 @@ test.each<[string, number, Edit[], RegExp]>([
     [[SEND, SEND + SEND]],
     /sends nginx a second time\. So .*already exists\. The first try has worked/,
   ],
+  [
+    'a PUT to the status',
+    1,
+    [
+      [
+        SEND,
+        `${SEND}await api.send('PUT', '/namespaces/default/pods/nginx/status', { status: { phase: 'Running' } });`,
+      ],
+    ],
+    /^kubectl now reports nginx as `Running`\. So .*nothing has started/,
+  ],
+  [
+    'a generated name',
+    1,
+    [['{ name, labels }', "{ generateName: 'web-', labels }"]],
+    /^kubectl now sends .*generateName.* and no nginx/,
+  ],
+  [
+    'another team',
+    2,
+    [["team: 'web'", "team: 'data'"]],
+    /`team=data` instead of `team=web`\. So nginx and helper are stored that way\.$/,
+  ],
+  [
+    'a missing guard',
+    4,
+    [['if (runtime.hasContainer(pod)) return;', '']],
+    /another copy of nginx, because of its own report\. So .*already has a container/,
+  ],
   ['no POST', 1, [[SEND, '']], /^kubectl no longer sends nginx\. So nginx is never stored/],
   [
     'a nodeName',
@@ -213,4 +242,18 @@ test('after a command, the caption only has the edit’s effect if that command 
   };
   expect(await captionAfter('kubectl delete pod redis')).toMatch(/^node-1’s runtime now removes redis/);
   expect(await captionAfter('kubectl run shop --image nginx')).toContain('reports shop');
+});
+
+test.each([
+  ['runtime.startContainer(pod);', /fails to start nginx’s container: nginx needs a new container/],
+  [
+    '{ runtime.removePod(pod); runtime.runSandbox(pod); runtime.createContainer(pod); }',
+    /running in a new sandbox, at 10\.244\.1\.4/,
+  ],
+])('after a crash, `get` and `curl` leave the caption on the effect of %s', async (code, caption) => {
+  const edit: Edit = ['startContainer(pod);', `startContainer(pod);\n  if (state === 'exited') ${code}`];
+  const { log, comparison } = await runEdit(5, [edit], {
+    commands: ['crash nginx', 'kubectl get pods', 'curl nginx'],
+  });
+  expect(viewCommand(chapterNumbered(5), log, comparison).caption).toMatch(caption);
 });

@@ -45,7 +45,7 @@ const NAMES = String.raw`((?:[\w-]+(?:, | and ))*[\w-]+)`;
 
 /** What a caption can say about Pods, and when that's true. `#` stands for their names. */
 const CLAIMS: [string, (pod: PodFacts, words: string[]) => unknown][] = [
-  [String.raw`# (?:is|are) stored\.`, ({ stored }) => stored],
+  [String.raw`# (?:is|are) stored(?: that way)?\.`, ({ stored }) => stored],
   ['# (?:is|are) stored as `(\\w+)`', ({ stored }, [status]) => stored && statusOf(stored) === status],
   [
     '# (?:is|are) stored with `[^`]*?([^`=: .]+)`',
@@ -73,7 +73,7 @@ const CLAIMS: [string, (pod: PodFacts, words: string[]) => unknown][] = [
     ({ answer }) => answer && answer.result !== 'welcome',
   ],
   ['# answers? `curl`', ({ answer }) => answer?.result === 'welcome'],
-  // These two are about an event, so they only need the Pod to have got that far.
+  // These are about an event, so they only need the Pod to have got that far.
   ['It only works when the kubelet gets #', ({ hosts, stored }) => hosts.length > 0 || !stored],
   ['(?:fails to|refuses to|rejects) [^:]*?#(?:’s container)?:', () => true],
 ];

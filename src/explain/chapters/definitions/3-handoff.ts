@@ -40,8 +40,8 @@ const sendRedisToSsd: TaskDefinition = {
     const { stored, node } = readPodFacts(cluster, 'nginx');
     if (!stored) return describeAbsence(cluster, 'nginx');
     const missed = findMissedSsd(cluster, 'redis');
-    if (missed || node !== SSD_NODE || isMadeData(cluster)) return missed;
-    return 'nginx gets the SSD, too, but the bonus is only meant for the data team.';
+    if (missed || node !== SSD_NODE || teamOf(stored) === 'data') return missed;
+    return 'nginx gets the SSD, too, although it isn’t in the data team.';
   },
 };
 

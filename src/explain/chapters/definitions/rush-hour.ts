@@ -1,6 +1,7 @@
 /** Chapter 3's experiment, in which web Pods arrive ahead of redis, and the task that goes with it. */
 import { count, formatList } from '../../words.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
+import { lowerFirstWord } from '../describe-moment.ts';
 import { readPlaces } from '../places.ts';
 import { describeAbsence, formatPoints, readPodFacts } from '../pod-facts.ts';
 import { REDIS, SSD_NODE } from './commands.ts';
@@ -86,7 +87,7 @@ export const rushHour: Experiment = {
   max: 10,
   listCommands,
   describe(cluster, position) {
-    const redis = describeRedis(cluster).replace(/^The /, 'the ');
+    const redis = lowerFirstWord(describeRedis(cluster));
     const start = position > 0 ? `After ${count(position, 'web Pod')}` : 'On a quiet day';
     return [`${start}, ${redis}`, describeOthers(cluster, position)].filter(Boolean).join(' ');
   },

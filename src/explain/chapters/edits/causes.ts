@@ -75,8 +75,15 @@ function compareStep(step: Step, { now, book }: Histories): EditCause | undefine
   const { moment } = step;
   const was = findCounterpart(step, now, book);
   if (was?.command !== step.command)
-    return { type: 'extra', step, moment, repeats: was ? 0 : countRepeats(step, now) };
+    return { type: 'extra', step, moment, repeats: was ? 0 : countEarlier(step, now) };
   return isSameStep(step, was) ? undefined : { type: 'changed', step, was, moment };
+}
+
+/** Counts how often the same thing has happened before. Two writes by one part may do different things. */
+function countEarlier(step: Step, history: History): number {
+  if (step.event.type !== 'stored') return countRepeats(step, history);
+  return history.steps.filter(({ row, moment }) => moment < step.moment && row.words === step.row.words)
+    .length;
 }
 
 function findMissing(step: Step, { now, book }: Histories): EditCause | undefined {

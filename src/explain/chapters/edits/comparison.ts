@@ -1,6 +1,6 @@
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { Note } from '../../../compact/driver/store-log.ts';
-import type { ChapterFile } from '../chapters.ts';
+import { type ChapterFile, clusterChapters } from '../chapters.ts';
 import { type Difference, findDifferences, haveSameEvents, identify } from './differences.ts';
 import type { ComparedRun } from './history.ts';
 
@@ -13,7 +13,7 @@ export interface Comparison {
   /** Those that the latest edit has brought about come first, and then the most important. */
   readonly differences: readonly Difference[];
   readonly hasSameEvents: boolean;
-  /** The first note that the book's run lacks. */
+  /** A note that the book's run lacks: the one on the reader's latest command that has one, or else the first. */
   readonly note: Note | undefined;
 }
 
@@ -27,12 +27,16 @@ export function compareRuns(
   const seen = new Set(before && findDifferences({ ...now, log: before }, book).map(identify));
   const isSeen = (difference: Difference): number => Number(seen.has(identify(difference)));
   const bookNotes = book.log.commands.map(({ note }) => note?.words);
+  const notes = now.log.commands.map(({ note }) =>
+    note && !bookNotes.includes(note.words) ? note : undefined,
+  );
+  const typedNotes = notes.slice(clusterChapters[now.log.fileCount - 1]?.commands.length);
   return {
     file,
     now,
     book,
     differences: findDifferences(now, book).sort((a, b) => isSeen(a) - isSeen(b)),
     hasSameEvents: haveSameEvents(now.log, book.log),
-    note: now.log.commands.find(({ note }) => note && !bookNotes.includes(note.words))?.note,
+    note: typedNotes.findLast(Boolean) ?? notes.find(Boolean),
   };
 }

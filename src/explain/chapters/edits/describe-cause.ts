@@ -3,7 +3,7 @@ import type { ChapterEvent, NodeScore } from '../../../compact/chapters/chapter-
 import { diffFields, type FieldChange } from '../../../compact/chapters/field-changes.ts';
 import { formatList } from '../../words.ts';
 import { clusterAt, type EventOf } from '../cluster-at.ts';
-import { buildClause, type Clause, formatClause } from '../describe-moment.ts';
+import { buildClause, type Clause, formatClause, lowerFirstWord } from '../describe-moment.ts';
 import { findFalseStatus, formatPoints, hasStatus, readPodFacts, statusOf } from '../pod-facts.ts';
 import { describeFields, formatField } from './describe-fields.ts';
 import { describeTruth } from './describe-outcome.ts';
@@ -30,6 +30,7 @@ export function describeCause({ cause, outcome, pod: { now, book } }: Difference
   if (cause.type === 'early') action += ` before ${describeLateStep(clauseOf(cause.late, now), clause)}`;
   if (cause.type === 'extra' && cause.repeats > 0)
     action += cause.repeats > 1 ? ' once more' : ' a second time';
+  if (isEcho(step, now)) action += ', because of its own report';
   if (was) action = describeChangedAction(event, was) ?? action;
   const falseStatus =
     event.type === 'stored' && outcome.type !== 'false-status' && findFalseStatusAt(step, now);
@@ -42,6 +43,17 @@ export function describeCause({ cause, outcome, pod: { now, book } }: Difference
 const clauseOf = ({ event, moment }: Step, { log }: History): Clause =>
   buildClause(event, clusterAt(log, moment - 1));
 
+/** Whether a kubelet gets a Pod again right after it has reported on that Pod. */
+function isEcho(step: Step, { steps }: History): boolean {
+  const [{ event }, previous] = [step, steps[steps.indexOf(step) - 1]?.event];
+  return (
+    event.type === 'watched' &&
+    !!event.isRepeat &&
+    previous?.type === 'stored' &&
+    previous.by.node === event.to.node
+  );
+}
+
 const changesOf = (event: ChapterEvent | undefined): readonly FieldChange[] =>
   event?.type === 'mutated' ? event.changes : [];
 
@@ -50,7 +62,7 @@ function findFalseStatusAt({ moment }: Step, { log, name }: History): ReturnType
 }
 
 function describeLateStep({ subject, action }: Clause, early: Clause): string {
-  return `${subject === early.subject ? 'it' : subject.replace(/^The/, 'the')} ${action}`;
+  return `${subject === early.subject ? 'it' : lowerFirstWord(subject)} ${action}`;
 }
 
 /** Compares what `mutate` does to a Pod with what the book's does. */
@@ -76,12 +88,13 @@ function describeScores({ pod, scores }: EventOf<'scored'>, old: readonly NodeSc
   const oldPointsOf = (node: string): number | undefined => old.find((each) => each.node === node)?.points;
   const changed = scores.filter(({ node, points }) => points !== oldPointsOf(node));
   const ruledOut = changed.filter(({ points }) => points === undefined).map(({ node }) => node);
-  if (ruledOut.length > 0)
+  if (ruledOut.length > 0 && ruledOut.length === changed.length)
     return `\`filter\` now rules out ${ruledOut.length === scores.length ? 'every node' : formatList(ruledOut)} for ${pod}.`;
-  const [first, ...others] = changed;
+  const [first, ...others] = changed.filter(({ points }) => points !== undefined);
   if (!first) return `The scheduler now scores other nodes for ${pod}, or scores them in another order.`;
   const start = `${first.node} now gets ${formatPoints(first.points ?? 0)} points for ${pod}`;
   const rest = others.map(({ node, points = 0 }) => `${node} gets ${formatPoints(points)}`);
+  rest.push(...ruledOut.map((node) => `${node} is ruled out`));
   if (rest.length > 0) return `${formatList([start, ...rest])}.`;
   const was = oldPointsOf(first.node);
   return `${start}, instead of ${was === undefined ? 'being ruled out' : formatPoints(was)}.`;

@@ -1,7 +1,7 @@
 /** Says how Pods end up after an edit. Backticks mark code. */
 import { code, count, formatList } from '../../words.ts';
 import { clusterAt } from '../cluster-at.ts';
-import { buildClause, formatClause } from '../describe-moment.ts';
+import { buildClause, formatClause, lowerFirstWord } from '../describe-moment.ts';
 import type { FalseStatus } from '../pod-facts.ts';
 import { describeFields } from './describe-fields.ts';
 import type { Difference } from './differences.ts';
@@ -93,7 +93,7 @@ export function summarizeOutcome(difference: Difference, others: readonly Differ
         welcome: `${pods.do('answers')} \`curl\``,
       }[outcome.result];
     case 'refusal':
-      return lowerArticle(describeStep(difference)).slice(0, -1);
+      return lowerFirstWord(describeStep(difference)).slice(0, -1);
     case 'fields':
       return `${pods.are} stored ${describeFields(outcome.changes)}`;
     case 'detour':
@@ -109,14 +109,16 @@ export const describeTruth = ({ truth }: FalseStatus): string =>
     pulled: 'the pull has worked',
   })[truth];
 
-const lowerArticle = (sentence: string): string => sentence.replace(/^The /, 'the ');
-
 function describeStep({ step, pod }: Difference): string {
   return step ? formatClause(buildClause(step.event, clusterAt(pod.now.log, step.moment - 1))) : '';
 }
 
-function describeContainer(pods: Pods, { state, restarts }: Outcome & { type: 'container' }): string {
+function describeContainer(
+  pods: Pods,
+  { state, restarts, newAddress }: Outcome & { type: 'container' },
+): string {
   const after = restarts > 0 ? `, after ${count(restarts, 'restart')}` : '';
+  if (state === 'running' && newAddress) return `${pods.are} running in a new sandbox, at ${newAddress}`;
   if (state === 'running') return `${pods.are} running${after && ' again'}${after}`;
   if (state === 'exited') return `${pods.do('ends')} up dead${after}`;
   if (state === 'created') return `${pods.have} a ${restarts > 0 ? 'new ' : ''}container that doesn’t start`;
@@ -130,8 +132,10 @@ function describeRefusal(
 ): string {
   const { cause, step, pod } = difference;
   const standing = describeStanding(new Pods([pod.now.name]), readStanding(pod.now));
+  // A cause and a runtime's message already fill most of a caption.
+  const isLong = step !== cause.step && step?.event.type === 'runtime';
   const aftermath = {
-    earlier: `The first try has worked, so ${standing}.`,
+    earlier: `The first try has worked${isLong ? '' : `, so ${standing}`}.`,
     later: 'A later try works.',
     'on a second copy': `It only works when the kubelet gets ${pod.now.name} a second time.`,
     never: `In the end, ${standing}.`,

@@ -13,7 +13,13 @@ export type Outcome =
   | { readonly type: 'hosts'; readonly hosts: readonly string[]; readonly isStored: boolean }
   | { readonly type: 'removed'; readonly node: string; readonly isStored: boolean }
   | { readonly type: 'no-host' }
-  | { readonly type: 'container'; readonly state: Sandbox['container']; readonly restarts: number }
+  | {
+      readonly type: 'container';
+      readonly state: Sandbox['container'];
+      readonly restarts: number;
+      /** The Pod's address, if its first sandbox has been replaced. */
+      readonly newAddress: string | undefined;
+    }
   | { readonly type: 'answer'; readonly result: EventOf<'curl'>['result'] }
   | { readonly type: 'false-status'; readonly status: FalseStatus }
   | {
@@ -121,7 +127,9 @@ function compareContainers({ now, book }: Histories): Outcome | undefined {
   const [sandbox, was] = [now.facts.sandbox, book.facts.sandbox];
   if (!sandbox || (sandbox.container === was?.container && sandbox.restarts === was?.restarts))
     return undefined;
-  return { type: 'container', state: sandbox.container, restarts: sandbox.restarts };
+  const isRebuilt = now.steps.some(({ event }) => event.type === 'runtime' && event.action === 'remove');
+  const newAddress = isRebuilt ? sandbox.address : undefined;
+  return { type: 'container', state: sandbox.container, restarts: sandbox.restarts, newAddress };
 }
 
 function compareStatuses({ now, book }: Histories): Outcome | undefined {
