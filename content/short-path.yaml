@@ -35,5 +35,5 @@ steps:
 
 epilogue:
   meanwhile: >-
-    You’ve reached the end of the short path. It left out the last step, where `kubectl logs` has the API
+    You’ve reached the end of the main steps. They left out the last step, where `kubectl logs` has the API
     server ask the kubelet for a file on the node.

@@ -41,7 +41,7 @@ test('the “short path” links lead from the prologue through 13 steps to the 
       ([, href = '']) => new URL(href, baseUrl + path).href.replace(baseUrl, ''),
     );
     expect(targets, path).toEqual([way[at], way[at + 2]].filter(Boolean));
-    if (at < steps.length) expect(textOf(path), path).toContain(`Short path, ${at + 1} of 13`);
+    if (at < steps.length) expect(textOf(path), path).toContain(`Main step ${at + 1} of 13`);
   }
 });
 

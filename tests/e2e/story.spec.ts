@@ -382,7 +382,7 @@ test('a step’s opening, counter and links follow the “short path” only for
     page
       .locator(`a[rel="${rel}"]`)
       .evaluateAll((links) => [...new Set(links.map((link) => (link as HTMLAnchorElement).href))]);
-  await expect(count).toHaveText('Short path, 1 of 13');
+  await expect(count).toHaveText('Main step 1 of 13');
   await expect(page.locator('main > header')).toContainText('Step 7 · The API server');
   const skipped = page.getByRole('note').filter({ hasText: 'Skipped:' });
   await expect(skipped.getByRole('link')).toHaveText([1, 2, 3, 4, 5, 6].map((step) => RegExp(`^${step}\\s`)));
@@ -391,14 +391,14 @@ test('a step’s opening, counter and links follow the “short path” only for
   expect(await targetsOf('prev')).toEqual([start]);
   // The header, the ending, the exercise and the end of the page all lead to the same step.
   expect(await targetsOf('next')).toEqual([new URL('../3-handoff/filter/?short-path', start).href]);
-  await expect(onward).toHaveText([/^Next on the short path/]);
+  await expect(onward).toHaveText([/^Next main step/]);
   await page.goto('2-gate/mutating-admission/');
   await expect(count).toHaveText('7 of 29');
   await expect(skipped).toHaveCount(0);
   await expect(onward).toHaveText([/^Next: .* \(step 8\)/]);
   // Released links to the short path start at step 22.
   await page.goto('5-first-breath/pleg/?short-path');
-  await expect(count).toHaveText('Short path, 7 of 13');
+  await expect(count).toHaveText('Main step 7 of 13');
   await test.step('the epilogue folds the answers of the skipped steps', async () => {
     await page.goto('6-epilogue/?short-path');
     const answers = page.locator('.answers').getByRole('listitem');
