@@ -27,6 +27,7 @@ export async function runChapterFile(
   // A file with a hook or plugin of its own may also export a `mutate` or a `score`.
   if (!main || asWritten.clusters.length > 0 || Object.values(asWritten.exports).flat().some(fits))
     return undefined;
+  // A program that failed has no values to check, so go by the name of its export.
   if (asWritten.failure && main.exports.includes(command === 'webhook' ? 'webhook' : 'plugin'))
     return undefined;
   const isFor = (each: Command): boolean =>

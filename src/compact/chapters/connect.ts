@@ -39,6 +39,7 @@ export function connect(
   let lastReaction = options.started ?? Promise.resolve();
   /** Has the stack of the reader's call that sent the latest request. */
   let lastCall: Error | undefined;
+  /** What the latest request does to a Pod. */
   let write: PodWrite | undefined;
   /** The stack of each `updateStatus`, by its status, because that method only sends after an await. */
   const statusCalls = new WeakMap<object, Error>();
@@ -120,8 +121,8 @@ export function connect(
 
 /** Returns undefined for a read, and for a request that isn't about a Pod. */
 export function readPodWrite(method: string, path: string, body: unknown): PodWrite | undefined {
-  const [isPod, name, part] = /\/pods(?:\/([^/?]+))?(?:\/(\w+))?\/?(?:\?|$)/.exec(path) ?? [];
-  if (!isPod || /^get$/i.test(method)) return undefined;
+  const [match, name, part] = /\/pods(?:\/([^/?]+))?(?:\/(\w+))?\/?(?:\?|$)/.exec(path) ?? [];
+  if (!match || /^get$/i.test(method)) return undefined;
   const { metadata } = Object(body);
   const pod = String(name ?? metadata?.name ?? metadata?.generateName ?? 'a Pod');
   if (part === 'binding' || part === 'status') return { pod, request: part === 'status' ? part : 'bind' };

@@ -8,7 +8,8 @@ export type BringableFiles = Readonly<Record<BringableFile, string>>;
 
 /**
  * Sends chapter 3's two Pods to step 14's nodes. Those have as much room as in the chapter, so that the reader's
- * `score` returns the points that they know. With the usual 110, even the book's file would send redis to node-2.
+ * `score` returns the points that they know. With the usual room for 110 Pods, even the book's
+ * file would send redis to node-2.
  */
 const PROGRAM = `import { Cluster } from '#engine';
 import { plugin, weight } from './plugin.ts';
@@ -45,7 +46,7 @@ export interface FullClusterRun {
   readonly broken: readonly BrokenFile[];
   readonly program: Program;
   /** Undefined if no edited file worked, which leaves the book's run. */
-  readonly run?: Run;
+  readonly run: Run | undefined;
 }
 
 /** Builds the program for two files. Throws if one of them can't be wrapped. */
@@ -70,24 +71,27 @@ export async function runOnFullCluster(
   book: BringableFiles,
   runProgram: (program: Program) => Promise<ProgramRun>,
 ): Promise<FullClusterRun> {
-  let working = book;
-  let result: FullClusterRun = { used: [], broken: [], program: buildFullClusterProgram(book, book) };
+  const used: BringableFile[] = [];
+  const broken: BrokenFile[] = [];
+  let working: { files: BringableFiles; run?: Run } = { files: book };
   for (const file of ['admission.ts', 'scheduler.ts'] as const) {
     if (files[file] === book[file]) continue;
     const wrapped = wrapFile(file, files[file], book[file]);
     if ('obstacle' in wrapped) {
-      result = { ...result, broken: [...result.broken, { file, problem: wrapped.obstacle }] };
+      broken.push({ file, problem: wrapped.obstacle });
       continue;
     }
-    const tried = { ...working, [file]: files[file] };
-    const program = buildFullClusterProgram(tried, book);
-    const run = await runProgram(program);
+    const tried = { ...working.files, [file]: files[file] };
+    const run = await runProgram(buildFullClusterProgram(tried, book));
     const error = run.outputs.find((output) => output.kind === 'error')?.error;
     if (error?.failure) throw new Error(error.message);
-    if (error) result = { ...result, broken: [...result.broken, { file, problem: describeError(error) }] };
-    else [working, result] = [tried, { ...result, used: [...result.used, file], program, run }];
+    if (error) broken.push({ file, problem: describeError(error) });
+    else {
+      used.push(file);
+      working = { files: tried, run };
+    }
   }
-  return result;
+  return { used, broken, program: buildFullClusterProgram(working.files, book), run: working.run };
 }
 
 function describeError({ name, message, longerMs, expected }: CellError): string {

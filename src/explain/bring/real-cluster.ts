@@ -1,7 +1,7 @@
 /** The instructions that run a reader's two files on a real cluster, for the prologue and the download's README. */
 import { MIN_NODE_VERSION } from '../../runtime/node-version.ts';
 
-export interface Instruction {
+interface Instruction {
   /** A paragraph, with code between backticks. */
   readonly text: string;
   readonly commands: readonly string[];

@@ -20,7 +20,7 @@ export function noteOnRequest(method: string, path: string): string | undefined 
   return undefined;
 }
 
-/** Notes a selector for Pods that none has matched during the whole run. An empty node is no mistake, though. */
+/** Notes a selector that no Pod has matched during the whole run, unless it names an existing node. */
 export function noteOnSelector(path: string, store: Store): string | undefined {
   const [pathname = '', query] = path.split('?');
   const pods: KubeObject[] = [];
