@@ -83,7 +83,7 @@ export function describeBookPlacement(
 }
 
 /** Explains step 14's bricks: how the reader's points became the plugin's, and what a taint is. */
-export function explainBricks({ placement }: PodOutcome): string {
+export function explainBricks({ placement }: PodOutcome, pluginName: string): string {
   const best = placement?.scores[0];
   if (!placement || !best) return '';
   const tainted = placement.scores.find(({ taintCost }) => taintCost > 0);
@@ -95,7 +95,7 @@ export function explainBricks({ placement }: PodOutcome): string {
   const taint = tainted
     ? `${tainted.node} has one, so it misses ${tainted.taintCost} points`
     : 'these nodes get points because none keeps the Pod away';
-  return `In the picture, scheduler.ts is the plugin “Yours”: ${points}. A taint is a mark that asks the scheduler to avoid a node, and ${taint}.`;
+  return `In the picture, scheduler.ts is the plugin “${pluginName}”: ${points}. A taint is a mark that asks the scheduler to avoid a node, and ${taint}.`;
 }
 
 /** Returns the index of the Pod that best shows what the reader's scheduler.ts did, such as one that it moved. */

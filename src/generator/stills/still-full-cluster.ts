@@ -18,7 +18,7 @@ import { renderHtml } from './render-html.ts';
 export async function prerenderFullCluster(): Promise<{ html: string; data: PrologueData }> {
   const program = buildFullClusterProgram(BOOK_FILES, BOOK_FILES);
   const { trace, untraced } = await prerender(program.entry, { program });
-  const book = readShownPods({ events: trace, untraced });
+  const book = readShownPods({ events: trace, untraced }, []);
   const steps = Object.fromEntries(
     stepRules.flatMap(({ chapterFile, step }) =>
       chapterFile ? [[chapterFile, { number: step, path: bookSteps()[step - 1]?.path }]] : [],

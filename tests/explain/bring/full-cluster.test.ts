@@ -59,7 +59,7 @@ async function describeRun(edited: Partial<BringableFiles>) {
     admission: describeAdmission(pods),
     scheduling: describeScheduling(pod),
     inBook: describeBookPlacement(pod, bookPods[shown]),
-    bricks: explainBricks(pod),
+    bricks: explainBricks(pod, 'Yours'),
   };
 }
 

@@ -72,7 +72,11 @@ export async function connectFullCluster(
     );
     runs.end();
     program = ran.program;
-    return { used: ran.used, broken: ran.broken, pods: ran.run ? readShownPods(ran.run) : data.book };
+    return {
+      used: ran.used,
+      broken: ran.broken,
+      pods: ran.run ? readShownPods(ran.run, ran.used) : data.book,
+    };
   };
   let updated = Promise.resolve();
   const update = (isApproved = false): void => {

@@ -9,9 +9,9 @@ import {
 } from '../../../explain/bring/describe-outcome.ts';
 import type { FullClusterRun } from '../../../explain/bring/full-cluster.ts';
 import { type PodOutcome, readPodOutcomes } from '../../../explain/bring/pod-outcome.ts';
-import type { BringableFile } from '../../../explain/bring/wrappers.ts';
-import { CHAPTERS_KEY } from '../../../explain/chapters/key.ts';
+import { type BringableFile, PLUGIN_NAME } from '../../../explain/bring/wrappers.ts';
 import { chapterOfFile } from '../../../explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../../explain/chapters/key.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import type { Clock } from '../../pictures/clock/clock.ts';
@@ -19,6 +19,8 @@ import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { buildFocusedScene } from '../../pictures/close-ups/focused-scene.ts';
 import { Frame } from '../../pictures/close-ups/frame.tsx';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
+import { BOOK_PLUGIN_NAME } from '../../pictures/close-ups/steps/scheduling/plugin-names.ts';
+import type { Facts } from '../../pictures/close-ups/steps/score/facts.ts';
 import { closeUp as scoreCloseUp } from '../../pictures/close-ups/steps/score.tsx';
 
 /** Step 14's close-up, without its sliders and goals. */
@@ -29,11 +31,21 @@ export interface ShownPod extends PodOutcome {
   readonly scene: Scene;
 }
 
-export const readShownPods = (run: Run): ShownPod[] =>
-  readPodOutcomes(run).map((outcome, at) => ({
-    ...outcome,
-    scene: buildFocusedScene(closeUp, run, podsOf(run)[at] ?? '', {}),
-  }));
+/** @param used the reader's files that were part of the run */
+export const readShownPods = (run: Run, used: readonly BringableFile[]): ShownPod[] =>
+  readPodOutcomes(run).map((outcome, at) => {
+    const scene = buildFocusedScene(closeUp, run, podsOf(run)[at] ?? '', {});
+    return { ...outcome, scene: used.includes('scheduler.ts') ? scene : withBookPlugin(scene) };
+  });
+
+/** Renames the wrapped scheduler.ts, so that the picture doesn't call the book's file the reader's. */
+function withBookPlugin(scene: Scene): Scene {
+  const facts = scene.facts as Facts | undefined;
+  if (!facts) return scene;
+  const plugins = facts.plugins.map((each) => (each.isReaders ? { ...each, name: BOOK_PLUGIN_NAME } : each));
+  // With `unasked`, the caption would add "Your score was never asked about node-3."
+  return { ...scene, facts: { ...facts, plugins, unasked: [] } };
+}
 
 /** The data that the build embeds in the page. */
 export interface PrologueData {
@@ -57,7 +69,7 @@ const STATUS_TEXTS = {
   failed: 'Couldn’t run your files, so this is the book’s run. Check your connection and reload.',
 };
 
-export interface ViewProps extends PrologueData {
+interface ViewProps extends PrologueData {
   readonly result: Result;
   /** The index of the Pod in the picture. */
   readonly shown: number;
@@ -72,6 +84,7 @@ export interface ViewProps extends PrologueData {
 export function FullClusterView(props: ViewProps): VNode {
   const { result, shown, clock, hasFocus = false, choosePod } = props;
   const pod = result.pods[shown] as ShownPod;
+  const pluginName = result.used.includes('scheduler.ts') ? PLUGIN_NAME : BOOK_PLUGIN_NAME;
   const top = (
     <div class="close-up-top" data-pagefind-ignore>
       <div class="close-up-name">
@@ -94,7 +107,7 @@ export function FullClusterView(props: ViewProps): VNode {
           <Frame {...{ closeUp, clock, top, hasFocus }} scene={pod.scene} original="" program="" />
         </figure>
       </div>
-      <p class="full-cluster-key">{explainBricks(pod)}</p>
+      <p class="full-cluster-key">{explainBricks(pod, pluginName)}</p>
     </>
   );
 }

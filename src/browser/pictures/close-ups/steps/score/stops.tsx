@@ -5,7 +5,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { formatNamesOrCount } from '../scheduling/day/stops.tsx';
-import { hasBookName, longNameOf } from '../scheduling/plugin-names.ts';
+import { longNameOf } from '../scheduling/plugin-names.ts';
 import { type Facts, hasOtherRoomStrategy, leadOf, type ScorePluginFacts, type WinnerLead } from './facts.ts';
 
 /** A short name for some built-in plugins, and what they reward. */
@@ -74,7 +74,9 @@ function describePluginScores(
 }
 
 const creditOf = (plugin: ScorePluginFacts): string =>
-  hasBookName(plugin.name) ? 'your plugin' : `its ${stopNameOf(plugin)} score`;
+  longNameOf(plugin.name) === plugin.name
+    ? `its ${stopNameOf(plugin)} score`
+    : longNameOf(plugin.name).toLowerCase();
 
 function describeResult(facts: Facts): ComponentChildren {
   const { unasked = [], effect, winner, day, tied = [] } = facts;
