@@ -89,13 +89,14 @@ export function explainBricks({ placement }: PodOutcome, pluginName: string): st
   const tainted = placement.scores.find(({ taintCost }) => taintCost > 0);
   // Don't quote a score that was rounded to the same number as the worst one.
   const hasExactPoints = best.returned !== placement.scores.at(-1)?.returned;
+  const ranks = formatList(placement.scores.map(({ points }) => `${points / placement.weight}`));
   const points = hasFavorite(placement)
-    ? `its best node gets 100 points and its worst 0, and those count ${placement.weight} times, so ${best.node}’s ${hasExactPoints ? best.returned : 'lead'} became ${best.points}`
-    : 'only its ranking counts, so equal points became 0';
+    ? `which ranks the nodes by those points, and gives them ${ranks}. That counts ${placement.weight} times, so ${best.node}’s ${hasExactPoints ? best.returned : 'lead'} became ${best.points}`
+    : 'which ranks the nodes, so equal points became 0';
   const taint = tainted
     ? `${tainted.node} has one, so it misses ${tainted.taintCost} points`
     : 'these nodes get points because none keeps the Pod away';
-  return `In the picture, scheduler.ts is the plugin “${pluginName}”: ${points}. A taint is a mark that asks the scheduler to avoid a node, and ${taint}.`;
+  return `In the picture, scheduler.ts is the plugin “${pluginName}”, ${points}. “Room” is free CPU and memory. A taint is a mark that asks the scheduler to avoid a node, and ${taint}.`;
 }
 
 /** Returns the index of the Pod that best shows what the reader's scheduler.ts did, such as one that it moved. */

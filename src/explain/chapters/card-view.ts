@@ -3,7 +3,7 @@ import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import { code, withPeriod } from '../words.ts';
 import type { ChapterTask, ClusterChapter } from './chapters.ts';
 import { clusterAt, momentAfter, rowsOf } from './cluster-at.ts';
-import { addTypedResult, describeEnding, describePod } from './describe-run.ts';
+import { addTypedResult, describeEnding, describeParts, describePod } from './describe-run.ts';
 import type { Comparison } from './edits/comparison.ts';
 import { describeCause } from './edits/describe-cause.ts';
 import { describeFields } from './edits/describe-fields.ts';
@@ -50,13 +50,18 @@ export function viewCommand(chapter: ClusterChapter, log: ChapterLog, comparison
     rows.some(({ event }) => event && event.type !== 'curl'),
   );
   const differences = comparison?.differences ?? [];
+  const cluster = clusterAt(log);
+  // While a part is stopped, what a command leaves undone isn't the edit's fault.
   const difference =
+    cluster.stopped.length === 0 &&
     last >= chapter.commands.length &&
     differences.find(({ step, outcome }) => step?.command === last && outcome.type !== 'detour');
   if (difference)
     return { shot: shotOfOutcome(difference), caption: describeDifference(difference, differences) };
   const task = chapter.tasks.find((each) => findTaskCommands(each, log).includes(last));
-  return { shot: task?.shot ?? chapter.shot, caption: addTypedResult(describeEnding(log), log) };
+  // A further task's button is below the card, where the verdict is out of view.
+  const problem = task?.trial && task === findOpenTask(chapter, log) ? task.findProblem(cluster) : undefined;
+  return { shot: task?.shot ?? chapter.shot, caption: problem ?? addTypedResult(describeEnding(log), log) };
 }
 
 /** Shows an edit's effect, from its cause to its outcome. */
@@ -73,10 +78,11 @@ export function viewEdit(chapter: ClusterChapter, comparison: Comparison): CardV
   const { command } = step ?? cause.step;
   const originalMoment = pod.book.steps.findLast((each) => each.command <= command)?.moment;
   const original = describePod(clusterAt(pod.book.log, originalMoment), pod.book.name);
+  const stopped = describeParts(clusterAt(now.log, moment).stopped);
   return {
     moment,
     shot,
-    caption: describeDifference(difference, differences),
+    caption: `${describeDifference(difference, differences)} ${stopped}`.trim(),
     cause: {
       moment: cause.moment,
       shot: cause.moment < moment ? causeShot : shot,

@@ -22,7 +22,7 @@ export function describeEnding(log: ChapterLog): string {
 }
 
 /** Says, for example, "3 kubelets are stopped. ", or nothing if there are no parts. */
-function describeParts(parts: readonly Sender[], state = 'stopped'): string {
+export function describeParts(parts: readonly Sender[], state = 'stopped'): string {
   const kubelets = parts.filter(({ node }) => node);
   const names = parts.filter(({ node }) => !node).map(nameOfPart);
   names.push(...(kubelets.length > 1 ? [`${kubelets.length} kubelets`] : kubelets.map(nameOfPart)));

@@ -78,7 +78,7 @@ async function runToMatchText(
     { ...workspace, own },
     (log) => !!log && !log.bug && matches(log),
   );
-  const note = `With your ${formatFiles(replaced)}, the run wouldn’t match the text, so it uses the book’s code instead.`;
+  const note = `This picture uses the book’s code in place of your ${formatFiles(replaced)}, so that it matches the text.`;
   return replaced.length > 0 ? { ...run, note } : run;
 }
 

@@ -15,6 +15,8 @@ export interface Attempt {
   readonly log: ChapterLog;
   /** The IDs of the tasks that the reader's files do. */
   readonly done: readonly string[];
+  /** The IDs of the tasks that they did before the latest edits. Those stay done, and get no more hints. */
+  readonly doneBefore?: readonly string[];
   /** Undefined before an edit. */
   readonly comparison?: Comparison | undefined;
   /** What went wrong in each task's trial, by the task's ID. */
@@ -38,7 +40,7 @@ export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVe
 export function chooseExperimentVerdict(
   { task }: Experiment,
   position: number,
-  attempt: Pick<Attempt, 'log' | 'done'>,
+  attempt: Pick<Attempt, 'log' | 'done' | 'doneBefore'>,
 ): CardVerdict | undefined {
   const { chapter } = taskWithId(task.id);
   const isWarm = attempt.done.includes(clusterChapters[chapter - 1]?.warmUp.id ?? '');
@@ -50,12 +52,13 @@ export function chooseExperimentVerdict(
 
 function judgeOpenTask(
   task: ChapterTask,
-  { log, done, trialProblems = {} }: Attempt,
+  { log, done, doneBefore = [], trialProblems = {} }: Attempt,
 ): CardVerdict | undefined {
   const cluster = clusterAt(log);
   const problem = task.findProblem(cluster);
   if (done.includes(task.id))
     return problem || cluster.events.some(isFailure) ? undefined : { isDone: true, task };
+  if (doneBefore.includes(task.id)) return undefined;
   if (problem) return { isDone: false, problem };
   const inTrial = trialProblems[task.id];
   return inTrial
@@ -70,9 +73,11 @@ const isFailure = (event: ChapterEvent): boolean =>
 /** Says what's missing for the next task, if an edit changes what its commands do, or changes nothing at all. */
 function findNearMiss(
   { tasks, commands }: ClusterChapter,
-  { log, done, comparison }: Attempt,
+  { log, done, doneBefore = [], comparison }: Attempt,
 ): string | undefined {
-  const task = tasks.find(({ id, file }) => !done.includes(id) && file === comparison?.file);
+  const task = tasks.find(
+    ({ id, file }) => ![...done, ...doneBefore].includes(id) && file === comparison?.file,
+  );
   if (!task || task.trial || !comparison) return undefined;
   const own = findTaskCommands(task, log);
   const isAffected = comparison.differences.some(({ cause, step }) =>

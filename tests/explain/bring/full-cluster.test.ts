@@ -80,7 +80,7 @@ test('chapter 3’s warm-up moves redis to node-2, and the sentences say why', a
     scheduling: 'gave node-2 the most points for redis: 70, against node-1’s 40.',
     inBook: 'With the book’s files, node-2 got 20, and redis went to node-1.',
     bricks: expect.stringMatching(
-      /node-2’s 70 became 300\. A taint is .* node-3 has one, so it misses 300 points\.$/,
+      /gives them 100, 50 and 0\. .*node-2’s 70 became 300\. .*A taint is .* node-3 has one, so it misses 300 points\.$/,
     ),
   });
 });

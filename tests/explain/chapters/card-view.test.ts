@@ -257,3 +257,31 @@ test.each([
   });
   expect(viewCommand(chapterNumbered(5), log, comparison).caption).toMatch(caption);
 });
+
+test('a refusal is blamed on the repeated request, and not on an earlier edit', async () => {
+  const { view } = await runEdit(1, [[SEND, SEND + SEND]], {
+    earlier: [['spec: {', "spec: { nodeName: 'node-9',"]],
+  });
+  expect(view.caption).toMatch(/^kubectl now sends nginx a second time\. So the API server rejects/);
+});
+
+test('a crash under a stopped kubelet isn’t blamed on the warm-up', async () => {
+  const commands = ['crash nginx', 'stop kubelet', 'crash nginx', 'curl nginx'];
+  const { log, comparison, view } = await runEdit(5, warmUpOf(5), { commands });
+  expect(viewCommand(chapterNumbered(5), log, comparison).caption).toMatch(
+    /^3 kubelets are stopped\. nginx has exited/,
+  );
+  expect(view.caption).toContain('nginx gets 1 restart, but ends up dead. 3 kubelets are stopped.');
+});
+
+test('a kubelet that wipes its node at each start is told that it has rebuilt nginx', async () => {
+  const wipe: Edit = [
+    'const mine',
+    'for (const { pod } of runtime.listSandboxes()) runtime.removePod(pod); const mine',
+  ];
+  const { log, comparison } = await runEdit(4, [wipe], {
+    commands: ['stop kubelet', 'kubectl delete pod redis', 'start kubelet'],
+  });
+  const { caption } = viewCommand(chapterNumbered(4), log, comparison);
+  expect(caption).toContain('Also, nginx is removed and prepared again');
+});

@@ -139,6 +139,11 @@ describe('the kubelets’ break', () => {
   );
 
   test.each<[number, Edits, string]>([
+    [
+      4,
+      { ...warmUpEdits, 'admission.ts': taskWithId('chapter-3-label').edits },
+      expect.stringContaining('node-2 is overfull'),
+    ],
     [0, {}, 'The kubelets see every change. redis and docs stay, because `cleanUp` doesn’t remove them.'],
     [
       6,
@@ -146,6 +151,6 @@ describe('the kubelets’ break', () => {
       'The kubelets miss 6 changes. shop, wiki and mail arrive anyway. docs came and went unseen. redis is left behind, because no kubelet saw its deletion.',
     ],
   ])('at position %i, the caption says why', async (position, edits, caption) => {
-    expect((await runExperiment('sync.ts', position, edits)).caption).toBe(caption);
+    expect((await runExperiment('sync.ts', position, edits)).caption).toEqual(caption);
   });
 });

@@ -79,3 +79,10 @@ test('an open task’s verdict describes the run on the screen first, and its tr
     problem: expect.stringMatching(/this run is right.*job gets in/),
   });
 });
+
+test('a task that was done before gets no hint when a later experiment undoes it', async () => {
+  const { log, done, comparison } = await runEdit(3, [bonus(5)]);
+  expect(
+    chooseVerdict(chapterNumbered(3), { log, done, comparison, doneBefore: ['chapter-3'] }),
+  ).toBeUndefined();
+});

@@ -1,6 +1,7 @@
 /** Chapter 4's experiment, in which the kubelets miss the last of six changes. */
 import { count, formatList } from '../../words.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
+import { readPlaces } from '../places.ts';
 import { findLeftBehind, readPodFacts } from '../pod-facts.ts';
 import { NGINX, REDIS, SHOP } from './commands.ts';
 import type { Experiment } from './definition.ts';
@@ -20,7 +21,7 @@ function listCommands(missed: number): string[] {
   return [NGINX, REDIS, ...CHANGES.slice(0, CHANGES.length - missed), ...duringBreak];
 }
 
-/** Returns a sentence about some Pods, or nothing if there are none. */
+/** Returns a sentence about some Pods or nodes, or nothing if there are none. */
 const say = (names: readonly string[], aboutOne: string, aboutSeveral: string): string[] =>
   names.length > 0 ? [`${formatList(names)} ${names.length > 1 ? aboutSeveral : aboutOne}`] : [];
 
@@ -38,6 +39,9 @@ function describe(cluster: ClusterState, missed: number): string {
         created.includes(pod) && !events.some((event) => event.type === 'runtime' && event.pod === pod),
     );
   const leftBehind = findLeftBehind(cluster);
+  const crowded = readPlaces(cluster).nodes.flatMap(({ name, pods, size }) =>
+    pods.length > size && pods.some(({ isLeftBehind }) => isLeftBehind) ? name : [],
+  );
   const problems = [
     ...say(
       leftBehind.filter((pod) => !wasSeen(pod)),
@@ -53,6 +57,11 @@ function describe(cluster: ClusterState, missed: number): string {
       [...pods.keys()].filter((pod) => !isPrepared(pod)),
       'has no sandbox.',
       'have no sandbox.',
+    ),
+    ...say(
+      crowded,
+      'is overfull, because the scheduler only counts stored Pods.',
+      'are overfull, because the scheduler only counts stored Pods.',
     ),
   ];
   return [

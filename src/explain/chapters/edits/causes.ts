@@ -60,6 +60,18 @@ export function findCloserCause(
     : closer;
 }
 
+/** Returns the repeated request that has led to a refusal, or else the refusal, if its message says more than `first`. */
+export function findRefusalCause(pod: Histories, first: EditCause, refusal: Step): EditCause | undefined {
+  let repeat: EditCause | undefined;
+  for (const step of pod.now.steps.slice(0, pod.now.steps.indexOf(refusal)).reverse()) {
+    const cause = compareStep(step, pod);
+    if (cause?.type !== 'extra' || cause.repeats === 0) break;
+    repeat = cause;
+  }
+  // That two steps have swapped places explains little.
+  return repeat ?? (first.type === 'early' ? compareStep(refusal, pod) : undefined);
+}
+
 /** If one step takes the place of another, the one that comes first in this order has led to the other. */
 const STAGES = ['sent', 'mutated', 'scored', 'runtime', 'refusal', 'stored'];
 

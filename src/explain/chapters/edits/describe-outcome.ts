@@ -120,7 +120,11 @@ function describeContainer(
   const after = restarts > 0 ? `, after ${count(restarts, 'restart')}` : '';
   if (state === 'running' && newAddress) return `${pods.are} running in a new sandbox, at ${newAddress}`;
   if (state === 'running') return `${pods.are} running${after && ' again'}${after}`;
-  if (state === 'exited') return `${pods.do('ends')} up dead${after}`;
+  if (state === 'exited')
+    return restarts > 0
+      ? `${pods.do('gets')} ${count(restarts, 'restart')}, but ${pods.pick('ends', 'end')} up dead`
+      : `${pods.do('ends')} up dead`;
+  if (state === 'created' && newAddress) return `${pods.are} removed and prepared again, at ${newAddress}`;
   if (state === 'created') return `${pods.have} a ${restarts > 0 ? 'new ' : ''}container that doesn’t start`;
   return `${pods.have} a sandbox, but no container`;
 }

@@ -8,7 +8,7 @@
  */
 import type { ChapterLog, ChapterRow } from '../../../compact/chapters/chapter-log.ts';
 import { rowsOf } from '../cluster-at.ts';
-import { type EditCause, findCloserCause, findFirstCause } from './causes.ts';
+import { type EditCause, findCloserCause, findFirstCause, findRefusalCause } from './causes.ts';
 import {
   type ComparedRun,
   fingerprintOf,
@@ -45,11 +45,9 @@ function comparePod(pod: Histories): Difference[] {
     const outcome = compare(pod);
     if (!outcome) return [];
     const step = settle(pod.now, pod.book);
-    // That two steps have swapped places explains a refusal less well than the refusal's own message.
-    const isOwnCause = step && outcome.type === 'refusal' && first.type === 'early';
-    const cause: EditCause = isOwnCause
-      ? { type: 'extra', step, moment: step.moment, repeats: 0 }
-      : (findCloserCause(pod, first, step, settle(pod.book, pod.now)) ?? first);
+    const cause =
+      (step && outcome.type === 'refusal' && findRefusalCause(pod, first, step)) ||
+      (findCloserCause(pod, first, step, settle(pod.book, pod.now)) ?? first);
     // A write goes on without its dropped status, so its outcome comes one step later.
     const last =
       step?.event.type === 'status-dropped' ? pod.now.steps[pod.now.steps.indexOf(step) + 1] : step;

@@ -124,10 +124,13 @@ function compareHosts({ now, book }: Histories): Outcome | undefined {
 }
 
 function compareContainers({ now, book }: Histories): Outcome | undefined {
-  const [sandbox, was] = [now.facts.sandbox, book.facts.sandbox];
-  if (!sandbox || (sandbox.container === was?.container && sandbox.restarts === was?.restarts))
-    return undefined;
-  const isRebuilt = now.steps.some(({ event }) => event.type === 'runtime' && event.action === 'remove');
+  const [outcome, was] = [now, book].map(readContainer);
+  return JSON.stringify(outcome) === JSON.stringify(was) ? undefined : outcome;
+}
+
+function readContainer({ facts: { sandbox }, steps }: History): Outcome | undefined {
+  if (!sandbox) return undefined;
+  const isRebuilt = steps.some(({ event }) => event.type === 'runtime' && event.action === 'remove');
   const newAddress = isRebuilt ? sandbox.address : undefined;
   return { type: 'container', state: sandbox.container, restarts: sandbox.restarts, newAddress };
 }
