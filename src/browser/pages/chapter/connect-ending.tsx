@@ -1,4 +1,4 @@
-/** Connects the parts that only chapter 5 has: nginx's welcome page, and its trip through the reader's files. */
+/** Connects the parts that end the chapters: nginx's welcome page, and its trip through the reader's files. */
 import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { CURL } from '../../../explain/chapters/definitions/commands.ts';
@@ -9,14 +9,14 @@ import type { ChapterReading } from './follow-chapter.ts';
 import { PodTrip } from './pod-trip.tsx';
 import { WelcomePage } from './welcome-page.tsx';
 
-export function connectEnding(
+export function connectWelcomePage(
   card: ChapterCard,
   runs: ChapterRuns,
   playback: ChapterPlayback,
   reading: ChapterReading,
 ): void {
-  const [welcome, trip] = ['.welcome-page', '.pod-trip'].map((selector) => document.querySelector(selector));
-  if (!welcome || !trip) return;
+  const welcome = document.querySelector('.welcome-page');
+  if (!welcome) return;
 
   const send = (): void => {
     reading.use(welcome);
@@ -34,15 +34,19 @@ export function connectEnding(
       />
     );
   };
+  welcome.replaceChildren();
+  render(<Welcome />, welcome);
+}
+
+export function connectTrip(runs: ChapterRuns, playback: ChapterPlayback, reading: ChapterReading): void {
+  const trip = document.querySelector('.pod-trip');
+  if (!trip) return;
 
   const play = (moment?: number): void => {
     reading.use(trip);
     if (moment === undefined) playback.play();
     else playback.playRange({ from: moment - 1, to: moment });
   };
-
-  welcome.replaceChildren();
-  render(<Welcome />, welcome);
   // The rows of the last trip keep their room until the next one has run, so that the text below stays in place.
   effect(() => {
     trip.ariaBusy = runs.trip.value ? null : 'true';
