@@ -181,6 +181,12 @@ test.each<[string, number, Edit[], RegExp]>([
     /fails to create a container for nginx: nginx has no sandbox\. It only works .* second time/,
   ],
   [
+    'a selector that matches nothing',
+    4,
+    [['const mine', "node = 'none'; const mine"]],
+    /no longer gets a copy of nginx\. So nginx, redis and blog get no/,
+  ],
+  [
     'one selector for all',
     4,
     [['const mine', "node = 'node-1'; const mine"]],

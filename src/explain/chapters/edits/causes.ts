@@ -28,7 +28,7 @@ export function findFirstCause(pod: Histories): EditCause | undefined {
     const [step, was] = [now.steps[at], book.steps[at]];
     if (step && was && isSameStep(step, was)) continue;
     const [added, dropped] = [step && compareStep(step, pod), was && findMissing(was, pod)];
-    if (added && (!dropped || stageOf(added.step) <= stageOf(dropped.step))) return added;
+    if (added && (!dropped || comesFirst(added.step, dropped.step))) return added;
     const late = was && findCounterpart(was, book, now);
     return dropped ?? (step && late && { type: 'early', step, late, moment: step.moment });
   }
@@ -72,8 +72,10 @@ export function findRefusalCause(pod: Histories, first: EditCause, refusal: Step
   return repeat ?? (first.type === 'early' ? compareStep(refusal, pod) : undefined);
 }
 
-/** If one step takes the place of another, the one that comes first in this order has led to the other. */
-const STAGES = ['sent', 'mutated', 'scored', 'runtime', 'refusal', 'stored'];
+const STAGES = ['sent', 'mutated', 'watched', 'scored', 'runtime', 'refusal', 'stored'];
+
+/** If one step takes the place of another, the one from the earlier command or stage has led to the other. */
+const comesFirst = (a: Step, b: Step): boolean => (a.command - b.command || stageOf(a) - stageOf(b)) <= 0;
 
 function stageOf(step: Step): number {
   const stage = STAGES.indexOf(isRefusal(step) ? 'refusal' : step.event.type);
