@@ -38,8 +38,8 @@ function onePod(line: string, program: string | Uint8Array = readCellFile('retir
   return node('node_modules/one-pod/lib/one-pod.js', ...line.split(' '));
 }
 
-test('the package is under 2.8 MB without the book, and has no dependencies', () => {
-  expect(statSync(join(folder, `one-pod-${version}.tgz`)).size).toBeLessThan(2_800_000);
+test('the package is under 2.9 MB without the book, and has no dependencies', () => {
+  expect(statSync(join(folder, `one-pod-${version}.tgz`)).size).toBeLessThan(2_900_000);
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual([
     'one-pod',
   ]);

@@ -149,7 +149,7 @@ function noteOnTie({ entries }: Typed, cluster: CompactCluster): string | undefi
     // Ties are common, so the chapters after the scheduler's only mention a score that decides nothing.
     const matters = !cluster.files['sync.ts'] || best.length === points.length;
     if (matters && best.length > 1 && entry.after.spec.nodeName === best[0]?.node)
-      return `The best score for ${pod} is a tie, which the first node wins here. Step 14 shows how Kubernetes breaks ties.`;
+      return 'The best score is a tie, which the first node wins here. Step 14 shows how Kubernetes breaks ties.';
   }
   return undefined;
 }

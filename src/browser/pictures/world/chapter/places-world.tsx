@@ -5,27 +5,20 @@ import { Block, Line, Shadow } from '../../shapes/block.tsx';
 import { lidOf } from '../../shapes/outline.ts';
 import { facing, type Point, project, rounded, shifted } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
-import { blockCorners, fitCamera } from '../camera.ts';
 import { truncateLabel } from '../labels.ts';
 import { CalloutBox, CalloutLeader } from './callout-shapes.tsx';
-import { type Callout, placeCallouts } from './place-callouts.ts';
-
-/** These lengths are in the world's units. */
-const [POD, POD_HEIGHT, PITCH, ROW, DECK, DECK_DEPTH, RIM] = [66, 30, 86, 132, 14, 100, 17];
-/** The camera holds still as long as no more Pods than this are waiting. */
-const QUEUE_MIN = 2;
-
-/** The Pods that wait for a node queue up to the right of the last row. */
-const QUEUE: Point = [230, 430, 0];
-
-interface Row {
-  readonly label: Callout;
-  /** The corner of the first place. */
-  readonly at: Point;
-  /** How many places to leave room for. */
-  readonly length: number;
-  readonly pods: readonly PlacedPod[];
-}
+import {
+  DECK,
+  DECK_DEPTH,
+  formatRoom,
+  layOutPlaces,
+  PITCH,
+  POD,
+  POD_HEIGHT,
+  placeAt,
+  RIM,
+  ROW,
+} from './places-layout.ts';
 
 interface Props {
   readonly places: Places;
@@ -34,52 +27,12 @@ interface Props {
   readonly height: number;
 }
 
-const placeAt = (row: number, place: number): Point => [RIM + place * PITCH, RIM + row * ROW, DECK];
 const toneOf = ({ isLeftBehind, team }: PlacedPod): Tone =>
   isLeftBehind ? 'bad' : team === 'data' ? 'reader' : 'kubectl';
-const formatRoom = (room: number): string => (room > 0 ? `room for ${room}` : 'full');
 
-function buildRow({ name, disk, size, room, pods }: NodePlaces, row: number): Row {
-  const leftBehind = pods.filter(({ isLeftBehind }) => isLeftBehind).length;
-  const label: Callout = {
-    title: truncateLabel(disk ? `${name}, ${disk.toUpperCase()}` : name, 14),
-    notes: [leftBehind > 0 ? `${leftBehind} left behind` : formatRoom(room)],
-    tone: leftBehind > 0 ? 'bad' : disk === 'ssd' ? 'good' : 'quiet',
-    at: [4, row * ROW + DECK_DEPTH / 2, DECK / 2],
-    gap: [-0.9, 0.1],
-    isEssential: true,
-  };
-  return { label, at: placeAt(row, 0), length: Math.max(size, pods.length), pods };
-}
-
-function buildQueue(pods: readonly PlacedPod[]): Row {
-  const at = shifted(QUEUE, 0, POD);
-  const label: Callout = {
-    title: 'waiting for a node',
-    tone: 'bad',
-    at,
-    gap: [0, 0.3],
-    isLoud: true,
-    isEssential: true,
-  };
-  return { label, at: QUEUE, length: Math.max(QUEUE_MIN, pods.length), pods };
-}
-
-export function PlacesWorld({ places: { nodes, waiting }, width, height }: Props): VNode {
-  const rows = [...nodes.map(buildRow), buildQueue(waiting)];
-  const fontSize = width < 560 || height < 280 ? 12 : Math.round(Math.max(15, width / 52));
-  const corners = rows.flatMap(({ at, length }) =>
-    blockCorners(shifted(at, -RIM, -RIM, -DECK), length * PITCH + RIM, DECK_DEPTH, DECK + POD_HEIGHT),
-  );
-  // The left margin has the first node's label.
-  const camera = fitCamera(corners, {
-    left: 4.5 * fontSize,
-    top: 4,
-    right: width,
-    bottom: height - fontSize,
-  });
-  const callouts = rows.slice(0, waiting.length > 0 ? undefined : -1).map(({ label }) => label);
-  const labels = placeCallouts(callouts, { camera, fontSize, width, height }, []);
+export function PlacesWorld({ places, width, height }: Props): VNode {
+  const { nodes, waiting } = places;
+  const { camera, fontSize, pods, labels } = layOutPlaces(places, width, height);
   return (
     <div class="chapter-world">
       <svg viewBox={`0 0 ${width} ${height}`} font-size={fontSize} aria-hidden="true">
@@ -90,19 +43,9 @@ export function PlacesWorld({ places: { nodes, waiting }, width, height }: Props
           {nodes.map((node, row) => (
             <Platform key={node.name} node={node} row={row} />
           ))}
-          {/* A row's later Pods are further back, so they're drawn first. */}
-          {rows.flatMap(({ at, pods }, row) =>
-            pods
-              .map((pod, place) => (
-                <Pod
-                  key={`${row} ${pod.name}`}
-                  pod={pod}
-                  at={shifted(at, place * PITCH, 0)}
-                  fontSize={fontSize / camera.zoom}
-                />
-              ))
-              .reverse(),
-          )}
+          {pods.map(({ pod, at }) => (
+            <Pod key={`${at[1]} ${pod.name}`} pod={pod} at={at} fontSize={fontSize / camera.zoom} />
+          ))}
         </g>
         {labels.map((label) => (
           <g key={label.title}>
