@@ -336,9 +336,12 @@ test.describe('without JavaScript', () => {
       await expect(page.getByText(text)).toBeVisible();
     await expect(page.getByRole('figure').locator('svg').first()).toBeVisible();
     await page.goto('4-node/', { waitUntil: 'load' });
-    await expect(page.locator('figcaption')).toHaveText(/redis and docs are left behind/, {
-      useInnerText: true,
-    });
+    await expect(page.locator('figure:has(.places-pod) figcaption')).toHaveText(
+      /redis and docs are left behind/,
+      {
+        useInnerText: true,
+      },
+    );
     await expect(page.getByRole('slider')).toHaveCount(0);
   });
 });
