@@ -7,12 +7,12 @@ import { byKeyboard, byMouse, doExercise } from './hands.ts';
 
 const NEXT = ':is(main, [data-fills-window] .bar) a[rel="next"]';
 
-test('the title page leads to the prologue, and every page’s Next leads to the page after it', async ({
+test('the footer leads to the prologue, and every page’s Next leads to the page after it', async ({
   page,
   baseURL,
 }) => {
   await page.goto('');
-  await page.locator('main a[href*="0-prologue"]').first().click();
+  await page.getByRole('contentinfo').getByRole('link', { name: 'The prologue' }).click();
   await page.waitForURL('0-prologue/');
   const addresses = [...readingOrder, 'mysteries/'].map((path) => new URL(path, baseURL).href);
   const nextOfEach = await page.evaluate(
@@ -49,7 +49,7 @@ for (const [index, [name, viewport, press]] of setups.entries())
     test.setTimeout(900_000);
     await page.setViewportSize(viewport);
     await page.goto('');
-    await press(page.locator('main a[href*="0-prologue"]').first());
+    await press(page.getByRole('contentinfo').getByRole('link', { name: 'The prologue' }));
     await page.waitForURL('0-prologue/');
     const next = page.locator(NEXT).last();
     for (const path of readingOrder.slice(1)) {

@@ -83,7 +83,9 @@ function findNearMiss(
   const isAffected = comparison.differences.some(({ cause, step }) =>
     [cause.step, step].some((each) => each && own.includes(each.command)),
   );
-  if (!isAffected && !comparison.hasSameEvents) return undefined;
+  // An edit that changes nothing may be meant for the next task, but not for the one after that.
+  const isNext = task === tasks.find(({ id }) => ![...done, ...doneBefore].includes(id));
+  if (!isAffected && !(isNext && comparison.hasSameEvents)) return undefined;
   // Later commands, such as deleting the task's Pod, don't change what the task lacks.
   const count = Math.max(commands.length, ...own.map((at) => at + 1));
   return task.findProblem(clusterAt(log, momentAfter(log, count)));

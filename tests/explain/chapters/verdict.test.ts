@@ -86,3 +86,12 @@ test('a task that was done before gets no hint when a later experiment undoes it
     chooseVerdict(chapterNumbered(3), { log, done, comparison, doneBefore: ['chapter-3'] }),
   ).toBeUndefined();
 });
+
+test('before chapter 3’s warm-up, admission.ts only gets a hint if it changes nginx', async () => {
+  const verdictAfter = async (edits: readonly Edit[]) =>
+    (await runEdit(3, edits, { file: 'admission.ts' })).verdict;
+  expect(await verdictAfter(taskWithId('chapter-2').edits)).toBeUndefined();
+  expect(await verdictAfter(taskWithId('chapter-3-label').edits)).toMatchObject({
+    problem: expect.stringContaining('nginx goes to node-1'),
+  });
+});
