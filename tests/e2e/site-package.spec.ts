@@ -42,7 +42,7 @@ test('the rehearsal’s npx command and the chapters’ downloads install the pa
   const passage = page.locator('.take-along');
   const savedForCluster = page.waitForEvent('download');
   await passage.getByRole('button', { name: 'Download' }).click();
-  await expect(passage.getByRole('status')).toContainText('the book’s admission.ts and your scheduler.ts');
+  await expect(passage.locator('[aria-live]')).toContainText('the book’s admission.ts and your scheduler.ts');
   Object.assign(files, unzipSync(readFileSync(await (await savedForCluster).path())));
   const shownCommands = await passage.locator('pre').allTextContents();
   await page.close();
