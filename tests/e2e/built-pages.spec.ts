@@ -52,8 +52,9 @@ test('each chapter with steps has a still picture, including on /book/', () => {
       (part) => textOf(path).match(part)?.length ?? 0,
     );
   // Each of the five chapters draws the run without its file, and the run with it in two sizes.
-  expect(openings.map(countIn)).toEqual([...Array(5).fill([3, 0, 0, 0]), [0, 1, 1, 1]]);
-  expect(countIn('book/')).toEqual([5, 1, 1, 1]);
+  // Chapters 3 and 4 also draw their experiment.
+  expect(openings.map(countIn)).toEqual([...[3, 3, 4, 4, 3].map((count) => [count, 0, 0, 0]), [0, 1, 1, 1]]);
+  expect(countIn('book/')).toEqual([7, 1, 1, 1]);
 });
 
 test('each step’s ending follows its “Try it” section, including on /book/', () => {
