@@ -1,6 +1,7 @@
 /** Finds the event with which an edit has sent a Pod another way. */
 import { readCause } from '../cause.ts';
 import { momentAfter } from '../cluster-at.ts';
+import { editedFiles } from '../files.ts';
 import {
   countRepeats,
   findCounterpart,
@@ -110,6 +111,8 @@ function findMissing(step: Step, { now, book }: Histories): EditCause | undefine
 
 /** Whether one of the lines that caused a step is missing from the other run's version of that file. */
 function hasEditedCode({ row }: Step, own: History, other: History): boolean {
+  // Finding a row's lines is slow, and most rows come from a file that's the same in both runs.
+  if (!editedFiles(own.files, other.files).some((file) => file === row.file)) return false;
   const { file, lines } = readCause(row, own.files) ?? {};
   if (!file || !lines) return false;
   const [ownLines = [], otherLines = []] = [own, other].map(({ files }) =>
