@@ -116,7 +116,8 @@ export function CardText({ cell, colors, children }: RenderableProps<Props>): VN
 export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cell'>>): VNode {
   const hasTools = useSignal(false);
   const [status, { check }] = [cell.status.value, cell.source];
-  const successText = status?.tone === 'done' ? cell.extensions.get('successText')?.value : undefined;
+  const hasRunWell = status?.tone === 'done' && status.leadsToRuntime;
+  const successText = hasRunWell ? cell.extensions.get('successText')?.value : undefined;
   const tools = useLazyModule(cell, 'the tools', loadTools, hasTools.value);
   const classButtons = cell.extensions.get('classButtons');
   const isSlow = useDelayedFlag(cell.runs.running.value !== undefined || status?.tone === 'running');
