@@ -237,6 +237,8 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
       () => press('Make this change'),
       () => page.locator('.what-if button').first().click(),
     ]) {
+      // A task stays done until its file is the book's again.
+      await rewrite(card, (text) => text);
       await rewrite(card, (text) => text.replace('10 *', '11 *'));
       await card.evaluate(({ cell }: CellElement) => cell.run({ trigger: 'typing' }));
       await expect(status).toContainText('Ran in a Web Worker.');
