@@ -232,13 +232,13 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
   });
 
   await test.step('Run, “Make this change” and a guess use the WebContainer', async () => {
+    // The warm-up stays done until its file is the book's again.
+    await press('Reset tab');
     for (const ask of [
       () => run(card),
       () => press('Make this change'),
       () => page.locator('.what-if button').first().click(),
     ]) {
-      // A task stays done until its file is the book's again.
-      await rewrite(card, (text) => text);
       await rewrite(card, (text) => text.replace('10 *', '11 *'));
       await card.evaluate(({ cell }: CellElement) => cell.run({ trigger: 'typing' }));
       await expect(status).toContainText('Ran in a Web Worker.');
