@@ -79,10 +79,10 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await pageDownTo('Show the answer');
     await expect(slide.locator('.chapter-world')).toContainText('already exists');
     await expect(ada.getByRole('dialog')).toContainText('Correct');
-    await pageDownTo('The whole file');
+    await pageDownTo('The code of run');
     await expect(projected).toContainText('function run');
     await projector.keyboard.press('PageUp');
-    await expect(presenter.getByRole('button', { name: 'Next: The whole file' })).toBeVisible();
+    await expect(presenter.getByRole('button', { name: 'Next: The code of run' })).toBeVisible();
     await pageDownTo('Fake a status');
     for (const page of [ada, sam]) await edit(page, 'chapter-1');
     await expect(slide).toContainText('2 of 2 are done');

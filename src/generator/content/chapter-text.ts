@@ -1,4 +1,4 @@
-/** Reads the passages, the guess and the tasks from the MDX of one of the five chapters. */
+/** Reads the passages, the guess, the experiment and the tasks from the MDX of one of the five chapters. */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import { parse } from 'yaml';
 import type { ChapterFile, ClusterChapter } from '../../explain/chapters/chapters.ts';
@@ -6,6 +6,7 @@ import { CHAPTERS_FOLDER } from '../../explain/chapters/program.ts';
 import { chapterFile } from './chapters.ts';
 import { attribute, childrenOf, componentNameOf, textWithBackticks } from './mdx/mdx.ts';
 import { readText } from './read-text.ts';
+import { slugOf } from './slug.ts';
 
 export const ASIDE_LABEL = 'In the real thing';
 
@@ -16,6 +17,8 @@ export interface ChapterText {
   /** The passages above the card. */
   readonly passages: readonly Passage[];
   readonly guess: GuessText;
+  /** The ID of the experiment's heading, and the paragraphs above and below its slider. */
+  readonly experiment: Readonly<Record<'anchor' | 'question' | 'point', string>> | undefined;
   /** The warm-up comes first. */
   readonly tasks: readonly TaskText[];
 }
@@ -93,6 +96,7 @@ export function readChapterText({ slug, file, stops, warmUp }: ClusterChapter): 
     nodes.findIndex(({ type }) => type === 'heading'),
   );
   const starts = walk.flatMap((node, at) => (isNamed('Cue')(node) ? at : []));
+  const slider = nodes.findIndex(isNamed('Experiment'));
   return {
     opening: paragraphsIn(walk.slice(0, starts[0])),
     passages: walk.filter(isNamed('Cue')).map((cue, at) => {
@@ -114,6 +118,20 @@ export function readChapterText({ slug, file, stops, warmUp }: ClusterChapter): 
       explanation: paragraphsIn(childrenOf(whatIf)).join(' '),
       aside: asideIn(childrenOf(whatIf)),
     },
+    experiment:
+      slider < 0
+        ? undefined
+        : {
+            anchor: slugOf(
+              nodes
+                .slice(0, slider)
+                .filter(({ type }) => type === 'heading')
+                .map(textWithBackticks)
+                .at(-1) ?? '',
+            ),
+            question: paragraphsIn(nodes.slice(0, slider)).at(-1) ?? '',
+            point: paragraphsIn(nodes.slice(slider))[0] ?? '',
+          },
     tasks: [...nodes.filter(isNamed('ChapterCard')), ...nodes.filter(isNamed('ChapterTask'))].map((node) => ({
       id: attribute(node, 'id') ?? warmUp.id,
       title: propOf(node, 'title'),

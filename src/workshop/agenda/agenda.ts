@@ -1,5 +1,12 @@
 /** Types for a parsed workshop agenda, in which each ID has been resolved to a step, question or task. */
-import type { CatalogChapter, CatalogQuestion, CatalogScene, CatalogStep, CatalogTask } from './catalog.ts';
+import type {
+  CatalogChapter,
+  CatalogExperiment,
+  CatalogQuestion,
+  CatalogScene,
+  CatalogStep,
+  CatalogTask,
+} from './catalog.ts';
 
 export interface Agenda {
   readonly title: string;
@@ -27,6 +34,7 @@ export type RowSubject =
       readonly stops: readonly string[];
       readonly whatIfs: readonly string[];
     }
+  | { readonly kind: 'experiment'; readonly experiment: CatalogExperiment }
   | { readonly kind: 'question'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }
   | { readonly kind: 'task-answer'; readonly task: CatalogTask }

@@ -3,11 +3,13 @@
  * In all of its texts, backticks mark code, and an empty line ends a paragraph.
  */
 import type { ChapterFile } from '../../explain/chapters/chapters.ts';
+import type { Places } from '../../explain/chapters/places.ts';
 
 export interface Catalog {
   /** The scenes of the title page's story, in playback order. */
   readonly scenes: readonly CatalogScene[];
   readonly chapters?: readonly CatalogChapter[];
+  readonly experiments?: readonly CatalogExperiment[];
   readonly steps: readonly CatalogStep[];
   readonly questions: readonly CatalogQuestion[];
   readonly tasks: readonly CatalogTask[];
@@ -45,11 +47,36 @@ export interface CatalogChapter {
   /** The cluster without the chapter's file, and then each passage. */
   readonly passages: readonly CatalogPassage[];
   readonly guess: CatalogQuestion;
+  /** The file's functions, each of which is a slide with live code. */
+  readonly functions: readonly CatalogFunction[];
+}
+
+export interface CatalogFunction {
+  readonly name: string;
+  /** The book's version, for the presenter's preview. */
+  readonly code: string;
 }
 
 export interface CatalogPassage extends CatalogStop {
-  /** The lines that the passage quotes, or `''`. */
-  readonly code: string;
+  /** What the slide shows: the lines that the passage quotes, or else its first paragraph. */
+  readonly text: string;
+  /** The function that has the quoted lines. Undefined if the passage quotes none. */
+  readonly functionName?: string | undefined;
+}
+
+/** A chapter's experiment, run on the book's files with the chapter's warm-up. */
+export interface CatalogExperiment {
+  /** The experiment's ID, such as `experiment/chapter-3`. */
+  readonly id: string;
+  readonly title: string;
+  readonly path: string;
+  readonly question: string;
+  readonly notes: string;
+  /** The slider's label, and its last position. */
+  readonly label: string;
+  readonly max: number;
+  /** The result for each position of the slider. */
+  readonly results: readonly { readonly caption: string; readonly places: Places }[];
 }
 
 export interface CatalogStep {
@@ -131,6 +158,8 @@ export interface CatalogTask {
   readonly path: string;
   /** The key of the program to edit, such as `workbench/mutate.ts`. Undefined for a mystery. */
   readonly cell?: string;
+  /** In a chapter, the function that the book's answer changes. */
+  readonly functionName?: string | undefined;
   readonly hints: readonly TaskHint[];
   /** The files of the book's solution. */
   readonly answer: readonly AnswerFile[];

@@ -13,6 +13,7 @@ import type { Slide } from './slides.ts';
 function subjectOf(row: AgendaRow): string {
   if ('step' in row) return `${row.kind} ${row.step.id}`;
   if ('chapter' in row) return row.chapter.id;
+  if ('experiment' in row) return row.experiment.id;
   if ('question' in row) return `${row.kind} ${row.question.id}`;
   if ('task' in row) return `${row.kind} ${row.task.id}`;
   return isTextSlide(row) ? `${row.kind} ${shortHash(row.title)}` : row.kind;

@@ -3,6 +3,8 @@ import type { Agenda, AgendaRow } from './agenda.ts';
 import { paginateAnswer } from './answer-pages.ts';
 import {
   type CatalogChapter,
+  type CatalogExperiment,
+  type CatalogFunction,
   type CatalogPassage,
   type CatalogQuestion,
   type CatalogScene,
@@ -29,7 +31,10 @@ export type SlideContent =
    */
   | { readonly kind: 'guess' | 'outcome'; readonly step: CatalogStep; readonly whatIf: number }
   | { readonly kind: 'passage'; readonly chapter: CatalogChapter; readonly passage: CatalogPassage }
-  | { readonly kind: 'card'; readonly chapter: CatalogChapter }
+  /** One function of a chapter's file, as live code. */
+  | { readonly kind: 'card'; readonly chapter: CatalogChapter; readonly shown: CatalogFunction }
+  /** One position of an experiment's slider, which is the slide's `part`. */
+  | { readonly kind: 'experiment'; readonly experiment: CatalogExperiment }
   | { readonly kind: 'question' | 'votes' | 'answer'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }
   | { readonly kind: 'task-answer'; readonly task: CatalogTask; readonly page: number }
@@ -82,13 +87,16 @@ function contentsOf(row: AgendaRow): SlideContent[] {
       const passages = chapter.passages
         .filter(({ id }) => stops.includes(id))
         .map((passage) => ({ kind: 'passage', chapter, passage }) as const);
-      // The card comes last, because it leads to the chapter's task.
+      const cards = chapter.functions.map((shown) => ({ kind: 'card', chapter, shown }) as const);
+      // The live code comes last, because it leads to the chapter's task. Saved `slideNotes` rely on this order.
       return [
         ...passages,
         ...(whatIfs.length > 0 ? voteSlidesOf(chapter.guess) : []),
-        ...(stops.includes(CARD_STOP) ? [{ kind: 'card', chapter } as const] : []),
+        ...(stops.includes(CARD_STOP) ? cards : []),
       ];
     }
+    case 'experiment':
+      return row.experiment.results.map(() => ({ kind: 'experiment', experiment: row.experiment }));
     case 'question':
       return voteSlidesOf(row.question);
     case 'task': {

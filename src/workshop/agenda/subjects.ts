@@ -44,7 +44,14 @@ const FINALE: SubjectEntry = {
 /** The ID of a chapter's live card in `stops`. */
 export const CARD_STOP = 'try-it';
 
-export const listSubjects = ({ scenes, chapters = [], steps, questions, tasks }: Catalog): SubjectEntry[] => [
+export const listSubjects = ({
+  scenes,
+  chapters = [],
+  experiments = [],
+  steps,
+  questions,
+  tasks,
+}: Catalog): SubjectEntry[] => [
   JOIN,
   { verb: 'show', id: 'story', subject: { kind: 'story', scenes }, title: 'The story' },
   ...chapters.map((chapter): SubjectEntry => {
@@ -52,6 +59,14 @@ export const listSubjects = ({ scenes, chapters = [], steps, questions, tasks }:
     const subject = { kind: 'chapter', chapter, stops, whatIfs: ['guess'] } as const;
     return { verb: 'show', id: chapter.id, subject, title: chapter.title };
   }),
+  ...experiments.map(
+    (experiment): SubjectEntry => ({
+      verb: 'show',
+      id: experiment.id,
+      subject: { kind: 'experiment', experiment },
+      title: experiment.title,
+    }),
+  ),
   ...steps.map(
     (step): SubjectEntry => ({
       verb: 'show',

@@ -1,6 +1,7 @@
 /** The presenter's middle column: the slide's preview, the overlay buttons, the notes, and Back and Next. */
 import type { ComponentChildren, VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
+import { ExperimentSlider } from '../../browser/pages/chapter/experiment-slider.tsx';
 import { savedImages } from '../../browser/state/saved-work/images.ts';
 import type { CatalogTask } from '../agenda/catalog.ts';
 import { listRowWarnings } from '../agenda/warnings.ts';
@@ -28,6 +29,16 @@ export function MomentColumn({ teaching }: Props): VNode {
         <TextWithCode of={row.title} />
       </h1>
       <Preview teaching={teaching} />
+      {(show.state.overlay?.kind === 'code' || show.slide.kind === 'card') && (
+        <EditCode teaching={teaching} />
+      )}
+      {row.kind === 'experiment' && (
+        <ExperimentSlider
+          experiment={row.experiment}
+          position={show.slide.part}
+          onMove={teaching.slideProps(false).onMoveInRow}
+        />
+      )}
       <section class="notes" tabIndex={0} aria-label="Notes" key={`${show.slide.row}/${show.slide.part}`}>
         {listRowWarnings(row, savedImages.value).map((warning) => (
           <p key={warning} class="row-warning">
@@ -35,9 +46,6 @@ export function MomentColumn({ teaching }: Props): VNode {
           </p>
         ))}
         <Actions show={show} />
-        {(show.state.overlay?.kind === 'code' || show.slide.kind === 'card') && (
-          <EditCode teaching={teaching} />
-        )}
         {row.kind === 'join' && <JoinLineField show={show} />}
         <Paragraphs text={collectNotes(show.agenda, show.slide)} />
         {show.slide.row === 0 && <Preparation teaching={teaching} />}

@@ -34,6 +34,8 @@ export function momentOf({ row, slide, hintsShown, state }: Slideshow): RoomMome
       if (!isCustom(question)) return { kind: 'question', id: question.id, isOpen };
       return { kind: 'question', id: voteIdOf(state, row.key), isOpen, custom: toCustomQuestion(question) };
     }
+    case 'experiment':
+      return { kind: 'pause', path: row.experiment.path };
     case 'markdown': {
       const links = listAllTokens(row.markdown).filter((token) => token.type === 'link');
       return { kind: 'pause', path: links.flatMap(({ href }) => parsePagePath(href) ?? [])[0] };
@@ -59,7 +61,9 @@ export function describeNextSlide({ rows }: Agenda, slide: Slide): string {
     case 'passage':
       return slide.passage.name;
     case 'card':
-      return 'The whole file';
+      return `The code of \`${slide.shown.name}\``;
+    case 'experiment':
+      return `Move the slider to ${slide.part}`;
     case 'question':
       return 'Take a guess';
     case 'votes':

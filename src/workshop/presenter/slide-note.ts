@@ -8,8 +8,20 @@ import { fitToTime, withoutMissingSteps } from './fit-notes.ts';
 /** Returns a slide's notes as paragraphs. After a row's first slide, the row's notes move below what's new. */
 export function collectNotes(agenda: Agenda, slide: Slide): string {
   const row = agenda.rows[slide.row] as AgendaRow;
-  const ofSlide = [row.slideNotes?.[slide.part], adaptBookNotes(agenda, slide)];
+  const ofSlide = [
+    row.slideNotes?.[slide.part] ?? row.slideNotes?.[firstPartOf(slide)],
+    adaptBookNotes(agenda, slide),
+  ];
   return (slide.part === 0 ? [row.notes, ...ofSlide] : [...ofSlide, row.notes]).filter(Boolean).join('\n\n');
+}
+
+/**
+ * Returns the part of the row at which a file's live code or an experiment begins. A single item of `slideNotes`
+ * is about the whole file or experiment, so it stays for the functions or positions that have none.
+ */
+function firstPartOf(slide: Slide): number {
+  if (slide.kind === 'card') return slide.part - slide.chapter.functions.indexOf(slide.shown);
+  return slide.kind === 'experiment' ? 0 : slide.part;
 }
 
 function adaptBookNotes(agenda: Agenda, slide: Slide): string {
@@ -17,7 +29,10 @@ function adaptBookNotes(agenda: Agenda, slide: Slide): string {
   // The instructor wrote a custom question's explanation, so it stays as it is.
   if ('question' in slide && isCustom(slide.question)) return notes;
   const relevant = withoutMissingSteps(notes, agenda, slide);
-  return slide.kind === 'stop' || slide.kind === 'scene' ? fitToTime(relevant, agenda, slide) : relevant;
+  const fitted =
+    slide.kind === 'stop' || slide.kind === 'scene' ? fitToTime(relevant, agenda, slide) : relevant;
+  // A colon may lead to code that's only on a chapter's slide, or to a paragraph that was cut.
+  return fitted.replace(slide.kind === 'passage' ? /:$/gm : /:$/, '.');
 }
 
 const podiumNotes: Readonly<Record<number, string>> = {
@@ -35,7 +50,11 @@ function bookNotesOf(slide: SlideContent): string | undefined {
     case 'passage':
       return slide.passage.notes;
     case 'card':
-      return `This is all of \`${slide.chapter.file}\`, live. Point out the lines that people have seen. You can edit the code, and type commands below the picture.`;
+      return slide.shown === slide.chapter.functions[0]
+        ? `This is \`${slide.chapter.file}\`, live. You can edit it, and type commands at the \`$\`.`
+        : undefined;
+    case 'experiment':
+      return slide.experiment.notes;
     case 'guess': {
       // Two sentences are enough to judge a guess. The next slide's notes have the rest.
       const answer = slide.step.whatIfs[slide.whatIf]?.answer?.split(/(?<=\.) /, 2).join(' ');
@@ -71,11 +90,11 @@ function describeAnswer({ choices }: CatalogQuestion): string {
   return right < 0 ? 'This is a poll, so no answer follows.' : `The answer is ${letterOf(right)}.`;
 }
 
+/** The slide itself says why the right choice is right. */
 function explainChoices(question: CatalogQuestion): string {
   const { choices } = question;
-  const reason = choices.find(({ isRight }) => isRight)?.because;
   const objections = choices.flatMap(({ isRight, because }, index) =>
     !isRight && because ? `Why not ${letterOf(index)}? ${because}` : [],
   );
-  return [`${describeAnswer(question)} ${reason}`, ...objections].concat(question.notes ?? []).join('\n\n');
+  return [describeAnswer(question), ...objections].concat(question.notes ?? []).join('\n\n');
 }

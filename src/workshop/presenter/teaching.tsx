@@ -94,6 +94,7 @@ export class TeachingSession {
   slideProps(isPreview: boolean): SlideProps {
     const { catalog, agenda, row, slide, state, hintsShown } = this.show;
     const questions = this.connectedInstructor?.state.value?.plan.customVotes ?? [];
+    const kinds = agenda.rows.map(({ kind }) => kind);
     return {
       catalog: catalog.value,
       agendaTitle: agenda.title,
@@ -107,13 +108,10 @@ export class TeachingSession {
       // Only a task's slide shows the time, so the others aren't drawn again every second.
       secondsLeft: slide.kind === 'task' ? secondsLeft(state, row, this.now.value) : 0,
       hintsShown,
-      room:
-        this.connectedInstructor &&
-        buildRoomCounts(
-          this.connectedInstructor,
-          agenda.rows.some(({ kind }) => kind === 'finale'),
-        ),
+      room: this.connectedInstructor && buildRoomCounts(this.connectedInstructor, kinds.includes('finale')),
       isPreview,
+      endsBeforeSteps: kinds.includes('chapter') && !kinds.includes('step'),
+      onMoveInRow: (part) => this.show.goTo({ row: slide.row, part }),
     };
   }
 

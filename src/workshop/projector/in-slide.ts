@@ -2,7 +2,7 @@
  * Adapts the projector view to running in a slide's iframe: forwards keys to the slides, and prevents
  * navigation.
  */
-import { type ForwardedKeyMessage, SLIDE_FRAME } from './slide-frame-name.ts';
+import { postAcrossFrame, SLIDE_FRAME } from './slide-frame-name.ts';
 
 export const isInSlide = (): boolean => window.name === SLIDE_FRAME && parent !== window;
 
@@ -12,11 +12,7 @@ const KEYS_OF_SLIDES = /^(?:Page(?:Up|Down)|Arrow\w+|F5|Escape|[abcj.])$/i;
 /** Forwards a key to the parent window if the slides handle it. Returns whether it was forwarded. */
 export function forwardKeyToSlides(key: string): boolean {
   if (!KEYS_OF_SLIDES.test(key)) return false;
-  // A `file:` page has an opaque origin, so the target has to be `*`.
-  parent.postMessage(
-    { key } satisfies ForwardedKeyMessage,
-    location.protocol === 'file:' ? '*' : location.origin,
-  );
+  postAcrossFrame(parent, { type: 'key', key, isInEditor: false });
   return true;
 }
 
@@ -26,6 +22,16 @@ export function forwardClickerKey(event: KeyboardEvent): void {
   event.preventDefault();
   event.stopPropagation();
   if (!event.repeat) forwardKeyToSlides(event.key);
+}
+
+/** Matches what Escape closes first: a dialog, or an editor's suggestions or search. */
+const POPUPS = ':modal, :is(.suggest-widget, .find-widget).visible, .cm-search';
+
+/** Reports an Escape in the editor or the prompt, which can close the presenter's dialog around this frame. */
+export function reportEscapeInEditor({ key, target }: KeyboardEvent): void {
+  const isInEditor = (target as Element).closest('input, textarea, [data-part="editor"]') !== null;
+  if (key === 'Escape' && isInEditor && !document.querySelector(POPUPS))
+    postAcrossFrame(parent, { type: 'key', key, isInEditor });
 }
 
 /**

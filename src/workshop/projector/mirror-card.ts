@@ -2,7 +2,7 @@
 import { batch, computed } from '@preact/signals';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
-import { scrollToChange } from './scroll-to-change.ts';
+import { mirrorScroll } from './mirror-scroll.ts';
 
 interface CardSnapshot {
   readonly text: string;
@@ -35,15 +35,14 @@ export function mirrorCard(cell: Cell): void {
   });
   channel.addEventListener('message', ({ data }: MessageEvent<string>) => {
     if (data === HELLO) return channel.postMessage(sharedJson);
-    const textBefore = cell.text.peek();
     batch(() => {
       applySnapshot(cell, JSON.parse(data));
       // Don't echo the snapshot, which could overwrite the other frame's next keystroke.
       sharedJson = snapshotJson.peek();
     });
-    scrollToChange(cell, textBefore);
   });
   channel.postMessage(HELLO);
+  mirrorScroll(document.getElementById(cell.source.key) as HTMLElement);
 }
 
 function applySnapshot(cell: Cell, { text, tab, isUnfolded, waitsForRun }: CardSnapshot): void {

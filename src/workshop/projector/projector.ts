@@ -8,9 +8,17 @@ import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { type CellElement, cellsIn } from '../../browser/widgets/cell/cell-element.tsx';
 import { fileNameOf, shownTabs } from '../../browser/widgets/cell/source.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
-import { forwardClickerKey, forwardKeyToSlides, isInSlide, openLinkInNewTab } from './in-slide.ts';
+import {
+  forwardClickerKey,
+  forwardKeyToSlides,
+  isInSlide,
+  openLinkInNewTab,
+  reportEscapeInEditor,
+} from './in-slide.ts';
+import oneFunctionStyles from './one-function.css?inline';
 import styles from './projector.css?inline';
 import { scrollToRule } from './scroll-to-rule.ts';
+import { postAcrossFrame } from './slide-frame-name.ts';
 import { showSlideProgram, WHAT_IF_SUFFIX } from './slide-program.ts';
 
 const prefix = '#projector';
@@ -52,7 +60,7 @@ export function openProjector(
 ): () => void {
   const disconnect = new AbortController();
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(styles);
+  sheet.replaceSync(styles + oneFunctionStyles);
   document.adoptedStyleSheets.push(sheet);
   const bar = document.createElement('p');
   bar.className = 'projector-bar';
@@ -177,6 +185,8 @@ export function openProjector(
     const options = { capture: true, signal: disconnect.signal };
     addEventListener('click', openLinkInNewTab, options);
     addEventListener('keydown', forwardClickerKey, options);
+    addEventListener('keydown', reportEscapeInEditor, options);
+    postAcrossFrame(parent, { type: 'ready' });
   }
 
   root.dataset['projector'] = '';

@@ -3,7 +3,17 @@
 /** The frame's name, which tells the page that it's part of a slide. */
 export const SLIDE_FRAME = 'one-pod-slide';
 
-/** The `postMessage` data with which the page forwards a key press to the slides. */
-export interface ForwardedKeyMessage {
-  readonly key: string;
+/** What the page tells the slide: that it has switched to the projector view, or that a key was pressed. */
+export type FrameMessage =
+  | { readonly type: 'ready' }
+  | { readonly type: 'key'; readonly key: string; readonly isInEditor: boolean };
+
+/** What the slide tells a chapter's page. It's a message, because a new URL would reset the edits. */
+export interface SlideMessage {
+  readonly functionName: string;
+}
+
+export function postAcrossFrame(target: Window, message: FrameMessage | SlideMessage): void {
+  // A `file:` page has an opaque origin, so the target has to be `*`.
+  target.postMessage(message, location.protocol === 'file:' ? '*' : location.origin);
 }

@@ -6,6 +6,8 @@ import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { WhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import { mirrorCard } from './mirror-card.ts';
 import { scrollToChange } from './scroll-to-change.ts';
+import { showFunction } from './show-function.ts';
+import type { SlideMessage } from './slide-frame-name.ts';
 
 /** Matches the end of a URL fragment that names a what-if's slide, as in `#projector/steps/score.ts/guess/0`. */
 export const WHAT_IF_SUFFIX = /\/(guess|outcome)\/(\d+)$/;
@@ -14,6 +16,9 @@ export const WHAT_IF_SUFFIX = /\/(guess|outcome)\/(\d+)$/;
 export async function showSlideProgram(cell: Cell, hash: string): Promise<void> {
   const { original } = cell.source;
   const [, slideKind, whatIf] = WHAT_IF_SUFFIX.exec(hash) ?? [];
+  addEventListener('message', ({ source, data }: MessageEvent<SlideMessage>) => {
+    if (source === parent && data.functionName) showFunction(cell, data.functionName);
+  });
   // Detach the card from the saved draft right away, because applying a what-if has to load code.
   if (whatIf) cell.draft.show(original, SUBMITTED);
   const text = whatIf ? await applyWhatIf(original, Number(whatIf)) : original;

@@ -6,8 +6,9 @@
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
 import { owningCardOf } from '../../browser/state/saved-work/owning-card.ts';
 import { cellsIn } from '../../browser/widgets/cell/cell-element.tsx';
-import { isStepProgram, tabsOf } from '../../browser/widgets/cell/source.ts';
+import { changedLines, isStepProgram, tabsOf } from '../../browser/widgets/cell/source.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
+import { functionAtLine } from '../../explain/chapters/functions.ts';
 import { getJson } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';
 import { buildContestProgram, CONTEST_CELL, contestCluster } from '../participant/contest.ts';
@@ -17,6 +18,7 @@ import type { Submission, WithText } from '../protocol/shared-code.ts';
 import { isInSlide } from './in-slide.ts';
 import { mirrorCard } from './mirror-card.ts';
 import { openProjector } from './projector.ts';
+import { showFunction } from './show-function.ts';
 
 /**
  * Projects the submission. Returns a function that closes the view, or an error message, or undefined after a
@@ -56,7 +58,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   );
   const name = submission.name || `participant ${submission.participant}`;
   const subject = submission.isOutdated ? 'Outdated code' : 'Code';
-  return openProjector([card], 0, {
+  const close = openProjector([card], 0, {
     title: named ? `${subject} by ${name}` : `${subject} from the room`,
     address: hash,
     onLeave() {
@@ -67,4 +69,12 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
         void cell.run({ trigger: 'typing' });
     },
   });
+  if (chapterOfCard(key) && isInSlide()) {
+    const code = cell.tabs.openText.peek();
+    const edited = changedLines(book[cell.tabs.file] ?? '', code).flatMap(
+      (line) => functionAtLine(code, line) ?? [],
+    );
+    if (edited[0]) showFunction(cell, edited[0]);
+  }
+  return close;
 }

@@ -53,10 +53,10 @@ export function ChapterSlide(props: Props): VNode {
   return (
     <SlideFrame of={props} look="chapter" picture={picture} status={<TextWithCode of={title} />}>
       <Title text={passage?.name ?? `✓ ${letterOf(right)}: ${says}`} />
-      {passage?.code ? (
-        <pre translate={false}>{drawCode(passage.code, 'ts')}</pre>
+      {passage?.functionName ? (
+        <pre translate={false}>{drawCode(passage.text, 'ts')}</pre>
       ) : (
-        <Paragraphs text={passage?.notes.split('\n\n')[0] ?? because} />
+        <Paragraphs text={passage?.text ?? because} />
       )}
     </SlideFrame>
   );

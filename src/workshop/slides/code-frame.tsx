@@ -3,29 +3,41 @@
  * would end full screen.
  */
 import type { VNode } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
-import { type ForwardedKeyMessage, SLIDE_FRAME } from '../projector/slide-frame-name.ts';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Slide } from '../agenda/slides.ts';
+import { type FrameMessage, postAcrossFrame, SLIDE_FRAME } from '../projector/slide-frame-name.ts';
 import { pageUrlOf } from './address.ts';
 import { SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
 
 export function CodeFrame(props: SlideProps & { readonly path: string }): VNode {
   const frame = useRef<HTMLIFrameElement>(null);
-  useEffect(() => {
+  const [isReady, setIsReady] = useState(false);
+  const functionName = functionNameOf(props.slide);
+  useLayoutEffect(() => {
     if (!frame.current) return;
-    const redispatchKey = ({ source, data }: MessageEvent<ForwardedKeyMessage>): void => {
-      if (source === frame.current?.contentWindow && typeof data?.key === 'string')
+    const handleMessage = ({ source, data }: MessageEvent<FrameMessage>): void => {
+      if (source !== frame.current?.contentWindow) return;
+      if (data.type === 'ready') return setIsReady(true);
+      const dialog = frame.current.closest('dialog');
+      // The browser only closes a dialog on an Escape in the dialog's own document.
+      if (data.key === 'Escape' && dialog) dialog.close();
+      else if (!data.isInEditor)
         document.body.dispatchEvent(
           new KeyboardEvent('keydown', { key: data.key, bubbles: true, cancelable: true }),
         );
     };
-    addEventListener('message', redispatchKey);
+    addEventListener('message', handleMessage);
     return () => {
-      removeEventListener('message', redispatchKey);
+      removeEventListener('message', handleMessage);
       // Take the keyboard focus back from the iframe.
       focus();
     };
   }, []);
+  useLayoutEffect(() => {
+    const page = frame.current?.contentWindow;
+    if (isReady && page && functionName) postAcrossFrame(page, { functionName });
+  }, [isReady, functionName]);
   if (props.isPreview)
     return (
       <SlideFrame of={props} look="say">
@@ -34,6 +46,20 @@ export function CodeFrame(props: SlideProps & { readonly path: string }): VNode 
       </SlideFrame>
     );
   return (
-    <iframe ref={frame} class="slide-code" name={SLIDE_FRAME} title="The code" src={pageUrlOf(props.path)} />
+    <iframe
+      ref={frame}
+      class="slide-code"
+      name={SLIDE_FRAME}
+      title="The code"
+      src={pageUrlOf(props.path)}
+      data-loading={!isReady || undefined}
+    />
   );
+}
+
+/** Returns the function of a chapter that a slide is about. A passage that quotes no code gets the last one. */
+function functionNameOf(slide: Slide): string | undefined {
+  if (slide.kind === 'passage') return slide.passage.functionName ?? slide.chapter.functions.at(-1)?.name;
+  if (slide.kind === 'card') return slide.shown.name;
+  return slide.kind === 'task' ? slide.task.functionName : undefined;
 }

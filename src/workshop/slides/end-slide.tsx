@@ -1,4 +1,4 @@
-/** The last slide: who won, and how to take your work home. */
+/** The last slide: who won, how to take your work home, and what to read next. */
 import type { VNode } from 'preact';
 import { formatShortUrl } from './address.ts';
 import { QrCode } from './qr-code.tsx';
@@ -8,7 +8,7 @@ import type { SlideProps } from './slide-props.ts';
 const list = new Intl.ListFormat('en');
 
 export function EndSlide(props: SlideProps): VNode {
-  const { title, room, catalog } = props;
+  const { title, room, catalog, endsBeforeSteps } = props;
   const winners = room?.winners ?? [];
   return (
     <SlideFrame of={props} look="end">
@@ -27,6 +27,12 @@ export function EndSlide(props: SlideProps): VNode {
         <p>
           On the device that has your code, open <b>Your work</b> in the menu, and press <b>Save as a file</b>
           .
+        </p>
+      )}
+      {endsBeforeSteps && (
+        <p>
+          Next, read the prologue, <b>The full cluster</b>. It runs your files on a detailed simulator, and
+          leads to the {catalog.steps.length} steps.
         </p>
       )}
       {catalog.publicAddress && (

@@ -24,6 +24,10 @@ export interface SlideProps {
   readonly room: RoomCounts | undefined;
   /** Whether this is the presenter's small preview, which has no iframes and no controls. */
   readonly isPreview: boolean;
+  /** Whether the agenda shows chapters but no steps, which leaves the steps to read next. */
+  readonly endsBeforeSteps?: boolean;
+  /** Called when an experiment's slider moves, with the part of the row to go to. */
+  readonly onMoveInRow?: ((part: number) => void) | undefined;
   /** Called after each layout, with whether the slide's text fits at a size that a room can read. */
   onFit?(fits: boolean): void;
 }

@@ -9,8 +9,9 @@ import { ChapterSlide } from './chapter-slide.tsx';
 import { CodeFrame } from './code-frame.tsx';
 import { LastCallSlide, PodiumSlide, RankingOverlay, RankingSlide } from './contest-slides.tsx';
 import { EndSlide } from './end-slide.tsx';
+import { ExperimentSlide } from './experiment-slide.tsx';
 import { JoinSlide } from './join-slide.tsx';
-import { loadHighlighter, MarkdownSlide } from './markdown-slide.tsx';
+import { drawCode, loadHighlighter, MarkdownSlide } from './markdown-slide.tsx';
 import { QuestionSlide } from './question-slide.tsx';
 import { SceneSlide } from './scene-slide.tsx';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
@@ -53,7 +54,15 @@ function renderSlide(props: SlideProps): VNode {
     case 'passage':
       return <ChapterSlide {...props} chapter={slide.chapter} passage={slide.passage} />;
     case 'card':
-      return <CodeFrame key={slide.chapter.id} {...props} path={projectorPathOf(slide.chapter)} />;
+      return props.isPreview ? (
+        <SlideFrame of={props} look="answer">
+          <pre translate={false}>{drawCode(slide.shown.code, 'ts')}</pre>
+        </SlideFrame>
+      ) : (
+        <CodeFrame key={slide.chapter.id} {...props} path={projectorPathOf(slide.chapter)} />
+      );
+    case 'experiment':
+      return <ExperimentSlide {...props} experiment={slide.experiment} />;
     case 'question':
     case 'votes':
     case 'answer': {

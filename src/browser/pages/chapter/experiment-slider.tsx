@@ -2,10 +2,10 @@ import type { VNode } from 'preact';
 import type { Experiment } from '../../../explain/chapters/definitions/definition.ts';
 
 interface Props {
-  readonly experiment: Experiment;
+  readonly experiment: Pick<Experiment, 'label' | 'max'>;
   readonly position: number;
   /** The build leaves it out, which disables the slider. */
-  readonly onMove?: (position: number) => void;
+  readonly onMove?: ((position: number) => void) | undefined;
 }
 
 export const ExperimentSlider = ({ experiment: { label, max }, position, onMove }: Props): VNode => (

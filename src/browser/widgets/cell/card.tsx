@@ -13,7 +13,6 @@ import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList, NoticeView } from './notices.tsx';
 import { PrintedCode } from './printed-code.tsx';
 import { offersUndo, resetActionOf, undo } from './reset.ts';
-import { linesInView } from './source.ts';
 import { useLazyModule } from './use-lazy-module.ts';
 
 interface Props {
@@ -173,11 +172,11 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
 }
 
 function FoldButton({ cell }: Pick<Props, 'cell'>): VNode | null {
-  const { source, text } = cell;
-  const { isUnfolded } = cell.tabs;
-  const [first, last] = linesInView(source, text.value);
+  const { source } = cell;
+  const { isUnfolded, whenFolded } = cell.tabs;
+  const [first, last] = whenFolded.value;
   const folded = cell.tabs.openText.value.split('\n').length - (last - first + 1);
-  if (folded === 0 || cell.tabs.open.value) return null;
+  if (folded === 0) return null;
   // `source.rest` describes the folded lines at the end. Omit it if they're no longer folded, because the
   // reader changed them.
   const hasEditedEnd =

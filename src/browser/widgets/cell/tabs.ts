@@ -4,9 +4,12 @@ import { fileIn, isRule, isYaml, splitFiles } from '../../../runtime/card-text.t
 import type { LineRange } from '../editor/editor.ts';
 import { type CellSource, canOpen, firstFileOf, linesInView, usesFile } from './source.ts';
 
+type FindLines = (code: string) => LineRange | undefined;
+
 export class Tabs {
   readonly #picked = signal<string | undefined>(undefined);
   readonly #isUnfolded = signal(false);
+  readonly #findLines = signal<FindLines | undefined>(undefined);
 
   /** The name of the tab that was picked last. */
   readonly picked: ReadonlySignal<string | undefined> = this.#picked;
@@ -29,10 +32,17 @@ export class Tabs {
 
   readonly openText: ReadonlySignal<string> = computed(() => fileIn(this.#text.value, this.open.value) ?? '');
 
+  readonly #allLines = computed((): LineRange => [1, this.openText.value.split('\n').length]);
+
+  /** The lines of the open file that are in view while it's folded. */
+  readonly whenFolded: ReadonlySignal<LineRange> = computed(
+    () =>
+      this.#findLines.value?.(this.openText.value) ??
+      (this.open.value ? this.#allLines.value : linesInView(this.#source, this.#text.value)),
+  );
+
   readonly inView: ReadonlySignal<LineRange> = computed(() =>
-    this.isUnfolded.value || this.open.value
-      ? [1, this.openText.value.split('\n').length]
-      : linesInView(this.#source, this.#text.value),
+    this.isUnfolded.value ? this.#allLines.value : this.whenFolded.value,
   );
 
   constructor(source: CellSource, text: ReadonlySignal<string>) {
@@ -64,7 +74,13 @@ export class Tabs {
     this.#picked.value = name;
   }
 
-  /** Shows or hides the lines of the first file that the card collapses. */
+  /** Folds each file down to the lines that `findLines` finds in it, if there are any. */
+  foldTo(findLines: FindLines): void {
+    this.#findLines.value = findLines;
+    this.unfold(false);
+  }
+
+  /** Shows or hides the lines that the card collapses. */
   unfold(isUnfolded = true): void {
     this.#isUnfolded.value = isUnfolded;
   }

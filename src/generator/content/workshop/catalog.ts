@@ -15,7 +15,7 @@ import { chapterSlugs } from '../chapters.ts';
 import { readText } from '../read-text.ts';
 import { bookSteps } from '../steps.ts';
 import { buildCatalogTasks } from './catalog-tasks.ts';
-import { buildCatalogChapter } from './chapters-in-class.ts';
+import { buildCatalogChapter, buildCatalogExperiments } from './chapters-in-class.ts';
 import { slidePartsOf, storyScenes } from './slide-parts.ts';
 
 /** The names of the files in content/workshop/agendas. The first is the default. */
@@ -36,6 +36,7 @@ export const bookCatalog = cacheUntilFilesChange(async (): Promise<Catalog> => {
   return {
     scenes: await storyScenes(),
     chapters,
+    experiments: (await Promise.all(clusterChapters.map(buildCatalogExperiments))).flat(),
     steps: await catalogSteps(),
     questions: [...chapters.map(({ guess }) => guess), ...(await catalogQuestions())],
     tasks: await buildCatalogTasks(),

@@ -1,17 +1,29 @@
 /** Turns the five chapters' MDX and runs into the workshop's slides, votes and tasks. */
 import { type ClusterChapter, clusterChapters, taskWithId } from '../../../explain/chapters/chapters.ts';
+import { clusterAt } from '../../../explain/chapters/cluster-at.ts';
 import { applyEdits, filesIn } from '../../../explain/chapters/files.ts';
+import { functionAtLine, listFunctions } from '../../../explain/chapters/functions.ts';
+import { readPlaces } from '../../../explain/chapters/places.ts';
+import { CHAPTERS_FOLDER } from '../../../explain/chapters/program.ts';
 import { lineDiff } from '../../../explain/object-text.ts';
 import { chapterTaskKey, questionKey } from '../../../explain/progress-keys.ts';
-import type { CatalogChapter, CatalogTask, TaskHint } from '../../../workshop/agenda/catalog.ts';
+import type {
+  CatalogChapter,
+  CatalogExperiment,
+  CatalogPassage,
+  CatalogTask,
+  TaskHint,
+} from '../../../workshop/agenda/catalog.ts';
 import { chapterCardKey } from '../../../workshop/protocol/chapter-cards.ts';
 import type { ClassContents } from '../../../workshop/protocol/contents.ts';
-import { readChapterCard } from '../../programs/chapter-card.ts';
-import { readChapterText } from '../chapter-text.ts';
+import { prerenderExperiment, readChapterCard } from '../../programs/chapter-card.ts';
+import { type Passage, readChapterText } from '../chapter-text.ts';
 import { chapterFile, frontmatterOf } from '../chapters.ts';
 import { readText } from '../read-text.ts';
 import { slugOf } from '../slug.ts';
 import { buildAnswerFile, changedParagraphs } from './answer-file.ts';
+
+type PassageText = Pick<Passage, 'stop' | 'paragraphs'> & Partial<Passage>;
 
 export function buildCatalogChapter(chapter: ClusterChapter): CatalogChapter {
   const { number, slug, file } = chapter;
@@ -22,18 +34,28 @@ export function buildCatalogChapter(chapter: ClusterChapter): CatalogChapter {
     const isRight = says === guess.answer;
     return { says, isRight, because: isRight ? guess.explanation : '' };
   });
+  const code = readText(`${CHAPTERS_FOLDER}/${file}`);
+  const buildPassage = (id: string, { stop, paragraphs, quote, aside }: PassageText): CatalogPassage => ({
+    id,
+    name: stop,
+    text: quote?.code ?? paragraphs[0] ?? '',
+    functionName: quote && functionAtLine(code, quote.line),
+    notes: [...paragraphs.slice(quote ? 0 : 1), aside ?? []].flat().join('\n\n'),
+  });
   return {
     ...{ id, number, title, path, file },
     passages: [
-      { id: 'without', name: `Without \`${file}\``, notes: opening.join('\n\n'), code: '' },
-      ...passages.map(({ stop, paragraphs, quote, aside }) => ({
-        id: slugOf(stop),
-        name: stop,
-        // The aside goes last, because a slide without code shows the first paragraph of its notes.
-        notes: paragraphs.concat(aside ?? []).join('\n\n'),
-        code: quote?.code ?? '',
-      })),
+      buildPassage('without', { stop: `Without \`${file}\``, paragraphs: opening }),
+      ...passages.map((passage) => buildPassage(slugOf(passage.stop), passage)),
     ],
+    functions: listFunctions(code).map(({ name, lines: [first, last] }) => ({
+      name,
+      code: code
+        .split('\n')
+        .slice(first - 1, last)
+        .join('\n')
+        .trimEnd(),
+    })),
     guess: {
       id,
       key: questionKey(id, 'guess'),
@@ -45,6 +67,27 @@ export function buildCatalogChapter(chapter: ClusterChapter): CatalogChapter {
       notes: guess.aside,
     },
   };
+}
+
+/** Runs each position of a chapter's experiment. Returns an empty list if the chapter has none. */
+export async function buildCatalogExperiments(chapter: ClusterChapter): Promise<CatalogExperiment[]> {
+  const [{ experiment }, text] = [chapter, readChapterText(chapter).experiment];
+  if (!experiment || !text) return [];
+  const { title, label, max, describe } = experiment;
+  const results = Array.from({ length: max + 1 }, async (_, position) => {
+    const cluster = clusterAt(await prerenderExperiment(chapter, position));
+    return { caption: describe(cluster, position), places: readPlaces(cluster) };
+  });
+  return [
+    {
+      ...{ id: `experiment/chapter-${chapter.number}`, title, label, max },
+      path: `${chapter.slug}/#${text.anchor}`,
+      // In a class, the instructor moves the slider.
+      question: text.question.replace(/ Drag the slider.*/, ''),
+      notes: text.point,
+      results: await Promise.all(results),
+    },
+  ];
 }
 
 export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
@@ -66,6 +109,10 @@ export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
       text: index === 0 && command ? `${text} Then type \`${command}\`.` : text,
       path: `${chapter.slug}/#${index === 0 ? 'try-it' : id}`,
       cell: chapterCardKey(chapter.file),
+      functionName: functionAtLine(
+        solved,
+        lineDiff(original, solved).findIndex(({ change }) => change !== 'same') + 1,
+      ),
       hints: [{ text: hint }, buildCodeHint(file, original, solved)],
       answer: [buildAnswerFile(file, changedParagraphs(original, solved), original)],
       notes: aside,

@@ -1,0 +1,42 @@
+/** The slide with a chapter's experiment. Each position of its slider is a part of the row, so Next moves it. */
+import type { VNode } from 'preact';
+import { useRef } from 'preact/hooks';
+import { useSize } from '../../browser/base/dom/use-size.ts';
+import { ExperimentSlider } from '../../browser/pages/chapter/experiment-slider.tsx';
+import { PlacesWorld } from '../../browser/pictures/world/chapter/places-world.tsx';
+import type { Places } from '../../explain/chapters/places.ts';
+import type { CatalogExperiment } from '../agenda/catalog.ts';
+import { Scaled } from './scaled.tsx';
+import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
+import type { SlideProps } from './slide-props.ts';
+import '../../browser/pages/chapter/experiment.css';
+
+export function ExperimentSlide(props: SlideProps & { readonly experiment: CatalogExperiment }): VNode {
+  const { title, experiment, slide, onMoveInRow } = props;
+  const { caption = '', places } = experiment.results[slide.part] ?? {};
+  const picture = (
+    <div class="slide-picture" data-tone="quiet">
+      <div class="slide-experiment">
+        <ExperimentSlider experiment={experiment} position={slide.part} onMove={onMoveInRow} />
+        <Paragraphs text={caption} />
+      </div>
+      <Scaled>{places && <Stage places={places} />}</Scaled>
+    </div>
+  );
+  return (
+    <SlideFrame of={props} look="experiment" picture={picture}>
+      <Title text={title} />
+      <Paragraphs text={experiment.question} />
+    </SlideFrame>
+  );
+}
+
+function Stage({ places }: { readonly places: Places }): VNode {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  return (
+    <div ref={box} class="slide-stage">
+      {size && <PlacesWorld places={places} {...size} />}
+    </div>
+  );
+}

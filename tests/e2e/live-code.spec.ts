@@ -1,0 +1,58 @@
+/** An instructor presents a chapter's live code and its experiment, without a class server. */
+import { openEditor } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+
+test('the projector shows one function in large type, and follows the instructor’s edits', async ({
+  page: presenter,
+}) => {
+  test.slow();
+  await presenter.goto('class/');
+  const projector = await presenter.context().newPage();
+  await projector.setViewportSize({ width: 1280, height: 720 });
+  await projector.goto(new URL('../projector/', presenter.url()).href);
+  const projected = projector.frameLocator('.slide-code').locator('one-pod-cell[data-projected]');
+  const lines = projected.locator('code > .line');
+  const pageDownTo = async (label: string): Promise<void> => {
+    const isNext = () => presenter.getByRole('button', { name: `Next: ${label}` }).isVisible();
+    while (!(await isNext())) await presenter.keyboard.press('PageDown');
+    await presenter.keyboard.press('PageDown');
+  };
+
+  await test.step('each function fits, at 24 px', async () => {
+    for (const name of ['run', 'mutate', 'validate', 'filter', 'score']) {
+      await pageDownTo(`The code of ${name}`);
+      await expect(lines.filter({ hasText: 'export' })).toHaveText([new RegExp(`function ${name}\\(`)]);
+      for (const line of [lines.first(), lines.last()]) await expect(line).toBeInViewport({ ratio: 0.9 });
+      await expect(lines.first()).toHaveCSS('font-size', '24px');
+    }
+  });
+
+  await test.step('the projector follows the cursor and the scrolling, and Escape closes the dialog', async () => {
+    await presenter.getByRole('button', { name: 'Edit the code here' }).click();
+    const edited = presenter.frameLocator('.slide-code').locator('one-pod-cell[data-projected]');
+    await expect(edited.locator('.fold')).toBeVisible();
+    await openEditor(edited);
+    await presenter.keyboard.press('ControlOrMeta+End');
+    await presenter.keyboard.insertText(`${'\n'.repeat(30)}// far below`);
+    await presenter.keyboard.press('End');
+    await expect(lines.last()).toHaveText('// far below');
+    await expect(lines.last()).toBeInViewport();
+    await edited.locator('.editor').hover();
+    await presenter.mouse.wheel(0, -2000);
+    await expect(lines.first()).toBeInViewport();
+    await presenter.keyboard.press('Escape');
+    await expect(presenter.getByRole('dialog')).toBeHidden();
+    // The next function is in the same frame, which keeps the edit.
+    await pageDownTo('The code of schedule');
+    await expect(lines.nth(1)).toContainText('function schedule');
+    await expect(projected).toContainText('// far below');
+  });
+
+  await test.step('Next and either window move an experiment’s slider', async () => {
+    await pageDownTo('Move the slider to 2');
+    await expect(projector.locator('.slide')).toContainText('After 2 web Pods');
+    await projector.getByRole('slider').press('End');
+    await expect(projector.locator('.slide')).toContainText('redis is left waiting');
+    await expect(presenter.locator('.moment-column > label input')).toHaveValue('10');
+  });
+});
