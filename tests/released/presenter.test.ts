@@ -8,7 +8,8 @@ import { bytesOf, type SavedImage } from '../../src/browser/state/saved-work/ima
 import { loadImages } from '../../src/browser/state/saved-work/images.ts';
 import { bookCatalog } from '../../src/generator/content/workshop/catalog.ts';
 import { readAgendaZip } from '../../src/workshop/agenda/agenda-zip.ts';
-import { buildSlides } from '../../src/workshop/agenda/slides.ts';
+import { parseAgenda } from '../../src/workshop/agenda/parse.ts';
+import { buildSlides, type Slide } from '../../src/workshop/agenda/slides.ts';
 import { listRowWarnings } from '../../src/workshop/agenda/warnings.ts';
 import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts';
 import { loadEditedAgendas, loadShowState, saveShowState } from '../../src/workshop/presenter/saved-state.ts';
@@ -203,6 +204,21 @@ describe('five-chapters, from release 00191c5a', { tags: ['slow'] }, () => {
     },
   );
 
+  test('a presentation that paused on any row of the book’s agenda resumes at that row', async () => {
+    // The instructor's copy kept all of that release's rows.
+    const released = parseAgenda(JSON.parse(ownAgenda.workFile).revisions[0].text, await bookCatalog());
+    const keys = 'agenda' in released ? released.agenda.rows.map(({ key }) => key) : [];
+    const saved = JSON.parse(bookAgenda.paused[0][SHOW_ITEM]);
+    expect(keys.length).toBeGreaterThan(20);
+    // The copy's own row for a vote isn't in the book's agenda.
+    for (const row of keys.filter((key) => key !== 'question chapter-4')) {
+      localStorage.setItem(SHOW_ITEM, JSON.stringify({ ...saved, row, slide: 'card' }));
+      const show = await openShow();
+      expect(show.row.key).toBe(row);
+      if (show.row.kind === 'chapter') expect(show.slide.kind).toBe('card');
+    }
+  });
+
   test('the presenter of the recorded class resumes at chapter 4’s open vote', async () => {
     const { presenter, answers } = JSON.parse(readFixture('00191c5a/class.json'));
     Object.assign(localStorage, presenter.localStorage);
@@ -212,8 +228,10 @@ describe('five-chapters, from release 00191c5a', { tags: ['slow'] }, () => {
   test('each of an instructor’s own slideNotes is still on the slide that it was written for', async () => {
     expect(await openFile(ownAgenda.workFile)).toEqual([]);
     const { agenda } = await openShow();
+    const nameOf = (slide: Slide): string =>
+      'passage' in slide ? slide.passage.id : 'shown' in slide ? slide.shown.name : slide.kind;
     const notes = buildSlides(agenda).map((slide) => [
-      `${agenda.rows[slide.row]?.key}: ${'passage' in slide ? slide.passage.id : slide.kind}`,
+      `${agenda.rows[slide.row]?.key}: ${nameOf(slide)}`,
       collectNotes(agenda, slide).split('\n')[0],
     ]);
     expect(agenda.title).toBe('Friday’s five chapters');
@@ -226,7 +244,10 @@ describe('five-chapters, from release 00191c5a', { tags: ['slow'] }, () => {
       'chapter-3: question': 'Let them guess.',
       'chapter-3: votes': 'Count the votes.',
       'chapter-3: answer': 'Explain the answer.',
-      'chapter-3: card': 'Read the file.',
+      // The note about the whole file stays while Next steps through the file's functions.
+      'chapter-3: filter': 'Read the file.',
+      'chapter-3: score': 'Read the file.',
+      'chapter-3: schedule': 'Read the file.',
       'chapter-4: without': 'Nothing runs yet.',
       'chapter-4: the-selector': 'Explain the selector.',
       'chapter-4: the-sandbox': 'Draw the sandbox.',
@@ -234,7 +255,9 @@ describe('five-chapters, from release 00191c5a', { tags: ['slow'] }, () => {
       'chapter-4: the-container': 'Show the container.',
       'chapter-4: the-report': 'Read the report.',
       'chapter-4: a-deleted-pod': 'Ask about blog.',
-      'chapter-4: card': 'Read the file.',
+      'chapter-4: sync': 'Read the file.',
+      'chapter-4: cleanUp': 'Read the file.',
+      'chapter-4: start': 'Read the file.',
       'question chapter-4: question': 'Let them guess.',
       'question chapter-4: votes': 'Count the votes.',
       'question chapter-4: answer': 'Explain the answer.',

@@ -4,7 +4,8 @@ about: >-
   Start with this one if people have never used kubectl. They build a
   tiny Kubernetes from five short files, with a vote and a task for
   each, until their own nginx answers. Each person or pair needs a
-  laptop. A task takes one or two lines of JavaScript.
+  laptop. A task takes one or two lines of JavaScript. For a class of
+  90 minutes, skip the optional rows.
 rows:
   - slide: |
       # Build a tiny Kubernetes
@@ -16,7 +17,7 @@ rows:
       - **Kubernetes** runs programs on a group of machines, a **cluster**.
       - **kubectl** is the command that tells it what you want.
       - A **Pod** is what you ask for: a program to run on one machine.
-      - **nginx** is a web server. In 90 minutes, yours will answer.
+      - **nginx** is a web server. By the end, yours will answer.
     minutes: 2
     notes: >-
       Ask how people would start a web server on one machine, and then
@@ -25,13 +26,35 @@ rows:
       in their browser, so a mistake can't hurt anyone else.
 
   - show: join
-    minutes: 3
+    minutes: 2
     notes: >-
       Have people join on the laptop that they'll type on. Their files
       stay in that browser from one chapter to the next.
 
+  - slide: |
+      # How to read these files
+
+      ```ts
+      export function mutate(pod: Pod): void {
+        const own = pod.metadata.labels;
+        pod.metadata.labels = { team: 'web', ...own };
+      }
+      ```
+
+      - It's JavaScript with types, such as `: Pod`. **You can ignore the types.**
+      - `...` copies in all the fields of an object. A later field wins.
+      - `{ name }` is short for `{ name: name }`.
+      - `await` waits for an answer, such as the server's.
+    minutes: 2
+    handout: true
+    notes: >-
+      People will meet a function like this in chapter 2, so it's only an
+      example for now. Read it aloud without `: Pod` and `: void`. Then
+      ask which team a Pod gets if its labels say `team: 'data'`. It
+      keeps `data`, because the copy comes later.
+
   - show: chapter-1
-    minutes: 7
+    minutes: 8
     slideNotes:
       - >-
         Point at the laptop, the API server and the three nodes. This
@@ -43,10 +66,14 @@ rows:
       - >-
         The path names a namespace, which is like a folder for Pods. We
         only use the one called `default`.
+      - >-
+        Point at the database, and then at the empty nodes. Ask what
+        kubectl meant by “created”. It meant the record.
       - ""
       - ""
-      - ""
-      - ""
+      - >-
+        Ask why that helps after a lost connection. You can send the
+        command again without knowing whether the first one arrived.
       - >-
         `run` builds an object, sends it, and returns a line to print.
         Ask which line starts nginx. None does.
@@ -66,10 +93,13 @@ rows:
     minutes: 3
     notes: >-
       People who have joined can press Open at the top of their page.
-      They have two Pods, nginx and blog, and both are `Pending`.
+      They have two Pods, nginx and blog, and both are `Pending`. Point
+      out that the code on their page is an editor, too, and runs by
+      itself as they type.
 
   - task: chapter-1
     minutes: 4
+    optional: true
     notes: >-
       Tell people to click in the code and type. It runs by itself.
       The Pod stays `Pending`, and that's the right result. “Make this
@@ -83,29 +113,32 @@ rows:
       `status`. Chapter 5 shows which part does that.
 
   - show: chapter-2
-    minutes: 6
+    minutes: 9
     slideNotes:
       - >-
         The second Pod, redis, is a program that the data team runs. Ask
         where people would put a rule that no one can get around.
       - ""
       - ""
-      - ""
-      - ""
+      - >-
+        Ask how people would catch helper. Its name is harmless, so they
+        have to look at its image. That's the task.
       - ""
       - ""
       - >-
-        `mutate` changes the Pod, and `validate` throws to reject it.
-        Read the `if` aloud, because the task needs another one like it.
+        Ask what a stranger would try if only new Pods were checked.
+      - >-
+        `mutate` changes the Pod in place. The `...` comes last, so a
+        Pod's own team replaces `'web'`.
+      - >-
+        `const { team }` takes the field `team` out of the labels.
+        `throw` rejects the Pod. Read the `if` aloud, because the task
+        needs another one like it. The comment says where the image is.
 
   - task: chapter-2
-    minutes: 6
+    minutes: 5
     notes: >-
-      Watch for `=` in place of `===`. To hand out a working file, press
-      “Open the task’s page”, then “Make this change”, and then “Hand
-      admission.ts to the room”. A handout doesn't run by itself, so
-      tell people to press Open, and then “Start the cluster” below
-      their code.
+      Watch for `=` in place of `===`. HELPNOTE
 
   - show: answer/chapter-2
     minutes: 1
@@ -116,7 +149,7 @@ rows:
       book's.
 
   - show: chapter-3
-    minutes: 7
+    minutes: 11
     slideNotes:
       - >-
         Ask how people would choose a node, and collect two or three
@@ -124,21 +157,31 @@ rows:
       - ""
       - ""
       - ""
-      - ""
-      - ""
+      - >-
+        Point at the three scores. Ask why node-2 loses. Only room
+        counts so far, and node-2 is the smallest.
       - ""
       - ""
       - >-
-        Start with `placePods`: it skips each Pod that has a node, and
-        binds the others. `pickNode` calls `filter` and `score`. The
-        task only changes `score`.
+        Compare it with a to-do list: a phone call can be missed, but
+        the list is still there when you come back.
+      - >-
+        `filter` is a rule. A node that fails it can't get the Pod,
+        whatever its score.
+      - >-
+        `score` is a preference, and it's the function that the task
+        changes. The comment names the fields that people need.
+      - >-
+        Both watches call `placePods`. It skips each Pod that has a
+        node. For the others, `pickNode` finds the best node, and
+        `api.bind` writes it down.
 
   - task: chapter-3
-    minutes: 6
+    minutes: 5
     notes: >-
-      The comment in `score` names both fields. If someone has an
-      error before they've typed anything, an earlier file is broken.
-      Show them the button “Go on with the book’s …” below their code.
+      If someone has an error before they've typed anything, an earlier
+      file is broken. Show them the button “Go on with the book’s …”
+      below their code.
 
   - show: answer/chapter-3
     minutes: 1
@@ -146,6 +189,28 @@ rows:
       The 50 points need both a Pod of the data team and a node with an
       SSD, so node-2 now wins for redis. Ask why nginx didn't move: its
       team is web.
+
+  - show: experiment/chapter-3
+    minutes: 3
+    optional: true
+    notes: >-
+      Ask how many web Pods it takes until redis loses the SSD. Then
+      press Next to add one at a time, or drag the slider.
+
+  - task: chapter-3-rush
+    minutes: 6
+    optional: true
+    notes: >-
+      This task builds on the bonus for redis. A penalty for web Pods
+      works, and so does a rule that only keeps the SSD's last place
+      free. A rule that bans all web Pods from the SSD leaves one of
+      them waiting.
+
+  - show: answer/chapter-3-rush
+    minutes: 1
+    notes: >-
+      A web Pod now loses 50 points on the SSD, so it only goes there
+      once the other nodes are full. That leaves one place for redis.
 
   - slide: |
       # Stop your scheduler
@@ -168,7 +233,7 @@ rows:
       have.
 
   - show: chapter-4
-    minutes: 9
+    minutes: 12
     slideNotes:
       - >-
         Ask how node-1 could find out about nginx. Someone will remember
@@ -180,19 +245,28 @@ rows:
       - ""
       - ""
       - ""
-      - ""
-      - ""
+      - >-
+        Point at the red ball. Ask whose job it is to remove it. It's
+        the kubelet's, because no other part touches a node.
       - ""
       - ""
       - >-
-        The watch in `start` calls `sync` for a new Pod, and `cleanUp`
-        for a deleted one. Ask why blog stayed: `cleanUp` is empty.
+        Ask what stopped the other two kubelets until now. It was only
+        the selector.
+      - >-
+        People have seen these three steps: the sandbox, the image and
+        the container. Each `if` skips work that's already done.
+      - >-
+        Ask why blog stayed on its node. `cleanUp` is empty. It's the
+        function that the task changes.
+      - >-
+        This is the kubelet's watch. It calls `cleanUp` for a deleted
+        Pod, and `sync` for a new one, and then reports how far it got.
 
   - task: chapter-4
-    minutes: 5
+    minutes: 4
     notes: >-
-      The line goes between the braces of `cleanUp`. Have people watch
-      blog disappear from its node.
+      Have people watch blog disappear from its node.
 
   - show: answer/chapter-4
     minutes: 1
@@ -201,25 +275,40 @@ rows:
       reports that, and `cleanUp` now has the runtime remove blog's
       container and sandbox.
 
+  - show: experiment/chapter-4
+    minutes: 3
+    optional: true
+    notes: >-
+      Take a show of hands: a creation, or a deletion? Then press Next
+      to make the break longer, or drag the slider. From 2 on, the
+      kubelets miss a deletion, and that Pod stays on its node.
+
   - show: chapter-5
-    minutes: 6
+    minutes: 8
     slideNotes:
       - >-
         Ask what's still missing before nginx can answer.
       - ""
       - ""
-      - ""
-      - ""
+      - >-
+        Point at the request. It goes straight to the node, and the API
+        server isn't involved.
       - ""
       - ""
       - >-
-        Show the crash before the task: type `crash nginx`, and then
-        `curl nginx`. The connection is refused. nginx stays dead,
-        because `keepRunning` does nothing for a container that has
-        exited.
+        Ask which of the two people would believe. `curl` asked nginx
+        itself.
+      - >-
+        Ask what this function does for a container that has exited. It
+        does nothing, so after a crash, nginx stays dead. The task fixes
+        that. To show it, type `crash nginx`, and then `curl nginx`.
+      - >-
+        The kubelet calls `report` again and again. It writes each
+        container's state into the Pod's status, and then calls
+        `keepRunning`.
 
   - task: chapter-5
-    minutes: 6
+    minutes: 5
     notes: >-
       People only count as done once nginx has crashed and come back,
       so remind them to type `crash nginx`.
@@ -243,6 +332,7 @@ rows:
       | `sync.ts` | kubelet | prepares its container |
       | `report.ts` | kubelet | starts it, and reports back |
     minutes: 4
+    optional: true
     handout: true
     notes: >-
       Have people tell a neighbor what happens after Enter. Then ask
@@ -262,16 +352,20 @@ rows:
       ```
 
       Raise your hand when you see **Welcome to nginx!**
-    minutes: 5
-    notes: >-
-      The new nginx goes through all five of their files. Wait for every
-      hand. If an earlier file is broken, the page offers the book's
-      version below the code. Quick people can scroll down, and press
-      “Replay the whole trip”.
-
-  - show: end
     minutes: 3
     notes: >-
-      Wait until everyone has saved their work. Then say what to learn
-      next: Deployments replace lost Pods, Services give them one stable
-      address, and you describe both in YAML files.
+      The new nginx goes through all five of their files. Wait for every
+      hand. Anyone who skipped chapter 4's task sees the old nginx “left
+      behind” on its node, because their kubelet never removes a deleted
+      Pod. The new one still answers. If an earlier file is broken, the
+      page offers the book's version below the code. Quick people can
+      scroll down, and press “Replay the whole trip”.
+
+  - show: end
+    minutes: 2
+    notes: >-
+      Wait until everyone has saved their work. Chapter 5's page ends
+      with a button that leads to the prologue. For people who want to
+      use Kubernetes at work, name what to learn next: Deployments
+      replace lost Pods, Services give them one stable address, and you
+      describe both in YAML files.

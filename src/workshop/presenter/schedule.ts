@@ -68,7 +68,8 @@ export function forecastEnd(state: ShowState, agenda: Agenda, now: number): Fore
   const msLate = elapsedMs(state, now) + msLeft - totalMinutes(agenda) * MINUTE_MS;
 
   const rowsToSkip: AgendaRow[] = [];
-  let msToSave = msLate;
+  // Before the class begins, offer all optional rows, for an instructor who has less time than the agenda.
+  let msToSave = state.clock ? msLate : Number.POSITIVE_INFINITY;
   for (const row of planned.slice(1, -1)) {
     const msSaved = msLeftInRow(state, row, now);
     const savesTime = row.isOptional && msSaved > 0 && msToSave >= MINUTE_MS;

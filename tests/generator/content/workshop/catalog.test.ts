@@ -12,6 +12,8 @@ import { parseAgenda } from '../../../../src/workshop/agenda/parse.ts';
 import { listSlideKeys } from '../../../../src/workshop/agenda/row-keys.ts';
 import { buildSlides } from '../../../../src/workshop/agenda/slides.ts';
 import { listPartIds, listSubjects } from '../../../../src/workshop/agenda/subjects.ts';
+import { forecastEnd } from '../../../../src/workshop/presenter/schedule.ts';
+import { createInitialState } from '../../../../src/workshop/presenter/show-state.ts';
 import { collectNotes } from '../../../../src/workshop/presenter/slide-note.ts';
 import { escapeText } from '../../../../src/workshop/server/csv.ts';
 import { withRows } from '../../../workshop/agenda/agenda-text.ts';
@@ -21,7 +23,7 @@ test('the book’s agendas are valid, and add up to the expected minutes', async
     AGENDA_IDS.map(async (id) => [id, totalMinutes(await loadBookAgenda(id))]),
   );
   expect(Object.fromEntries(totals)).toEqual({
-    'five-chapters': 90,
+    'five-chapters': 110,
     'hands-on': 90,
     'your-rules': 90,
     '90-minutes': 90,
@@ -70,24 +72,54 @@ test('five-chapters has a vote and a task for each chapter, and notes for each s
   const slides = buildSlides(agenda);
   const ids = [1, 2, 3, 4, 5].map((number) => `chapter-${number}`);
   expect(slides.flatMap((slide) => (slide.kind === 'votes' ? slide.question.id : []))).toEqual(ids);
-  expect(slides.flatMap((slide) => (slide.kind === 'task' ? slide.task.id : []))).toEqual(ids);
-  expect(slides.filter((slide) => !collectNotes(agenda, slide))).toEqual([]);
-  // A chapter's last note is about its whole file, so it has to move if the chapter gains a passage.
-  for (const { row, part } of slides.filter(({ kind }) => kind === 'card'))
-    expect(agenda.rows[row]?.slideNotes).toHaveLength(part + 1);
+  expect(slides.flatMap((slide) => (slide.kind === 'task' ? slide.task.id : []))).toEqual(
+    ids.toSpliced(3, 0, 'chapter-3-rush'),
+  );
+  const notes = slides.map((slide) => collectNotes(agenda, slide));
+  expect(notes.filter((text) => !text || /:$/m.test(text))).toEqual([]);
   // Asides go into the notes of passages, answers and tasks, but never into the text that a slide shows.
-  const withAside = slides.filter((slide) => collectNotes(agenda, slide).includes(ASIDE_LABEL));
+  const withAside = slides.filter((_, at) => notes[at]?.includes(ASIDE_LABEL));
   expect(new Set(withAside.map(({ kind }) => kind))).toEqual(new Set(['passage', 'answer', 'task']));
-  for (const slide of withAside) {
-    const shown = slide.kind === 'passage' ? slide.passage.notes.split('\n\n')[0] : slide;
-    expect(JSON.stringify(shown, (key, value) => (key === 'notes' ? undefined : value))).not.toContain(
-      ASIDE_LABEL,
-    );
+  expect(JSON.stringify(slides, (key, value) => (key === 'notes' ? undefined : value))).not.toContain(
+    ASIDE_LABEL,
+  );
+  for (const [at, slide] of slides.entries())
+    if (slide.kind === 'passage') expect(notes[at]).not.toContain(slide.passage.text);
+});
+
+test('in five-chapters, each function has a slide, and a note that only names what that slide shows', async () => {
+  const agenda = await loadBookAgenda('five-chapters');
+  const cards = buildSlides(agenda).filter((slide) => slide.kind === 'card');
+  expect(cards.map(({ shown }) => shown.name).join(' ')).toBe(
+    'run mutate validate filter score schedule sync cleanUp start keepRunning report',
+  );
+  for (const { row, part, shown } of cards) {
+    const note = agenda.rows[row]?.slideNotes?.[part];
+    expect(note, shown.name).toBeTruthy();
+    for (const name of note?.match(/(?<=`)[\w.]+(?=`)/g) ?? []) expect(shown.code).toContain(name);
   }
 });
 
+test('five-chapters takes 85 minutes without its optional rows, and gives the chapters enough time', async () => {
+  const agenda = await loadBookAgenda('five-chapters');
+  const { rowsToSkip } = forecastEnd(createInitialState('five-chapters'), agenda, 0);
+  expect(rowsToSkip.reduce((left, { minutes }) => left - minutes, totalMinutes(agenda))).toBe(85);
+  for (const [index, { kind, title, minutes }] of agenda.rows.entries()) {
+    const count = buildSlides(agenda).filter(({ row }) => row === index).length;
+    if (kind === 'chapter') expect((60 * minutes) / count, title).toBeGreaterThan(50);
+  }
+});
+
+test('an experiment has a result for each position, and links to its heading', async () => {
+  const [rush, pause] = (await bookCatalog()).experiments ?? [];
+  expect(rush).toMatchObject({ path: '3-handoff/#rush-hour', results: { length: 11 } });
+  expect(rush?.results[10]?.caption).toContain('redis is left waiting');
+  expect(pause).toMatchObject({ path: '4-node/#a-kubelet-takes-a-break', results: { length: 7 } });
+  expect(pause?.results[4]?.caption).toContain('redis and docs are left behind');
+});
+
 test.for([
-  ['stops: [try-it, the-scores], whatIfs: []', ['passage the-scores', 'card']],
+  ['stops: [try-it, the-scores], whatIfs: []', ['passage the-scores', 'card', 'card #2', 'card #3']],
   ['stops: [without]', ['passage without', 'question', 'votes', 'answer']],
 ])('a chapter’s row with “%s” only has those slides', async ([fields, keys]) => {
   const parsed = parseAgenda(withRows(`{ show: chapter-3, ${fields}, minutes: 5 }`), await bookCatalog());
