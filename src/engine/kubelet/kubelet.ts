@@ -50,6 +50,7 @@ export class Kubelet implements WorkerContext {
   readonly emit: Emit;
   node!: DeepReadonly<Node>;
   hostIP = '';
+  #hasSyncLoop = false;
   hasMemoryPressure = false;
   isStopped = false;
   declare clusterDns?: readonly string[];
@@ -126,8 +127,9 @@ export class Kubelet implements WorkerContext {
    */
   startSyncLoop(): void {
     const { name, updates } = this;
-    if (this.hostIP) return;
-    this.hostIP = this.node.status.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
+    if (this.#hasSyncLoop) return;
+    this.#hasSyncLoop = true;
+    this.hostIP ||= this.node.status.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
     this.pleg.start();
     updates.spawnReceiver(`${name} sync loop`, async () => {
       for (let update = await updates.receive(); update; update = await updates.receive())

@@ -62,13 +62,14 @@ export function recordConditionEvent({ events, node, nodeName }: WorkerContext, 
 }
 
 /**
- * Writes the node's conditions to the API server. Returns false if that fails, as it does for a deleted Node.
+ * Writes the node's conditions to the API server, and its addresses if the Node has lost its IP. Returns false
+ * if that fails, as it does for a deleted Node.
  */
 export async function reportNode(context: WorkerContext): Promise<boolean> {
-  const { sim, client, nodeName } = context;
+  const { sim, client, nodeName, hostIP } = context;
   const path = `/api/v1/nodes/${nodeName}`;
   try {
-    const { conditions: stored = [] } = (await client.get<Node>(path)).status;
+    const { conditions: stored = [], addresses = [] } = (await client.get<Node>(path)).status;
     const time = rfc3339(sim.now);
     const current = nodeConditionsOf(context);
     const changed = current.filter(
@@ -76,6 +77,12 @@ export async function reportNode(context: WorkerContext): Promise<boolean> {
     );
     context.node = await client.patch<Node>(`${path}/status`, 'application/strategic-merge-patch+json', {
       status: {
+        ...(!addresses.some(({ type }) => type === 'InternalIP') && {
+          addresses: [
+            { type: 'InternalIP', address: hostIP },
+            { type: 'Hostname', address: nodeName },
+          ],
+        }),
         '$setElementOrder/conditions': current.map(({ type }) => ({ type })),
         conditions: current.map((condition) => ({
           ...condition,

@@ -40,6 +40,7 @@ export function startReplacementKubelet(
 ): Kubelet {
   const kubelet = new Kubelet(stopped.options);
   kubelet.node = stopped.node;
+  kubelet.hostIP = stopped.hostIP;
   kubelet.images.pulledWith = stopped.images.pulledWith;
   kubelet.emit('kubelet.started', STEP.syncPod, { node: kubelet.nodeName });
   kubelet.sim.spawn(`${kubelet.name} start`, () => boot(kubelet, hasRebooted, destroyCgroup));

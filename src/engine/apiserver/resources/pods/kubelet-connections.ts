@@ -23,9 +23,9 @@ import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
 import type { NonResourceResponse } from '../../responses.ts';
 import { admitConnection } from './admit-connection.ts';
+import { findKubeletEndpoint } from './kubelet-endpoint.ts';
 import { relayLog, relayPorts, relayProcess } from './relayed-streams.ts';
 
-const KUBELET_PORT = 10_250;
 const DIAL_TIMEOUT_MICROS = seconds(30);
 
 export async function podLog(context: RequestContext, pods: Resource): Promise<NonResourceResponse> {
@@ -48,7 +48,6 @@ export const connectTo =
     const pod = await podOf(context, pods);
     const container = action === 'portForward' ? '' : containerOf(pod, context.request.query?.container);
     if (!pod.spec.nodeName) throw badRequest(`pod ${pod.metadata.name} does not have a host assigned`);
-    if (context.request.cannotUpgrade) throw badRequest('Upgrade request required');
     return { status: 101, body: await callKubelet(context, pods, pod, action, container) };
   };
 
@@ -129,9 +128,11 @@ async function callKubelet(
   const { nodeName = '' } = spec;
   const node = server.lookup<Node>('', 'nodes', '', nodeName);
   if (!node) throw notFound(pods, nodeName);
+  const { host, port, lookupError } = findKubeletEndpoint(sim, node);
+  if (action !== 'containerLogs' && request.cannotUpgrade) throw badRequest('Upgrade request required');
   const path = `/${[action, metadata.namespace, metadata.name, ...(container ? [container] : [])].join('/')}`;
   const component = `kubelet/${nodeName}`;
-  const address = `${node.status.addresses?.find(({ type }) => type === 'InternalIP')?.address}:${KUBELET_PORT}`;
+  const address = `${host}:${port}`;
   // If the kubelet speaks WebSockets itself, the API server only passes the connection on.
   const passesOn = node.status.declaredFeatures?.includes('ExtendWebSocketsToKubelet');
   const upgrade = passesOn && request.headers?.upgrade === 'websocket' ? 'WebSocket' : 'SPDY';
@@ -139,7 +140,7 @@ async function callKubelet(
   const began = sim.now;
   while (sim.outages.has(component) && sim.now < began + DIAL_TIMEOUT_MICROS) await sim.sleep('1s');
   const isLost = sim.outages.has(component);
-  const kubelet = kubeletServers(sim).get(component);
+  const kubelet = lookupError ? undefined : kubeletServers(sim).get(component);
   server.emit('kubelet.called', STEP.runc, {
     request: context.id,
     ...target,
@@ -151,10 +152,12 @@ async function callKubelet(
     micros: sim.now - began,
   });
   if (!kubelet || isLost) {
-    const why = `dial tcp ${address}: ${isLost ? 'i/o timeout' : 'connect: connection refused'}`;
+    const why = lookupError
+      ? `dial tcp: ${lookupError}`
+      : `dial tcp ${address}: ${isLost ? 'i/o timeout' : 'connect: connection refused'}`;
     const url = `https://${address}${path}${queryOf(request, action)}`;
     if (action === 'containerLogs') throw new StatusError(500, '', `Get "${url}": ${why}`);
-    if (passesOn) throw new StatusError(500, '', `error dialing backend: ${why}`);
+    if (passesOn || action === 'portForward') throw new StatusError(500, '', `error dialing backend: ${why}`);
     throw internalError(`error sending request: Post "${url}": ${why}`);
   }
   const { status, body } = await kubelet({

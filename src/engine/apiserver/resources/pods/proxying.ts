@@ -5,7 +5,7 @@
  */
 
 import { kubeletServers } from '../../../api/client/pod-streams.ts';
-import type { Pod, Service } from '../../../api/generated/core-v1.ts';
+import type { Node, Pod, Service } from '../../../api/generated/core-v1.ts';
 import type { Endpoints } from '../../../api/generated/endpoints-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import { badRequest, notFound, StatusError } from '../../../api/status.ts';
@@ -14,6 +14,7 @@ import { podNetwork } from '../../pod-network.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Connect, Resource } from '../../resource.ts';
 import { admitConnection } from './admit-connection.ts';
+import { findKubeletEndpoint } from './kubelet-endpoint.ts';
 
 interface Target {
   readonly address: string;
@@ -21,7 +22,8 @@ interface Target {
 }
 
 const API_SERVER_ADDRESS = '172.18.0.2';
-const KUBELET_PORT = '10250';
+/** Matches loopback, link-local and unspecified addresses, which the API server doesn't proxy to. */
+const LOCAL_ADDRESS = /^(?:127\.|169\.254\.|0\.0\.0\.0$|\[::1?\]|\[fe80:)/;
 
 export const proxyToPod: Connect = async (context, pods) => {
   await admitProxy(context, pods);
@@ -61,9 +63,13 @@ export const proxyToService: Connect = async (context, services) => {
 export const proxyToNode: Connect = async (context, nodes) => {
   await admitProxy(context, nodes);
   const { name, port } = parseTarget(context, 'node');
-  await getStored(context, nodes, name);
+  const node = (await getStored(context, nodes, name)) as DeepReadonly<Node>;
+  const { host, port: kubeletPort, lookupError } = findKubeletEndpoint(context.server.sim, node);
+  if (lookupError) throw badRequest(lookupError);
+  if (LOCAL_ADDRESS.test(host)) throw badRequest('address not allowed');
   const kubelet = kubeletServers(context.server.sim).get(`kubelet/${name}`);
-  if (!kubelet || (port && port !== KUBELET_PORT)) throw unreachable(`${name}:${port}`, 'connection refused');
+  if (!kubelet || (port && Number(port) !== kubeletPort))
+    throw unreachable(`${host}:${port || kubeletPort}`, 'connection refused');
   const path = pathBelow(context);
   const isSupportedPath = /^\/(containerLogs|metrics)\//.test(path);
   const { status, body } = isSupportedPath
