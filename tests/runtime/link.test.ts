@@ -20,6 +20,21 @@ function errorOf(files: Record<string, string>): unknown {
   return undefined;
 }
 
+test.each(['Pod', 'weight', 'Deep', 'ScorePlugin', 'all'])(
+  'importing %s from behind `export type *` gets the hint about types',
+  (name) => {
+    const files = {
+      'cell.ts': `import { ${name} } from './a.ts';`,
+      'a.ts':
+        "export type * from './b.ts';\nexport type * from '#engine';\nexport type * as all from './c.ts';",
+      'b.ts': "export interface Pod {}\nexport const weight = 1;\nexport * from './c.ts';",
+      'c.ts': "export type Deep = 1;\nexport type * from './b.ts';",
+    };
+    expect(errorOf(files)).toMatchObject({ hint: `Write \`import { type ${name} } from './a.ts'\`.` });
+    expect(errorOf({ ...files, 'cell.ts': `import { type ${name} } from './a.ts';` })).toBeUndefined();
+  },
+);
+
 test('link orders modules after their imports, and preserves line numbers', () => {
   const modules = linked({
     'cell.ts':

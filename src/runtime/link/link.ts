@@ -76,7 +76,7 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
     refuseMissingImports(module, options.engine);
     visiting.pop();
     linked.set(file, module);
-    exported.set(file, readExportedNames(module, exported));
+    exported.set(file, readExportedNames(module, exported, program.files));
     return module;
   };
 
@@ -97,7 +97,7 @@ function readSourceCached(source: string, file: string): LinkedModule {
 /** Strips a file's types and finds its imports. Throws a CellException for a syntax error. */
 export function readSource(source: string, file: string): LinkedModule {
   const isTypeScript = !file.endsWith('.js');
-  const js = isTypeScript ? strip(source, file) : source;
+  const js = isTypeScript ? stripTypes(source, file) : source;
   if (isTypeScript) refuseNamespaces(source, js, file);
   const mistake = findPastedManifest(js);
   if (mistake) throw new CellException({ name: 'SyntaxError', file, ...mistake });
@@ -129,7 +129,7 @@ function explainParseError(
   return errorAt('SyntaxError', token ? `${reason} '${token}'` : reason, stripped, pos, hint);
 }
 
-function strip(source: string, file: string): string {
+export function stripTypes(source: string, file: string): string {
   try {
     const { code } = transform(source, {
       transforms: ['typescript'],
@@ -143,7 +143,7 @@ function strip(source: string, file: string): string {
       loc?: { line: number; column: number };
     };
     const simpler = loc && withoutParametersAt(source, loc);
-    if (simpler) strip(simpler, file);
+    if (simpler) stripTypes(simpler, file);
     throw new CellException({
       name: 'SyntaxError',
       message: syntaxSentence(message),
