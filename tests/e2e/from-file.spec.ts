@@ -1,9 +1,10 @@
 /** Tests the book on file:// URLs, as when a reader opens it from a USB stick. */
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { cell, codeOf, pasteProgram, run, runBy, statusOf } from './cell-card.ts';
+import { strFromU8, unzipSync } from 'fflate';
+import { cell, clickTool, codeOf, pasteProgram, run, runBy, statusOf } from './cell-card.ts';
 import { expect } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { resultOf } from './run-column.ts';
@@ -32,9 +33,16 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await run(card);
   await expect(statusOf(card)).toHaveText('Ran');
   await expect(resultOf(page)).toContainText('node-1 has the highest total');
-  await pasteProgram(card, "console.log('from a stick');\n");
+  await pasteProgram(card, "enum Where { Stick = 'from a stick' }\nconsole.log(Where.Stick);\n");
   await run(card);
   await expect(resultOf(page)).toContainText('from a stick');
+
+  await test.step('the download has the enum compiled', async () => {
+    const download = page.waitForEvent('download');
+    await clickTool(card, 'Download');
+    const files = Object.values(unzipSync(readFileSync(await (await download).path())));
+    expect(files.map((bytes) => strFromU8(bytes)).join()).toContain('var Where;');
+  });
 
   await test.step('a server program runs, with its suggested change', async () => {
     const server = cell(page, 'handoff/extender.ts');

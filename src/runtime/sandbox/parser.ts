@@ -4,6 +4,7 @@ import type { LinkedModule } from '../link/linked-module.ts';
 import type { Program } from '../protocol.ts';
 import { linkWithNode } from './node/link-with-node.ts';
 
+export { compileForNode } from '../link/compile-for-node.ts';
 export { scriptFormat } from './scripts/script-format.ts';
 export { placeSyntaxError } from './syntax-error-place.ts';
 

@@ -40,7 +40,8 @@ export const runScript = (address: string): Promise<unknown> | undefined => scri
 
 /** Replaces `import()` calls whose URL is only known at run time. */
 export const importFile = (address: string): Promise<unknown> =>
-  runScript(address) ?? Promise.reject(new Error(`${address} is no script that runs from a file.`));
+  (address.startsWith('blob:') ? import(/* @vite-ignore */ address) : runScript(address)) ??
+  Promise.reject(new Error(`${address} is no script that runs from a file.`));
 
 const pathOf = (address: URL | string): string =>
   decodeURI(new URL(address, document.baseURI).href.slice(BOOK.length).replace(/[?#].*/, ''));

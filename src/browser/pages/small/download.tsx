@@ -4,8 +4,11 @@
  */
 import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { createAssetLoader } from '../../../runtime/assets.ts';
+import { importParser } from '../../../runtime/load-parser.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
+import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import { withCommands } from '../../widgets/cluster/commands-text.ts';
 import { findTabsWithOfferedAnswers, type TabSources, tabOriginOf } from './answers.ts';
@@ -50,9 +53,11 @@ export function Download({
   const tabs = Object.fromEntries(Object.entries(tabsIn(text)).filter(([name]) => name in sources.book));
   const [hasFailed, setHasFailed] = useState(false);
   const save = (): void =>
-    void loadZip().then(
-      ({ createClusterZip }) =>
-        downloadAs(new Blob([createClusterZip(tabs)], { type: 'application/zip' }), 'control-plane.zip'),
+    void Promise.all([loadZip(), importParser(createAssetLoader(runtimeFolder))]).then(
+      ([{ createClusterZip }, { compileForNode }]) => {
+        const zip = createClusterZip(compileForNode(tabs));
+        downloadAs(new Blob([zip], { type: 'application/zip' }), 'control-plane.zip');
+      },
       () => setHasFailed(true),
     );
   return (

@@ -6,7 +6,7 @@ import { type Files, isYaml } from '../../../runtime/card-text.ts';
 import { outsideImports } from '../../../runtime/needs-node.ts';
 import { MIN_NODE_VERSION } from '../../../runtime/node-version.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import { scanCode, withImportPaths } from '../../../runtime/scan-code.ts';
+import { withImportPaths } from '../../../runtime/scan-code.ts';
 import { packagesOf } from '../../../runtime/webcontainer/install-packages.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 
@@ -29,13 +29,11 @@ The first command installs the package \`one-pod\` from ${PACKAGE_URL}, so that 
 Don't run \`npm install one-pod\`. The package isn't in npm's registry, so you could get someone else's.`;
 
 function formatPackageJson({ files, entry }: Program): string {
-  // By itself, Node.js only removes types, which isn't enough for an enum.
-  const hasEnum = Object.values(files).some((code) => /\benum \w+\s*\{/.test(scanCode(code).bare));
   const imported = packagesOf(outsideImports(files)).map((name) => [name, '*']);
   const manifest = {
     private: true,
     type: 'module',
-    scripts: { start: `node ${hasEnum ? '--experimental-transform-types ' : ''}${entry}` },
+    scripts: { start: `node ${entry}` },
     imports: { '#engine': 'one-pod' },
     dependencies: { ...Object.fromEntries(imported), 'one-pod': PACKAGE_URL },
   };

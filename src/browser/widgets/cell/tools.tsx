@@ -3,6 +3,7 @@ import type { FunctionComponent, VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { CHAPTERS_KEY } from '../../../explain/chapters/key.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
+import { importParser } from '../../../runtime/load-parser.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import { canChooseEditor, chooseEditor, type EditorKind, editorKind } from '../editor/load-editor.ts';
@@ -96,12 +97,15 @@ export function Tools({ cell }: Props): VNode {
 function Download({ cell }: Props): VNode {
   const isChapter = cell.source.key === CHAPTERS_KEY;
   const save = async (): Promise<void> => {
-    const { program } = cell;
-    const downloads = await cell.load('the download', () => import('./download-program.ts'));
-    if (isChapter) downloads?.downloadChapterProgram(program);
-    else downloads?.downloadProgram(program);
+    const { files, entry } = cell.program;
+    const [downloads, { compileForNode }] = await Promise.all([
+      import('./download-program.ts'),
+      importParser(cell.store.runtimes.load),
+    ]);
+    const download = isChapter ? downloads.downloadChapterProgram : downloads.downloadProgram;
+    download({ files: compileForNode(files), entry });
   };
-  useEffect(() => void save(), []);
+  useEffect(() => void cell.load('the download', save), []);
   return (
     <p>
       Unzip the files into an empty folder, and follow <code>README.md</code>. This site has to be reachable
