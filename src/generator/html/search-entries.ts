@@ -26,7 +26,8 @@ const nonProseBlocks = /<(pre|figcaption)\b[\s\S]*?<\/\1>/g;
 
 /** Returns a page's entries in document order, or none if it has no `<main>` with a heading. */
 export function extractSearchEntries(html: string): SearchEntry[] {
-  const [, attributes = '', main = ''] = /<main\b([^>]*)>([\s\S]*)<\/main>/.exec(html) ?? [];
+  const [, attributes = '', content = ''] = /<main\b([^>]*)>([\s\S]*)<\/main>/.exec(html) ?? [];
+  const main = separateElements(content);
   const pageHeading = titleOf(main);
   if (!pageHeading) return [];
   // A step's heading is its question; people also look for its number and name.
@@ -56,6 +57,15 @@ export function extractSearchEntries(html: string): SearchEntry[] {
   };
   return [pageEntry, ...sections].filter(({ title }) => title !== '');
 }
+
+/**
+ * Adds a space before each element that directly follows a word or another element. On the page, CSS keeps
+ * those apart. Code stays as it is, because its highlighting can split a word.
+ */
+const separateElements = (html: string): string =>
+  html.replace(/(?<=(\w|<\/[\w-]+>)?)(?:<(pre|code)\b[\s\S]*?<\/\2>|<(?!wbr)[a-z])/g, (start, before) =>
+    before ? ` ${start}` : start,
+  );
 
 /**
  * Removes the heading and close-ups, and puts markers around code, so that search excerpts can tell it from

@@ -36,3 +36,14 @@ test('a code block is wrapped in markers in its search entry', () => {
   );
   expect(entry?.html).toContain(`<p>${CODE_BEGINS}</p><pre tabindex="0">get pods</pre><p>${CODE_ENDS}</p>`);
 });
+
+test.each([
+  ['<span><code>raft.ts</code></span><span>This book</span>', 'raft.ts This book'],
+  ['<time>0:05</time><a href="/">Chapter</a>', '0:05 Chapter'],
+  ['downloaded<b>1.07</b>', 'downloaded 1.07'],
+  ['(<code>Pod</code>s), nginx:<wbr>latest', '(Pods), nginx:latest'],
+  ['<code><span>--bind</span><span>_ip</span></code>', '--bind_ip'],
+])('in a search entry, %s reads as “%s”', (html, text) => {
+  const [entry] = extractSearchEntries(`<main><h1>Raft</h1><p>${html}</p></main>`);
+  expect(entry?.html.replace(/<[^>]+>/g, '').trim()).toBe(text);
+});
