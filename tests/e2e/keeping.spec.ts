@@ -34,7 +34,7 @@ test('a reader’s edits survive closing the page', async ({ page, context, base
     await expect.poll(() => programOf(cell(again, file))).toBe('// first and last');
   });
 
-  await test.step('on another port, the page says where the work is', async () => {
+  await test.step('on another port, the page says where the work is, unless this port has work too', async () => {
     const other = await serve({
       folder: 'dist',
       port: 0,
@@ -47,6 +47,13 @@ test('a reader’s edits survive closing the page', async ({ page, context, base
     await expect(again.getByText('Missing your work?')).toContainText(
       `--port ${new URL(baseURL ?? '').port}`,
     );
+    // The trial fails if the picture covers the button.
+    await again.getByText('Missing your work?').getByRole('button', { name: 'Close' }).click({ trial: true });
+    await pasteProgram(cell(again, file), '// on the other port');
+    await expect.poll(async () => (await context.cookies())[0]?.value).toBe(new URL(other.url).port);
+    await again.goto(pageOf(file));
+    await expect.poll(() => programOf(cell(again, file))).toBe('// first and last');
+    await expect(again.getByText('Missing your work?')).toHaveCount(0);
     await again.close();
     await other.close();
   });

@@ -2,6 +2,8 @@
  * Browser storage is separate for each port, so the reader's work seems lost if a workshop's server changes
  * ports. Cookies are shared by all ports of a host, so a cookie records which port has the work.
  */
+import { readMarker } from './marker.ts';
+
 const COOKIE = 'one-pod-port';
 const MONTH_SECONDS = 30 * 24 * 3600;
 
@@ -12,8 +14,8 @@ export function rememberPort(): void {
   document.cookie = `${COOKIE}=${location.port}; Path=/; Max-Age=${MONTH_SECONDS}; SameSite=Strict`;
 }
 
-/** The port that has the reader's work, if it isn't this page's. */
+/** The port that has the reader's work, if this page's port has none. */
 export function otherPort(): string | undefined {
   const port = new RegExp(`${COOKIE}=(\\d+)`).exec(document.cookie)?.[1];
-  return location.port && port !== location.port ? port : undefined;
+  return location.port && port !== location.port && readMarker().texts.length === 0 ? port : undefined;
 }
