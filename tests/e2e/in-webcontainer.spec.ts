@@ -250,12 +250,17 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
   await test.step('a blocked boot gives its reason, and Try again works once it’s unblocked', async () => {
     await page.route(/\/headless\?/, (route) => route.abort('blockedbyclient'), { times: 1 });
     await page.reload();
+    const announced = await recordAnnouncements(page);
+    const aboutContainer = async () => (await announced()).filter((text) => text.includes('WebContainer'));
+    const failure = expect.stringContaining('may be blocking StackBlitz');
     await run(card);
     await expect(status).toContainText('may be blocking StackBlitz');
+    await expect.poll(aboutContainer).toEqual([failure]);
     await press('Try again');
     await expect(status).toContainText('A WebContainer is ready');
     await runPod('wiki');
     await expect(status).toHaveText('Ran in a WebContainer.');
+    await expect.poll(aboutContainer).toEqual([failure, expect.stringContaining('A WebContainer is ready')]);
   });
 
   await test.step('on a site without WebContainers, only Tools mentions the runtime', async () => {

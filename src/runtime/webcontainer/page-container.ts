@@ -55,6 +55,8 @@ let running: WebContainer | undefined;
 let hasBooted = false;
 /** Whether StackBlitz's frame has answered. It only does so once, and stays in the page across restarts. */
 let isConnected = false;
+/** Whether a container has been torn down. The client only reports a failed teardown through the next boot. */
+let hasTornDown = false;
 const listeners = new Set<(state: ContainerState) => void>();
 
 /** Boots the container, or waits for the boot that's under way. Rejects with an Error for the reader. */
@@ -76,8 +78,17 @@ export function restartContainer(options: ContainerOptions = {}): Promise<WebCon
 export function allowRetry(): void {
   if (state.kind === 'broken') tearDown();
   // StackBlitz's client can't cancel a boot, and a second one would wait for the first.
-  else if (state.kind === 'late') current?.resume();
+  else if (state.kind === 'late' && !isConnected) current?.resume();
 }
+
+/**
+ * Whether only a reload can get the page a container. StackBlitz's client can't cancel a boot that hangs after
+ * its frame has answered, and after a teardown that was rejected, it rejects every boot.
+ */
+export const needsReload = (): boolean =>
+  state.kind === 'late'
+    ? isConnected
+    : state.kind === 'failed' && hasTornDown && state.words !== offlineMessage;
 
 /** Tears down the container if `isUnused` returns true. If it's still booting, waits for that first. */
 export function freeContainer(isUnused: () => boolean): void {
@@ -90,6 +101,7 @@ export function freeContainer(isUnused: () => boolean): void {
 function tearDown(): void {
   if (!running) return;
   running.teardown();
+  hasTornDown = true;
   running = undefined;
   current = undefined;
   setState({ kind: 'off' });
@@ -133,7 +145,8 @@ function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: Co
     if (isCurrent()) setState(next);
   };
   const facts = new BootObserver(Boolean(apiKey), (words) => {
-    if (state.kind !== 'late') change({ kind: 'starting', words });
+    // A late boot stays late, but listeners have to check `needsReload` again.
+    change(state.kind === 'late' ? state : { kind: 'starting', words });
   });
   const container = bootContainer(apiKey, facts).then(
     (booted) => {
@@ -158,7 +171,7 @@ function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: Co
       after(bootTimeoutMs).then(() => `The WebContainer didn’t start within ${bootTimeoutMs / 1000} s.`),
       facts.waitForSilence().then(() => 'StackBlitz didn’t answer, so the WebContainer hasn’t started.'),
     ]).then((what) => {
-      const words = `${what} ${facts.cause}`;
+      const words = withReloadAdvice(`${what} ${facts.cause}`, isConnected);
       if (state.kind === 'starting') change({ kind: 'late', words });
       throw new Error(words);
     });
@@ -171,7 +184,7 @@ function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: Co
     change({ kind: 'starting', words: 'Starting a WebContainer.' });
     // Reload a frame that was blocked. The client is still listening for its first message.
     const frame = document.querySelector<HTMLIFrameElement>(`iframe[src^="${frameOrigin()}/"]`);
-    if (!isConnected) frame?.replaceWith(frame.cloneNode());
+    frame?.replaceWith(frame.cloneNode());
   };
   void container.catch(() => {}).then(() => facts.stop());
   const boot: Boot = { container, inTime: limitTime(), resume };
@@ -192,7 +205,8 @@ async function bootContainer(apiKey: string | undefined, facts: BootObserver): P
     return await WebContainer.boot({ coep: 'require-corp', workdirName: 'one-pod' });
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    throw new Error(`The WebContainer didn’t start. ${describeContainerError(message, facts.now)}`);
+    const words = `The WebContainer didn’t start. ${describeContainerError(message, facts.now)}`;
+    throw new Error(withReloadAdvice(words, hasTornDown));
   }
 }
 
@@ -269,5 +283,8 @@ const frameOrigin = (): string =>
     (globalThis as { WEBCONTAINER_API_IFRAME_URL?: string }).WEBCONTAINER_API_IFRAME_URL ??
       'https://stackblitz.com',
   ).origin;
+
+const withReloadAdvice = (words: string, isNeeded: boolean): string =>
+  isNeeded && !words.includes('reload') ? `${words} To try again, reload the page.` : words;
 
 const after = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

@@ -78,3 +78,30 @@ test('the commands are mounted even if chmod can’t be spawned', async () => {
   expect(await mounting).toBe(client.booted[0]);
   expect(spawn).toHaveBeenCalledWith('chmod', expect.anything());
 });
+
+test('a boot that hangs after the frame has answered needs a reload, and isn’t waited for again', async () => {
+  let receive = (_event: object): void => {};
+  vi.stubGlobal('addEventListener', (_type: string, listener: typeof receive) => (receive = listener));
+  const errorMessage = errorMessageOf(page.pageContainer());
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(page.needsReload()).toBe(false);
+  receive({ origin: 'https://stackblitz.com', data: { type: 'init' } });
+  expect(page.needsReload()).toBe(true);
+  page.allowRetry();
+  expect(await errorMessageOf(page.pageContainer())).toBe(await errorMessage);
+  await client.finishBoot();
+  expect(page.needsReload()).toBe(false);
+});
+
+test('a boot that fails after a teardown needs a reload, but a first boot that fails doesn’t', async () => {
+  const boot = vi.spyOn(client, 'boot').mockRejectedValueOnce(new Error('No kernel'));
+  expect(await errorMessageOf(page.pageContainer())).not.toContain('reload');
+  expect(page.needsReload()).toBe(false);
+  void page.pageContainer();
+  await client.finishBoot();
+  boot.mockRejectedValue(new Error('The teardown failed'));
+  expect(await errorMessageOf(page.restartContainer())).toBe(
+    'The WebContainer didn’t start. StackBlitz says: “The teardown failed.” To try again, reload the page.',
+  );
+  expect(page.needsReload()).toBe(true);
+});

@@ -27,6 +27,8 @@ export class LabSession {
    * `ContainerState`. After `failed`, the reader can try again.
    */
   readonly phase: Signal<'closed' | 'starting' | 'late' | 'failed' | 'open' | 'broken'> = signal('closed');
+  /** Whether the Lab can't be started again until the page is reloaded. */
+  readonly needsReload: Signal<boolean> = signal(false);
   /** The running Lab. During a restart, this holds the old one until the new one has booted. */
   readonly lab: Signal<Lab | undefined> = signal(undefined);
   readonly status: Signal<string> = signal('Start the Lab, and try these commands.');
@@ -93,12 +95,15 @@ export class LabSession {
     this.phase.value = 'starting';
     this.#containerAbort = new AbortController();
     try {
-      const [{ Lab }, { followContainer }] = await Promise.all([
+      const [{ Lab }, { followContainer, needsReload }] = await Promise.all([
         import('./container.ts'),
         importPageContainer(),
         this.#openDrafts(),
       ]);
-      followContainer((state) => this.#handleContainerState(state), this.#containerAbort.signal);
+      followContainer((state) => {
+        this.needsReload.value = needsReload();
+        this.#handleContainerState(state);
+      }, this.#containerAbort.signal);
       const mounted = Object.fromEntries(
         Object.keys(programs).map((file) => [file, this.#allowedText(file)]),
       );

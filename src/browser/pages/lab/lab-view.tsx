@@ -23,7 +23,8 @@ function LabView({
   const isUnavailable =
     (isolation !== undefined && isolation.kind !== 'isolated') ||
     ['starting', 'late', 'failed', 'broken'].includes(phase);
-  const isClosed = !lab || phase === 'failed';
+  const needsReload = session.needsReload.value;
+  const isClosed = !lab || phase === 'failed' || needsReload;
   return (
     <>
       {lab && <Programs session={session} />}
@@ -41,10 +42,10 @@ function LabView({
             <button
               type="button"
               class="main-button"
-              disabled={phase !== 'closed' && phase !== 'failed'}
-              onClick={() => session.start()}
+              disabled={phase !== 'closed' && phase !== 'failed' && !needsReload}
+              onClick={() => (needsReload ? location.reload() : session.start())}
             >
-              Start the Lab
+              {needsReload ? 'Reload' : 'Start the Lab'}
             </button>
           )}
           {isolation?.kind === 'possible' && (

@@ -20,6 +20,8 @@ export class Runtimes {
   readonly automatic = signal<'untried' | 'unavailable' | 'trying' | 'failed' | CellRuntime>('untried');
   /** Why the last WebContainer failed, as a message for the reader. */
   readonly failure = signal<string | undefined>(undefined);
+  /** Whether the WebContainer can't be tried again until the page is reloaded. */
+  readonly needsReload = signal(false);
   /** The WebContainer, once a program has asked for it. */
   node: WebContainerRuntime | undefined;
   /** Whether pressing Run has requested the WebContainer as the runtime for all programs. */

@@ -1,10 +1,13 @@
 /** The line next to a chapter's log that says where its run happened, and how the WebContainer is doing. */
 import type { VNode } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
+import { useAnnouncement } from '../../base/dom/announce.ts';
 import { usesWebContainers } from '../../state/run/chosen-runtime.ts';
 import type { Cell } from '../cell/cell.ts';
 import { needsConsent, readyContainerFor } from '../cell/node/card-runtime.ts';
 import type { ShownLog } from './shown-log.ts';
+
+const READY = 'A WebContainer is ready for your next command.';
 
 interface Props {
   readonly cell: Cell;
@@ -15,23 +18,32 @@ export function RuntimeStatus({ cell, run }: Props): VNode | null {
   const line = useRef<HTMLParagraphElement>(null);
   const { runtimes } = cell.store;
   const isAutomatic = usesWebContainers() && runtimes.automatic.value !== 'unavailable';
-  if (!isAutomatic && runtimes.kind.value !== 'webcontainer') return null;
-  const ranIn = run.isOld ? undefined : run.log.ranIn;
+  const isShown = isAutomatic || runtimes.kind.value === 'webcontainer';
   const failure = needsConsent(cell) ? undefined : runtimes.failure.value;
+  const [retries, setRetries] = useState(0);
+  const outcome = failure ?? (readyContainerFor(cell) && READY);
+  // A failure is an earlier page's until this page has tried a container. If a failure has switched the page to
+  // the sandbox, the card's own notice says so.
+  const isNews = runtimes.node !== undefined && runtimes.kind.value !== 'sandbox';
+  useAnnouncement(isShown && isNews && (() => outcome), retries);
+  if (!isShown) return null;
+  const ranIn = run.isOld ? undefined : run.log.ranIn;
+  const needsReload = runtimes.needsReload.value;
   const retry = async (): Promise<void> => {
     // Move the focus away, because the button is about to disappear.
     line.current?.focus({ preventScroll: true });
     cell.notices.show('runtime', undefined);
     const automatic = await cell.load('Node.js', () => import('../cell/node/automatic.ts'));
     await automatic?.retryContainer(runtimes);
+    setRetries(retries + 1);
   };
   return (
     <p ref={line} class="runtime-status" tabIndex={-1}>
       {ranIn && `Ran in ${ranIn === 'sandbox' ? 'a Web Worker' : 'a WebContainer'}. `}
-      <span role="status">{failure ?? (ranIn !== 'webcontainer' && describeContainer(cell))}</span>{' '}
+      {failure ?? (ranIn !== 'webcontainer' && describeContainer(cell))}{' '}
       {failure && (
-        <button type="button" onClick={retry}>
-          Try again
+        <button type="button" onClick={needsReload ? () => location.reload() : retry}>
+          {needsReload ? 'Reload' : 'Try again'}
         </button>
       )}
     </p>
@@ -40,6 +52,6 @@ export function RuntimeStatus({ cell, run }: Props): VNode | null {
 
 function describeContainer(cell: Cell): string {
   const { automatic, chosenBoot } = cell.store.runtimes;
-  if (readyContainerFor(cell)) return 'A WebContainer is ready for your next command.';
+  if (readyContainerFor(cell)) return READY;
   return automatic.value === 'trying' || chosenBoot.value === 'starting' ? 'A WebContainer is starting…' : '';
 }

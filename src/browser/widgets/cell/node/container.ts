@@ -1,8 +1,9 @@
 /** The page's WebContainer, as a runtime that all of its programs share. */
 import {
+  followContainer,
   freeContainer,
   isContainerRunning,
-  restartContainer,
+  needsReload,
 } from '../../../../runtime/webcontainer/page-container.ts';
 import {
   createWebContainer,
@@ -11,6 +12,7 @@ import {
 import type { Runtimes } from '../../../state/run/runtimes.ts';
 
 export function containerOf(runtimes: Runtimes): WebContainerRuntime {
+  if (!runtimes.node) followContainer(() => (runtimes.needsReload.value = needsReload()));
   runtimes.node ??= createWebContainer({ load: runtimes.load });
   return runtimes.node;
 }
@@ -48,6 +50,3 @@ export async function bootForAll(runtimes: Runtimes, signal: AbortSignal): Promi
     throw error;
   }
 }
-
-/** Restarts the container. Never rejects, because failures are reported through the container's state. */
-export const tryRestartContainer = (): Promise<unknown> => restartContainer().catch(() => {});

@@ -14,8 +14,10 @@ import { installPackages, packagesOf } from '../../../../runtime/webcontainer/in
 import {
   followContainer,
   isContainerRunning,
+  needsReload,
   pageContainer,
   rejectIfContainerLost,
+  restartContainer,
 } from '../../../../runtime/webcontainer/page-container.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
 import { rememberFailure } from '../../../state/run/container-failure.ts';
@@ -23,7 +25,7 @@ import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
 import { needsConsent } from './card-runtime.ts';
 import { chooseRuntime } from './choose-runtime.ts';
-import { bootForAll, claimContainer, tryRestartContainer } from './container.ts';
+import { bootForAll, claimContainer } from './container.ts';
 import { canSimulate, closeSandboxNotice, describeNodeImports, showSandboxNotice } from './sandbox-notice.ts';
 
 type RunTarget = Pick<RunRequest, 'runtime' | 'container' | 'timeoutMs'>;
@@ -230,10 +232,15 @@ function notifyIfLate(cell: Cell, runSignal: AbortSignal, runAgain: () => void):
 
 /** Offers a restart on the card that ran last if the container breaks, until it works again. */
 function notifyIfBroken(cell: Cell, runSignal: AbortSignal): void {
+  const restart = (): void =>
+    void restartContainer().catch(({ message }: Error) => {
+      const actions = needsReload() ? [{ label: 'Reload', press: () => location.reload() }] : [];
+      cell.notices.show('broken', { message, tone: 'warning', actions });
+    });
   followContainer((state) => {
     if (state.kind === 'running') cell.notices.show('broken', undefined);
     if (state.kind !== 'broken' || cell.store.latest.peek()?.cell?.key !== cell.source.key) return;
-    const actions = [{ label: 'Restart the WebContainer', press: tryRestartContainer }];
+    const actions = [{ label: 'Restart the WebContainer', press: restart }];
     cell.notices.show('broken', { message: state.words, tone: 'warning', actions });
   }, runSignal);
 }

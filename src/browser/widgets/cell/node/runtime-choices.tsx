@@ -113,6 +113,7 @@ function describeNextRun(cell: Cell): string {
   if (needsNode(cell.program.files))
     return kind === 'sandbox' ? 'The Web Worker simulates what this program imports from Node.js.' : '';
   const failure = cell.store.runtimes.failure.value;
+  if (failure && cell.store.runtimes.needsReload.value) return failure;
   if (failure)
     return `A WebContainer didn’t work in this browser, so programs stay in a Web Worker for up to a day. ${failure} To try again, choose Automatic.`;
   if (kind === 'sandbox' || !isLessonCard(cell)) return '';
