@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#engine';
 import { settings } from '../../src/browser/pictures/close-ups/steps/score/settings.ts';
+import { chooseFeedback } from '../../src/browser/state/change/run-feedback.ts';
 import { explainMistakes } from '../../src/browser/widgets/cell/mistakes.ts';
 import { adviceForRun } from '../../src/explain/admission/advice.ts';
 import { readCard } from '../../src/generator/programs/card-files.ts';
@@ -84,10 +85,11 @@ async function runWith(name: keyof typeof places, change: (rule: string) => stri
       return message.type === 'answer';
     },
   });
-  const { outputs, advice } = explainMistakes({ key, original }, code, run, settings);
+  const { outputs, ...facts } = explainMistakes({ key, original }, code, run, settings);
+  const { advice } = chooseFeedback({ ...facts, admissionAdvice: adviceForRun({ ...run, untraced: [] }) });
   const error = outputs.find((output) => output.kind === 'error')?.error;
   if (error) expect(error.file).toContain(file);
-  const feedback = [error?.message, error?.hint, advice ?? adviceForRun({ ...run, untraced: [] })].join('\n');
+  const feedback = [error?.message, error?.hint, advice].join('\n');
   return { feedback, line: error?.line, lines: rule.split('\n'), events: run.events };
 }
 

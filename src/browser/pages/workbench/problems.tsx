@@ -1,6 +1,7 @@
 /** Lists the problems in a workbench's program: type errors, runtime errors, and errors in its YAML files. */
 import type { VNode } from 'preact';
 import { Output } from '../../pictures/output/output.tsx';
+import { chooseFeedback } from '../../state/change/run-feedback.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { FileProblem } from '../../widgets/editor/editor.ts';
 import { renderInlineCode } from './finding.tsx';
@@ -20,13 +21,9 @@ export function renderProblems(
   onLine: (line: number, column: number, file?: string) => void,
   clues?: string,
 ): VNode | undefined {
-  const {
-    outputs = [],
-    problems = [],
-    advice,
-    wasAskedFor,
-    code = cell.source.original,
-  } = cell.runs.result.value ?? {};
+  const result = cell.runs.result.value;
+  const { outputs = [], problems = [], wasAskedFor, code = cell.source.original } = result ?? {};
+  const { advice } = chooseFeedback(result ?? {});
   const errors = outputs.filter(({ kind }) => kind === 'error');
   // Programs run despite type errors, so a type error often explains the runtime error.
   const typeProblem = code === cell.text.value ? cell.editors.typeProblem.value : undefined;

@@ -38,7 +38,7 @@ const MARKED_CHARS_MAX = 20_000;
 export function markOutput(
   { source, runs }: Cell,
   run: PageRun,
-): Pick<CardResultData, 'lines' | 'comparison'> {
+): Pick<CardResultData, 'lines' | 'outputChange'> {
   const isWhole = run.status === 'done' && !run.from && !hasBrokenYaml(run.events);
   if (!source.bookLines || !run.cell?.original || !isWhole || (runs.seed.peek() ?? 1) !== 1) return {};
   if (outputText(run.outputs).length > MARKED_CHARS_MAX) return {};
@@ -46,16 +46,13 @@ export function markOutput(
   const lines = diffLines(source.bookLines, outputLines);
   // The lines about a renamed Pod are missing, but crossing them out would suggest that its fields were removed.
   const renamed = describeRenamedPod(run.events);
-  if (renamed)
-    return { lines: lines.filter(({ change }) => change !== 'gone'), comparison: { sentence: renamed } };
+  if (renamed) return { lines: lines.filter(({ change }) => change !== 'gone'), outputChange: renamed };
   const isSame = !lines.some(({ change }) => change);
   return {
     lines,
-    comparison: {
-      sentence: isSame
-        ? [describeSameOutput(source.bookLines, outputLines)]
-        : describeChangedLineCount(lines),
-    },
+    outputChange: isSame
+      ? [describeSameOutput(source.bookLines, outputLines)]
+      : describeChangedLineCount(lines),
   };
 }
 

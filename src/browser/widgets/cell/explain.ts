@@ -1,6 +1,6 @@
 /**
- * Builds a card's feedback on a run: its status, summary sentence, exercise checks, and comparison with the
- * original program.
+ * Finds the facts for a card's feedback on a run: its status, mistakes, exercise checks, and comparison with
+ * the original program.
  */
 
 import { signal } from '@preact/signals';
@@ -12,7 +12,7 @@ import { hasBrokenYaml, hasErrors } from '../../../explain/questions/half-typed.
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml, namesFile } from '../../../runtime/card-text.ts';
-import type { SentencePair } from '../../state/change/sentence.ts';
+import { chooseFeedback } from '../../state/change/run-feedback.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
@@ -31,8 +31,6 @@ const SAVED_OUTPUT_MAX = 100_000;
  * typing.
  */
 const COMPARE_DELAY_MS = 500;
-
-const COMPARING = ['Comparing with the run without your change…'];
 
 type EditedResult = typeof import('./edited-result.ts');
 
@@ -83,11 +81,8 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const { id, exitCode = 0, swapped } = run;
   const code = run.cell?.code ?? '';
   const edited = editedResult.peek();
-  const {
-    outputs = run.outputs,
-    advice,
-    isConsequence,
-  } = edited?.explainMistakes(cell.source, code, run, cell.places) ?? {};
+  const { outputs = run.outputs, ...mistakes } =
+    edited?.explainMistakes(cell.source, code, run, cell.places) ?? {};
   const shown = cell.store.run.peek();
   const hasCluster = shown?.id === id;
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
@@ -96,17 +91,17 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     cell.playback.setCalls(readCalls(run), code);
     cell.playback.setCalledRun({ id, code, isCutShort: run.status === 'stopped' || !!longerMsOf(run) });
   }
+  cell.runs.addFacts(id, {
+    ...mistakes,
+    ...(!hasError && edited?.markOutput(cell, run)),
+    authored: edited?.findAuthoredSentence(cell, run),
+    comparison: isCompared ? 'pending' : undefined,
+  });
   cell.runs.showResult({
     code,
     outputs: run.trigger === 'typing' && hasError ? firstErrorAndLogs(outputs) : outputs,
     run: id,
-    advice,
-    isConsequence,
     wasAskedFor,
-    sentence: edited?.findAuthoredSentence(cell, run),
-    ...(!hasError && edited?.markOutput(cell, run)),
-    // Show a placeholder for the comparison, so that the layout doesn't shift when it arrives.
-    ...(isCompared && { comparison: { sentence: COMPARING, isPending: true } }),
     note:
       (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
         ? describeStaleRun(shown)
@@ -146,18 +141,12 @@ function describeSwapped(names: readonly string[]): string | undefined {
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)} are your versions in this run.`;
 }
 
-/** Changes the card's result, unless another run has replaced it. */
-function updateResult(
-  cell: Cell,
-  run: number | undefined,
-  change: (result: CardResultData) => Partial<CardResultData>,
-): void {
-  const result = cell.runs.result.peek();
-  if (result && result.run === run) cell.runs.showResult({ ...result, ...change(result) });
-}
-
-/** Marks the offending lines in any of the card's YAML files that kubectl rejected. */
+/** Marks the lines of the card's YAML files that got a warning, or that kubectl rejected. */
 export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> {
+  const warnings = ofKind(run.events, 'manifest.noted').flatMap(({ data }) =>
+    data.isWarning ? { ...data, column: 1 } : [],
+  );
+  if (warnings.length > 0) cell.runs.addFacts(run.id, { problems: warnings });
   const files = Object.entries(tabsOf(cell.source, run.cell?.code ?? '')).filter(([file]) => isYaml(file));
   const commands = files.length > 0 ? ofKind(run.events, 'command.finished') : [];
   const refused = files.flatMap(([file, text]) => {
@@ -167,23 +156,18 @@ export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> 
   if (refused.length === 0) return;
   const { locateKubectlErrors } = await import('./refused-file.ts');
   const fileProblems = (await Promise.all(refused.map(locateKubectlErrors))).flat();
-  updateResult(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...fileProblems] }));
+  cell.runs.addFacts(run.id, { problems: [...warnings, ...fileProblems] });
 }
 
-/** Marks the warnings about a policy on their lines, and explains why a webhook or a policy failed. */
+/** Explains why a webhook or a policy failed. */
 export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> {
-  const warnings = ofKind(run.events, 'manifest.noted').flatMap(({ data }) =>
-    data.isWarning ? { ...data, column: 1 } : [],
-  );
-  if (warnings.length > 0)
-    updateResult(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...warnings] }));
   const hasRule = ofKind(run.events, 'hook.called', 'policy.evaluated').length > 0;
   const mayNeedAdvice = run.events.some(
     ({ kind, data }) => kind === 'hook.queried' || (kind === 'response.sent' && data.status >= 400),
   );
   if (!hasRule || !mayNeedAdvice) return;
   const admissionAdvice = (await import('../../../explain/admission/advice.ts')).adviceForRun(run);
-  updateResult(cell, run.id, ({ advice = admissionAdvice }) => ({ advice }));
+  cell.runs.addFacts(run.id, { admissionAdvice });
 }
 
 /**
@@ -207,7 +191,7 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   const isSolved = results.every(({ passed }) => passed);
   cell.runs.showChecks(results);
   cell.showStatusText(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
-  updateResult(cell, shownRun, () => ({ sentence: describeExerciseResult(results) }));
+  cell.runs.addFacts(run.id, { exercise: describeExerciseResult(results) });
   if (!isSolved || isForeign(cell.origin.peek())) return;
   cell.runs.markSolved();
   await saveSolved(cell, run.cell?.code ?? '');
@@ -221,17 +205,13 @@ async function fetchAllEvents({ store }: Cell, { events, kept }: PageRun): Promi
 /** Runs the book's program too, and says what the reader's change did. */
 export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
   if (!isComparable(run, cell) || cell.store.run.peek()?.id !== run.id) return;
-  const show = (comparison: SentencePair): void => updateResult(cell, run.id, () => ({ comparison }));
   try {
     const [originalRun, { compareRuns }] = await Promise.all([cell.store.compare(), loadComparison()]);
-    show(
-      originalRun
-        ? compareRuns(originalRun, run, cell.runs.result.peek()?.lines !== undefined)
-        : { sentence: [] },
-    );
+    const showsMarks = cell.runs.result.peek()?.lines !== undefined;
+    cell.runs.addFacts(run.id, { comparison: originalRun && compareRuns(originalRun, run, showsMarks) });
   } catch (error) {
     console.warn(error);
-    show({ sentence: ["Couldn't compare the runs. Check your connection and run the program again."] });
+    cell.runs.addFacts(run.id, { comparison: 'failed' });
   }
 }
 
@@ -241,16 +221,15 @@ export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
  */
 export async function compareWhenIdle(cell: Cell, run: PageRun): Promise<void> {
   const isWanted = (): boolean => {
-    const [result, answer] = [cell.runs.result.peek(), cell.playback.answer.peek()];
+    const result = cell.runs.result.peek();
     const isCurrent = cell.store.run.peek()?.id === run.id && cell.text.peek() === run.cell?.code;
-    const isAnswered = result?.sentence ?? (answer?.run === run.id && answer.sentence);
-    return isCurrent && !isAnswered && result?.lines !== undefined && run.kept === 0;
+    return isCurrent && result?.lines !== undefined && !chooseFeedback(result).isAnswered && run.kept === 0;
   };
   await new Promise((resolve) => setTimeout(resolve, COMPARE_DELAY_MS));
   if (!isWanted()) return;
   const [originalRun, { summarizeChange }] = await Promise.all([cell.store.compare(), loadComparison()]);
   if (originalRun && isWanted())
-    updateResult(cell, run.id, () => ({
+    cell.runs.addFacts(run.id, {
       comparison: { sentence: summarizeChange(originalRun, run, 'With', true).parts },
-    }));
+    });
 }

@@ -8,6 +8,7 @@ import { parseCard, ruleFileOf } from '../../../runtime/parse-card.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
 import { type Places, readSettings, withSettings } from '../../pictures/close-ups/settings.ts';
+import type { FeedbackFacts } from '../../state/change/run-feedback.ts';
 import {
   type CellSource,
   changedLines,
@@ -17,11 +18,8 @@ import {
   linesInView,
 } from './source.ts';
 
-interface Explained {
+interface Explained extends Pick<FeedbackFacts, 'hint' | 'consequence'> {
   readonly outputs: readonly Output[];
-  /** What Kubernetes did after an error, or a hint about a mistake that isn't an error. */
-  readonly advice: string | undefined;
-  readonly isConsequence?: boolean;
 }
 
 const NODE_GLOBAL = /\b(?:Buffer|process)\b/;
@@ -44,7 +42,7 @@ export function explainMistakes(
   if (!outputs.some(({ kind }) => kind === 'error'))
     return {
       outputs,
-      advice:
+      hint:
         unusedRuleHint(source, code) ??
         quantityHint(code) ??
         nodeFieldHint(code)?.hint ??
@@ -77,7 +75,6 @@ export function explainMistakes(
   );
   const isNew = (_: Output, at: number): boolean =>
     !(isStepProgram(source) || ruleFileOf(code)) || !places[at] || places.indexOf(places[at]) === at;
-  const hint = policyHint(code) ?? quantityHint(code);
   return {
     outputs: outputs
       .filter(isNew)
@@ -87,8 +84,8 @@ export function explainMistakes(
           ? { ...output, error: moveLocationToHint(source, code, explain(output.error)) }
           : output,
       ),
-    advice: hint ?? describeConsequence(events),
-    isConsequence: !hint && describeConsequence(events) !== undefined,
+    hint: policyHint(code) ?? quantityHint(code),
+    consequence: describeConsequence(events),
   };
 }
 

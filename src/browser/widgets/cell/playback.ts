@@ -6,7 +6,6 @@ import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import type { RecordedCall } from '../../../runtime/protocol.ts';
-import type { SentencePair } from '../../state/change/sentence.ts';
 
 /** The run whose calls the reader can inspect in the call panel. */
 interface CalledRun {
@@ -21,8 +20,6 @@ interface CalledRun {
   readonly calls?: readonly ReaderCall[] | undefined;
 }
 
-type PictureAnswer = Partial<SentencePair> & { readonly run: number };
-
 export class CardPlayback {
   readonly #calls = signal<readonly ReaderCall[]>([]);
   readonly #callsCode = signal('');
@@ -33,7 +30,6 @@ export class CardPlayback {
   readonly #drawnPod = signal<string | undefined>(undefined);
   readonly #playingCall = signal<number | undefined>(undefined);
   readonly #ending = signal<ComponentChildren>(undefined);
-  readonly #answer = signal<PictureAnswer | undefined>(undefined);
 
   /** The calls to the reader's functions in the last run that was shown. */
   readonly calls: ReadonlySignal<readonly ReaderCall[]> = this.#calls;
@@ -52,8 +48,6 @@ export class CardPlayback {
   readonly playingCall: ReadonlySignal<number | undefined> = this.#playingCall;
   /** The final caption of a step's picture, once playback has reached it. */
   readonly ending: ReadonlySignal<ComponentChildren> = this.#ending;
-  /** The summary that a step's picture provides for a run, if any. */
-  readonly answer: ReadonlySignal<PictureAnswer | undefined> = this.#answer;
 
   /** Sets the calls that the card lists. Pass `code` if they came from different code than before. */
   setCalls(calls: readonly ReaderCall[], code = this.#callsCode.peek()): void {
@@ -87,9 +81,5 @@ export class CardPlayback {
 
   showEnding(caption: ComponentChildren): void {
     this.#ending.value = caption;
-  }
-
-  showAnswer(answer: PictureAnswer): void {
-    this.#answer.value = answer;
   }
 }

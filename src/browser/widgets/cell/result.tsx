@@ -7,6 +7,7 @@ import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
+import { chooseFeedback } from '../../state/change/run-feedback.ts';
 import type { Cell } from './cell.ts';
 import { cursorIn } from './cursor.ts';
 import { editedResult } from './explain.ts';
@@ -29,25 +30,20 @@ export function ResultView({
 }): VNode {
   const { store } = cell;
   const element = useRef<HTMLElement>(null);
-  const isCompared = result.comparison?.without !== undefined || store.side.value === 'without';
+  const feedback = chooseFeedback(result);
+  const isCompared = feedback.isCompared || store.side.value === 'without';
   const originalRun = result.run === store.run.value?.id && isCompared ? store.without.value : undefined;
   const showsOriginal = originalRun !== undefined && store.side.value === 'without';
   // A step's picture has the switch and the caption, unless a call or the map covers it.
   const hasFrame = isStepProgram(cell.source) && !cell.playback.showsCall.value && !store.isMapOpen.value;
   const hasSwitch = originalRun !== undefined && !hasFrame;
   const outputs = showsOriginal ? originalRun.outputs : result.outputs;
-  const answer = cell.playback.answer.value?.run === result.run ? cell.playback.answer.value : undefined;
-  const sentence =
-    (showsOriginal
-      ? (answer?.without ?? result.comparison?.without)
-      : (result.sentence ??
-        answer?.sentence?.concat((answer.isOpen && result.comparison?.failedCommand) || []) ??
-        result.comparison?.sentence)) ?? [];
+  const sentence = showsOriginal ? feedback.without : feedback.sentence;
   const isOld = cell.text.value !== result.code || cell.runs.didNotStart.value;
   const isLasting = useDelayedFlag(isOld || cell.runs.running.value !== undefined);
   const waits = cell.origin.value.waitsForRun || cell.runs.didNotStart.value;
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.playback.ending.value;
-  const isFinal = !isOld && !cell.runs.running.value && !result.comparison?.isPending;
+  const isFinal = !isOld && !cell.runs.running.value && !feedback.isPending;
   useAnnouncement(
     isFinal && cell.runs.followsPress && (() => element.current?.querySelector('.sentence')?.textContent),
     result.run,
@@ -61,9 +57,9 @@ export function ResultView({
     result.outputs.some(({ kind }) => kind === 'error') || !!result.problems?.length,
     isFinal && cell.status.value?.tone !== 'failed',
   );
-  const advice = result.advice && !showsOriginal && (
+  const advice = feedback.advice && !showsOriginal && (
     <p class="advice">
-      {result.advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+      {feedback.advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
     </p>
   );
 
@@ -85,7 +81,7 @@ export function ResultView({
   // scrolled away.
   useEffect(() => {
     const isGrown =
-      (originalRun && result.comparison?.without) || (result.wasAskedFor && (picture || checks.length > 0));
+      (originalRun && feedback.isCompared) || (result.wasAskedFor && (picture || checks.length > 0));
     if (isGrown && element.current && isOnScreen(element.current)) bringIntoView(element.current, cell);
   }, [originalRun, picture, checks.length > 0]);
 
@@ -130,7 +126,7 @@ export function ResultView({
       <p class="sentence">
         {sentence.map((part) => {
           if (typeof part !== 'string') return <mark key={part.mark}>{part.mark}</mark>;
-          return hasFrame && answer?.captions?.includes(part) ? (
+          return hasFrame && feedback.captions.includes(part) ? (
             <span key={part} class="visually-hidden">
               {part}
             </span>
@@ -170,7 +166,7 @@ export function ResultView({
       <div class="output" data-part="output">
         {!hasError && advice}
         {lines || outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}
-        {hasError && !(result.isConsequence && answer?.sentence) && advice}
+        {hasError && advice}
         {result.note && !showsOriginal && <p class="caption">{result.note}</p>}
       </div>
       {picture && <picture.View cell={cell} />}

@@ -1,16 +1,24 @@
 /** Decides when a card's program runs, and holds the run that's under way and the last result. */
-import { type ReadonlySignal, signal } from '@preact/signals';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { CellRuntime, Output } from '../../../runtime/protocol.ts';
 import type { MarkedLine } from '../../state/change/output-changes.ts';
-import type { SentencePair, SentencePart } from '../../state/change/sentence.ts';
+import type { FeedbackFacts } from '../../state/change/run-feedback.ts';
 import type { Trigger } from '../../state/run/run.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import type { FileProblem } from '../editor/editor.ts';
 import type { Extensions } from './extensions.ts';
 
-export interface CardResultData {
+/** What the page's parts have found out about a run. `chooseFeedback` decides which of it the card says. */
+interface ResultFacts extends FeedbackFacts {
+  /** A line diff between the outputs of a step's edited program and the original. */
+  readonly lines?: readonly MarkedLine[] | undefined;
+  /** Mistakes in the YAML files that didn't stop the program. */
+  readonly problems?: readonly FileProblem[] | undefined;
+}
+
+interface RunOutput {
   /** The text that ran. */
   readonly code: string;
   readonly outputs: readonly Output[];
@@ -18,26 +26,11 @@ export interface CardResultData {
   readonly run?: number;
   /** Whether the reader pressed Run, as opposed to typing or using a control in the picture. */
   readonly wasAskedFor?: boolean;
-  /** A prewritten summary of the result, for a suggested change or an exercise. */
-  readonly sentence?: readonly SentencePart[] | undefined;
-  /**
-   * The comparison with the original program's run. It serves as the summary if neither `sentence` nor the
-   * picture provides one.
-   */
-  readonly comparison?: (SentencePair & { readonly isPending?: boolean }) | undefined;
-  /** A line diff between the outputs of a step's edited program and the original. */
-  readonly lines?: readonly MarkedLine[] | undefined;
-  /** What Kubernetes did after an error, or a hint. Code is in backquotes. */
-  readonly advice?: string | undefined;
-  /**
-   * Whether `advice` describes what Kubernetes did. If so, it's hidden when the picture provides a summary.
-   */
-  readonly isConsequence?: boolean | undefined;
-  /** Mistakes in the YAML files that didn't stop the program. */
-  readonly problems?: readonly FileProblem[] | undefined;
   /** An extra note to show below the output. */
   readonly note?: string | undefined;
 }
+
+export type CardResultData = RunOutput & ResultFacts;
 
 export interface RunOptions {
   /** What started the run. Defaults to the Run button. */
@@ -62,7 +55,10 @@ export class Runs {
   readonly #seed = signal<number | undefined>(undefined);
   readonly #running = signal<AbortController | undefined>(undefined);
   readonly #progress = signal('');
-  readonly #result = signal<CardResultData | undefined>(undefined);
+  readonly #output = signal<RunOutput | undefined>(undefined);
+  /** The facts by run ID. The picture can report on a run before the card shows that run's output. */
+  readonly #facts = signal<ReadonlyMap<number | undefined, ResultFacts>>(new Map());
+  readonly #shownFacts = computed(() => this.#facts.value.get(this.#output.value?.run));
   readonly #ranIn = signal<CellRuntime['kind'] | undefined>(undefined);
   readonly #didNotStart = signal(false);
   readonly #checks = signal<readonly CheckResult[]>([]);
@@ -75,7 +71,10 @@ export class Runs {
   readonly running: ReadonlySignal<AbortController | undefined> = this.#running;
   /** A progress message for a long run, giving the time simulated so far. */
   readonly progress: ReadonlySignal<string> = this.#progress;
-  readonly result: ReadonlySignal<CardResultData | undefined> = this.#result;
+  /** The last run's output, and the facts about that run so far. */
+  readonly result: ReadonlySignal<CardResultData | undefined> = computed(
+    () => this.#output.value && { ...this.#output.value, ...this.#shownFacts.value },
+  );
   /** The runtime that produced the result. */
   readonly ranIn: ReadonlySignal<CellRuntime['kind'] | undefined> = this.#ranIn;
   /** Whether the last run couldn't start, so that the result is from an earlier one. */
@@ -197,8 +196,15 @@ export class Runs {
     if (this.#running.peek() === running) this.#running.value = undefined;
   }
 
-  showResult(result: CardResultData): void {
-    this.#result.value = result;
+  showResult(output: RunOutput): void {
+    this.#output.value = output;
+  }
+
+  /** Stores facts about a run, and drops those about the runs before the one that's shown. */
+  addFacts(run: number, facts: ResultFacts): void {
+    const shown = this.#output.peek()?.run ?? 0;
+    const current = new Map([...this.#facts.peek()].filter(([id = 0]) => id >= shown));
+    this.#facts.value = current.set(run, { ...current.get(run), ...facts });
   }
 
   showChecks(checks: readonly CheckResult[]): void {
@@ -218,7 +224,7 @@ export class Runs {
   clear(): void {
     this.cancelRerun();
     this.#lastRun?.abort();
-    this.#running.value = this.#result.value = undefined;
+    this.#running.value = this.#output.value = undefined;
     this.#checks.value = [];
   }
 }

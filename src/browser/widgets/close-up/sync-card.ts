@@ -52,10 +52,8 @@ export function syncCardWithPicture(stepCell: Cell, runs: StepRuns, playback: Pl
   effect(() => {
     const run = edited.value === undefined ? undefined : stepCell.store.run.peek();
     if (!run || card.label.value || stepCell.store.side.value === 'without') return;
-    stepCell.playback.showAnswer({
-      run: run.id,
-      ...wording.value?.describeEditResult(closeUp, card.bookScene, scene.value, run),
-    });
+    const picture = wording.value?.describeEditResult(closeUp, card.bookScene, scene.value, run);
+    stepCell.runs.addFacts(run.id, { picture });
   });
 
   // When the reader scrolls away from the card, close the call panel if it covers the picture.
