@@ -78,13 +78,25 @@ function describeWrongValue(message: string): string | undefined {
 const negatedSubject = (user: string): string =>
   user === 'kubernetes-admin' ? "You aren't" : `${user.slice(user.lastIndexOf(':') + 1)} isn't`;
 
+/** Matches what precedes the cause in a CEL error: the expression, and the names of any variables. */
+const CEL_PREAMBLE =
+  /^.*?expression '.*?' resulted in error: (?:composited variable "\w+" fails to evaluate: )*/s;
+
 /** Returns ": " plus as many leading clauses of the reason as fit in `REASON_MAX`, or `''` if none fits. */
 function formatReason(reason = ''): string {
-  const [line = ''] = reason.trim().split(/\n|, requested: |: supported values: /);
-  let text = '';
-  for (const part of line.split(/(?<=: |, )/)) {
-    if (text.length + part.length > REASON_MAX) break;
-    text += part;
-  }
+  const [line = ''] = reason
+    .replace(CEL_PREAMBLE, '')
+    .replace(/^failed expression: .*/s, (text) => text.replace(/\s+/g, ' '))
+    .trim()
+    .split(/\n|, requested: |: supported values: /);
+  // A colon after a space belongs to an expression such as `a ? b : c`.
+  const clauses = [...line.matchAll(/(?<=\S)[:,] /g)].map(({ index }) => line.slice(0, index));
+  const text = [...clauses.filter(isBalanced), line].findLast(({ length }) => length <= REASON_MAX);
   return text ? `: ${text.replace(/[:,.\s]+$/, '')}` : '';
+}
+
+/** Whether a text closes each quote and bracket that it opens. An apostrophe within a word opens nothing. */
+function isBalanced(text: string): boolean {
+  const unquoted = text.replace(/"[^"]*"|(?<!\w)'[^']*'/g, '');
+  return !/"|(?<!\w)'/.test(unquoted) && unquoted.split(/[([{]/).length <= unquoted.split(/[)\]}]/).length;
 }

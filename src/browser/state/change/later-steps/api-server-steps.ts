@@ -41,7 +41,8 @@ export function describeRejection(
 
 /** Quotes the part of an error that its `summary` from `describeApiError` had no room for. */
 function quoteOmittedReason(message: string, summary: string): string | undefined {
-  if (/(?:answers \d+|rejects the Pod|is invalid|read the Pod)$/.test(summary)) return quoteError(message);
+  if (/(?:answers \d+|rejects the Pod|is invalid|read the Pod)$/.test(summary))
+    return quoteError(message.replace(/^.*? denied (?:the )?request: /, ''));
   const [, quoted] = summary.split(/: (.*)/s);
   if (!quoted || !message.includes(quoted)) return undefined;
   const rest = message.slice(message.indexOf(quoted) + quoted.length).replace(/^[:,.\s]+|\]$/g, '');
