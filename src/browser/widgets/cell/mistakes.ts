@@ -267,7 +267,7 @@ function describeConsequence(events: readonly TraceEvent[]): string | undefined 
     ({ data }) => data.reason === 'SchedulerError' && !bound.has(data.pod),
   );
   if (cycle)
-    return `When a plugin fails, the scheduler picks no node, so ${nameOf(cycle.data.pod)} stays Pending.`;
+    return `When a plugin fails, the scheduler picks no node, so ${nameOf(cycle.data.pod)} stays Pending until a retry works.`;
   const call = ofKind(events, 'admission.failed')[0]?.data;
   if (!call) return undefined;
   return call.ignored

@@ -1,16 +1,26 @@
 /** Tells the store how the run of a step's card ends up, so that the Pod's status agrees with the verdict. */
 import { computed, effect, signal } from '@preact/signals';
+import { hasFailedRule } from '../../../explain/questions/half-typed.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { sourceOf } from '../../pictures/close-ups/scene.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
-import type { OutcomeMoment } from '../../state/run/run.ts';
+import type { OutcomeMoment, PageRun } from '../../state/run/run.ts';
 import type { StepRuns } from './step-runs.ts';
 
 export function shareOutcome(store: PageStore, runs: StepRuns): void {
   const { card } = runs;
   const podMoments = signal<typeof import('../../pictures/close-ups/pod-moments.ts') | undefined>(undefined);
-  card.hasRun.subscribe((hasRun) => {
-    if (hasRun)
+  const lastEnded = signal<PageRun | undefined>(undefined);
+  store.latest.subscribe((run) => run?.status !== 'pending' && (lastEnded.value = run));
+  // While the reader types, the picture keeps the last run that worked. But if a plugin or webhook throws, the
+  // card says what Kubernetes does about that, and the terminal gets that run once they leave the editor.
+  const failedRun = computed(() => {
+    const run = lastEnded.value;
+    const isHeldBack = run?.cell?.key === card.closeUp.program && run.id > (store.run.value?.id ?? 0);
+    return isHeldBack && hasFailedRule(run.events) ? run : undefined;
+  });
+  effect(() => {
+    if (card.hasRun.value || failedRun.value)
       import('../../pictures/close-ups/pod-moments.ts').then(
         (module) => (podMoments.value = module),
         console.warn,
@@ -22,7 +32,8 @@ export function shareOutcome(store: PageStore, runs: StepRuns): void {
   const readOutcome = (): OutcomeMoment | undefined => {
     const step = drawnStep.value;
     if (!step || runs.part.value !== 'card' || runs.laterPicture.value?.isChosen) return undefined;
-    const life = card.showsOriginal.value ? undefined : runs.judgedLife.value;
+    const failed = card.showsOriginal.value ? undefined : failedRun.value;
+    const life = card.showsOriginal.value || failed ? undefined : runs.judgedLife.value;
     // Keep the old status along with the old verdict, so that a Pod that's about to crash isn't called Running.
     if (life === 'checking') return store.outcomeMoment.peek();
     const { at = 0, minutes } = life?.run.outcome ?? {};
@@ -32,6 +43,7 @@ export function shareOutcome(store: PageStore, runs: StepRuns): void {
         : card.scene.value.endMoment;
       return moment && { ...moment, when, run, minutes, step, section: runs.section.value };
     };
+    if (failed) return read('At the end', failed);
 
     // After a command, the terminal's cluster keeps running, and the status follows it.
     const live = card.showsOriginal.value ? undefined : store.run.value;

@@ -82,7 +82,7 @@ test.each([
   ['throws before scoring', "preScore: () => { throw new Error('oops'); }, score: () => 1"],
   ['gives too many points', 'score: () => 101'],
 ])('a Score plugin that %s fails the scheduling cycle, so the Pod stays Pending', async (_what, plugin) => {
-  expect((await withPlugin(plugin)).caption).toBe('Mine failed, so nginx stays Pending.');
+  expect((await withPlugin(plugin)).caption).toBe('Mine failed, so nginx stays Pending until a retry works.');
 });
 
 test('a single node isn’t scored', async () => {

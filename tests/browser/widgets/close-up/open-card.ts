@@ -38,5 +38,8 @@ export async function openCard(step: number, ...edits: readonly TextEdit[]) {
     const { stdout, stderr } = await store.command({ kind: 'kubectl', line });
     return stdout + stderr;
   };
-  return { store, runs, scrollTo, type, status: () => store.statusMoment.value?.status };
+  /** Runs other edits of the card, as typing them would. */
+  const retype = (...others: readonly TextEdit[]): Promise<unknown> =>
+    store.start({ ...buildBookRunRequest(cell.source, editCard(step, ...others)), trigger: 'typing' });
+  return { store, runs, scrollTo, type, retype, status: () => store.statusMoment.value?.status };
 }

@@ -20,6 +20,21 @@ test('without a verdict, the status and the terminal show the end of the program
   expect(await type('get pods')).toMatch(/Running +0 +1s/);
 });
 
+test.each([
+  [14, ['=== favorite', '=== pod.spec.no.such'], 'nginx is Pending'],
+  [7, inWebhook('spec.no.such = 1;'), 'nginx isn’t stored, and its request has failed'],
+] as const)(
+  'on step %i, the status shows the effect of a rule that throws while it’s typed',
+  async (step, edit, expected) => {
+    const { store, status, retype } = await openCard(step);
+    const drawn = store.run.value;
+    await retype(edit);
+    expect([status(), store.run.value]).toEqual([expected, drawn]);
+    await retype();
+    expect(status()).toMatch(/running/i);
+  },
+);
+
 test('a command waits for the verdict, and earlier commands keep their effects', async () => {
   const followed = await followEdit(7, READ_ONLY);
   const { runs, status, type } = await openCard(7, READ_ONLY);

@@ -101,7 +101,8 @@ function describeWinner(facts: Facts): ComponentChildren {
   if (failure?.plugin)
     return (
       <>
-        <Name tone="bad">{longNameOf(failure.plugin)}</Name> failed, so {pod} stays Pending.
+        <Name tone="bad">{longNameOf(failure.plugin)}</Name> failed, so {pod} stays Pending until a retry
+        works.
       </>
     );
   const lead = leadOf(facts);
