@@ -105,7 +105,8 @@ export const wrappers = {
   'admission.ts': {
     calls: ['mutate', 'validate'],
     code: WEBHOOK,
-    differences: 'Unlike in chapter 2, your webhook only sees new Pods, so kubectl label gets past it.',
+    differences:
+      'Unlike in chapter 2, the Pod already has defaults and the built-in plugins’ fields, such as dnsPolicy and tolerations. Your webhook only sees new Pods, so kubectl label gets past it.',
   },
   'scheduler.ts': {
     calls: ['filter', 'score'],

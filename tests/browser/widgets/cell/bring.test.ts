@@ -9,10 +9,12 @@ import { Bringer } from '../../../../src/browser/widgets/cell/bring/bringer.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { explainMistakes } from '../../../../src/browser/widgets/cell/mistakes.ts';
 import { undo } from '../../../../src/browser/widgets/cell/reset.ts';
+import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
 import { tickedRulesOf } from '../../../../src/explain/step-rules.ts';
 import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { bookFile, runCleanly, scheduler, wrap } from '../../../explain/bring/chapter-files.ts';
+import { nodeStore } from '../../state/run/node-sandbox.ts';
 
 const [WEBHOOK, SCORE] = ['steps/mutating-admission.ts', 'steps/score.ts'];
 
@@ -46,9 +48,13 @@ test('a plugin that reads node.room gets advice, unless it was brought', () => {
 });
 
 describe('Bringer', () => {
-  async function openStep14(code: string, origin = OWN): Promise<{ cell: Cell; bringer: Bringer }> {
+  async function openStep14(
+    code: string,
+    origin = OWN,
+    store = new PageStore(new Runtimes(async () => '')),
+  ): Promise<{ cell: Cell; bringer: Bringer }> {
     const source = { key: SCORE, original: readCardText(SCORE) };
-    const cell = new Cell(source, new PageStore(new Runtimes(async () => '')), async () => {});
+    const cell = new Cell(source, store, async () => {});
     onTestFinished(() => cell.runs.cancelRerun());
     await cell.draft.load({ tab: 'test', history: async () => [], saveRevision: async () => {} });
     const bringer = new Bringer(cell);
@@ -80,6 +86,20 @@ describe('Bringer', () => {
     expect(bringer.offer).toBeUndefined();
     await undo(cell);
     expect(cell.text.value).toBe(cell.source.original);
+  });
+
+  test('if admission.ts rejects the Pod, the notice says which fields the chapter’s Pod lacks', async () => {
+    const { cell, bringer } = await openStep14(scheduler('-node.room'), OWN, nodeStore().store);
+    const admission = bookFile('admission.ts').replace(
+      'const { team }',
+      "if ('dnsPolicy' in pod.spec) throw new Status('Forbidden', 'only plain Pods');\n$&",
+    );
+    bringer.sourceDraft.write(withFile(bringer.sourceDraft.text.value, 'admission.ts', admission), 'typed');
+    await bringer.bring(bringer.offer?.files ?? []);
+    await cell.store.start({ ...buildBookRunRequest(cell.source, cell.text.value), trigger: 'button' });
+    expect(cell.notices.byName.value['bring']?.message).toMatch(
+      /rejected nginx: “only plain Pods”.* Unlike in chapter 2, the Pod already has defaults and .* plugins’ fields/,
+    );
   });
 
   test('code from a link waits for Run, and Undo restores the reader’s own', async () => {

@@ -24,18 +24,21 @@ export function showBroughtNotice(
 ): void {
   const { notices, store } = cell;
   const text = cell.text.peek();
-  const differences = [
-    wrappers[files.at(-1) ?? 'admission.ts'].differences,
-    ...(leftOut.length > 0
+  const omissions =
+    leftOut.length > 0
       ? [
           `Your changes to ${formatList(leftOut)} stay in the chapter, because this cluster can’t call that code.`,
         ]
-      : []),
-  ];
-  const show = (results: readonly string[], actions: readonly CardAction[] = []): void => {
+      : [];
+  /** @param file the file whose differences from the chapter's cluster matter most */
+  const show = (
+    results: readonly string[],
+    actions: readonly CardAction[] = [],
+    file = files.at(-1),
+  ): void => {
     notices.show('bring', {
       tone: 'plain',
-      message: [...results, ...differences].join(' '),
+      message: [...results, wrappers[file ?? 'admission.ts'].differences, ...omissions].join(' '),
       actions: [...actions, { label: 'Undo', press: () => void undo(cell) }],
     });
     notices.closeWhen('bring', () => cell.text.value !== text);
@@ -61,7 +64,8 @@ export function showBroughtNotice(
       // Chapter 3's warm-up only has a favorite for the data team's Pods, and step 14 doesn't send one.
       const isFlat = pod.placement?.scores[0] && !hasFavorite(pod.placement);
       const mayPreferData = isFlat && files.includes('scheduler.ts') && text.includes(PLAIN_COMMAND);
-      show(results, mayPreferData ? [{ label: 'Give nginx the label team=data', press: labelAsData }] : []);
+      const actions = mayPreferData ? [{ label: 'Give nginx the label team=data', press: labelAsData }] : [];
+      show(results, actions, pod.rejection && files.find((file) => file === 'admission.ts'));
     });
   });
 }
