@@ -109,14 +109,10 @@ export class EditFollower {
       const run = await runContinued(program, this.#sandbox, signal);
       return run && !signal?.aborted ? readPodLife(run, edited.key) : undefined;
     };
-    const rules = listEditedRules(edit);
-    const hasOtherRules = rules.some((kind) => kind !== 'webhook');
-    const causes = await findCauses(edited, original, hasOtherRules, (changes) =>
-      runWith(leaveOut(changes, edited)),
-    );
+    const causes = await findCauses(edited, original, (changes) => runWith(leaveOut(changes, edited)));
     // A brought plugin's wrapper always reads `node.pods`, so that says nothing about the reader's `score`.
     const isBrought = Object.values(edit.program.files).some((code) => code.includes(PLUGIN_COMMENT));
-    const written = rules.filter((kind) => kind !== 'score' || !isBrought);
+    const written = listEditedRules(edit).filter((kind) => kind !== 'score' || !isBrought);
     const hints = await describeEmptyNodes(edited, written, () => runWith(WATCH_LOAD));
     return { ...causes, notes: [...causes.notes, ...hints] };
   }

@@ -1,6 +1,7 @@
 /** Reads the facts about a run that its trace lacks, such as the files on a node. It needs the live cluster. */
 import { type Cluster, type ClusterOptions, host } from '#engine';
 import type { CriRequest } from '../../../engine/api/types/cri-v1.ts';
+import type { HookRule } from '../../../engine/apiserver/admission/hooks.ts';
 import { type FileNode, nodeAt } from '../../../engine/linux/files.ts';
 import { diskOf } from '../../../engine/linux/machine.ts';
 import type { Simulation } from '../../../engine/sim/simulation.ts';
@@ -17,6 +18,8 @@ export interface ProgramUsage {
 export interface InstalledRule {
   readonly kind: 'webhook' | 'policy' | 'filter' | 'score';
   readonly name: string;
+  /** The requests that a webhook or a policy asks for. */
+  readonly matches?: readonly HookRule[] | undefined;
 }
 
 export interface ListedFile {
@@ -77,7 +80,7 @@ function listRules({ admission, scheduler }: ClusterOptions): InstalledRule[] {
   const hooks = [...(admission?.mutating ?? []), ...(admission?.validating ?? [])];
   const plugins = [...(scheduler?.plugins ?? []), ...(scheduler?.score ?? [])];
   return [
-    ...hooks.map(({ name }): InstalledRule => ({ kind: 'webhook', name })),
+    ...hooks.map(({ name, rules }): InstalledRule => ({ kind: 'webhook', name, matches: rules })),
     ...(['filter', 'score'] as const).flatMap((kind) =>
       plugins.filter(({ plugin }) => kind in plugin).map(({ plugin: { name } }) => ({ kind, name })),
     ),

@@ -23,6 +23,22 @@ test.each([
     WITHOUT_SSD,
   ],
   [
+    'only blames a mount, if its volume does no harm alone',
+    "spec.volumes.push({ name: 'html', emptyDir: {} }); nginx.volumeMounts.push({ name: 'html', mountPath: '/usr/share/nginx/html' })",
+    'Without your webhook’s mount html, nginx would work.',
+  ],
+  [
+    'names a volume along with everything that mounts it',
+    `const mount = { name: 'tls', mountPath: '/tls' }; spec.volumes.push({ name: 'tls', secret: { secretName: 'none' } });
+nginx.volumeMounts.push(mount); spec.containers.push({ name: 'cache', image: 'redis', volumeMounts: [mount] })`,
+    'Without your webhook’s volume tls, mount tls and container cache, nginx would run on node-1.',
+  ],
+  [
+    'names both of two invalid changes',
+    "nginx.imagePullPolicy = 'never'; spec.restartPolicy = 'no'",
+    'If your webhook hadn’t set imagePullPolicy to never or set restartPolicy to no, nginx would run on node-1.',
+  ],
+  [
     'leaves out both of two items with the same key',
     "spec.tolerations.push({ key: 'a' }, { key: 'a', effect: 'Never' })",
     'Without your webhook’s toleration a, nginx would run on node-1.',
@@ -57,6 +73,6 @@ test.each([
 ])('findCauses makes no runs, and blames nothing, if %s', async (_, line, notes) => {
   const [edit, runWithout] = [await followEdit(7, inWebhook(line)), vi.fn()];
   assert(edit);
-  expect(await findCauses(edit.edited.life, edit.original.life, false, runWithout)).toEqual({ notes });
+  expect(await findCauses(edit.edited.life, edit.original.life, runWithout)).toEqual({ notes });
   expect(runWithout).not.toHaveBeenCalled();
 });

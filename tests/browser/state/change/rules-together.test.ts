@@ -157,9 +157,55 @@ test('a policy that allows the Pod credits the webhook’s label', async () => {
     '20: The container gets A',
   ]);
   expect(notes).toEqual([
-    'Without your webhook’s label tier=db, nginx would be rejected in step 9.',
+    'Without your webhook’s label tier=db, your policy would fail and reject the Pod.',
     'Your policy sees the label tier=db, and allows the Pod.',
   ]);
+});
+
+const requireLabel = (test: string): TextEdit => ['!object.spec', `(${test}) && !object.spec`];
+const HAS_OWNER = requireLabel("'owner' in object.metadata.labels");
+const ADD_OWNER = "metadata.labels.owner = 'node-1';";
+const WITHOUT_OWNER = 'Without your webhook’s label owner=node-1,';
+
+test.each<[string, number, string, TextEdit[], string]>([
+  [
+    'a policy allows a Pod that fails later',
+    9,
+    `${ADD_OWNER} spec.nodeSelector = { pool: 'general' }`,
+    [HAS_OWNER],
+    'Without its label owner=node-1, your policy would reject the Pod.',
+  ],
+  [
+    'a policy has nothing to audit',
+    9,
+    ADD_OWNER,
+    [HAS_OWNER, ['[Deny]', '[Audit]']],
+    `${WITHOUT_OWNER} your policy would audit the Pod.`,
+  ],
+  [
+    'either of two labels satisfies a policy',
+    9,
+    ADD_OWNER,
+    [requireLabel("'owner' in object.metadata.labels || 'team' in object.metadata.labels")],
+    'Without these changes, your policy would reject the Pod.',
+  ],
+  [
+    'a filter rules out a node that would have lost',
+    13,
+    ADD_OWNER,
+    [["'broken'", "'hdd' && pod.metadata.labels.owner"]],
+    `${WITHOUT_OWNER} your filter would allow node-3.`,
+  ],
+  [
+    'a score backs the node that would have won',
+    14,
+    ADD_OWNER,
+    [['=== favorite', '=== pod.metadata.labels.owner']],
+    `${WITHOUT_OWNER} your score would prefer no node.`,
+  ],
+])('the webhook gets the credit if %s', async (_, step, line, edits, note) => {
+  const { notes } = await runTogether(step, { 7: [inWebhook(line)], [step]: edits });
+  expect(notes.join(' ')).toContain(note);
 });
 
 test('a rejection is blamed on the webhook’s container, and not on the limit that the policy also read', async () => {
@@ -172,7 +218,9 @@ test('a rejection is blamed on the webhook’s container, and not on the limit t
     9: [['!object.spec', 'object.spec.containers.all(c, has(c.resources.limits)) && !object.spec']],
   });
   expect(row[0]).toBe('7: Your webhook adds a container');
-  expect(notes[0]).toBe('Without your webhook’s container cache, nginx would run on node-1.');
+  expect(notes[0]).toBe(
+    'Without your webhook’s container cache, your policy would allow the Pod, and nginx would run on node-1.',
+  );
   expect(notes[1]).toContain('no limits in the container cache');
 });
 
@@ -186,7 +234,7 @@ test('a toleration gets the credit for opening the control plane, whose taint is
   expect((await drawStep(page, 14)).html.match(/Taint OK/g)).toHaveLength(6);
 });
 
-test('a rejection is blamed on the webhook’s volume, although a mount needs that volume', async () => {
+test('a rejection is blamed on the webhook’s volume, along with the mount that needs it', async () => {
   const { notes } = await runTogether(9, {
     7: [
       inWebhook(`spec.volumes.push({ name: 'logs', hostPath: { path: '/var/log' } });
@@ -194,7 +242,9 @@ nginx.volumeMounts.push({ name: 'logs', mountPath: '/logs' })`),
     ],
     9: [['!object.spec', 'object.spec.volumes.all(v, !has(v.hostPath)) && !object.spec']],
   });
-  expect(notes[0]).toBe('Without your webhook’s volume logs, nginx would run on node-1.');
+  expect(notes[0]).toBe(
+    'Without your webhook’s volume logs and mount logs, your policy would allow the Pod, and nginx would run on node-1.',
+  );
   expect(notes[1]).toMatch(/^Your policy sees the hostPath in the volume logs/);
 });
 

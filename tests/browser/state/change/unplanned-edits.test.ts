@@ -212,6 +212,34 @@ test('a note has the part of an error that the verdict has no room for', async (
   expect(notes[0]).toBe('The error goes on: supported values: "Always", "IfNotPresent", "Never".');
 });
 
+test('the verdict names the cause of a CEL error, and doesn’t quote the expression', async () => {
+  const check = "object.spec.containers.all(c, c.resources.limits.memory != '')";
+  const { verdict, notes } = await edit(9, ['!object.spec', `${check} && !object.spec`]);
+  expect(verdict).toBe('nginx is rejected by no-privileged: no such key: limits.');
+  expect(notes).toEqual(['It doesn’t get past this step.']);
+});
+
+test.each<[number, string, string, string]>([
+  [9, '[CREATE', '[UPDATE', 'It matches UPDATE, but this request is a CREATE.'],
+  [9, '[pods', '[services', 'It matches services, but this request is for pods.'],
+  [
+    9,
+    '  validations:',
+    '  matchConditions: [{ name: web, expression: object.metadata.name == "web" }]\n  validations:',
+    'This match condition is false: object.metadata.name == "web".',
+  ],
+  [7, "'CREATE'", "'DELETE'", 'It matches DELETE, but this request is a CREATE.'],
+  [
+    7,
+    'rules:',
+    "objectSelector: { matchLabels: { tier: 'db' } }, rules:",
+    "Its objectSelector doesn't match this object's labels.",
+  ],
+])('step %i says why its rule is skipped after %s becomes %j', async (step, from, to, reason) => {
+  const { notes } = await edit(step, [from, to]);
+  expect(notes.at(-1)).toContain(`was never called for nginx. ${reason}`);
+});
+
 test('another image’s own command isn’t reported as replaced', async () => {
   const { row } = await edit(1, ['--image nginx', '--image redis']);
   expect(row).toContain('20: It runs its image’s command');

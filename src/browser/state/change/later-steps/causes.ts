@@ -7,6 +7,7 @@ import { changesIn, describeChange, describeSubject, type PodChange, sortChanges
 import { formatChangesTitle, hookEditsOf, listNewChanges } from './api-server-steps.ts';
 import { type Findings, listAffectedSteps } from './edit-summary.ts';
 import { describeBadReply, replyOf } from './reply.ts';
+import { describeOtherDecision, listInstalledRules } from './rule-decisions.ts';
 import { describeDelay, describeVerdict } from './verdict.ts';
 import { findNewWarning } from './warnings.ts';
 
@@ -26,59 +27,110 @@ interface Fate {
   readonly hasWarning: boolean;
 }
 
-/**
- * @param hasOtherRules whether the reader has also edited a policy or a plugin. A change can then matter even
- * if the Pod ends up as in the original, such as a label that the policy requires.
- */
+/** A run of the program without some of the webhook's changes. */
+interface Omission {
+  readonly omitted: readonly PodChange[];
+  readonly life: PodLife | undefined;
+}
+
+type RunWithout = (changes: readonly PodChange[]) => Promise<PodLife | undefined>;
+
 export async function findCauses(
   edited: PodLife,
   original: PodLife,
-  hasOtherRules: boolean,
-  runWithout: (changes: readonly PodChange[]) => Promise<PodLife | undefined>,
+  runWithout: RunWithout,
 ): Promise<Findings> {
   const changes = listWebhookChanges(edited);
   const fate = readFate(edited, original);
   const isDifferent =
     listNewChanges(edited, original).length > 0 && describeOtherFate(readFate(original, original), fate);
+  // With a policy or a plugin, a change can matter even if the Pod ends up as in the original, such as a label
+  // that the policy requires.
+  const hasOtherRules = listInstalledRules(edited).some(({ kind }) => kind !== 'webhook');
   if (!isDifferent && !hasOtherRules) return { notes: [] };
   const list = `Your webhook ${formatList(changes.map(describeChange))}.`;
   if (changes.length > CHANGES_MAX)
     return { notes: isDifferent ? [`${list} That’s too many changes to try without each one.`] : [] };
 
-  const findFateWithout = async (omitted: readonly PodChange[]): Promise<Fate | undefined> => {
-    const life = await runWithout(omitted);
-    return life && isValidWithout(life, omitted) ? readFate(life, original) : undefined;
+  /** Says what would be different, as in "your policy would allow the Pod, and nginx would run on node-1". */
+  const describeEffect = ({ omitted, life }: Omission): string => {
+    if (!life || !isValidWithout(life, omitted)) return '';
+    const decision = describeOtherDecision(life, edited);
+    const otherFate = describeOtherFate(readFate(life, original), fate);
+    const isImplied = decision && !life.first && edited.first;
+    return [decision, otherFate && !isImplied && `${edited.name} would ${otherFate}`]
+      .filter(Boolean)
+      .join(', and ');
   };
-  const causes = new Map<PodChange, string>();
+  const causes: { omitted: readonly PodChange[]; effect: string }[] = [];
   for (const change of changes) {
-    // A mount is invalid without its volume, so they're left out together.
-    const mounts = changes.filter(({ noun, name }) => noun === 'mount' && name === change.name);
-    const omitted = change.noun === 'volume' && change.verb === 'added' ? [change, ...mounts] : [change];
-    const otherFate = describeOtherFate(await findFateWithout(omitted), fate);
-    if (otherFate) causes.set(change, otherFate);
+    const omission = await omitWithDependents(change, changes, countErrors(edited), runWithout);
+    causes.push({ omitted: omission.omitted, effect: describeEffect(omission) });
   }
-  if (causes.size > 0)
+  // Skip a group of changes if a part of it has the same effect, such as a mount without its volume.
+  const smallest = causes.filter(
+    ({ omitted, effect }, index) =>
+      effect &&
+      !causes.some(
+        (other, at) =>
+          other.effect === effect &&
+          other.omitted.every((each) => omitted.includes(each)) &&
+          (other.omitted.length < omitted.length || at < index),
+      ),
+  );
+  if (smallest.length > 0)
     return {
-      webhookTitle: `Your webhook ${formatChangesTitle([...causes.keys()])}`,
-      notes: [...causes].map(
-        ([change, otherFate], index) =>
-          `${describeOmission(change, index === 0)}, ${edited.name} would ${otherFate}.`,
+      webhookTitle: `Your webhook ${formatChangesTitle([...new Set(smallest.flatMap(({ omitted }) => omitted))])}`,
+      notes: smallest.map(
+        ({ omitted, effect }, index) => `${describeOmission(omitted, index === 0)}, ${effect}.`,
       ),
     };
-  if (!isDifferent || changes.length < 2) return { notes: [] };
+  if (changes.length < 2) return { notes: [] };
+  const life = await runWithout(changes);
+  const isValid = life && isValidWithout(life, changes);
+  if (isValid && describeOtherDecision(life, edited))
+    return { notes: [`${list} Without these changes, ${describeEffect({ omitted: changes, life })}.`] };
+  if (!isDifferent) return { notes: [] };
   // Another edit, such as a score, may be what changed the Pod's fate.
-  const result = deepEqual(await findFateWithout(changes), fate)
-    ? `Without these changes, ${edited.name} would end up the same way.`
-    : `We found no single change that decides how ${edited.name} ends up.`;
+  const result =
+    isValid && deepEqual(readFate(life, original), fate)
+      ? `Without these changes, ${edited.name} would end up the same way.`
+      : `We found no single change that decides how ${edited.name} ends up.`;
   return { notes: [`${list} ${result}`] };
 }
+
+/**
+ * Leaves out a change, along with those that are invalid without it, such as the mounts of a volume. It finds
+ * them by trying which other omissions reduce the API server's errors. Such runs end early, so they're quick.
+ */
+async function omitWithDependents(
+  change: PodChange,
+  changes: readonly PodChange[],
+  actualErrors: number,
+  runWithout: RunWithout,
+): Promise<Omission> {
+  let best: Omission = { omitted: [change], life: await runWithout([change]) };
+  if (!best.life || countErrors(best.life) === actualErrors) return best;
+  for (const other of changes) {
+    if (countErrors(best.life) === 0) break;
+    if (other === change) continue;
+    const omitted = [...best.omitted, other];
+    const life = await runWithout(omitted);
+    if (countErrors(life) < countErrors(best.life)) best = { omitted, life };
+  }
+  return best;
+}
+
+/** Counts the errors that validation found in the Pod. Returns Infinity if the Pod didn't get that far. */
+const countErrors = (life: PodLife | undefined): number =>
+  ofKind(life?.request ?? [], 'object.validated')[0]?.data.causes.length ?? Infinity;
 
 const listWebhookChanges = (life: PodLife): PodChange[] =>
   sortChanges(changesIn(hookEditsOf(life).filter(({ data }) => !data.binding)));
 
 /** Whether a run has a valid Pod that lacks the changes. If the patch didn't apply, the run proves nothing. */
 const isValidWithout = (life: PodLife, omitted: readonly PodChange[]): boolean =>
-  ofKind(life.request, 'object.validated')[0]?.data.causes.length === 0 &&
+  countErrors(life) === 0 &&
   !listWebhookChanges(life).some((each) => omitted.map(describeChange).includes(describeChange(each)));
 
 function readFate(life: PodLife, original: PodLife): Fate {
@@ -113,9 +165,13 @@ function describeFailure({ failsAt }: Fate): string {
   return failsAt === STEPS.request ? 'fail to serve its page' : `fail in step ${failsAt}`;
 }
 
-/** Returns a clause such as "Without its label team=data" or "If your webhook hadn’t set image to redis". */
-function describeOmission(change: PodChange, isFirst: boolean): string {
-  return change.verb === 'added' && change.noun
-    ? `Without ${isFirst ? 'your webhook’s' : 'its'} ${describeSubject(change)}`
-    : `If ${isFirst ? 'your webhook' : 'it'} hadn’t ${describeChange(change)}`;
+/**
+ * Returns a clause such as "Without its label team=data" or "If your webhook hadn’t set image to redis". It
+ * names each change, because the sentence is only true if the reader leaves out all of them.
+ */
+function describeOmission(changes: readonly PodChange[], isFirst: boolean): string {
+  // Name each change, because the sentence is only true if the reader leaves out all of them.
+  return changes.every(({ verb, noun }) => verb === 'added' && noun)
+    ? `Without ${isFirst ? 'your webhook’s' : 'its'} ${formatList(changes.map(describeSubject), 'and', CHANGES_MAX)}`
+    : `If ${isFirst ? 'your webhook' : 'it'} hadn’t ${formatList(changes.map(describeChange), 'or', CHANGES_MAX)}`;
 }

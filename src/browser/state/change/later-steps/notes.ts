@@ -3,13 +3,15 @@ import type { KubeObject, Pod } from '#engine';
 import type { InstalledRule } from '../../../../explain/admission/startup/observe.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
-import { filtersPassed, type SchedulingCycle } from '../../../../explain/questions/scheduling.ts';
+import type { SchedulingCycle } from '../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../explain/questions/versions.ts';
 import { capitalized, formatList } from '../../../../explain/words.ts';
 import { findFieldChanges } from '../object-changes.ts';
+import { clipMessage } from '../sentence.ts';
 import { imageOf } from './container-steps.ts';
 import { type AffectedStep, except, pairContainers } from './difference.ts';
 import { stepsOfField, stepsOfKind } from './field-steps.ts';
+import { formatRule, listInstalledRules, readNodeResults, verdictOf } from './rule-decisions.ts';
 
 const LAST_COMPARED_STEP = 23;
 
@@ -121,56 +123,58 @@ export async function describeEmptyNodes(
 }
 
 /** Whether a scheduler plugin was asked about several nodes, and gave them all the same result. */
-function treatsNodesAlike({ kind, name }: InstalledRule, cycle: SchedulingCycle): boolean {
-  const results: readonly unknown[] =
-    kind === 'score'
-      ? (cycle.scored?.data.plugins.find(({ plugin }) => plugin === name)?.normalized ?? [])
-      : listFilterResults(name, cycle);
-  return results.length > 1 && new Set(results).size === 1;
-}
-
-/** Says for each node that reached a Filter plugin whether it passed. */
-function listFilterResults(plugin: string, cycle: SchedulingCycle): boolean[] {
-  const { plugins = [], skipped = [] } = cycle.filtered?.data ?? {};
-  const position = skipped.includes(plugin) ? -1 : plugins.indexOf(plugin);
-  if (position < 0) return [];
-  return [...filtersPassed(cycle).values()]
-    .filter((passed) => passed >= position)
-    .map((passed) => passed > position);
+function treatsNodesAlike(rule: InstalledRule, cycle: SchedulingCycle): boolean {
+  const results = readNodeResults(rule, cycle);
+  return results.size > 1 && new Set(results.values()).size === 1;
 }
 
 /** Names the reader's rules that were never called for the Pod, unless that's so in the original, too. */
 export function describeUncalledRules(edited: PodLife, original: PodLife): string[] {
-  const names = except(listUncalledRules(edited), listUncalledRules(original));
-  if (names.length === 0) return [];
+  const before = listUncalledRules(original);
+  const uncalled = [...listUncalledRules(edited)].filter(([name]) => !before.has(name));
+  const describe = (names: readonly string[]): string =>
+    `${capitalized(formatList(names))} ${names.length > 1 ? 'were' : 'was'} never called for ${edited.name}.`;
+  const unexplained = uncalled.flatMap(([name, reason]) => (reason ? [] : name));
   return [
-    `${capitalized(formatList(names))} ${names.length > 1 ? 'were' : 'was'} never called for ${edited.name}.`,
+    ...uncalled.flatMap(([name, reason]) => (reason ? `${describe([name])} ${reason}` : [])),
+    ...(unexplained.length > 0 ? [describe(unexplained)] : []),
   ];
 }
 
-function listUncalledRules(life: PodLife): string[] {
-  const policies = objectsOf(life.run, 'ValidatingAdmissionPolicy').map(
-    ({ metadata: { name = '' } }): InstalledRule => ({ kind: 'policy', name }),
-  );
-  const rules = [...policies, ...(life.run.observed?.rules ?? [])];
-  return rules
-    .filter((rule) => !mayHaveBeenCalled(rule, life))
-    .map(({ kind, name }) =>
-      rules.filter((each) => each.kind === kind).length > 1 ? `your ${kind} ${name}` : `your ${kind}`,
-    );
+/** Maps each rule that wasn't called, such as "your policy", to the reason why the API server skipped it. */
+function listUncalledRules(life: PodLife): Map<string, string | undefined> {
+  const rules = listInstalledRules(life);
+  const uncalled = rules.filter((rule) => !mayHaveBeenCalled(rule, life));
+  return new Map(uncalled.map((rule) => [formatRule(rule, rules), explainSkip(rule, life)]));
 }
 
-function mayHaveBeenCalled({ kind, name }: InstalledRule, { request, cycle }: PodLife): boolean {
-  if (kind === 'webhook') return request.some(({ data }) => 'hook' in data && data.hook === name);
-  if (kind === 'policy')
-    return ofKind(request, 'policy.evaluated').some(
-      ({ data }) => data.policy === name && data.result !== 'not matched',
-    );
+/** For each list in a rule: the value that matches a Pod's creation, and words for a list that lacks it. */
+const podCreation = [
+  ['operations', 'CREATE', '', 'this request is a CREATE'],
+  ['resources', 'pods', '', 'this request is for pods'],
+  ['apiGroups', '', 'the API group ', 'Pods are in the core group, whose name is empty'],
+] as const;
+
+function explainSkip(rule: InstalledRule, life: PodLife): string | undefined {
+  const skip = verdictOf(rule, life);
+  if (skip?.expression)
+    return `This match condition is false: ${clipMessage(skip.expression.replace(/\s+/g, ' '))}`;
+  for (const [list, value, label, actual] of podCreation) {
+    const listed = [...new Set(rule.matches?.flatMap((each) => each[list] ?? '*'))];
+    if (skip && listed.length > 0 && !listed.some((each) => each === value || each.includes('*')))
+      return `It matches ${label}${formatList(listed)}, but ${actual}.`;
+  }
+  return skip?.message;
+}
+
+function mayHaveBeenCalled(rule: InstalledRule, life: PodLife): boolean {
+  const [{ kind }, { cycle }] = [rule, life];
+  if (kind === 'webhook' || kind === 'policy')
+    return (verdictOf(rule, life)?.result ?? 'not matched') !== 'not matched';
   if (!cycle) return false;
   // If a plugin fails, the trace has no calls for its extension point.
   if (cycle.failed?.data.error?.point.toLowerCase() === kind) return true;
-  if (kind === 'score') return cycle.scored?.data.plugins.some(({ plugin }) => plugin === name) ?? false;
   // The filters' calls for a node that preemption has nominated aren't traced either.
-  if (!cycle.filtered) return cycle.selected !== undefined;
-  return listFilterResults(name, cycle).length > 0;
+  if (kind === 'filter' && !cycle.filtered) return cycle.selected !== undefined;
+  return readNodeResults(rule, cycle).size > 0;
 }
