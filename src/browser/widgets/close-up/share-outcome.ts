@@ -33,9 +33,11 @@ export function shareOutcome(store: PageStore, runs: StepRuns): void {
     const step = drawnStep.value;
     if (!step || runs.part.value !== 'card' || runs.laterPicture.value?.isChosen) return undefined;
     const failed = card.showsOriginal.value ? undefined : failedRun.value;
-    const life = card.showsOriginal.value || failed ? undefined : runs.judgedLife.value;
+    const judged = card.showsOriginal.value || failed ? undefined : runs.judgedLife.value;
     // Keep the old status along with the old verdict, so that a Pod that's about to crash isn't called Running.
-    if (life === 'checking') return store.outcomeMoment.peek();
+    const shown = store.outcomeMoment.peek();
+    if (judged === 'checking' && shown?.minutes !== undefined) return shown;
+    const life = judged === 'checking' ? undefined : judged;
     const { at = 0, minutes } = life?.run.outcome ?? {};
     const read = (when: string, run: Run | undefined, position?: number): OutcomeMoment | undefined => {
       const moment = run

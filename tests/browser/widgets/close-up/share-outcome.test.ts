@@ -35,6 +35,13 @@ test.each([
   },
 );
 
+test('while the first verdict is being checked, the status describes the edited run', async () => {
+  const { runs, status, retype } = await openCard(7);
+  runs.judgedLife.value = 'checking';
+  await retype(['allowed: true, patch', 'allowed: false']);
+  expect(status()).toBe('nginx was rejected');
+});
+
 test('a command waits for the verdict, and earlier commands keep their effects', async () => {
   const followed = await followEdit(7, READ_ONLY);
   const { runs, status, type } = await openCard(7, READ_ONLY);
