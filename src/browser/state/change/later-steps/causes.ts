@@ -170,7 +170,6 @@ function describeFailure({ failsAt }: Fate): string {
  * names each change, because the sentence is only true if the reader leaves out all of them.
  */
 function describeOmission(changes: readonly PodChange[], isFirst: boolean): string {
-  // Name each change, because the sentence is only true if the reader leaves out all of them.
   return changes.every(({ verb, noun }) => verb === 'added' && noun)
     ? `Without ${isFirst ? 'your webhook’s' : 'its'} ${formatList(changes.map(describeSubject), 'and', CHANGES_MAX)}`
     : `If ${isFirst ? 'your webhook' : 'it'} hadn’t ${formatList(changes.map(describeChange), 'or', CHANGES_MAX)}`;
