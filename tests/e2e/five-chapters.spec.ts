@@ -119,7 +119,7 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await expect(cardOf(sam)).toContainText('canâ€™t work with your admission.ts');
   });
 
-  await test.step('a handout replaces one file, and only when the participant opens it', async () => {
+  await test.step('a handout replaces one file, and only when the participant takes it', async () => {
     const before = await codeOf(cardOf(sam));
     const page = await presenter.context().newPage();
     await page.goto(new URL('../2-gate/#try-it', address).href);
@@ -127,24 +127,20 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await expect(cardOf(page)).toContainText('âœ“ Done');
     await press(page, 'Hand admission.ts to the room');
     const { 'admission.ts': handout = '' } = filesIn(await codeOf(cardOf(page)), 2);
-    await press(ada, 'Not now');
     await page.close();
     await expect(sam.getByRole('region', { name: 'Handout' })).toBeVisible();
     expect(await codeOf(cardOf(sam))).toBe(before);
-    await press(sam.getByRole('region', { name: 'Handout' }), 'Open');
-    await expect(cardOf(sam)).toContainText('until you press Run');
+    await press(sam, 'Show the changes');
+    await press(sam, 'Use this code');
     await press(cardOf(sam), 'Undo');
     await expect.poll(() => codeOf(cardOf(sam))).toBe(before);
     await press(sam, 'Open the handout');
+    await press(sam, 'Use this code');
     await expect.poll(() => codeOf(cardOf(sam))).toBe(withFiles(before, { 'admission.ts': handout }));
     await cardOf(sam).locator('[data-tab="scheduler.ts"]').click();
     await edit(sam, 'chapter-3', []);
-    const start = sam.getByRole('button', { name: 'Start the cluster' });
-    await expect(start).toBeInViewport();
-    await start.click();
-    await expect(cardOf(sam).locator('[data-action="run"]')).toBeFocused();
     await press(sam, 'Ask for help');
-    await expect(column).toContainText('Asked in chapter 3. The files run');
+    await expect(column).toContainText('Asked in chapter 3. redis goes to node-1');
   });
 
   await test.step('the instructor projects an offered answer', async () => {

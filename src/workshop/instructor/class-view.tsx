@@ -54,7 +54,8 @@ const HowToStart = (): VNode => (
 
 function RunningClass({ instructor, ...state }: ClassState & { readonly instructor: Instructor }): VNode {
   const { plan, participants, submissions } = state;
-  const assigned = [...(pageLesson().value?.handouts ?? []), ...submissions].map(({ task }) => task);
+  const handedOut = pageLesson().value?.handouts.map(({ solves, task }) => solves ?? task) ?? [];
+  const assigned = [...handedOut, ...submissions.map(({ task }) => task)];
   return (
     <div data-part="view">
       {plan.problems.length > 0 && (

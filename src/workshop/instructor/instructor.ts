@@ -1,22 +1,23 @@
 /** The instructor's client for the class server. Polls every second, and exposes the responses as signals. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { download } from '../../browser/base/dom/download.ts';
+import { fetchJson } from '../../browser/base/dom/fetch-json.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
-import { programOfText } from '../../runtime/card-text.ts';
-import { getJson, sendClassRequest } from '../client/class-api.ts';
-import { chapterOfCard, draftKeyOf } from '../protocol/chapter-cards.ts';
+import { type Files, programOfText } from '../../runtime/card-text.ts';
+import { bookUrl, getJson, readErrorMessage, sendClassRequest } from '../client/class-api.ts';
+import { draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { ClassPlan } from '../protocol/contents.ts';
 import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
 import type { Room } from '../protocol/room.ts';
 import { NO_RANKINGS, type SavedRankings } from '../protocol/saved-ranking.ts';
-import type { Submission, WithText } from '../protocol/shared-code.ts';
+import type { BookAnswer, ClassPrograms, Submission, WithText } from '../protocol/shared-code.ts';
 import { buildBoard } from './board.ts';
+import { chooseAnswer } from './choose-answer.ts';
 import { MomentSender, type MomentUpdate } from './moment-sender.ts';
 import type { Ranking, RankingRow } from './ranking.ts';
 import { describeResults, filterStillInClass, formatParticipantName } from './results.ts';
-import type { OpenedSubmission } from './submission-dialog.tsx';
 
 const ERROR_HEADER = 'one-pod-trouble';
 const ADDRESSES_HEADER = 'one-pod-addresses';
@@ -30,6 +31,17 @@ export interface ClassState {
   readonly participants: readonly Participant[];
   /** The code that participants have sent. Empty or duplicate names get the participant's number. */
   readonly submissions: readonly Submission[];
+}
+
+interface OpenedSubmission {
+  readonly title: string;
+  /** Why the files couldn't be loaded. */
+  readonly error?: string;
+  readonly submission?: Submission;
+  readonly files: Files;
+  /** The files that the card starts with. Undefined if the card has no task. */
+  readonly originals?: Files | undefined;
+  readonly answer?: BookAnswer | undefined;
 }
 
 export class Instructor {
@@ -58,6 +70,7 @@ export class Instructor {
   readonly #room = signal('null');
   readonly #isIgnored = signal(false);
   readonly #addressesHeader = signal('');
+  #programs: ClassPrograms | undefined;
   #lastStateJson = '';
   #lastRankings = '';
   #isClosed = false;
@@ -174,18 +187,45 @@ export class Instructor {
     this.#saving = saving;
   }
 
-  async openSubmission({ id, cell, name, verdict, isOutdated }: Submission): Promise<void> {
-    const sent = await getJson<WithText<Submission>>(`submissions/${id}`, this.#key);
+  async openSubmission(submission: Submission): Promise<void> {
+    const { id, cell, name } = submission;
+    const [sent, programs] = await Promise.all([
+      getJson<WithText<Submission>>(`submissions/${id}`, this.#key),
+      this.#loadPrograms(),
+    ]);
     const firstFile = cell === YOUR_CLUSTER.key ? YOUR_CLUSTER.firstFile : draftKeyOf(cell);
+    const filesOf = (text: string): Files => programOfText(text, firstFile.split('/').at(-1)).files;
+    const original = programs?.originals[cell];
     this.openedSubmission.value =
       'error' in sent
-        ? { title: name, note: sent.error, files: {} }
+        ? { title: name, error: sent.error, files: {} }
         : {
-            title: isOutdated ? `${name} (outdated)` : name,
-            note: verdict,
-            mainFile: chapterOfCard(cell)?.file,
-            files: programOfText(sent.text, firstFile.split('/').at(-1)).files,
+            title: submission.isOutdated ? `${name} (outdated)` : name,
+            submission,
+            files: filesOf(sent.text),
+            originals: original === undefined ? undefined : filesOf(original),
+            answer: chooseAnswer(programs?.answers ?? [], submission, this.room),
           };
+  }
+
+  /** Hands the book's answer to one participant, or by default to the room. Resolves to an error message, if any. */
+  async sendAnswer(taskId: string, recipient?: number): Promise<string | undefined> {
+    const answer = (await this.#loadPrograms())?.answers.find(({ id }) => id === taskId);
+    if (!answer) return describeServerError(undefined);
+    const { id, cell, text, key = '' } = answer;
+    const response = await this.#request('POST', 'handouts', {
+      cell,
+      text,
+      recipient,
+      answer: id,
+      solves: key,
+    });
+    return response?.ok ? undefined : readErrorMessage(response);
+  }
+
+  async #loadPrograms(): Promise<ClassPrograms | undefined> {
+    this.#programs ??= await fetchJson<ClassPrograms>(bookUrl('class/programs.json')).catch(() => undefined);
+    return this.#programs;
   }
 
   /** Fetches a handout's text. Resolves to undefined if the request fails. */

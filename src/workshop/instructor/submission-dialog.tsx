@@ -1,45 +1,49 @@
-/** Shows the instructor a submission as text, without running or projecting it. */
-import type { Signal } from '@preact/signals';
+/** Shows the instructor a submission as text, with its changes marked, without running or projecting it. */
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { type Files, isRule, isYaml } from '../../runtime/card-text.ts';
+import { isRule, isYaml } from '../../runtime/card-text.ts';
+import { ChangedFile } from '../participant/changed-file.tsx';
+import { chapterOfCard } from '../protocol/chapter-cards.ts';
+import type { Instructor } from './instructor.ts';
+import { SendAnswer } from './send-answer.tsx';
 
-export interface OpenedSubmission {
-  readonly title: string;
-  readonly note?: string;
-  readonly mainFile?: string | undefined;
-  readonly files: Files;
-}
-
-export function SubmissionDialog({
-  reading,
-}: {
-  readonly reading: Signal<OpenedSubmission | undefined>;
-}): VNode {
+export function SubmissionDialog({ instructor }: { readonly instructor: Instructor }): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
-  const shown = reading.value;
-  useEffect(() => shown && dialog.current?.showModal(), [shown]);
-  const comesFirst = (name: string): boolean => name === shown?.mainFile || isRule(name);
-  const files = Object.entries(shown?.files ?? {})
-    .filter(([name, text]) => !isYaml(name) || text.trim())
-    .sort(([a], [b]) => Number(comesFirst(b)) - Number(comesFirst(a)));
+  const shown = instructor.openedSubmission.value;
+  useEffect(() => {
+    if (!shown) return;
+    dialog.current?.showModal();
+    for (const file of dialog.current?.querySelectorAll('pre') ?? [])
+      file.scrollTop = (file.querySelector<HTMLElement>('ins, del')?.offsetTop ?? 0) - file.clientHeight / 3;
+  }, [shown]);
+  const { submission, answer, files = {}, originals = files } = shown ?? {};
+  // Changed files come first, and then the file that the card is about.
+  const rank = (name: string): number =>
+    2 * Number(files[name] !== originals[name]) +
+    Number(name === chapterOfCard(submission?.cell)?.file || isRule(name));
+  const names = Object.keys(files)
+    .filter((name) => !isYaml(name) || files[name]?.trim())
+    .sort((a, b) => rank(b) - rank(a));
   return (
-    <dialog ref={dialog} aria-label={shown?.title} onClose={() => (reading.value = undefined)}>
+    <dialog
+      ref={dialog}
+      aria-label={shown?.title}
+      onClose={() => (instructor.openedSubmission.value = undefined)}
+    >
       {shown && (
         <>
           <form method="dialog">
             <h2>{shown.title}</h2>
             <button type="submit">Close</button>
           </form>
-          <p>{shown.note}</p>
+          <p>
+            {answer && <b>{answer.title}. </b>}
+            {shown.error ?? submission?.verdict}
+          </p>
+          {answer && submission && <SendAnswer instructor={instructor} task={answer.id} to={submission} />}
           <div class="files">
-            {files.map(([name, text]) => (
-              <figure key={name}>
-                <figcaption>{name}</figcaption>
-                <pre tabIndex={0} translate={false}>
-                  {text}
-                </pre>
-              </figure>
+            {names.map((name) => (
+              <ChangedFile key={name} name={name} before={originals[name] ?? ''} after={files[name] ?? ''} />
             ))}
           </div>
         </>

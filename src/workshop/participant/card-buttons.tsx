@@ -1,7 +1,7 @@
 /** The buttons that a class adds to each card, which send its code to the instructor or to the room. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { shareCard } from '../../browser/widgets/cell/share-card.ts';
@@ -12,19 +12,24 @@ import { loadInstructorKey } from '../client/instructor-key.ts';
 import { pageLesson } from '../client/lesson.ts';
 import type { Membership } from '../client/membership.ts';
 import { chapterCardKey, chapterOfCard, classKeyOf } from '../protocol/chapter-cards.ts';
+import { CONTEST_CELL } from '../protocol/contest-entries.ts';
+import type { Seat } from '../protocol/room.ts';
 import { checkTextSize, type SubmissionPurpose } from '../protocol/shared-code.ts';
 import { openHandout } from './handouts.tsx';
 import type { Practice } from './practice.ts';
 import { noteSentText } from './report-activity.ts';
 import { selectFilesToSend } from './sent-files.ts';
-import { computeEntryVerdict, computeVerdict, sendWithVerdict } from './verdict.ts';
+import { computeEntryVerdict, computeVerdict, findSolvedTask, sendWithVerdict } from './verdict.ts';
 
-interface ParticipantProps {
+export interface ParticipantProps {
   readonly cell: Cell;
   readonly ownRun: ReadonlySignal<PageRun | undefined>;
   /** The participant's contest bills. Undefined except on the contest's card. */
   readonly practice: Practice | undefined;
   readonly membership: Membership;
+  readonly seat: ReadonlySignal<Seat | undefined>;
+  /** The class bar only has "Ask for help". */
+  readonly isInBar?: true;
 }
 
 /** Sends a card's text. Resolves to a status message, or to undefined if the reader canceled. */
@@ -35,6 +40,9 @@ type Send = (
 ) => Promise<string | undefined>;
 
 type Post = (verdict: TaskVerdict) => Promise<Response | undefined>;
+
+/** How long the class bar shows the outcome of a request for help, which covers a part of the page. */
+const BAR_STATUS_MS = 6_000;
 
 const ENTRY_REFUSED =
   'Not entered. Get this version to run on all three clusters first. Any earlier entry still counts.';
@@ -49,14 +57,17 @@ const latestVerdicts = new WeakMap<Cell, Promise<unknown>>();
 const handoutKeyOf = ({ source, tabs }: Cell): string =>
   chapterOfCard(source.key) ? chapterCardKey(fileNameOf(tabs.file)) : source.key;
 
-export function ParticipantButtons({ cell, ownRun, practice, membership }: ParticipantProps): VNode {
+export function ParticipantButtons(props: ParticipantProps): VNode {
+  const { cell, ownRun, practice, membership, seat, isInBar } = props;
   const key = classKeyOf(cell.source);
-  const handout = pageLesson().value?.handouts.find((each) => each.cell === handoutKeyOf(cell));
+  const handout = pageLesson().value?.handouts.findLast((each) => each.cell === handoutKeyOf(cell));
   const [enteredText, setEnteredText] = useState<string>();
   const hasEditedEntry = enteredText !== undefined && enteredText !== cell.text.value;
 
-  const sendCode = (text: string, post: Post): Promise<Response | undefined> => {
-    const pendingVerdict = computeVerdict(cell, text, ownRun, practice);
+  const sendCode = (text: string, post: Post, purpose: SubmissionPurpose): Promise<Response | undefined> => {
+    const moment = seat.peek()?.moment;
+    const assigned = moment?.kind === 'task' ? moment.id : undefined;
+    const pendingVerdict = computeVerdict(cell, text, ownRun, practice, { assigned, purpose });
     latestVerdicts.set(cell, pendingVerdict);
     noteSentText(cell, text);
     // Don't resend code that has changed since.
@@ -87,17 +98,17 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
         shareCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
           onSending([]);
           const deliver = practice && purpose === 'answer' ? enterContest : sendCode;
-          const response = await deliver(fullText, (verdict) =>
-            membership.submit(key, cleared, { ...verdict, purpose }),
-          );
+          const post: Post = (verdict) => membership.submit(key, cleared, { ...verdict, purpose });
+          const response = await deliver(fullText, post, purpose);
           return response === 'refused' ? ENTRY_REFUSED : describeOutcome(response, confirmation + except);
         })
       );
     };
   const help = {
     label: 'Ask for help',
-    send: createSender('help', 'Sent. Your instructor sees that you need help.'),
+    send: createSender('help', 'Sent. Your instructor sees your files, and that you need help.'),
   };
+  if (isInBar) return <SendButtons cell={cell} actions={[help]} statusMs={BAR_STATUS_MS} />;
   const answer = practice
     ? {
         label: 'Enter the contest',
@@ -126,7 +137,7 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
   );
 }
 
-export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
+export function InstructorButtons({ cell, ownRun }: Pick<ParticipantProps, 'cell' | 'ownRun'>): VNode {
   const key = handoutKeyOf(cell);
   const file = chapterOfCard(key)?.file;
   const send: Send = async (fullText, onSending, asksAgain) => {
@@ -135,12 +146,18 @@ export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
       return 'Someone else wrote this program. Read it, and press Run first.';
     return shareCard({ way: 'handout', source: cell.source, text, asksAgain }, async (cleared, leftOut) => {
       onSending(leftOut);
+      // The contest has no solution, and its handout is a plugin or a cluster to start from.
+      const solves = key === CONTEST_CELL ? null : await findSolvedTask(cell, ownRun);
       const except =
         leftOut.length > 0 ? ` They get the book’s ${leftOut.join(' and ')} instead of yours.` : '';
       return (
         checkTextSize('handouts', cleared) ??
         describeOutcome(
-          await sendClassRequest('POST', 'handouts', loadInstructorKey(), { cell: key, text: cleared }),
+          await sendClassRequest('POST', 'handouts', loadInstructorKey(), {
+            cell: key,
+            text: cleared,
+            solves,
+          }),
           `The room can open this version now.${except}`,
         )
       );
@@ -163,6 +180,8 @@ interface SendProps {
   readonly actions: readonly { readonly label: string; readonly send: Send }[];
   /** The status to show at first, and once an edit has made the last one obsolete. */
   readonly reminder?: string;
+  /** How long to show a status. By default, it stays until the next edit. */
+  readonly statusMs?: number;
 }
 
 /** The outcome of the last click on a button. It's only shown while the card's text equals `text`. */
@@ -173,8 +192,10 @@ interface SendStatus {
   readonly chooseAgain?: (() => void) | undefined;
 }
 
-function SendButtons({ cell, actions, reminder }: SendProps): VNode {
-  const [last, setLast] = useState<SendStatus>({ text: '', message: '' });
+const NO_STATUS: SendStatus = { text: '', message: '' };
+
+function SendButtons({ cell, actions, reminder, statusMs }: SendProps): VNode {
+  const [last, setLast] = useState(NO_STATUS);
   const press = async (send: Send, asksAgain: boolean): Promise<void> => {
     await cell.loadSavedDraft();
     const text = cell.text.peek();
@@ -186,6 +207,10 @@ function SendButtons({ cell, actions, reminder }: SendProps): VNode {
     const message = (await send(text, onSending, asksAgain)) ?? 'Nothing was sent.';
     setLast({ text, message, chooseAgain: hasLeftOut ? () => void press(send, true) : undefined });
   };
+  useEffect(() => {
+    const timer = statusMs && last.message ? setTimeout(setLast, statusMs, NO_STATUS) : undefined;
+    return () => clearTimeout(timer);
+  }, [last]);
   const isCurrent = last.text === cell.text.value;
   return (
     <>

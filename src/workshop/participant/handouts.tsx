@@ -3,13 +3,16 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
 import { reveal } from '../../browser/base/dom/reveal.ts';
-import { replaceFile } from '../../browser/pages/chapter/replace-file.ts';
 import { FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
 import { owningCardOf } from '../../browser/state/saved-work/owning-card.ts';
+import { pageProgress } from '../../browser/state/saved-work/progress.ts';
+import { noteUsedSolution } from '../../browser/state/saved-work/used-solutions.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
 import { canOpen } from '../../browser/widgets/cell/source.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
+import { withFiles } from '../../explain/chapters/files.ts';
+import { chapterTaskKey } from '../../explain/progress-keys.ts';
 import { bookUrl, getJson } from '../client/class-api.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { loadMember } from '../client/saved-member.ts';
@@ -17,6 +20,7 @@ import { chapterOfCard, draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { Lesson } from '../protocol/lesson.ts';
 import type { Handout, WithText } from '../protocol/shared-code.ts';
 import { findCard } from './card-run.ts';
+import { previewHandout } from './handout-preview.tsx';
 
 /** The storage key for the timestamp of the newest handout that the participant has opened or dismissed. */
 const SEEN_STORAGE_KEY = 'one-pod.class-handout';
@@ -30,10 +34,14 @@ function addressOf({ path, id, cell }: OfferedHandout): string {
   return file && card && canOpen(card.source, file) ? hash : bookUrl(path + hash);
 }
 
+/** Whether a handout is worth an interruption. One for the whole room isn't, once its task is solved. */
+const isNeeded = ({ recipient, solves }: OfferedHandout): boolean =>
+  Boolean(recipient) || !solves || !(solves in pageProgress().marker.value.solved);
+
 /** Offers the newest handout until it's opened or dismissed. Also lists earlier handouts, for latecomers. */
 export function HandoutOffer(): VNode | null {
   const [seenAt, setSeenAt] = useState(() => Number(browserStorage()?.getItem(SEEN_STORAGE_KEY) ?? 0));
-  const [handout, ...earlier] = pageLesson().value?.handouts.toReversed() ?? [];
+  const [handout, ...earlier] = pageLesson().value?.handouts.filter(isNeeded).toReversed() ?? [];
   if (!handout || handout.at <= seenAt) return null;
   const close = (): void => {
     setSeenAt(handout.at);
@@ -48,17 +56,18 @@ export function HandoutOffer(): VNode | null {
     location.assign(addressOf(handout));
   };
   const file = chapterOfCard(handout.cell)?.file;
+  const isWholeCard = !file && !handout.answer;
   return (
     <section class="class-invitation" aria-label="Handout">
       <p aria-live="polite" aria-atomic="true">
-        Your instructor has handed out {!file && 'files for '}
-        <b>{file ?? handout.title}</b>.{' '}
-        {file
-          ? 'If you open it, it replaces that one file, and Undo brings yours back.'
-          : 'If you open them, your own version stays saved.'}
+        Your instructor has {handout.recipient ? 'sent you' : 'handed out'} {isWholeCard && 'files for '}
+        <b>{handout.answer ? handout.title.replace(/^The/, 'the') : (file ?? handout.title)}</b>.{' '}
+        {isWholeCard
+          ? 'If you open them, your own version stays saved.'
+          : 'Your code stays until you choose to use it.'}
       </p>
       <button type="button" onClick={open}>
-        Open
+        {isWholeCard ? 'Open' : 'Show the changes'}
       </button>
       <button type="button" onClick={close}>
         Not now
@@ -128,11 +137,14 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
     cell.loadSavedDraft(),
   ]);
   if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', message: handout.error });
-  const file = chapterOfCard(handout.cell)?.file;
-  if (file && saved) {
-    cell.tabs.pick(file);
-    return replaceFile(cell, file, handout.text, 'your instructor’s', FROM_OUTSIDE);
-  }
+  const { text, answer, solves } = handout;
+  const chapter = chapterOfCard(handout.cell);
+  if (solves) noteUsedSolution(solves);
+  // The answer to a chapter's further task includes the warm-up's.
+  if (solves && chapter) noteUsedSolution(chapterTaskKey(chapter.warmUp.id));
+  if (answer && saved) return previewHandout(cell, text, 'The book’s answer');
+  if (chapter && saved)
+    return previewHandout(cell, withFiles('', { [chapter.file]: text }), 'Your instructor’s code');
   const targetKey = owningCardOf(draftKeyOf(handout.cell), handout.text);
   if (targetKey !== cell.source.key)
     return void (await redirectToCell(targetKey, `#handout/${id}/${targetKey}`));

@@ -2,36 +2,42 @@
  * Keeps a member's page in sync with the class: shows the class bar and dialog, and reports their activity.
  */
 import './in-room.css';
-import { computed } from '@preact/signals';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { mount } from '../../browser/base/dom/mount.ts';
 import { Attendance } from '../client/attendance.ts';
 import type { Membership } from '../client/membership.ts';
 import { type Member, memberName } from '../client/saved-member.ts';
+import type { Seat } from '../protocol/room.ts';
 import { Farewell } from './farewell.tsx';
 import { reportActivity } from './report-activity.ts';
 import { RevealedHints } from './revealed-hints.tsx';
-import { RoomBar } from './room-bar.tsx';
+import { type ClassButtons, RoomBar } from './room-bar.tsx';
 import { createSheetState, RoomSheet, type RoomSheetState } from './room-sheet.tsx';
 import { Vote } from './vote.tsx';
 
-export function followRoom(membership: Membership): void {
+/** Returns a signal with the member's latest `Seat`. */
+export function followRoom(membership: Membership, buttons: ClassButtons): ReadonlySignal<Seat | undefined> {
+  const attendance = signal<Attendance | undefined>(undefined);
   let stop: AbortController | undefined;
   computed(() => membership.member.value?.followsRoom && membership.member.value.token).subscribe(() => {
     stop?.abort();
     stop = new AbortController();
     const member = membership.member.peek();
     document.documentElement.toggleAttribute('data-in-room', member?.followsRoom === true);
-    if (member?.followsRoom) enterRoom(member, () => membership.forget(member.token), stop.signal);
+    if (!member?.followsRoom) return;
+    attendance.value = new Attendance(member.token, () => membership.forget(member.token));
+    enterRoom(member, attendance.value, buttons, stop.signal);
   });
+  return computed(() => attendance.value?.seat.value);
 }
 
-function enterRoom(member: Member, onRemoved: () => void, stop: AbortSignal): void {
-  const attendance = new Attendance(member.token, onRemoved);
+function enterRoom(member: Member, attendance: Attendance, buttons: ClassButtons, stop: AbortSignal): void {
   const sheet = createSheetState(attendance.seat, stop);
   const cleanups = [
-    mount(<RoomBar name={memberName(member)} attendance={attendance} onShow={sheet.open} />, (host) =>
-      document.querySelector('body > .bar')?.prepend(host),
+    mount(
+      <RoomBar name={memberName(member)} attendance={attendance} buttons={buttons} onShow={sheet.open} />,
+      (host) => document.querySelector('body > .bar')?.prepend(host),
     ),
     // Mount the dialog outside the header, which can be hidden while a phone's keyboard is open.
     mount(<RowSheet attendance={attendance} sheet={sheet} />, (host) => document.body.append(host)),

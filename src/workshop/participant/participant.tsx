@@ -4,13 +4,14 @@
  */
 import { whileOpening } from '../../browser/base/dom/opening.ts';
 import './participant.css';
+import { signal } from '@preact/signals';
 import { mount } from '../../browser/base/dom/mount.ts';
 import { pageProgress } from '../../browser/state/saved-work/progress.ts';
 import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
 import { isInstructor } from '../client/instructor-key.ts';
 import { subscribeToLesson } from '../client/lesson.ts';
 import { Membership } from '../client/membership.ts';
-import { InstructorButtons, ParticipantButtons } from './card-buttons.tsx';
+import { InstructorButtons, ParticipantButtons, type ParticipantProps } from './card-buttons.tsx';
 import { trackCardRun } from './card-run.ts';
 import { CONTEST_CELL } from './contest.ts';
 import { AllHandouts, HandoutOffer, openLinkedHandout } from './handouts.tsx';
@@ -24,7 +25,7 @@ export async function mountClassWidgets(): Promise<void> {
   if (await isInstructor()) {
     for (const { cell } of await findClassCards()) {
       if (cell.source.key === CONTEST_CELL) showPracticeBills(cell);
-      cell.extensions.add({ classButtons: <InstructorButtons cell={cell} /> });
+      cell.extensions.add({ classButtons: <InstructorButtons cell={cell} ownRun={trackCardRun(cell)} /> });
     }
     return;
   }
@@ -42,13 +43,16 @@ export async function mountClassWidgets(): Promise<void> {
   );
   mount(<AllHandouts />, (host) => document.querySelector('.contents-menu nav')?.prepend(host));
   membership.start();
-  followRoom(membership);
+  const buttons = signal<readonly ParticipantProps[]>([]);
+  const seat = followRoom(membership, buttons);
   const cards = await findClassCards();
-  for (const { cell } of cards) {
+  buttons.value = cards.map(({ cell }) => {
     const ownRun = trackCardRun(cell);
     const practice = cell.source.key === CONTEST_CELL ? showPracticeBills(cell, ownRun) : undefined;
-    cell.extensions.add({ classButtons: <ParticipantButtons {...{ cell, ownRun, practice, membership }} /> });
-  }
+    const props = { cell, ownRun, practice, membership, seat };
+    cell.extensions.add({ classButtons: <ParticipantButtons {...props} /> });
+    return props;
+  });
   addEventListener('hashchange', () => whileOpening(openLinkedHandout(cards)));
   await openLinkedHandout(cards);
 }

@@ -15,6 +15,7 @@ import { chapterTaskKey, goalKey } from '../../explain/progress-keys.ts';
 import { NOT_JUDGED, tickedRulesOf } from '../../explain/step-rules.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { PENDING_VERDICT } from '../protocol/saved-ranking.ts';
+import { isPassing, type SubmissionPurpose } from '../protocol/shared-code.ts';
 import type { Practice } from './practice.ts';
 
 /**
@@ -60,12 +61,22 @@ export async function computeEntryVerdict(
  * Waits until the card stops running. That includes checking its exercise, and any run that replaces this
  * one.
  */
-async function waitUntilIdle({ runs }: Cell): Promise<void> {
+async function waitUntilIdle({ runs, extensions }: Cell): Promise<void> {
   let stop: (() => void) | undefined;
   await new Promise<void>((resolve) => {
-    stop = effect(() => void (runs.running.value || resolve()));
+    stop = effect(
+      () => void (runs.running.value || extensions.get('chapterState')?.().isPending || resolve()),
+    );
   });
   stop?.();
+}
+
+/** Decides which of a chapter's tasks a verdict is about. */
+export interface VerdictFocus {
+  /** The ID of the task that the room is working on. */
+  readonly assigned?: string | undefined;
+  /** A request for help is about a task that isn't done yet, and an answer is about one that is. */
+  readonly purpose?: SubmissionPurpose;
 }
 
 /**
@@ -77,6 +88,7 @@ export async function computeVerdict(
   text: string,
   ownRun: ReadonlySignal<PageRun | undefined>,
   practice?: Practice,
+  focus: VerdictFocus = {},
 ): Promise<TaskVerdict> {
   const checked = await cell.extensions.get('lastVerdict')?.();
   if (checked) return checked;
@@ -88,7 +100,8 @@ export async function computeVerdict(
   await waitUntilIdle(cell);
   const run = matchingRun();
   const chapterState = cell.extensions.get('chapterState')?.();
-  if (chapterState && (run || chapterState.brokenFile)) return computeChapterVerdict(chapterState, run);
+  if (chapterState && (run || chapterState.brokenFile))
+    return computeChapterVerdict(chapterState, focus, run);
   if (!run) return { task: '', verdict: 'The program hasn’t run to its end.' };
   if (practice)
     return {
@@ -108,15 +121,31 @@ export async function computeVerdict(
   return { task: '', verdict: describeError(run) ?? failed?.words ?? 'The program runs without an error.' };
 }
 
-function computeChapterVerdict({ done, problem, brokenFile }: ChapterState, run?: PageRun): TaskVerdict {
+/** Returns the key of the task that a card's text solves, `''` for the card's default task, or null. */
+export async function findSolvedTask(
+  cell: Cell,
+  ownRun: ReadonlySignal<PageRun | undefined>,
+): Promise<string | null> {
+  const judged = await withTimeout(computeVerdict(cell, cell.text.peek(), ownRun).catch(() => undefined));
+  return judged && isPassing(judged.verdict) ? judged.task : null;
+}
+
+export function computeChapterVerdict(
+  { done, open, describeProblem, brokenFile }: ChapterState,
+  { assigned, purpose }: VerdictFocus,
+  run?: PageRun,
+): TaskVerdict {
+  const solved = done.toReversed();
+  const preferred = purpose === 'help' ? open : solved;
+  const ids = preferred.length > 0 ? preferred : [...open, ...solved];
+  const id = ids.find((each) => each === assigned) ?? ids[0] ?? '';
+  const task = chapterTaskKey(id);
   const { file, line, message = '' } = firstError(run) ?? {};
   const error = file && line ? `${fileNameOf(file)}, line ${line}: ${message}` : message;
-  if (brokenFile) return { task: '', verdict: `Their ${brokenFile} breaks this chapter. ${error}`.trim() };
-  const [failure, last] = [error || problem?.replaceAll('`', ''), done.at(-1)];
-  if (failure || !last) return { task: '', verdict: failure ?? 'The files run, but don’t do the task yet.' };
+  if (brokenFile) return { task, verdict: `Their ${brokenFile} breaks this chapter. ${error}`.trim() };
   return {
-    task: chapterTaskKey(last),
-    verdict: done.length > 1 ? `Solved ${done.length} tasks.` : 'Solved one task.',
+    task,
+    verdict: error || (done.includes(id) ? 'Solved.' : describeProblem(id).replaceAll('`', '')),
   };
 }
 

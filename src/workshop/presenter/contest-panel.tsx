@@ -40,7 +40,9 @@ export function ContestPanel(props: ContestProps): VNode {
  */
 function EditedClusterWarning({ instructor }: { readonly instructor: Instructor }): VNode | null {
   const isUnshared = useSignal(false);
-  const handout = pageLesson().value?.handouts.find(({ cell }) => cell === CONTEST_CELL)?.id;
+  const handout = pageLesson().value?.handouts.find(
+    ({ cell, answer }) => cell === CONTEST_CELL && !answer,
+  )?.id;
   useEffect(() => {
     const check = async (): Promise<void> => {
       const editedCluster = await instructor.ranking.loadEditedCluster();

@@ -135,7 +135,7 @@ function Presenter({ teaching, view, editableAgendas }: PresenterProps): VNode {
           </div>
         )}
       </div>
-      {instructor && <SubmissionDialog reading={instructor.openedSubmission} />}
+      {instructor && <SubmissionDialog instructor={instructor} />}
     </SlideOverlayContext.Provider>
   );
 }

@@ -7,6 +7,7 @@ import { type CatalogQuestion, type CatalogTask, CONTEST_TASK_ID } from '../agen
 import { taskOf } from '../agenda/slide-task.ts';
 import { CodeLinks } from '../instructor/code-links.tsx';
 import type { ClassState, Instructor } from '../instructor/instructor.ts';
+import { SendAnswer } from '../instructor/send-answer.tsx';
 import { draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { ParticipantActivity } from '../protocol/room.ts';
 import { ContestPanel } from './contest-panel.tsx';
@@ -108,6 +109,7 @@ function Attendance({
           ? 'No one has joined yet'
           : `${participants.length} ${participants.length === 1 ? 'has' : 'have'} joined`}
       </h2>
+      {row.kind === 'task-answer' && <RoomAnswer instructor={instructor} task={row.task} />}
       <JoinAddress teaching={teaching} />
       <Names instructor={instructor} state={state} people={peopleWho(false)} />
       {offline.length > 0 && (
@@ -167,7 +169,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
         !done.includes(participant) &&
         draftKeyOf(cell) === draftKeyOf(task.cell ?? '')),
   );
-  const { askedForHelp, others } = groupParticipants(people, participants, sent);
+  const { askedForHelp, others } = groupParticipants(people, participants, sent, props.state.plan.goals);
   const asking = askedForHelp.flatMap(({ people }) => people).length;
   return (
     <>
@@ -178,6 +180,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
           {done.length} of {participants.length} {describeActivity('done', done.length)}
         </h2>
       )}
+      {!isContest && <RoomAnswer instructor={props.instructor} task={task} />}
       {asking > 0 && (
         <div class="asked-for-help">
           <h3>{asking} asked for help</h3>
@@ -203,6 +206,15 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
     </>
   );
 }
+
+/** A mystery has no card, so there's nowhere to put its answer. */
+const RoomAnswer = ({
+  instructor,
+  task,
+}: Pick<ClassProps, 'instructor'> & { readonly task: CatalogTask }): VNode | null =>
+  task.cell && task.answer.length > 0 ? (
+    <SendAnswer key={task.id} instructor={instructor} task={task.id} />
+  ) : null;
 
 type NamesProps = ClassProps & { readonly people: readonly RoomPerson[] };
 

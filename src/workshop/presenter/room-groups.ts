@@ -1,5 +1,6 @@
 /** Groups the participants by their progress on a task, so that the instructor sees who needs help. */
 
+import { chapterTaskKey } from '../../explain/progress-keys.ts';
 import type { ClassState } from '../instructor/instructor.ts';
 import { formatParticipantName } from '../instructor/results.ts';
 import { chapterOfCard } from '../protocol/chapter-cards.ts';
@@ -30,6 +31,7 @@ export function groupParticipants(
   people: Room['people'],
   participants: ClassState['participants'],
   submissions: readonly Submission[],
+  goals: ClassState['plan']['goals'] = [],
 ): RoomGroups {
   const all = participants.map((participant) => {
     const { activity = 'not-started', hasEdited } =
@@ -38,12 +40,15 @@ export function groupParticipants(
     // The verdict is about the code that was sent, so an edit makes it obsolete.
     const verdict = hasEdited ? describeEdit(activity) : (submission?.verdict ?? '');
     const chapter = chapterOfCard(submission?.cell);
+    const isWarmUp = chapter && submission?.task === chapterTaskKey(chapter.warmUp.id);
+    const furtherTask = isWarmUp ? undefined : goals.find(({ cell }) => cell === submission?.task);
+    const topic = furtherTask ? `, about “${furtherTask.title}”` : '';
     return {
       number: participant.number,
       name: formatParticipantName(participant, participants),
       submission,
       activity,
-      verdict: chapter ? `Asked in chapter ${chapter.number}. ${verdict}` : verdict,
+      verdict: chapter ? `Asked in chapter ${chapter.number}${topic}. ${verdict}` : verdict,
     };
   });
   const asking = all.filter(({ submission, activity }) => submission && needsHelp(submission, activity));

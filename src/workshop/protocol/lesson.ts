@@ -11,7 +11,7 @@ export interface ContentChoice {
 export interface Lesson extends ContentChoice {
   /** The files in the instructor's folder that are valid and aren't hidden. */
   readonly mysteries: readonly FolderMystery[];
-  /** The code that the instructor has handed out, oldest first. */
+  /** The code that the instructor has handed to the room, or to the participant who asks, oldest first. */
   readonly handouts: readonly (Handout & ClassCard)[];
 }
 

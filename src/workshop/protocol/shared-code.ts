@@ -4,13 +4,42 @@
  */
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 
-/** Code that the instructor has sent to the class. A newer handout for the same card replaces it. */
-export interface Handout {
+interface SharedCode {
   readonly id: number;
   /** The card's program, such as `steps/score.ts`. */
   readonly cell: string;
   /** When the code was sent, in milliseconds since 1970. */
   readonly at: number;
+}
+
+/** A field that doesn't apply to a handout is null. */
+export interface HandoutDetails {
+  /** The number of the only participant who gets the handout. */
+  readonly recipient: number | null;
+  /** The ID of the task whose answer from the book this is. */
+  readonly answer: string | null;
+  /** The key of the task that the code solves. */
+  readonly solves: string | null;
+}
+
+/** Code from the instructor. A newer handout with the same card, `recipient` and `answer` replaces it. */
+export interface Handout extends SharedCode, HandoutDetails {}
+
+/** The contents of `class/programs.json`. */
+export interface ClassPrograms {
+  /** The text that each task's card starts with, by the card's key. */
+  readonly originals: Readonly<Record<string, string>>;
+  readonly answers: readonly BookAnswer[];
+}
+
+export interface BookAnswer {
+  /** The task's ID. `key` and `title` are also the task's. */
+  readonly id: string;
+  readonly key?: string | undefined;
+  readonly title: string;
+  readonly cell: string;
+  /** The files to replace, as a card's text. Its first file is empty if the answer leaves that one alone. */
+  readonly text: string;
 }
 
 /** Why a participant sent their code. On the contest's card, an `answer` is an entry. */
@@ -26,7 +55,7 @@ export interface SubmissionDetails extends TaskVerdict {
  * Code that a participant has sent to the instructor. Their next submission for the same card replaces it,
  * except that asking for help never replaces a contest entry.
  */
-export interface Submission extends Handout, SubmissionDetails {
+export interface Submission extends SharedCode, SubmissionDetails {
   readonly participant: number;
   readonly name: string;
   /** Whether this code failed, and its author has solved the task since. */
@@ -36,6 +65,9 @@ export interface Submission extends Handout, SubmissionDetails {
 }
 
 export type WithText<Shared> = Shared & { readonly text: string };
+
+/** Whether a verdict says that the code solves an exercise, a challenge or a goal. */
+export const isPassing = (verdict: string): boolean => /^(?:Solved|Reached goal)\b/.test(verdict);
 
 export const SUBMISSIONS_MAX = 20;
 /** The size limits. A handout's is higher, because it may include the export of a real cluster. */

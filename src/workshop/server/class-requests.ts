@@ -3,7 +3,7 @@
  * only reach their own data. The instructor sends the key from the terminal. Neither is a cookie, so other sites can't
  * make a browser send them.
  *
- *     GET    lesson                            anybody         Lesson
+ *     GET    lesson                            anybody         Lesson; only its recipient gets a handout that has one
  *     GET    mysteries/ID                      anybody         a file from the instructor's folder
  *     GET    handouts/ID                       anybody         Handout, with its text
  *     GET    moment                            anybody         RoomMoment
@@ -18,7 +18,7 @@
  *     GET    room                              the instructor  Room
  *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
  *     PUT    handled/ID {}                     the instructor  marks a request for help as handled
- *     POST   handouts { cell, text }           the instructor
+ *     POST   handouts { cell, text }           the instructor  may also have HandoutDetails
  *     DELETE handouts/ID                       the instructor
  *     GET    ranking                           the instructor  SavedRankings
  *     PUT    ranking SavedRanking              the instructor  saves the results of the practice or the finale
@@ -234,7 +234,7 @@ export class ClassRequests implements Middleware {
    * Dispatches a request to its handler. Must be safe to retry, which happens while the database is locked.
    */
   #route(request: IncomingMessage, path: string, address: string, body: ParsedBody): ClassResponse {
-    const { store, now = Date.now } = this.#options;
+    const { store, catalog, now = Date.now } = this.#options;
     const course = this.#course;
     const token = tokenOf(request);
     const id = Number(path.split('/')[1]);
@@ -245,13 +245,15 @@ export class ClassRequests implements Middleware {
       return { status: 200, body: text, type: 'text/plain; charset=utf-8' };
     }
     switch (route) {
-      case 'GET lesson':
-        return { status: 200, body: course.lesson(this.#room.choice, store.code.handouts()) };
+      case 'GET lesson': {
+        const handouts = store.code.handouts(store.numberOf(token));
+        return { status: 200, body: course.lesson(this.#room.choice, handouts, catalog?.tasks) };
+      }
       case 'GET moment':
         return { status: 200, body: withoutCustomText(this.#room.moment) };
       case 'GET handouts/ID':
         return okOrNotFound(
-          store.code.handout(id),
+          store.code.handout(id, store.numberOf(token)),
           'Your instructor has replaced these files, or taken them back.',
         );
       case 'POST join':
@@ -392,10 +394,13 @@ export class ClassRequests implements Middleware {
           return { status: 204 };
         }),
       'POST handouts': () =>
-        withBody(body, handoutSchema, ({ cell, text }) => {
+        withBody(body, handoutSchema, ({ cell, text, recipient, answer, solves }) => {
           const rejection = this.#checkCard('handouts', cell, text);
           if (rejection) return rejection;
-          store.code.saveHandout(cell, text, now());
+          if (recipient !== null && !store.participants().some(({ number }) => number === recipient))
+            return errorResponse(404, 'This participant has left the class.');
+          const task = solves === null ? '' : course.resolveTask(cell, solves);
+          store.code.saveHandout(cell, text, now(), { recipient, answer, solves: task || null });
           return { status: 204 };
         }),
       'DELETE handouts/ID': () => {

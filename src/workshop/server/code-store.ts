@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { CONTEST_CELL } from '../protocol/contest-entries.ts';
 import {
   type Handout,
+  type HandoutDetails,
   SUBMISSIONS_MAX,
   type Submission,
   type SubmissionDetails,
@@ -11,6 +12,8 @@ import {
 import { inTransaction } from './transaction.ts';
 
 const COLUMNS = 'id, cell, at, participant, name, task, verdict';
+const HANDOUT_COLUMNS = 'id, cell, at, recipient, answer, solves';
+const VISIBLE_TO = '(recipient IS NULL OR recipient = ?)';
 const WITH_NAMES = 'JOIN participants ON number = participant';
 
 export class CodeStore {
@@ -77,31 +80,33 @@ export class CodeStore {
     return from('submissions') ?? from('finalists');
   }
 
-  saveHandout(cell: string, text: string, now: number): void {
+  saveHandout(cell: string, text: string, now: number, { recipient, answer, solves }: HandoutDetails): void {
     this.#database
-      .prepare('REPLACE INTO handouts (cell, at, text) VALUES (?, ?, ?)')
-      .run(cell, now, Buffer.from(text));
+      .prepare('REPLACE INTO handouts (cell, at, text, recipient, answer, solves) VALUES (?, ?, ?, ?, ?, ?)')
+      .run(cell, now, Buffer.from(text), recipient, answer, solves);
   }
 
   deleteHandout(id: number): void {
     this.#database.prepare('DELETE FROM handouts WHERE id = ?').run(id);
   }
 
-  /** Lists all handouts without their text, oldest first. */
-  handouts(): Handout[] {
-    return this.#query('SELECT id, cell, at FROM handouts ORDER BY id');
+  /** Lists the room's handouts and those for participant `reader`, without their text, oldest first. */
+  handouts(reader = 0): Handout[] {
+    return this.#query(`SELECT ${HANDOUT_COLUMNS} FROM handouts WHERE ${VISIBLE_TO} ORDER BY id`, reader);
   }
 
-  handout(id: number): WithText<Handout> | undefined {
-    return this.#queryWithText('SELECT id, cell, at, text FROM handouts WHERE id = ?', id);
+  /** Returns a handout with its text, unless it's for a participant other than `reader`. */
+  handout(id: number, reader = 0): WithText<Handout> | undefined {
+    const query = `SELECT ${HANDOUT_COLUMNS}, text FROM handouts WHERE id = ? AND ${VISIBLE_TO}`;
+    return this.#queryWithText(query, id, reader);
   }
 
   #query<Row>(query: string, ...values: number[]): Row[] {
     return this.#database.prepare(query).all(...values) as Row[];
   }
 
-  #queryWithText<Row>(query: string, id: number): WithText<Row> | undefined {
-    const [row] = this.#query<Row & { text: Uint8Array }>(query, id);
+  #queryWithText<Row>(query: string, ...values: number[]): WithText<Row> | undefined {
+    const [row] = this.#query<Row & { text: Uint8Array }>(query, ...values);
     return row && { ...row, text: Buffer.from(row.text).toString() };
   }
 }

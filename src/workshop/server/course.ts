@@ -3,6 +3,7 @@
  */
 
 import { progressKey } from '../../explain/mystery-keys.ts';
+import type { CatalogTask } from '../agenda/catalog.ts';
 import type { ClassContents, ClassPlan, CustomVote } from '../protocol/contents.ts';
 import type { ContentChoice, Lesson } from '../protocol/lesson.ts';
 import type { ClassCard, Handout } from '../protocol/shared-code.ts';
@@ -21,13 +22,17 @@ export class Course {
     this.#folder = folder;
   }
 
-  lesson(choice: ContentChoice, handouts: readonly Handout[]): Lesson {
+  lesson(choice: ContentChoice, handouts: readonly Handout[], tasks: readonly CatalogTask[] = []): Lesson {
     return {
       ...choice,
       mysteries: this.visibleMysteries(choice).map(({ id, title, version }) => ({ id, title, version })),
       handouts: handouts.flatMap((handout) => {
         const card = this.card(handout.cell);
-        return card ? [{ ...handout, ...card }] : [];
+        const task = tasks.find(({ id }) => id === handout.answer);
+        // A participant may get the same answer twice: alone, and with the room.
+        const isRepeated = task && handouts.some(({ id, answer }) => answer === task.id && id > handout.id);
+        if (!card || isRepeated) return [];
+        return { ...handout, ...card, ...(task && { title: `The answer to “${task.title}”` }) };
       }),
     };
   }

@@ -3,11 +3,9 @@
  * doesn't take it for their final answer.
  */
 import type { CatalogTask } from '../agenda/catalog.ts';
+import { chapterOfCard } from '../protocol/chapter-cards.ts';
 import type { Participant } from '../protocol/participant.ts';
-import type { Submission } from '../protocol/shared-code.ts';
-
-/** Matches the verdict of code that solves an exercise, a challenge or a goal. */
-const PASSING_VERDICT = /^(?:Solved|Reached goal)\b/;
+import { isPassing, type Submission } from '../protocol/shared-code.ts';
 
 export function markIfOutdated<Sent extends Submission>(
   submission: Sent,
@@ -15,12 +13,10 @@ export function markIfOutdated<Sent extends Submission>(
   tasks: readonly CatalogTask[] = [],
 ): Sent {
   // Never mark passing code, which can arrive just before the report that the task is solved.
-  if (PASSING_VERDICT.test(submission.verdict)) return submission;
-  // Failing code doesn't always show which of its card's goals it was meant for, so any of them counts.
-  const keys = [
-    submission.task,
-    ...tasks.filter(({ cell }) => cell === submission.cell).map(({ key }) => key),
-  ];
+  if (isPassing(submission.verdict)) return submission;
+  // Outside the chapters, failing code doesn't always show which goal it was meant for, so any of them counts.
+  const others = chapterOfCard(submission.cell) ? [] : tasks.filter(({ cell }) => cell === submission.cell);
+  const keys = [submission.task, ...others.map(({ key }) => key)];
   const author = participants.find(({ number }) => number === submission.participant);
   const isOutdated = author?.solved.some(({ cell, at }) => keys.includes(cell) && at >= submission.at);
   return isOutdated ? { ...submission, isOutdated } : submission;

@@ -32,15 +32,22 @@ export const solvedSchema = z.object({
   usedSolutions: lenientList(z.string()).default([]),
 });
 
-export const handoutSchema = z.object({
+const codeSchema = z.object({
   cell: z.string(),
   text: z.string().refine((text) => text.trim() !== '', 'The program is empty.'),
+});
+
+export const handoutSchema = codeSchema.extend({
+  recipient: z.int().nullable().default(null),
+  answer: z.string().nullable().default(null),
+  /** An empty key stands for the card's default task. */
+  solves: z.string().nullable().default(null),
 });
 
 const toShortLine = (text: string): string =>
   [...text.replace(/[\s\p{Cc}]+/gu, ' ').trim()].slice(0, VERDICT_CHARS_MAX).join('');
 
-export const submissionSchema = handoutSchema.extend({
+export const submissionSchema = codeSchema.extend({
   task: z.string().catch(''),
   verdict: z.string().overwrite(toShortLine).catch(''),
   purpose: z.enum(['help', 'answer', '']).default(''),

@@ -65,6 +65,16 @@ const migrations: readonly string[] = [
   UPDATE sqlite_sequence SET name = 'submissions' WHERE name = 'old_submissions';
   INSERT INTO submissions SELECT id, participant, cell, at, text, task, verdict, result, '' FROM old_submissions;
   DROP TABLE old_submissions;`,
+  // Adds the fields of `HandoutDetails`. A card can now have several handouts, so this rebuilds the table, too.
+  `ALTER TABLE handouts RENAME TO old_handouts;
+  CREATE TABLE handouts (
+    id INTEGER PRIMARY KEY AUTOINCREMENT, cell TEXT NOT NULL, at INTEGER NOT NULL, text BLOB NOT NULL,
+    recipient INTEGER REFERENCES participants ON DELETE CASCADE, answer TEXT, solves TEXT
+  ) STRICT;
+  CREATE UNIQUE INDEX one_handout ON handouts (cell, ifnull(recipient, 0), ifnull(answer, ''));
+  UPDATE sqlite_sequence SET name = 'handouts' WHERE name = 'old_handouts';
+  INSERT INTO handouts (id, cell, at, text) SELECT id, cell, at, text FROM old_handouts;
+  DROP TABLE old_handouts;`,
 ];
 
 export function migrate(database: DatabaseSync): void {

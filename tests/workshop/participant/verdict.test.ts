@@ -10,6 +10,7 @@ import { Extensions } from '../../../src/browser/widgets/cell/extensions.ts';
 import { workbenchSolutions } from '../../../src/generator/content/workshop/goal-solutions.ts';
 import { readCardText } from '../../../src/generator/programs/card-files.ts';
 import {
+  computeChapterVerdict,
   computeGoalVerdict,
   computeVerdict,
   sendWithVerdict,
@@ -45,6 +46,22 @@ test('a correct, an incomplete, an unchanged and a broken webhook each get their
     error: { name: 'SyntaxError', message: 'Unexpected token', line: 3 },
   } as const;
   expect(await verdictOn('', [error])).toEqual({ task: '', verdict: 'Error: Unexpected token' });
+});
+
+test.for([
+  [{ assigned: 'chapter-3-rush', purpose: 'help' }, 'chapter-3-rush', 'Not yet: chapter-3-rush'],
+  [{ assigned: 'chapter-3', purpose: 'help' }, 'chapter-3-label', 'Not yet: chapter-3-label'],
+  [{ assigned: 'chapter-4', purpose: 'help' }, 'chapter-3-label', 'Not yet: chapter-3-label'],
+  [{ assigned: 'chapter-3', purpose: 'answer' }, 'chapter-3', 'Solved.'],
+] as const)('after chapter 3’s warm-up, the verdict for %o is about %s', ([focus, id, verdict]) => {
+  const state = {
+    done: ['chapter-3'],
+    open: ['chapter-3-label', 'chapter-3-rush'],
+    isPending: false,
+    describeProblem: (task: string) => `Not yet: \`${task}\``,
+    brokenFile: undefined,
+  };
+  expect(computeChapterVerdict(state, focus)).toEqual({ task: `goals/${id}`, verdict });
 });
 
 test('plugins with the same problem get the same verdict', { tags: ['slow'] }, async () => {

@@ -333,7 +333,7 @@ describe('a vote', () => {
     expect((await room()).votes).toEqual([0, 1, 0]);
     await stop();
     const database = new DatabaseSync(file);
-    expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 9 });
+    expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 10 });
     database.close();
   });
 });

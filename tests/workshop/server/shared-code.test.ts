@@ -1,9 +1,9 @@
 /** Tests the code that the class server stores: participants' submissions and the instructor's handouts. */
-import { copyFileSync, readFileSync } from 'node:fs';
+import { copyFileSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
-import { SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../../../src/workshop/protocol/shared-code.ts';
+import { type Handout, SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../../../src/workshop/protocol/shared-code.ts';
 import { fewUnlessSoak } from '../../soak.ts';
 import { smallBook } from './small-book.ts';
 import { newFolder, spawnClass, startClass } from './started-class.ts';
@@ -116,13 +116,69 @@ test('anyone can read a handout until the instructor deletes it', async () => {
   const text = '\n'.repeat(TEXT_BYTES_MAX.handouts - 1).concat('.');
   await ask('POST', 'handouts', key, { cell, text });
   expect((await get('lesson', '')).handouts).toEqual([
-    { id: 1, cell, at: expect.any(Number), title: 'Card 0', path: 'step/' },
+    { id: 1, cell, at: expect.any(Number), title: 'Card 0', path: 'step/', recipient: null, answer: null, solves: null },
   ]);
   expect((await get('handouts/1', '')).text).toBe(text);
   await ask('DELETE', 'handouts/1');
   expect((await get('lesson', '')).handouts).toEqual([]);
   expect((await ask('GET', 'handouts/1', '')).status).toBe(404);
 });
+
+const robotsAnswer = { cell: 'card-1.ts', text: 'The answer.', answer: 'client/robot', solves: '' };
+
+test('only its recipient can list and read a handout that has one', async () => {
+  const { ask, get, enter, ada, key } = await classWithAda();
+  await ask('POST', 'handouts', key, { ...robotsAnswer, recipient: 1 });
+  expect((await get('lesson', ada)).handouts).toMatchObject([
+    { id: 1, recipient: 1, solves: 'client/robot.ts', title: 'The answer to “A robot”' },
+  ]);
+  expect((await get('handouts/1', ada)).text).toBe('The answer.');
+  for (const token of [await enter('Grace'), '', 'unknown']) {
+    expect((await get('lesson', token)).handouts).toEqual([]);
+    expect((await ask('GET', 'handouts/1', token)).status).toBe(404);
+  }
+  expect((await ask('POST', 'handouts', key, { ...robotsAnswer, recipient: 3 })).status).toBe(404);
+});
+
+test('an answer doesn’t replace the instructor’s own handout, and is listed once', async () => {
+  const { ask, get, enter, ada, key } = await classWithAda();
+  const grace = await enter('Grace');
+  const idsFor = async (token: string) => (await get('lesson', token)).handouts.map(({ id }: Handout) => id);
+  await ask('POST', 'handouts', key, { cell: robotsAnswer.cell, text: 'Mine.' });
+  for (const recipient of [null, null, 1]) await ask('POST', 'handouts', key, { ...robotsAnswer, recipient });
+  expect(await idsFor(grace)).toEqual([1, 3]);
+  expect(await idsFor(ada)).toEqual([1, 4]);
+  expect((await ask('GET', 'handouts/2')).status).toBe(404);
+});
+
+test.for(['me', 'participants'])('DELETE %s erases a handout that has a recipient', async (path) => {
+  const { ask, get, enter, ada, key, file } = await classWithAda();
+  await ask('POST', 'handouts', key, { ...robotsAnswer, recipient: 1 });
+  expect(readFileSync(file, 'latin1')).toContain('The answer.');
+  await ask('DELETE', path, path === 'me' ? ada : key);
+  expect(readFileSync(file, 'latin1')).not.toContain('The answer.');
+  // Kim gets Ada's number.
+  expect((await get('lesson', await enter('Kim'))).handouts).toEqual([]);
+});
+
+test.for(globSync('tests/{released/*,workshop/server}/class-[3-9].sqlite'))(
+  'migrating %s keeps the handouts for the room, and doesn’t reuse their IDs',
+  async (released) => {
+    const folder = newFolder();
+    const file = join(folder, 'class.sqlite');
+    copyFileSync(released, file);
+    const database = new DatabaseSync(file);
+    database.exec("INSERT INTO handouts VALUES (40, 'a.ts', 0, x'61'), (50, 'b.ts', 0, x'62')");
+    database.exec('DELETE FROM handouts WHERE id = 50');
+    const before = database.prepare('SELECT id, cell, at, CAST(text AS TEXT) AS text FROM handouts').all();
+    database.close();
+    const { ask, get, key } = await startClass(folder);
+    for (const row of before)
+      expect(await get(`handouts/${row['id']}`, '')).toEqual({ ...row, recipient: null, answer: null, solves: null });
+    await ask('POST', 'handouts', key, { cell, text: 'code' });
+    expect((await get('lesson', '')).handouts.at(-1)).toMatchObject({ id: 51 });
+  },
+);
 
 test('leaving and "Delete all" erase code from class.sqlite, and submission IDs aren’t reused', async () => {
   const { submit, ask, get, enter, ada, key, file } = await classWithAda();

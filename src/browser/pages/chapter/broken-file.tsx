@@ -3,11 +3,12 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { findBrokenFile } from '../../../explain/chapters/broken-file.ts';
 import { type ChapterFile, chapterOfFile } from '../../../explain/chapters/chapters.ts';
+import { withFiles } from '../../../explain/chapters/files.ts';
 import { doesTask } from '../../../explain/chapters/tasks.ts';
+import { replaceFiles } from '../../widgets/cell/replace-files.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { type BuiltLogs, computeInBackground, runFiles } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
-import { replaceFile } from './replace-file.ts';
 import type { ShownRun } from './shown-run.ts';
 
 export function watchBrokenFile(
@@ -47,7 +48,11 @@ export function BrokenFile({
 }): VNode {
   const { cell, chapter, bookFiles } = card;
   const replace = async (): Promise<void> => {
-    await replaceFile(cell, file, bookFiles[file] ?? '', 'the book’s');
+    const message = `You now have the book’s ${file}. Your other files haven’t changed.`;
+    await replaceFiles(cell, withFiles(cell.text.peek(), { [file]: bookFiles[file] }), {
+      notice: file,
+      message,
+    });
     cell.tabs.pick(chapter.file);
     // This button is about to disappear, so move the focus to Undo, once the card has drawn it.
     requestAnimationFrame(() =>

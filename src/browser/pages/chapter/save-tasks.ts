@@ -1,16 +1,21 @@
 /** Saves the tasks that the reader has done, and tells a class how they're doing. */
-import type { ReadonlySignal } from '@preact/signals';
+import { viewProblem } from '../../../explain/chapters/card-view.ts';
+import { taskWithId } from '../../../explain/chapters/chapters.ts';
+import { findOpenTask } from '../../../explain/chapters/tasks.ts';
 import { chapterTaskKey } from '../../../explain/progress-keys.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
+import type { CardRun } from './card-run.ts';
 import type { ChapterCard } from './chapter-card.ts';
 import type { JudgedTasks } from './chapter-tasks.ts';
+import type { ExperimentRun } from './experiment-run.ts';
 
 export function saveTasks(
   card: ChapterCard,
-  { done, verdict }: JudgedTasks,
-  brokenFile: ReadonlySignal<string | undefined>,
+  { done, verdict, trialProblems }: JudgedTasks,
+  { own, view, brokenFile, isComparing }: CardRun,
+  experiment: ExperimentRun | undefined,
 ): void {
   const { cell, chapter } = card;
   done.subscribe((ids) => {
@@ -26,11 +31,26 @@ export function saveTasks(
       .querySelector(`#${id} details:last-of-type`)
       ?.addEventListener('toggle', () => noteUsedSolution(chapterTaskKey(id)));
 
+  const describeProblem = (id: string): string => {
+    const shown = verdict.peek();
+    if (shown && !shown.isDone) return shown.text;
+    // Next to another task's praise, the picture's caption is about that task, too.
+    const { caption } = shown ? viewProblem(taskWithId(id), own.peek().log) : view.peek();
+    return trialProblems.peek()[id] ?? caption;
+  };
   cell.extensions.add({
-    chapterState: () => ({
-      done: done.peek(),
-      problem: verdict.peek()?.isDone ? undefined : verdict.peek()?.text,
-      brokenFile: brokenFile.peek(),
-    }),
+    chapterState() {
+      const current = experiment?.isInUse.peek()
+        ? experiment.definition.task
+        : findOpenTask(chapter, own.peek().log);
+      const ids = [current ?? chapter.warmUp, ...chapter.tasks].map(({ id }) => id);
+      return {
+        done: done.peek(),
+        open: ids.filter((id) => !done.peek().includes(id)),
+        isPending: isComparing.value,
+        describeProblem,
+        brokenFile: brokenFile.peek(),
+      };
+    },
   });
 }

@@ -75,8 +75,12 @@ export interface CardExtension {
 export interface ChapterState {
   /** The IDs of the tasks that the reader's current files solve. */
   readonly done: readonly string[];
-  /** Why the second task isn't done, if the reader has tried it. */
-  readonly problem: string | undefined;
+  /** The IDs of the other tasks. The one that the reader is working on comes first. */
+  readonly open: readonly string[];
+  /** Whether the page is still working out what an edit does. */
+  readonly isPending: boolean;
+  /** Says why a task isn't done, in the page's words. Backticks mark code. */
+  describeProblem(id: string): string;
   /** The file from an earlier chapter that breaks this one. */
   readonly brokenFile: string | undefined;
 }

@@ -20,6 +20,8 @@ export interface StepGoal {
   readonly idea: string | undefined;
   /** The parts of the card's files that the answer changes. */
   readonly changes: readonly AnswerFile[];
+  /** The card's whole text, with the answer. */
+  readonly solved: string;
 }
 
 /** Returns a step's goals, followed by its workbench's. `step` is a name, such as `score`. */
@@ -54,7 +56,7 @@ async function goalsIn(
         const shown = isYaml(file) || isRule(file) ? code : changedParagraphs(before[file] ?? '', code);
         return buildAnswerFile(file, shown, before[file]);
       });
-    return { key: goalKey(step, number ?? index + 1), program, text, idea, changes };
+    return { key: goalKey(step, number ?? index + 1), program, text, idea, changes, solved };
   });
 }
 

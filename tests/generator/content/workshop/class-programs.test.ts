@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { clusterChapters } from '../../../../src/explain/chapters/chapters.ts';
+import { filesIn } from '../../../../src/explain/chapters/files.ts';
+import { doesTask, judgeTrial } from '../../../../src/explain/chapters/tasks.ts';
+import { bookCatalog } from '../../../../src/generator/content/workshop/catalog.ts';
+import { buildClassPrograms } from '../../../../src/generator/content/workshop/class-programs.ts';
+import { splitFiles } from '../../../../src/runtime/card-text.ts';
+import { runChapter } from '../../../compact/run-chapter.ts';
+
+test('each task with a card has an answer that only replaces files of that card', { tags: ['slow'] }, async () => {
+  const { originals, answers } = await buildClassPrograms();
+  const tasks = (await bookCatalog()).tasks.filter(({ cell, answer }) => cell && answer.length > 0);
+  expect(answers.map(({ id }) => id)).toEqual(tasks.map(({ id }) => id));
+  for (const { id, cell, text } of answers) {
+    const names = Object.keys(splitFiles(originals[cell] ?? '').others);
+    expect(names, id).toEqual(expect.arrayContaining(Object.keys(splitFiles(text).others)));
+    expect(originals[cell], id).not.toContain(text);
+  }
+});
+
+test.for(clusterChapters.flatMap(({ tasks }) => tasks))(
+  'the answer to $id solves it on the book’s files',
+  { tags: ['slow'] },
+  async (task) => {
+    const { originals, answers } = await buildClassPrograms();
+    const { cell = '', text = '' } = answers.find(({ id }) => id === task.id) ?? {};
+    const book: Record<string, string> = filesIn(originals[cell] ?? '', task.chapter);
+    const edits = Object.fromEntries(
+      Object.entries(filesIn(text, task.chapter)).map(([file, code]) => [file, code ? [[book[file], code]] : []]),
+    );
+    const log = await runChapter(task.chapter, { edits, commands: task.trial ?? task.typed, isFresh: !!task.trial });
+    if (task.trial) expect(judgeTrial(task, log)).toBeUndefined();
+    else expect(doesTask(task, log)).toBe(true);
+  },
+);
