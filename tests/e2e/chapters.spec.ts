@@ -301,7 +301,9 @@ test('neither a second tab, Reset nor a link loses an edit of the chapters', asy
       `4-node/${await encodeLink({ cell: CHAPTERS_KEY, code: original.replace('10 *', '-10 *') })}`,
     );
     await expect(captionOf(page)).toHaveText('This code hasn’t run yet.');
-    await run(card);
+    await press(page, 'Start the cluster');
+    await expect(card.locator('[data-action="run"]')).toBeFocused();
+    await expect(card).toContainText('Ran');
     await press(page, 'curl nginx');
     await expect(page.getByRole('button', { name: 'Remove curl nginx' })).toBeVisible();
     await page.goto('5-first-breath/');

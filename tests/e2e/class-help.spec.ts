@@ -44,7 +44,10 @@ test('the book’s answer reaches the participant who asked, across a crash, and
     await room.page(laptop),
     await room.page({ ...laptop, viewport: phone }),
   ];
-  const [column, dialog] = [presenter.getByRole('region', { name: 'The room' }), presenter.getByRole('dialog')];
+  const [column, dialog] = [
+    presenter.getByRole('region', { name: 'The room' }),
+    presenter.getByRole('dialog'),
+  ];
   const restart = async (): Promise<void> => {
     await room.crash();
     await presenter.goto((await room.startClass(workshop.folder, address.port)).href);
@@ -69,7 +72,7 @@ test('the book’s answer reaches the participant who asked, across a crash, and
     await restart();
     await press(column, /^Sam/);
     await press(column, 'Read: Sam');
-    await expect(dialog).toContainText(/Stop helper.*nginx/);
+    await expect(dialog).toContainText('Stop helper. Not yet: nginx is rejected');
     await expect(dialog.locator('ins')).toHaveText([/'www'/]);
     await expect(dialog.locator('del')).toHaveText([/'web'/]);
     expect(await findAxeViolations(presenter)).toEqual([]);

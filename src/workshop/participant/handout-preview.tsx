@@ -43,7 +43,7 @@ export function previewHandout(cell: Cell, files: string, title: string): void {
       ) : (
         <>
           <p>
-            It would replace your {names}: lines with − go, and lines with + come in. Undo brings yours back.
+            It would remove the lines marked − from your {names}, and add those marked +. You can undo that.
           </p>
           {changes.map((file) => (
             <ChangedFile key={file.name} {...file} isFolded />

@@ -72,7 +72,11 @@ export function HandoutOffer(): VNode | null {
       <button type="button" onClick={close}>
         Not now
       </button>
-      <HandoutLinks label="Earlier handouts" handouts={earlier} onOpen={close} />
+      <HandoutLinks
+        label="Earlier handouts"
+        handouts={earlier.filter(({ answer }) => !answer)}
+        onOpen={close}
+      />
     </section>
   );
 }

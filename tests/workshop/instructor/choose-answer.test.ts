@@ -18,8 +18,15 @@ test.for<[task: string, assigned: string, ParticipantActivity, wanted: string]>(
   ['goals/bind/2', 'goals/bind/1', 'done', 'goals/bind/2'],
   ['goals/bind/2', 'chapter-3', 'trying', 'goals/bind/2'],
   ['goals/score/2', 'contest', 'done', 'contest'],
-])('code for %s, during %s, from someone who is %s, gets the answer to %s', ([task, id, activity, wanted]) => {
-  const submission = { participant: 1, task, cell: answers.find(({ key }) => key === task)?.cell } as Submission;
-  const room = { moment: { kind: 'task', id }, people: [{ number: 1, activity }], votes: [] } as const;
-  expect(chooseAnswer(answers, submission, room)?.id).toBe(wanted);
-});
+])(
+  'code for %s, during %s, from someone who is %s, gets the answer to %s',
+  ([task, id, activity, wanted]) => {
+    const submission = {
+      participant: 1,
+      task,
+      cell: answers.find(({ key }) => key === task)?.cell,
+    } as Submission;
+    const room = { moment: { kind: 'task', id }, people: [{ number: 1, activity }], votes: [] } as const;
+    expect(chooseAnswer(answers, submission, room)?.id).toBe(wanted);
+  },
+);

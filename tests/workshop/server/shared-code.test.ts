@@ -116,7 +116,16 @@ test('anyone can read a handout until the instructor deletes it', async () => {
   const text = '\n'.repeat(TEXT_BYTES_MAX.handouts - 1).concat('.');
   await ask('POST', 'handouts', key, { cell, text });
   expect((await get('lesson', '')).handouts).toEqual([
-    { id: 1, cell, at: expect.any(Number), title: 'Card 0', path: 'step/', recipient: null, answer: null, solves: null },
+    {
+      id: 1,
+      cell,
+      at: expect.any(Number),
+      title: 'Card 0',
+      path: 'step/',
+      recipient: null,
+      answer: null,
+      solves: null,
+    },
   ]);
   expect((await get('handouts/1', '')).text).toBe(text);
   await ask('DELETE', 'handouts/1');
@@ -174,7 +183,12 @@ test.for(globSync('tests/{released/*,workshop/server}/class-[3-9].sqlite'))(
     database.close();
     const { ask, get, key } = await startClass(folder);
     for (const row of before)
-      expect(await get(`handouts/${row['id']}`, '')).toEqual({ ...row, recipient: null, answer: null, solves: null });
+      expect(await get(`handouts/${row['id']}`, '')).toEqual({
+        ...row,
+        recipient: null,
+        answer: null,
+        solves: null,
+      });
     await ask('POST', 'handouts', key, { cell, text: 'code' });
     expect((await get('lesson', '')).handouts.at(-1)).toMatchObject({ id: 51 });
   },

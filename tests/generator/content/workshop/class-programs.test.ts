@@ -7,7 +7,9 @@ import { buildClassPrograms } from '../../../../src/generator/content/workshop/c
 import { splitFiles } from '../../../../src/runtime/card-text.ts';
 import { runChapter } from '../../../compact/run-chapter.ts';
 
-test('each task with a card has an answer that only replaces files of that card', { tags: ['slow'] }, async () => {
+test('each task with a card has an answer that only replaces files of that card', {
+  tags: ['slow'],
+}, async () => {
   const { originals, answers } = await buildClassPrograms();
   const tasks = (await bookCatalog()).tasks.filter(({ cell, answer }) => cell && answer.length > 0);
   expect(answers.map(({ id }) => id)).toEqual(tasks.map(({ id }) => id));
@@ -26,9 +28,16 @@ test.for(clusterChapters.flatMap(({ tasks }) => tasks))(
     const { cell = '', text = '' } = answers.find(({ id }) => id === task.id) ?? {};
     const book: Record<string, string> = filesIn(originals[cell] ?? '', task.chapter);
     const edits = Object.fromEntries(
-      Object.entries(filesIn(text, task.chapter)).map(([file, code]) => [file, code ? [[book[file], code]] : []]),
+      Object.entries(filesIn(text, task.chapter)).map(([file, code]) => [
+        file,
+        code ? [[book[file], code]] : [],
+      ]),
     );
-    const log = await runChapter(task.chapter, { edits, commands: task.trial ?? task.typed, isFresh: !!task.trial });
+    const log = await runChapter(task.chapter, {
+      edits,
+      commands: task.trial ?? task.typed,
+      isFresh: !!task.trial,
+    });
     if (task.trial) expect(judgeTrial(task, log)).toBeUndefined();
     else expect(doesTask(task, log)).toBe(true);
   },
