@@ -140,7 +140,9 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await cardOf(sam).locator('[data-tab="scheduler.ts"]').click();
     await edit(sam, 'chapter-3', []);
     await press(sam, 'Ask for help');
-    await expect(column).toContainText('Asked in chapter 3. Not done yet. redis goes to node-1');
+    const caption = 'With these commands, your admission.ts does the same as the bookâ€™s.';
+    await expect(sam.locator('.close-up-caption')).toContainText(caption);
+    await expect(column).toContainText(`Asked in chapter 3. Not done yet. ${caption}`);
   });
 
   await test.step('the instructor projects an offered answer', async () => {
