@@ -167,7 +167,8 @@ test('Page Down takes a class through the five chapters, until each participantâ
       await followLink(page, '4-node');
       await edit(page, 'chapter-4');
     }
-    await expect(column).toContainText('2 of 2 are done2 are done');
+    await expect(column).toContainText('2 of 2 are done');
+    await expect(column).not.toContainText('asked for help');
     await pageDownTo('Bring nginx back');
     await followLink(ada, '5-first-breath');
     await edit(ada, 'chapter-5');
