@@ -138,7 +138,9 @@ rows:
   - task: chapter-2
     minutes: 5
     notes: >-
-      Watch for `=` in place of `===`. HELPNOTE
+      Watch for `=` in place of `===`. If someone asks for help, select
+      their name, and press Read to see their changes. Give them a hint
+      first. If they're still stuck, send them the answer from there.
 
   - show: answer/chapter-2
     minutes: 1
