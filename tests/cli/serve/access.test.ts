@@ -69,6 +69,11 @@ test('exec needs a connection upgrade, and permission for the verb create', asyn
   const server = await startTestServer([API_SERVER_ONLY]);
   const { admin } = server;
   const [rbac, metadata] = ['/apis/rbac.authorization.k8s.io/v1', { name: 'a' }];
+  // The API server looks up the kubelet's address before it checks for an upgrade.
+  await admin.send('POST', '/api/v1/nodes', {
+    metadata: { name: 'node-1' },
+    status: { addresses: [{ type: 'InternalIP', address: '203.0.113.7' }] },
+  });
   await admin.send('POST', PODS, {
     metadata,
     spec: { nodeName: 'node-1', containers: [{ name: 'a', image: 'nginx' }] },
