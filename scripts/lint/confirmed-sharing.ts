@@ -21,6 +21,11 @@ const SHARING_FUNCTIONS: Readonly<Record<string, string>> = {
   'src/extras/mysteries/page/address.ts': 'packFile',
 };
 
+/** The functions that only send the book's own text, so they need no confirmation, by file. */
+const BOOK_TEXT_FUNCTIONS: Readonly<Record<string, string>> = {
+  'src/workshop/instructor/instructor.ts': 'sendAnswer',
+};
+
 /** Reports uses of a sharing function outside a confirmation callback or another sharing function. */
 export const sharingIsConfirmed: Rule = (files) =>
   files.flatMap((file) => {
@@ -33,6 +38,7 @@ export const sharingIsConfirmed: Rule = (files) =>
     const findings: string[] = [];
     const visit = (node: ts.Node): void => {
       if (isConfirmCallback(node) || declares(node, SHARING_FUNCTIONS[path])) return;
+      if (declares(node, BOOK_TEXT_FUNCTIONS[path])) return;
       if (ts.isImportSpecifier(node) && !node.propertyName) return;
       if ((ts.isIdentifier(node) && sharingNames.includes(node.text)) || postsCode(node))
         findings.push(
