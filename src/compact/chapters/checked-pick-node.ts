@@ -37,6 +37,9 @@ export const pickNode: typeof plainPickNode = async (api, pod, filter, score) =>
     // An error for one Pod doesn't hold up the other Pods.
     api.onError(error);
     return undefined;
+  } finally {
+    // A loop after this call isn't in `filter` or `score`.
+    host.entering('scheduler.ts');
   }
 };
 

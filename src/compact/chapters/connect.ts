@@ -116,6 +116,16 @@ export function connect(
       return guard.follow('updateStatus', updating);
     },
   });
+  /** Names the file again when it resumes after an await, so that a loop there isn't blamed on another file. */
+  function reenter<Values extends unknown[], Result>(
+    next: (...values: Values) => Promise<Result>,
+    ...values: Values
+  ): Promise<Result> {
+    const [call, enter] = [next(...values), () => host.entering(file)];
+    call.then(enter, enter);
+    return call;
+  }
+  wrap(api, { send: reenter, list: reenter, bind: reenter, updateStatus: reenter });
   return { api: Object.assign(api, { journal }), guard };
 }
 
