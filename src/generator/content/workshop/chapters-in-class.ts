@@ -100,6 +100,8 @@ export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
     } = taskWithId(id);
     const original = book[file] ?? '';
     const solved = applyEdits(original, edits);
+    // A further task's answer also shows the warm-up that it builds on, as its handout does.
+    const start = index > 0 && file === chapter.file ? applyEdits(original, chapter.warmUp.edits) : original;
     const following = tasks[index + 1];
     return {
       id,
@@ -114,7 +116,7 @@ export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
         lineDiff(original, solved).findIndex(({ change }) => change !== 'same') + 1,
       ),
       hints: [{ text: hint }, buildCodeHint(file, original, solved)],
-      answer: [buildAnswerFile(file, changedParagraphs(original, solved), original)],
+      answer: [buildAnswerFile(file, changedParagraphs(start, applyEdits(start, edits)), start)],
       notes: aside,
       ...(following && { next: `Try “${following.title}”, below the code.` }),
     };
