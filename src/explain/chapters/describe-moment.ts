@@ -112,7 +112,7 @@ function buildRuntimeCall(
   const image = imageOf(pods.get(pod));
   const [verb, object] = {
     sandbox: ['create', `a sandbox for ${pod}`],
-    pull: ['pull', image ? `the image ${code(image)} for ${pod}` : `${pod}’s image`],
+    pull: ['pull', image ? `${pod}’s image, ${code(image)}` : `${pod}’s image`],
     create: ['create', `a container for ${pod}`],
     start: ['start', `${pod}’s container`],
     remove: ['remove', pod],

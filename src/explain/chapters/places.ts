@@ -23,7 +23,7 @@ export interface NodePlaces {
 
 export interface Places {
   readonly nodes: readonly NodePlaces[];
-  /** The stored Pods that are on none of those nodes. */
+  /** The stored Pods that have no node, or whose node doesn't exist. */
   readonly waiting: readonly PlacedPod[];
 }
 
