@@ -1,4 +1,4 @@
-/** Tests what a step gives to screen readers, and how it looks at 400% zoom and in forced colors. */
+/** Tests what a step and a chapter give to screen readers, and how a step looks at 400% zoom and in forced colors. */
 import type { Locator, Page } from '@playwright/test';
 import { cell, openEditor, pageOf, statusOf } from './cell-card.ts';
 import { closeUpOf, sideOf } from './close-up-controls.ts';
@@ -124,4 +124,49 @@ test('a screen reader gets an edit’s result, and nothing for scrolling or typi
     ]);
     await expect(lineOf(page)).toBeInViewport({ ratio: 1 });
   });
+});
+
+test('in a chapter, a screen reader gets each press’s result once, and no answer before a guess', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const [guess, heading] = [page.locator('.what-if'), page.locator('#why-not-just-call-the-scheduler')];
+  /** Does something, and expects the speech to be the same after the longest pause before an announcement. */
+  const expectSpeech = async (action: () => Promise<unknown>, expected: RegExp): Promise<void> => {
+    const record = await recordSpeech(page);
+    const speech = async (): Promise<string> => (await record()).replaceAll('\u00a0', '');
+    await action();
+    await expect.poll(speech).toMatch(expected);
+    await page.waitForTimeout(2_000);
+    expect(await speech()).toMatch(expected);
+  };
+  const press = (name: string) => () => page.getByRole('button', { name, exact: true }).press('Enter');
+
+  await test.step('a link or a jump to the guess’s heading leaves its answer covered', async () => {
+    await page.goto('3-handoff/#why-not-just-call-the-scheduler');
+    await expect(page.locator('#picture')).toHaveAttribute('data-ready');
+    await scrollSilently(page, 0);
+    await expectSpeech(() => heading.evaluate((element) => element.scrollIntoView()), /^$/);
+    await expect(heading).not.toHaveAttribute('data-pale');
+    await expect(guess).not.toHaveClass(/revealed/);
+  });
+
+  await test.step('scrolling on uncovers the answer silently, and marks no option', async () => {
+    await expectSpeech(() => page.mouse.wheel(0, 120), /^$/);
+    await expect(guess).toHaveClass(/revealed/);
+    await expect(guess.locator('[data-right]')).toHaveAccessibleName('They get nodes');
+  });
+
+  await expectSpeech(
+    press('They wait forever'),
+    /^Wrong\. The answer is “They get nodes”\.\nblog gets [^\n]*$/,
+  );
+  await expect(guess.locator('[data-right]')).toHaveAccessibleName('Right: They get nodes');
+  await expectSpeech(press('Add scheduler.ts'), /^The scheduler gets a copy of nginx through its watch\.$/);
+  await expectSpeech(press('Show “The binding” in the picture'), /^The scheduler binds nginx to node-1\.$/);
+  await expectSpeech(press('get pods'), /^NAME.*\nnginx.*\nredis.*$/);
+  await expectSpeech(
+    press('Make this change'),
+    /^In scheduler\.ts, added [\s\S]*50;\nnode-2 now gets 70 points.*\nredis gets the SSD.*$/,
+  );
 });

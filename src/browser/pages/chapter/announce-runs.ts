@@ -1,44 +1,89 @@
-/** Tells a screen reader what a new command has printed, or what an edit or a press has changed. */
-import { effect, type ReadonlySignal } from '@preact/signals';
+/** Tells a screen reader what a press, an edit or a command has changed. Scrolling announces nothing. */
+import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { announce } from '../../base/dom/announce.ts';
 import { TYPING_PAUSE_MS } from '../../widgets/cell/extensions.ts';
-import { describeRun } from './chapter-picture.tsx';
+import { describeAt, describeRun } from './chapter-picture.tsx';
 import type { TaskVerdict } from './chapter-tasks.ts';
+import type { Section } from './follow-chapter.ts';
 import type { ShownRun } from './shown-run.ts';
 
-/** How long a slider has to rest before its result is announced. */
-const SLIDING_PAUSE_MS = 400;
+/** The reader's last action, whose result is still of interest. */
+interface Action {
+  readonly pauseMs?: number;
+  /** For new commands: the number of commands that the log had before them. */
+  readonly commandsBefore?: number;
+  /** Whether to announce the caption even if the picture already showed it. */
+  readonly repeatsCaption?: boolean;
+}
 
-/** @param isExperimentInUse whether the reader has used the experiment, and hasn't only scrolled to it */
+export interface RunAnnouncer {
+  expectEdit(): void;
+  /** Announces the output of the commands after the first `count`, once a log has them. */
+  expectCommands(count: number): void;
+}
+
+/** How long a result has to stay the same after a press, or a slider's move, before it's announced. */
+const PRESS_PAUSE_MS = 400;
+/** The buttons that ask for a section's picture. A screen reader has usually scrolled to that section already. */
+const SHOW_BUTTONS = '[data-cue] button, [data-action="add"], .what-if button';
+
+/** Returns the caption at which the picture comes to rest, its note, and the card's verdict. */
+function describeResult(run: ShownRun, verdict = ''): [caption: string, note: string, verdict: string] {
+  if (run.kind !== 'card' && run.kind !== 'experiment')
+    return [describeAt(run, run.range?.to), run.note ?? '', ''];
+  // The card's alert already reads an error.
+  return [run.error ? '' : describeRun(run), run.note ?? '', verdict];
+}
+
 export function announceRuns(
   shown: ReadonlySignal<ShownRun>,
+  section: ReadonlySignal<Section>,
   verdict: ReadonlySignal<TaskVerdict | undefined>,
-  bookCommandCount: number,
-  isExperimentInUse?: ReadonlySignal<boolean>,
-): void {
-  /** How many of the reader's commands have been announced, for each cluster that takes commands. */
-  const typedCounts: Partial<Record<ShownRun['kind'], number>> = { card: 0, experiment: 0 };
-  let lastResult = describeRun(shown.peek());
+): RunAnnouncer {
+  const action = signal<Action | undefined>(undefined);
+  /** The parts of the last result, whether they were announced or the reader only scrolled to them. */
+  let known: readonly string[] = [];
+  const expect = (next: Action): void => {
+    // Wait a frame, because the press itself may scroll to another section.
+    requestAnimationFrame(() => {
+      if (next.repeatsCaption) known = known.slice(1);
+      action.value = next;
+    });
+  };
+  // Forget the action when the reader moves on to another picture.
+  computed(() => section.value.stop ?? shown.value.kind).subscribe(() => (action.value = undefined));
+
+  const handlePress = ({ target }: Event): void => {
+    // The ending's trip announces its own events.
+    const control = (target as Element).closest('.lesson :is(button:not(.pod-trip *), [type="range"])');
+    if (control) expect({ repeatsCaption: control.matches(SHOW_BUTTONS) });
+  };
+  for (const type of ['click', 'input']) addEventListener(type, handlePress, { capture: true });
+
   effect(() => {
-    const [run, task = ''] = [shown.value, verdict.value?.text];
-    const isExperiment = run.kind === 'experiment' && isExperimentInUse?.value;
-    const tell = (): void => {
-      // The text describes its own runs.
-      if (run.isStarting || (run.kind !== 'card' && run.kind !== 'guess' && !isExperiment)) return;
-      const typed = run.kind in typedCounts ? run.log.commands.slice(run.fixedCount ?? bookCommandCount) : [];
-      const printed = typed.slice(typedCounts[run.kind]).map((command) => command.printed);
-      const caption = describeRun(run);
+    const [run, task, current] = [shown.value, verdict.value?.text, action.value];
+    const { commands } = run.log;
+    if (run.isStarting || (run.isOld && !run.error) || commands.length === current?.commandsBefore) return;
+    const pause = setTimeout(() => {
+      const parts = describeResult(run, task);
+      const [caption, note, newVerdict = ''] = parts.map((part) =>
+        known.includes(part) ? '' : part.replaceAll('`', ''),
+      );
+      known = parts;
+      const typed = commands.slice(current?.commandsBefore ?? commands.length);
+      const output = typed.map(({ printed }) => printed).filter(Boolean);
+      // A caption would sound like the output's last row, so an output replaces it, and ends the action.
+      const result = (output.length > 0 ? output : [caption, note]).filter(Boolean).join('\n');
       // A near miss may be put in the caption's own words.
-      const result =
-        `${caption} ${caption.includes(task.replace(/^Not yet: /, '')) ? task.split(':')[0] : task}`.trim();
-      // The card's alert already reads an error.
-      const news = [...printed, result === lastResult || run.error ? '' : result.replaceAll('`', '')];
-      if (run.kind in typedCounts) typedCounts[run.kind] = typed.length;
-      lastResult = result;
-      if (news.some(Boolean)) announce(news.join('\n'));
-    };
-    const isSliding = document.activeElement?.matches('.experiment-slider input');
-    const pause = setTimeout(tell, isSliding ? SLIDING_PAUSE_MS : TYPING_PAUSE_MS);
+      const isRepeat = result.includes(newVerdict.replace(/^Not yet: /, ''));
+      const ending = isRepeat ? newVerdict.replace(/^Not yet: .*/, 'The task isn’t done yet.') : newVerdict;
+      if (current && (result || ending)) announce(`${result}\n${ending}`.trim());
+      if (output.length > 0) action.value = undefined;
+    }, current?.pauseMs ?? PRESS_PAUSE_MS);
     return () => clearTimeout(pause);
   });
+  return {
+    expectEdit: () => expect({ pauseMs: TYPING_PAUSE_MS }),
+    expectCommands: (commandsBefore) => expect({ commandsBefore }),
+  };
 }

@@ -96,7 +96,7 @@ export class ChapterCard {
       this.withTyped(text, commands),
       commands.length < this.typedIn(text).length ? 'restored' : 'typed',
     );
-    await this.cell.run({ trigger: 'typing', prefersContainer: true });
+    await this.#runQuietly();
   }
 
   /** Adds a task's answer to the reader's file. If it doesn't fit there, it replaces that file, which Undo restores. */
@@ -118,8 +118,14 @@ export class ChapterCard {
     cell.tabs.pick(name);
     announceChange(cell.source, cell.text.peek(), text);
     await cell.write(text, 'restored');
+    await this.#runQuietly();
+  }
+
+  /** Runs the card without announcing its status, such as "Ran", because announce-runs.ts reads the result. */
+  #runQuietly(): Promise<void> {
+    this.cell.runs.followsPress = false;
     // Only Run approves code from a link, and the other tabs may have some.
-    await cell.run({ trigger: 'typing', prefersContainer: true });
+    return this.cell.run({ trigger: 'typing', prefersContainer: true });
   }
 
   /** Returns Undo or Reset, which both only change the open tab. */

@@ -2,26 +2,29 @@
 import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { CURL } from '../../../explain/chapters/definitions/commands.ts';
+import { announce } from '../../base/dom/announce.ts';
 import type { ChapterCard } from './chapter-card.ts';
+import { describeAt } from './chapter-picture.tsx';
 import type { ChapterPlayback } from './chapter-playback.ts';
 import type { ChapterRuns } from './chapter-runs.ts';
 import type { ChapterReading } from './follow-chapter.ts';
 import { PodTrip } from './pod-trip.tsx';
 import { WelcomePage } from './welcome-page.tsx';
 
+/** @param type adds a command to the reader's own */
 export function connectWelcomePage(
   card: ChapterCard,
   runs: ChapterRuns,
   playback: ChapterPlayback,
   reading: ChapterReading,
+  type: (line: string) => void,
 ): void {
   const welcome = document.querySelector('.welcome-page');
   if (!welcome) return;
 
   const send = (): void => {
     reading.use(welcome);
-    playback.expectCommands(runs.own.peek().log.commands.length);
-    void card.changeCommands((typed) => [...typed, CURL]);
+    type(CURL);
   };
   const Welcome = (): VNode => {
     const { log, isOld } = runs.own.value;
@@ -46,6 +49,7 @@ export function connectTrip(runs: ChapterRuns, playback: ChapterPlayback, readin
     reading.use(trip);
     if (moment === undefined) playback.play();
     else playback.playRange({ from: moment - 1, to: moment });
+    announce(describeAt(runs.shown.peek(), moment).replaceAll('`', ''));
   };
   // The rows of the last trip keep their room until the next one has run, so that the text below stays in place.
   effect(() => {

@@ -8,6 +8,8 @@ import type { ChapterPlayback } from './chapter-playback.ts';
 import type { ChapterRuns } from './chapter-runs.ts';
 import type { ChapterReading } from './follow-chapter.ts';
 
+const DIFFERS = 'With your files, this comes out differently.';
+
 export function connectGuess(
   whatIf: HTMLElement,
   runs: ChapterRuns,
@@ -16,6 +18,8 @@ export function connectGuess(
 ): void {
   const buttons = [...whatIf.querySelectorAll('button')];
   const told = whatIf.querySelector('.told') as HTMLElement;
+  /** The button that the reader has just pressed, until its result has been announced. */
+  const pressed = signal<HTMLElement | undefined>(undefined);
   const play = (showsEdited: boolean): void => {
     whatIf.classList.add('asked');
     told.scrollIntoView({ block: 'nearest', behavior: 'instant' });
@@ -31,6 +35,7 @@ export function connectGuess(
       for (const each of buttons.filter(({ ariaPressed }) => ariaPressed))
         each.ariaPressed = `${each === button}`;
       play(true);
+      pressed.value = button;
     });
   // Scrolling, Page Down and find in page uncover the answer, too (reveal-answers.ts).
   const noteReveal = (): void => void (runs.isGuessed.value ||= whatIf.classList.contains('revealed'));
@@ -45,11 +50,13 @@ export function connectGuess(
     const isPending = isShown && !result.value && runs.hasEdits.value;
     whatIf.dataset['result'] = isPending ? 'pending' : result.value?.agrees === false ? 'differs' : 'agrees';
   });
-  result.subscribe((now) => {
-    if (now && whatIf.classList.contains('asked'))
-      announce(
-        now.agrees ? told.textContent.replaceAll('†', '') : 'With your files, this comes out differently.',
-      );
+  effect(() => {
+    const [button, now] = [pressed.value, runs.guessResult.value];
+    if (!button || !now) return;
+    pressed.value = undefined;
+    const right = whatIf.querySelector('[data-right]');
+    const answer = `${button.ariaPressed ? 'Wrong. ' : ''}The answer is “${right?.textContent}”.`;
+    announce(!now.agrees ? DIFFERS : button === right ? 'Right.' : answer);
   });
   const showBookRun = (): void => {
     buttons.at(-1)?.focus({ preventScroll: true });
@@ -59,7 +66,7 @@ export function connectGuess(
     result.value?.agrees === false && (
       <>
         <p>
-          With your files, this comes out differently. <TextWithCode of={result.value.summary} />
+          {DIFFERS} <TextWithCode of={result.value.summary} />
         </p>
         <button type="button" class="plain-button" onClick={showBookRun}>
           Show the book’s run
