@@ -84,9 +84,7 @@ test('the chapters’ admission.ts and scheduler.ts come along to the steps and 
     await page.goto('0-prologue/');
     const result = page.getByRole('region', { name: 'Result' });
     await expect(result).toContainText('nginx and redis run on node-2.');
-    await expect(page.locator('body > [aria-live]')).toContainText(
-      'Your admission.ts labeled nginx team=data.',
-    );
+    await expect(result).toContainText('Your admission.ts labeled nginx team=data.');
     await page.getByRole('button', { name: 'redis' }).click();
     await expect(result).toContainText('Your scheduler.ts gave node-2 the most points for redis');
     await expect(page.locator('#picture .close-up-caption')).toContainText('node-2');

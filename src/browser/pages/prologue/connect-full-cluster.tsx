@@ -90,8 +90,9 @@ export async function connectFullCluster(
         result.value = next;
         shown.value = choosePodToShow(next.pods, data.book);
       });
-      // Wait until Preact has drawn the result.
-      if (next !== bookResult) setTimeout(() => announce(readSummary()));
+      // Only announce a press on Run, because a screen reader reads the page aloud while it loads. Wait until
+      // Preact has drawn the result.
+      if (isApproved) setTimeout(() => announce(readSummary()));
     });
   };
 

@@ -36,7 +36,7 @@ interface TitleOfferProps {
 
 /** The offer below the title. After a press, it repeats the card's notice, which screen readers get from the card. */
 export function TitleOffer({ cell, bringer, showCard }: TitleOfferProps): VNode {
-  const box = useRef<HTMLDivElement>(null);
+  const box = useRef<HTMLElement>(null);
   const { offer } = bringer;
   const hasNotice = cell.notices.byName.value['bring'] !== undefined;
   // Each button disappears when it's pressed, so the box takes the focus, and stays even if it's empty.
@@ -51,7 +51,14 @@ export function TitleOffer({ cell, bringer, showCard }: TitleOfferProps): VNode 
     void cell.run({ trigger: 'control' });
   };
   return (
-    <div ref={box} class="title-offer" tabIndex={-1} onClickCapture={handlePress}>
+    // Without a name, Orca reads the box's text when it gets the focus, and then the card's notice again.
+    <section
+      ref={box}
+      class="title-offer"
+      aria-label={offer || hasNotice ? 'Your files' : undefined}
+      tabIndex={-1}
+      onClickCapture={handlePress}
+    >
       <NoticeView notices={cell.notices} name="bring" />
       {offer && !offer.isFollowUp && !hasNotice && (
         <>
@@ -69,6 +76,6 @@ export function TitleOffer({ cell, bringer, showCard }: TitleOfferProps): VNode 
           </button>
         </>
       )}
-    </div>
+    </section>
   );
 }

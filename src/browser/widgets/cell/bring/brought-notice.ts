@@ -38,7 +38,10 @@ export function showBroughtNotice(
   ): void => {
     notices.show('bring', {
       tone: 'plain',
-      message: [...results, wrappers[file ?? 'admission.ts'].differences, ...omissions].join(' '),
+      message: (results.length > 0
+        ? [...results, wrappers[file ?? 'admission.ts'].differences, ...omissions]
+        : [`Brought your ${formatList(files)}.`]
+      ).join(' '),
       actions: [...actions, { label: 'Undo', press: () => void undo(cell) }],
     });
     notices.closeWhen('bring', () => cell.text.value !== text);
@@ -48,6 +51,7 @@ export function showBroughtNotice(
     await cell.write(text.replace(PLAIN_COMMAND, DATA_COMMAND), 'restored');
     showBroughtNotice(cell, files, leftOut);
   };
+  // The differences wait for the results, or a screen reader would read them twice.
   show([]);
   effect(function () {
     const run = store.latest.value;
