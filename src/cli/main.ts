@@ -82,7 +82,7 @@ async function main([name = '--help', ...args]: readonly string[]): Promise<numb
   } catch (error) {
     const { code, syscall, message } = error as NodeJS.ErrnoException;
     const isUsage = error instanceof UsageError || String(code).startsWith('ERR_PARSE_ARGS');
-    if (!isUsage && !syscall && !(error instanceof UserError)) throw error;
+    if (!isUsage && !syscall && code !== 'ERR_CERTIFICATE' && !(error instanceof UserError)) throw error;
     console.error(`one-pod ${name}: ${message}`);
     if (isUsage) console.error(`Run "one-pod ${name} --help" to see the options.`);
     return isUsage ? 2 : 1;

@@ -1,30 +1,9 @@
-/** Writes the kubeconfig for `one-pod serve`, with embedded certificates. */
+/** Writes the kubeconfig for `one-pod serve`. */
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { parseDocument, stringify } from 'yaml';
-import { base64 } from '../../engine/api/encoding/base64.ts';
-import type { KeyPair } from '../server/certificates.ts';
+import { parseDocument } from 'yaml';
 import { UserError } from '../user-error.ts';
-
-const NAME = 'one-pod';
-
-export const kubeconfigText = (server: string, authority: KeyPair, client: KeyPair): string =>
-  stringify(
-    {
-      apiVersion: 'v1',
-      kind: 'Config',
-      clusters: [{ name: NAME, cluster: { server, 'certificate-authority-data': base64(authority.cert) } }],
-      users: [
-        {
-          name: NAME,
-          user: { 'client-certificate-data': base64(client.cert), 'client-key-data': base64(client.key) },
-        },
-      ],
-      contexts: [{ name: NAME, context: { cluster: NAME, user: NAME } }],
-      'current-context': NAME,
-    },
-    { version: '1.1' },
-  );
+import { NAME } from './kubeconfig-text.ts';
 
 /**
  * Writes a kubeconfig that only its owner can read. Throws a UserError rather than replace a file that

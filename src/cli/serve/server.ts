@@ -20,7 +20,8 @@ import {
 import { defaultLimits, listen, type ServerLimits } from '../server/listen.ts';
 import { createTlsAuthenticator, readTokenFile } from './callers.ts';
 import { Journal, readJournal, type SavedCluster } from './journal.ts';
-import { kubeconfigText, writeKubeconfig } from './kubeconfig.ts';
+import { writeKubeconfig } from './kubeconfig.ts';
+import { kubeconfigText } from './kubeconfig-text.ts';
 import type { ServeOptions } from './options.ts';
 import { createSystemClock } from './system-clock.ts';
 

@@ -6,7 +6,11 @@ import { isIP } from 'node:net';
 import { join } from 'node:path';
 import * as x509 from '@peculiar/x509';
 import { fileText } from '../../engine/api/encoding/file-text.ts';
-import { UserError } from '../user-error.ts';
+
+/** A problem with the user's certificate or key. Its `code` lets a command recognize it without this module. */
+class CertificateError extends Error {
+  readonly code = 'ERR_CERTIFICATE';
+}
 
 /** A certificate and its private key, as PEM. Node's TLS options use the same names. */
 export interface KeyPair {
@@ -55,9 +59,11 @@ export async function readKeyPair(certFile: string, keyFile: string): Promise<Ke
   try {
     if (new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))) return { cert, key };
   } catch (cause) {
-    throw new UserError(`${certFile} and ${keyFile} must be a certificate and its key, as PEM.`, { cause });
+    throw new CertificateError(`${certFile} and ${keyFile} must be a certificate and its key, as PEM.`, {
+      cause,
+    });
   }
-  throw new UserError(`The key in ${keyFile} doesn't belong to the certificate in ${certFile}.`);
+  throw new CertificateError(`The key in ${keyFile} doesn't belong to the certificate in ${certFile}.`);
 }
 
 /** Issues a server certificate for these DNS names and IP addresses. It's valid for a year. */
@@ -133,7 +139,9 @@ async function issue(
 function signingKeyOf(authority: KeyPair): Promise<CryptoKey> {
   const key = createPrivateKey(authority.key);
   if (key.asymmetricKeyDetails?.namedCurve !== 'prime256v1')
-    throw new UserError("The CA's key must be an ECDSA P-256 key. Choose an empty folder to get a new CA.");
+    throw new CertificateError(
+      "The CA's key must be an ECDSA P-256 key. Choose an empty folder to get a new CA.",
+    );
   return crypto.subtle.importKey('pkcs8', key.export({ type: 'pkcs8', format: 'der' }), ALGORITHM, false, [
     'sign',
   ]);
