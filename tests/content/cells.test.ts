@@ -5,7 +5,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { isPrinted } from '../../src/browser/state/change/written-sentence.ts';
+import { isPrinted } from '../../src/explain/change/written-sentence.ts';
 import { contentIndex } from '../../src/generator/content/content-index.ts';
 import { withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
 import { fileOfCell } from '../../src/generator/programs/card-files.ts';

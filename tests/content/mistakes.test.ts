@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#engine';
 import { settings } from '../../src/browser/pictures/close-ups/steps/score/settings.ts';
-import { chooseFeedback } from '../../src/browser/state/change/run-feedback.ts';
 import { explainMistakes } from '../../src/browser/widgets/cell/mistakes.ts';
 import { adviceForRun } from '../../src/explain/admission/advice.ts';
+import { chooseFeedback } from '../../src/explain/change/run-feedback.ts';
 import { readCard } from '../../src/generator/programs/card-files.ts';
 import { loadPrerenderEngine } from '../../src/generator/programs/prerender-engine.ts';
 import { runInThread } from '../../src/generator/programs/prerender-threads.ts';

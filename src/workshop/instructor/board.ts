@@ -1,6 +1,6 @@
 /** Builds the contest's leaderboard, and sends it from the instructor's tab to the projector's window. */
 import { computed } from '@preact/signals';
-import { formatCount } from '../../browser/base/words/format-count.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import { formatOrdinal } from '../participant/bill-text.ts';
 import { BOOK_SOLUTION_TOTALS } from '../participant/contest.ts';
 import type { Bill } from '../protocol/bill.ts';

@@ -1,6 +1,6 @@
 /** The contest's ranking in the class view, with the buttons that run it. */
 import type { VNode } from 'preact';
-import { formatCount } from '../../browser/base/words/format-count.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import { BILL_RULES, formatDollars } from '../participant/bill-text.ts';
 import { contestClusters } from '../participant/contest.ts';
 import { totalOf } from '../protocol/bill.ts';

@@ -1,7 +1,7 @@
 /** Lists the quizzes and polls from the instructor's agenda, with the number of votes for each choice. */
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
-import { formatCount } from '../../browser/base/words/format-count.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import type { CustomVote } from '../protocol/contents.ts';
 
 export const CustomVotes = ({ questions }: { readonly questions: readonly CustomVote[] }): VNode => (

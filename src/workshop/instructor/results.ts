@@ -2,9 +2,9 @@
  * Computes the data for the instructor's Results tab: table columns, a summary, and groups of submissions.
  */
 
-import { formatCount } from '../../browser/base/words/format-count.ts';
 import { clusterChapters } from '../../explain/chapters/chapters.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import type { ClassExercise, ClassMystery, ClassPlan } from '../protocol/contents.ts';
 import { CONTEST_CELL, isContestGoal } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';

@@ -1,6 +1,6 @@
 /** Lists the participants' submissions, grouped by card and verdict, and the instructor's handouts. */
 import type { VNode } from 'preact';
-import { formatCount } from '../../browser/base/words/format-count.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { CONTEST_CELL, selectContestEntries } from '../participant/contest.ts';
 import type { Submission } from '../protocol/shared-code.ts';

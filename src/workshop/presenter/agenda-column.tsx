@@ -2,8 +2,8 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
-import { formatCount } from '../../browser/base/words/format-count.ts';
 import { savedImages } from '../../browser/state/saved-work/images.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import { type AgendaRow, formatClock, totalMinutes } from '../agenda/agenda.ts';
 import { listRowWarnings } from '../agenda/warnings.ts';
 import { DELETED_ROW_KEY } from './position.ts';

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { formatCount } from '../../browser/base/words/format-count.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { formatBadge } from '../instructor/board.ts';
 import { CodeLinks } from '../instructor/code-links.tsx';

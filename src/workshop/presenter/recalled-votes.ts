@@ -1,5 +1,5 @@
 /** Adds an earlier question's votes to a Markdown slide that lists its choices again. */
-import { formatCount } from '../../browser/base/words/format-count.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import type { CustomVote } from '../protocol/contents.ts';
 
 /** Returns a list item's text, without its label and emphasis: `- **D: Tea**` has the text `Tea`. */

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
-import { formatCount } from '../../browser/base/words/format-count.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import type { Agenda, AgendaRow } from '../agenda/agenda.ts';
 import type { Catalog } from '../agenda/catalog.ts';
 import type { ParsedAgenda } from '../agenda/parse.ts';

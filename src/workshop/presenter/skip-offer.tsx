@@ -1,7 +1,7 @@
 /** Offers to skip the next optional rows when the class is late or hasn't begun, and to bring them back. */
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
-import { formatCount } from '../../browser/base/words/format-count.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import { totalMinutes } from '../agenda/agenda.ts';
 import { forecastEnd } from './schedule.ts';
 import type { TeachingSession } from './teaching.tsx';

@@ -1,6 +1,6 @@
 /** Tests the sentence that sums up why the API server rejected a request. */
 import { expect, test } from 'vitest';
-import { describeApiError } from '../../../src/browser/base/words/describe-api-error.ts';
+import { describeApiError } from '../../../src/explain/wording/describe-api-error.ts';
 
 test.each([
   [

@@ -8,7 +8,7 @@ import {
   type ShareMethod,
   type ShareRequest,
 } from '../../../explain/sharing/confirmation.ts';
-import { formatCount } from '../words/format-count.ts';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import './share-dialog.css';
 
 const LABELS: Readonly<Record<ShareMethod, readonly [question: string, readers: string, button: string]>> = {

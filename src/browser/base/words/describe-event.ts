@@ -2,8 +2,8 @@
 
 import type { Fault, TraceEvent } from '#engine';
 import { nameOf } from '../../../explain/questions/run.ts';
+import { describeEtcdKey } from '../../../explain/wording/kind-names.ts';
 import { describeRaftEvent } from './describe-raft-event.ts';
-import { describeEtcdKey } from './kind-names.ts';
 
 /**
  * Whether a recording of a real Kubernetes backs up this event. That's never true of errors from the reader's

@@ -4,8 +4,8 @@
  */
 import type { Pod } from '#engine';
 import { qosClass } from '../../../engine/api/qos-class.ts';
+import { spellCount } from '../../../explain/wording/format-count.ts';
 import { capitalized, code, count, formatList } from '../../../explain/words.ts';
-import { spellCount } from '../../base/words/format-count.ts';
 import { groupByKey } from '../../pictures/close-ups/steps/admission/groups.ts';
 import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
 import {

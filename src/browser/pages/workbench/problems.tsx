@@ -1,7 +1,7 @@
 /** Lists the problems in a workbench's program: type errors, runtime errors, and errors in its YAML files. */
 import type { VNode } from 'preact';
+import { chooseFeedback } from '../../../explain/change/run-feedback.ts';
 import { Output } from '../../pictures/output/output.tsx';
-import { chooseFeedback } from '../../state/change/run-feedback.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { FileProblem } from '../../widgets/editor/editor.ts';
 import { renderInlineCode } from './finding.tsx';

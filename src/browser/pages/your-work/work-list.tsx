@@ -1,7 +1,7 @@
 /** Lists each program that the reader has changed or solved, and their images, on the "Your work" page. */
 import type { VNode } from 'preact';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
-import { formatCount } from '../../base/words/format-count.ts';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import { type ExportedWork, hasNoCard } from '../../state/saved-work/all-work.ts';
 import { CLUSTER_NOTES } from '../../state/saved-work/cluster-notes.ts';
 import { withOwningCard } from '../../state/saved-work/owning-card.ts';

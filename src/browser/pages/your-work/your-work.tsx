@@ -3,12 +3,12 @@
 import { render, type VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { countOfKind } from '../../../explain/progress-keys.ts';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import { MIN_NODE_VERSION } from '../../../runtime/node-version.ts';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { isServedByClassServer } from '../../base/dom/has-class.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
-import { formatCount } from '../../base/words/format-count.ts';
 import {
   deleteWork,
   type ExportedWork,

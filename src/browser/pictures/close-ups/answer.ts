@@ -3,12 +3,12 @@
  * the step's question, so we use that caption if the edit changed it, and add any Pod failure.
  */
 import { type ComponentChildren, type FunctionComponent, isValidElement, toChildArray } from 'preact';
+import { describePodFailure } from '../../../explain/change/failure-sentence.ts';
+import { describeRenamedPod } from '../../../explain/change/renamed-pod.ts';
+import { clipMessage, type SentencePair } from '../../../explain/change/sentence.ts';
+import { equalsIgnoringTiming } from '../../../explain/change/timing-noise.ts';
 import { createNameShortener } from '../../../explain/questions/generated-names.ts';
 import type { Run } from '../../../explain/questions/run.ts';
-import { describePodFailure } from '../../state/change/failure-sentence.ts';
-import { describeRenamedPod } from '../../state/change/renamed-pod.ts';
-import { clipMessage, type SentencePair } from '../../state/change/sentence.ts';
-import { equalsIgnoringTiming } from '../../state/change/timing-noise.ts';
 import type { CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
 

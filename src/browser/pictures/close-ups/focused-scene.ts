@@ -1,6 +1,7 @@
 /** Builds the data for one lesson's picture from the run of another lesson's program. */
+
+import type { PictureFocus } from '../../../explain/change/later-steps/difference.ts';
 import type { Run } from '../../../explain/questions/run.ts';
-import type { PictureFocus } from '../../state/change/later-steps/difference.ts';
 import { type CloseUp, VIEW_SEPARATOR } from './close-up.ts';
 import { buildScene, type Scene, stopsOf } from './scene.ts';
 

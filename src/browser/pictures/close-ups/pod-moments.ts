@@ -10,7 +10,7 @@ import { isReady } from '../../../explain/questions/pod-state.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
 import { writesOf } from '../../../explain/questions/versions.ts';
-import { formatCount } from '../../base/words/format-count.ts';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import type { PodMoment } from '../../state/run/run.ts';
 import { BUSY_DAY, type CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';

@@ -5,8 +5,8 @@
 import type { VNode } from 'preact';
 import type { ChainLink, View } from '#engine';
 import { toYaml } from '../../../explain/object-text.ts';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import { IndentedText } from '../../base/code/lines.tsx';
-import { formatCount } from '../../base/words/format-count.ts';
 import { ObjectDiff } from './object-diff.tsx';
 
 type Operation = NonNullable<ChainLink['patch']>[number];

@@ -1,9 +1,9 @@
 /** Shows an edited program's output as a diff against the original program's, with + and − marks. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import type { MarkedLine } from '../../../explain/change/output-changes.ts';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import { CodeText } from '../../base/code/code-text.tsx';
-import { formatCount } from '../../base/words/format-count.ts';
-import type { MarkedLine } from '../../state/change/output-changes.ts';
 import { LINES_SHOWN } from './folded.tsx';
 import { Output } from './output.tsx';
 import { Sideways } from './sideways.tsx';

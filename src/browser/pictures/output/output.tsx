@@ -3,9 +3,9 @@
  * needs no script and looks like every later one. Put it in an element with the class `output` (output.css).
  */
 import { Component, type ComponentChildren, type VNode } from 'preact';
+import { previewLoggedObject } from '../../../explain/printed/logged-object.ts';
 import type { Output as ProgramOutput } from '../../../runtime/protocol.ts';
 import { IndentedText } from '../../base/code/lines.tsx';
-import { previewLoggedObject } from '../../base/code/logged-object.ts';
 import { isLong, LINES_SHOWN } from './folded.tsx';
 import { PrintedText } from './printed-text.tsx';
 import { type ErrorActions, ProgramError } from './program-error.tsx';

@@ -3,7 +3,7 @@
  * phone, and so that they scroll sideways while the text around them wraps.
  */
 import type { VNode } from 'preact';
-import { type KubectlTable, splitIntoBlocks } from '../../base/code/kubectl-tables.ts';
+import { type KubectlTable, splitIntoBlocks } from '../../../explain/printed/kubectl-tables.ts';
 import { Folded, FoldedLines, restClass } from './folded.tsx';
 import { Sideways } from './sideways.tsx';
 import { WholeWords } from './whole-words.tsx';

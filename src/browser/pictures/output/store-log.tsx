@@ -7,8 +7,8 @@ import { useContext, useState } from 'preact/hooks';
 import { storeLogIn } from '../../../compact/driver/check.ts';
 import type { Column, Command, Note, Row, StoreLog } from '../../../compact/driver/store-log.ts';
 import { toYaml } from '../../../explain/object-text.ts';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import type { Output } from '../../../runtime/protocol.ts';
-import { formatCount } from '../../base/words/format-count.ts';
 import type { ErrorActions } from './program-error.tsx';
 import { Trays } from './trays.tsx';
 

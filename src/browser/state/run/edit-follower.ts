@@ -4,15 +4,19 @@
  */
 
 import { PLUGIN_COMMENT } from '../../../explain/bring/wrappers.ts';
+import { findCauses } from '../../../explain/change/later-steps/causes.ts';
+import {
+  compareLives,
+  type EditSummary,
+  type Findings,
+} from '../../../explain/change/later-steps/edit-summary.ts';
+import { findCounterpart, findFollowedPod } from '../../../explain/change/later-steps/followed-pod.ts';
+import { describeEmptyNodes } from '../../../explain/change/later-steps/notes.ts';
 import { type ContinuedRun, type PodLife, readPodLife } from '../../../explain/questions/pod-life.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { type StepRule, stepRules } from '../../../explain/step-rules.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
-import { findCauses } from '../change/later-steps/causes.ts';
-import { compareLives, type EditSummary, type Findings } from '../change/later-steps/edit-summary.ts';
-import { findCounterpart, findFollowedPod } from '../change/later-steps/followed-pod.ts';
-import { describeEmptyNodes } from '../change/later-steps/notes.ts';
 import { runContinued, withContinuation } from './continued-run.ts';
 import { leaveOut, WATCH_LOAD } from './experiments.ts';
 

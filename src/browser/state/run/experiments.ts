@@ -1,8 +1,8 @@
 /** Code for `withContinuation` that wraps the reader's webhooks or plugins in an extra run. */
 import type { KubeObject } from '#engine';
+import { hookEditsOf } from '../../../explain/change/later-steps/api-server-steps.ts';
+import { type PodChange, undoChanges } from '../../../explain/change/pod-changes.ts';
 import type { PodLife } from '../../../explain/questions/pod-life.ts';
-import { hookEditsOf } from '../change/later-steps/api-server-steps.ts';
-import { type PodChange, undoChanges } from '../change/pod-changes.ts';
 
 /**
  * Returns code that leaves out changes to the Pod, by appending their inverse to the webhook's patch. Dropping

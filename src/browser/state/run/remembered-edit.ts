@@ -1,6 +1,7 @@
 /** Remembers this tab's most recent edit that affects other steps, so that their pages can mention and draw it. */
+
+import type { PictureFocus } from '../../../explain/change/later-steps/difference.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import type { PictureFocus } from '../change/later-steps/difference.ts';
 
 /** The key in sessionStorage. The inline script of components/step/EarlierEdit.astro reads it, too. */
 export const REMEMBERED_EDIT_KEY = 'one-pod.edit';

@@ -2,24 +2,25 @@
  * The parts of a card's result that are only needed after an edit or an error. They're lazy-loaded, so that
  * the first run doesn't wait for them.
  */
-import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
+
 import {
   describeChangedLineCount,
   describeSameOutput,
   diffLines,
-} from '../../state/change/output-changes.ts';
-import { readOutputLines } from '../../state/change/output-lines.ts';
-import { outputText } from '../../state/change/output-text.ts';
-import { describeRenamedPod } from '../../state/change/renamed-pod.ts';
-import type { SentencePart } from '../../state/change/sentence.ts';
-import { describeSuggestedChange } from '../../state/change/written-sentence.ts';
+} from '../../../explain/change/output-changes.ts';
+import { readOutputLines } from '../../../explain/change/output-lines.ts';
+import { outputText } from '../../../explain/change/output-text.ts';
+import { describeRenamedPod } from '../../../explain/change/renamed-pod.ts';
+import type { SentencePart } from '../../../explain/change/sentence.ts';
+import { describeSuggestedChange } from '../../../explain/change/written-sentence.ts';
+import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 import type { CardResultData } from './runs.ts';
 import { suggestedText } from './source.ts';
 
+export { describeExerciseResult } from '../../../explain/change/written-sentence.ts';
 export { MarkedOutput } from '../../pictures/output/marked-output.tsx';
-export { describeExerciseResult } from '../../state/change/written-sentence.ts';
 export { dockResult } from './dock.ts';
 export { showFailedCall } from './failed-calls.ts';
 export { explainMistakes } from './mistakes.ts';

@@ -6,13 +6,13 @@
 import { signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
 import { storeLogIn } from '../../../compact/driver/check.ts';
+import { chooseFeedback } from '../../../explain/change/run-feedback.ts';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { readCalls } from '../../../explain/questions/calls.ts';
 import { hasBrokenYaml, hasErrors } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml, namesFile } from '../../../runtime/card-text.ts';
-import { chooseFeedback } from '../../state/change/run-feedback.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
@@ -45,7 +45,7 @@ export async function prepareResult(cell: Cell, run: PageRun): Promise<void> {
   if (run.cell?.original || firstError(run)) await cell.load('the output', loadEditedResult);
 }
 
-export const loadComparison = () => import('../../state/change/change-summary.ts');
+export const loadComparison = () => import('../../../explain/change/change-summary.ts');
 
 export const checksOf = async (file: string): Promise<Check> =>
   (await import('../../../explain/exercise/checks.ts')).loadCheck(file);

@@ -1,6 +1,7 @@
 /** Explains a mistake in a card's program: the reader's line, a hint, and what Kubernetes did about it. */
 
 import type { TraceEvent } from '#engine';
+import type { FeedbackFacts } from '../../../explain/change/run-feedback.ts';
 import { nameOf, ofKind } from '../../../explain/questions/run.ts';
 import { codeIn, fileIn, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import { FROZEN_HINT, isFrozenWrite } from '../../../runtime/errors/frozen-write.ts';
@@ -8,7 +9,6 @@ import { parseCard, ruleFileOf } from '../../../runtime/parse-card.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
 import { type Places, readSettings, withSettings } from '../../pictures/close-ups/settings.ts';
-import type { FeedbackFacts } from '../../state/change/run-feedback.ts';
 import {
   type CellSource,
   changedLines,

@@ -1,13 +1,13 @@
 /** Draws a program's result: a summary sentence, an exercise's checks and picture, and the output. */
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { chooseFeedback } from '../../../explain/change/run-feedback.ts';
 import { isRule, splitFiles } from '../../../runtime/card-text.ts';
 import { useAnnouncement, useRepairAnnouncement } from '../../base/dom/announce.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
-import { chooseFeedback } from '../../state/change/run-feedback.ts';
 import type { Cell } from './cell.ts';
 import { cursorIn } from './cursor.ts';
 import { editedResult } from './explain.ts';

@@ -1,10 +1,10 @@
 /** Decides when a card's program runs, and holds the run that's under way and the last result. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import type { MarkedLine } from '../../../explain/change/output-changes.ts';
+import type { FeedbackFacts } from '../../../explain/change/run-feedback.ts';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { CellRuntime, Output } from '../../../runtime/protocol.ts';
-import type { MarkedLine } from '../../state/change/output-changes.ts';
-import type { FeedbackFacts } from '../../state/change/run-feedback.ts';
 import type { Trigger } from '../../state/run/run.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import type { FileProblem } from '../editor/editor.ts';

@@ -3,11 +3,11 @@
  * reader's text with it.
  */
 
+import type { OutputLine } from '../../../explain/change/output-lines.ts';
+import type { ExpectedEffect } from '../../../explain/change/written-sentence.ts';
 import { isWorkbench, workbenchOf } from '../../../explain/workbenches.ts';
 import { type Files, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import type { OutputLine } from '../../state/change/output-lines.ts';
-import type { ExpectedEffect } from '../../state/change/written-sentence.ts';
 import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
 import type { LineRange } from '../editor/editor.ts';
 import { scanner } from './load-scanner.ts';

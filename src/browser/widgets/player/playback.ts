@@ -5,13 +5,13 @@
  */
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { TraceEvent } from '#engine';
+import { summarizeChange } from '../../../explain/change/change-summary.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { curlApostrophes, describeEvent } from '../../base/words/describe-event.ts';
 import { type Clock, createClock, type Display } from '../../pictures/clock/clock.ts';
 import { type ClusterChange, describeChanges, isNoise } from '../../pictures/world/run/changes.ts';
 import { buildFilm, type Film, positionAt, timeAt } from '../../pictures/world/run/film.ts';
-import { summarizeChange } from '../../state/change/change-summary.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Moment } from '../../state/run/run.ts';
 import type { ComparisonSide } from '../../state/run/run-store.ts';

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { formatCount } from '../../base/words/format-count.ts';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import { WholeWords } from '../../pictures/output/whole-words.tsx';
 import type { TerminalEntry, TerminalLog } from '../../state/terminal/log.ts';
 import { lastFrame } from '../../state/terminal/watch-frames.ts';

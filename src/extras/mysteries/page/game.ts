@@ -3,7 +3,6 @@
  * saves the attempt.
  */
 import { type Signal, signal } from '@preact/signals';
-import { formatCount } from '../../../browser/base/words/format-count.ts';
 import type { PageStore } from '../../../browser/state/run/page-store.ts';
 import {
   filesPrefix,
@@ -16,6 +15,7 @@ import { noteSolved } from '../../../browser/state/saved-work/note-progress.ts';
 import { noteUsedSolution } from '../../../browser/state/saved-work/used-solutions.ts';
 import { Terminal } from '../../../browser/state/terminal/terminal.ts';
 import type { DrawerView } from '../../../browser/widgets/terminal/drawer.tsx';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import { type CommandResult, exitCodes } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { MysteryVerdict } from '../core/check.ts';

@@ -1,10 +1,10 @@
 /** The mystery that an instructor is writing: checks it as they type, and makes its link. Nothing in it runs. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { confirmAndShare } from '../../../browser/base/dom/confirm-share.ts';
-import { formatCount } from '../../../browser/base/words/format-count.ts';
 import { Draft } from '../../../browser/state/saved-work/draft.ts';
 import { MYSTERY_KEY } from '../../../browser/state/saved-work/mirrors.ts';
 import { FROM_OUTSIDE } from '../../../browser/state/saved-work/origin.ts';
+import { formatCount } from '../../../explain/wording/format-count.ts';
 import type { YamlProblem } from '../../../explain/yaml-file/file-format.ts';
 import { readPickedFile } from '../../../explain/yaml-file/file-text.ts';
 import { mysteryFormat, parseMystery } from '../core/parse.ts';

@@ -15,7 +15,7 @@ import {
   indexByTitle,
   type TrialTable,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
-import { changesIn, describeChange } from '../../../../src/browser/state/change/pod-changes.ts';
+import { changesIn, describeChange } from '../../../../src/explain/change/pod-changes.ts';
 import {
   binding,
   pod,

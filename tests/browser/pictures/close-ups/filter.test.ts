@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { describeCycleFailure } from '../../../../src/browser/base/words/describe-refusals.ts';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import {
   type Facts,
@@ -10,6 +9,7 @@ import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/filter
 import { read as readScore } from '../../../../src/browser/pictures/close-ups/steps/score/facts.ts';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { ofKind } from '../../../../src/explain/questions/run.ts';
+import { describeCycleFailure } from '../../../../src/explain/wording/describe-refusals.ts';
 import { draw, play, programOf, runText, runWith } from './play.ts';
 
 const fatesOf = ({ lanes }: Facts) => lanes.map(({ name, stoppedBy, result }) => [name, stoppedBy ?? result]);

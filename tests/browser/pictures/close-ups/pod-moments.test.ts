@@ -15,7 +15,7 @@ import { whatIfsIn } from '../../../../src/generator/content/what-ifs.ts';
 import { readCard } from '../../../../src/generator/programs/card-files.ts';
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { runText } from '../../../content/run-cell.ts';
-import { suggestedEditsOf, type TextEdit } from '../../state/change/follow-edit.ts';
+import { suggestedEditsOf, type TextEdit } from '../../../explain/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { draw, programOf } from './play.ts';
 

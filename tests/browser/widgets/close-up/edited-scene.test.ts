@@ -11,7 +11,7 @@ import type { PodMoment } from '../../../../src/browser/state/run/run.ts';
 import { buildEditedScene } from '../../../../src/browser/widgets/close-up/follow/edited-scene.ts';
 import { summarizeEffects } from '../../../../src/browser/widgets/close-up/follow/remember.ts';
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
-import { followEdit, inWebhook, stepAt, suggestedEditsOf } from '../../state/change/follow-edit.ts';
+import { followEdit, inWebhook, stepAt, suggestedEditsOf } from '../../../explain/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 
 interface ShownStep {

@@ -8,7 +8,7 @@ import { shareMoment } from '../../../../src/browser/widgets/close-up/share-mome
 import { shareOutcome } from '../../../../src/browser/widgets/close-up/share-outcome.ts';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
-import { editCard, stepAt, type TextEdit } from '../../state/change/follow-edit.ts';
+import { editCard, stepAt, type TextEdit } from '../../../explain/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 
 /** Runs the edited card. To give the run a verdict, set `runs.judgedLife`. */

@@ -1,7 +1,7 @@
 // @module-tag slow
 /** Tests which moment the Pod's status and the terminal show at a step's card. */
 import { expect, test } from 'vitest';
-import { followEdit, inWebhook } from '../../state/change/follow-edit.ts';
+import { followEdit, inWebhook } from '../../../explain/change/follow-edit.ts';
 import { openCard } from './open-card.ts';
 
 const READ_ONLY = inWebhook('nginx.securityContext = { readOnlyRootFilesystem: true };');

@@ -8,7 +8,7 @@ import { formatMetricValue, insteadOf, metricOf } from '../../../../engine/workb
 import { type ComparisonResult, isChange } from '../../../../engine/workbench/comparison/result.ts';
 import { shortReason } from '../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../explain/questions/run.ts';
-import { formatCount } from '../../../base/words/format-count.ts';
+import { formatCount } from '../../../../explain/wording/format-count.ts';
 import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { findBestExampleDay, type Measure } from './measure.ts';
 

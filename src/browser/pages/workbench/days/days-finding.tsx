@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren, VNode } from 'preact';
 import { formatDays } from '../../../../engine/workbench/comparison/change-words.ts';
-import { formatCount, spellCount } from '../../../base/words/format-count.ts';
+import { formatCount, spellCount } from '../../../../explain/wording/format-count.ts';
 import { BUSY_DAY, VIEW_SEPARATOR } from '../../../pictures/close-ups/close-up.ts';
 import { type DayFacts, encodeDayView } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { Finding, Gain, Harm } from '../finding.tsx';

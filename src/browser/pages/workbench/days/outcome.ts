@@ -22,7 +22,7 @@ import {
 } from '../../../../engine/workbench/comparison/result.ts';
 import { meanChangeOf } from '../../../../engine/workbench/comparison/shift.ts';
 import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
-import { spellCount } from '../../../base/words/format-count.ts';
+import { spellCount } from '../../../../explain/wording/format-count.ts';
 import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import {
   buildUnplacedMetric,

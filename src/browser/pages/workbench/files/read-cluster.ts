@@ -8,9 +8,9 @@ import { REMOVED_FIELDS } from '../../../../engine/workbench/export/cluster-yaml
 import { InputError } from '../../../../engine/workbench/export/shape.ts';
 import { MANIFEST_CHARS_MAX } from '../../../../explain/manifest/bad-input.ts';
 import { readManifestFiles } from '../../../../explain/manifest/file-text.ts';
+import { formatCount } from '../../../../explain/wording/format-count.ts';
 import { decodeChunks } from '../../../../runtime/bridge/decoded-text.ts';
 import { withFile } from '../../../../runtime/card-text.ts';
-import { formatCount } from '../../../base/words/format-count.ts';
 import type { Cell } from '../../../widgets/cell/cell.ts';
 import { showDropped } from '../../../widgets/cell/drop-file.ts';
 import { CLUSTER_FILE, isWholeExport, NODE } from './cluster-file.ts';

@@ -1,5 +1,5 @@
 /** Step 7: the Pod passes a row of plugins and webhooks, and each one writes lines into it. */
-import { describeChange } from '../../../state/change/pod-changes.ts';
+import { describeChange } from '../../../../explain/change/pod-changes.ts';
 import type { CloseUp } from '../close-up.ts';
 import { Switch } from '../kit/controls.tsx';
 import { type WithTable, withTable } from './admission/with-table.tsx';

@@ -1,6 +1,6 @@
 /** Step 14: each plugin's points are bricks, and the node with the highest stack gets the Pod. */
 
-import { formatCount } from '../../../base/words/format-count.ts';
+import { formatCount } from '../../../../explain/wording/format-count.ts';
 import type { CloseUp } from '../close-up.ts';
 import { type ControlOption, optionsOf, Slider } from '../kit/controls.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';

@@ -1,9 +1,9 @@
 /** Checks which later steps each run of an edited card affects, and holds the step that's selected. */
 import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import type { AffectedStep, Findings } from '../../../../explain/change/later-steps/edit-summary.ts';
 import { hasErrors, hasFailedRule } from '../../../../explain/questions/half-typed.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import type { CloseUpState } from '../../../pictures/close-ups/close-up-state.ts';
-import type { AffectedStep, Findings } from '../../../state/change/later-steps/edit-summary.ts';
 import type { EditFollower, FollowedEdit } from '../../../state/run/edit-follower.ts';
 import type { PageRun } from '../../../state/run/run.ts';
 import type { Cell } from '../../cell/cell.ts';

@@ -1,10 +1,11 @@
 /** Builds a step's scene from the run of a remembered edit, whether or not the edit changes that step. */
+
+import { findPositionBeforeExit } from '../../../../explain/change/later-steps/node-steps.ts';
 import { type ContinuedRun, type PodLife, readPodLife } from '../../../../explain/questions/pod-life.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
 import { buildFocusedScene } from '../../../pictures/close-ups/focused-scene.ts';
 import type { Scene } from '../../../pictures/close-ups/scene.ts';
-import { findPositionBeforeExit } from '../../../state/change/later-steps/node-steps.ts';
 import type { RememberedEdit } from '../../../state/run/remembered-edit.ts';
 
 /** The last of the steps that draw a command, that draw a request, that admit the Pod, and that start it. */

@@ -1,6 +1,7 @@
 /** Builds the link from the verdict to the card's list of affected steps, which a phone has below the code. */
+
+import type { EditSummary } from '../../../../explain/change/later-steps/edit-summary.ts';
 import type { RunName } from '../../../pictures/close-ups/step-top.tsx';
-import type { EditSummary } from '../../../state/change/later-steps/edit-summary.ts';
 
 export function buildRowLink({ earlier, later }: EditSummary): RunName['link'] {
   const count = [...earlier, ...later].reduce((sum, { step, lastStep }) => sum + lastStep - step + 1, 0);

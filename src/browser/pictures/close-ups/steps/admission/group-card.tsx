@@ -2,8 +2,8 @@
 import { type ComponentChildren, Fragment } from 'preact';
 import { useContext, useId } from 'preact/hooks';
 import { isRefusal } from '../../../../../explain/questions/rule-verdicts.ts';
+import { spellCount } from '../../../../../explain/wording/format-count.ts';
 import { capitalized, formatList } from '../../../../../explain/words.ts';
-import { spellCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { BUSY_DAY } from '../../close-up.ts';
 import { PickContext } from '../../kit/openable.tsx';

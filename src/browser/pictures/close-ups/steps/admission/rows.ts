@@ -18,6 +18,7 @@ import {
   readChangedPod,
   readProvidedObjects,
 } from '../../../../../explain/admission/startup/changed-pods.ts';
+import { describeChange, findLastingChanges } from '../../../../../explain/change/pod-changes.ts';
 import { templateOf } from '../../../../../explain/manifest/workloads.ts';
 import {
   type Admission,
@@ -32,7 +33,6 @@ import {
   type RuleVerdict,
 } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { describeChange, findLastingChanges } from '../../../../state/change/pod-changes.ts';
 import { isSampleObject } from './book-objects.ts';
 import { describeFilledValues, describeRuleReads } from './caveat-messages.ts';
 import { buildMarkedLines, type MarkedLine, rootOf } from './marked-lines.ts';

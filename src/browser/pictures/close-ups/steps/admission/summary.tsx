@@ -3,7 +3,7 @@
  * image".
  */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import { HEIGHT, type Stop } from '../../close-up.ts';
 import { Box } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';

@@ -1,7 +1,7 @@
 /** The control loop picture's stops (keyframes): one reconcile, and the next one that its writes trigger. */
 import type { ComponentChildren } from 'preact';
 import type { ReaderCall } from '../../../../../explain/questions/calls.ts';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { changedIn, type Facts, shortName, type TurnObject, withWrite } from './facts.ts';

@@ -1,5 +1,5 @@
 /** The `kubectl run` picture's stops (keyframes): the Pod template, then the arguments that fill it in. */
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';

@@ -3,7 +3,7 @@
  * resources reserved on a node.
  */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { FactTable, Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { type Facts, RESOURCES, type Resource, type ResourceAmount, type ResourceAmounts } from './facts.ts';

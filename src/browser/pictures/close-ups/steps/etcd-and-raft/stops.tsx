@@ -3,7 +3,7 @@
  * before a majority of the members have saved the Pod.
  */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { formatCaptionTime, Name } from '../../kit/text.tsx';
 import { type EtcdMemberFacts, type Facts, votersWithCopy } from './facts.ts';

@@ -1,7 +1,7 @@
 /** Draws how many etcd members have the Pod on disk, next to a timer for the request's waiting time. */
 import type { ComponentChildren } from 'preact';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import { formatClusterTime } from '../../../../../runtime/format-time.ts';
-import { formatCount } from '../../../../base/words/format-count.ts';
 import { between, track } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';

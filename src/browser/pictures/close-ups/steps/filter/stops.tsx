@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';

@@ -1,5 +1,5 @@
 /** Labels the contents of an image's layers, based on how the simulated registry builds its images. */
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Facts, ImageLayer } from './facts.ts';
 
 export interface LayerGroup {

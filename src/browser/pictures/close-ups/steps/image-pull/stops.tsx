@@ -1,5 +1,5 @@
 /** Step 19's stops: completing the image's name, applying the pull policy, and the pull, if there is one. */
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { isLayerCached } from './contents.ts';

@@ -1,6 +1,7 @@
 /** Says what a plugin or webhook changed: in a word for the drawing, and in a clause for the caption. */
-import { formatCount } from '../../../../base/words/format-count.ts';
-import { describeChange, type PodChange, sortChanges } from '../../../../state/change/pod-changes.ts';
+
+import { describeChange, type PodChange, sortChanges } from '../../../../../explain/change/pod-changes.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import { truncateToWidth } from '../../kit/text.tsx';
 import type { Mutator } from './facts.ts';
 

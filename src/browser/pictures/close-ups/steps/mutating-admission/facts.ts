@@ -9,16 +9,16 @@ import {
   MUTATING_WEBHOOKS,
   pluginOrder,
 } from '../../../../../engine/apiserver/admission/order.ts';
-import { linesOf } from '../../../../../explain/questions/lines.ts';
-import { podCreationEventsOf } from '../../../../../explain/questions/requests.ts';
-import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { podVersions } from '../../../../../explain/questions/versions.ts';
 import {
   changesIn,
   describeChange,
   findLastingChanges,
   type PodChange,
-} from '../../../../state/change/pod-changes.ts';
+} from '../../../../../explain/change/pod-changes.ts';
+import { linesOf } from '../../../../../explain/questions/lines.ts';
+import { podCreationEventsOf } from '../../../../../explain/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { podVersions } from '../../../../../explain/questions/versions.ts';
 import { buildLineHistory, TOKEN_PATH, type TrackedLine } from './line-history.ts';
 
 /** The plugins that change an ordinary Pod. Others are drawn when they change or reject it. */

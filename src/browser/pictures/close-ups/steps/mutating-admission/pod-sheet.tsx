@@ -2,7 +2,7 @@
  * Draws the Pod's YAML in step 7: a minimap of all lines, next to the lines that the current stop is about.
  */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import { arrival, eased } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';

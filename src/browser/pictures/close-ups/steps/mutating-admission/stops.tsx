@@ -1,7 +1,7 @@
 /** Step 7's stops: one for each plugin and webhook of the run. */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
-import { BOOK_CHANGE, describeChange } from '../../../../state/change/pod-changes.ts';
+import { BOOK_CHANGE, describeChange } from '../../../../../explain/change/pod-changes.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name, truncateToWidth } from '../../kit/text.tsx';

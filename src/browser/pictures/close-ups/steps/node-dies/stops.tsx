@@ -1,6 +1,6 @@
 /** Step 28's stops: one for each phase of a node's outage, such as the taint and the eviction. */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { DeletionCause } from './deletion-cause.ts';

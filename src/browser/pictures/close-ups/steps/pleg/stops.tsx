@@ -1,6 +1,6 @@
 /** Step 22's stops. The container's first run is animated slowly, and its restarts are sped up. */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import { Name } from '../../kit/text.tsx';
 import {
   type Beat,

@@ -2,7 +2,7 @@
  * Step 4's stops. Requests are grouped into rounds. Each round has two stops: one while its last request is
  * in flight, and one after the reply.
  */
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { type Facts, hasDiscovery, type KubectlCall, type KubectlRequest } from './facts.ts';
 

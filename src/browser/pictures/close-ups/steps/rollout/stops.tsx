@@ -2,7 +2,7 @@
  * Step 27's stops (keyframes). Each is a moment of the rollout, and the drawing interpolates between them.
  */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import { clamp } from '../../../clock/motion.ts';
 import type { Stop } from '../../close-up.ts';
 import { formatCaptionTime, Name } from '../../kit/text.tsx';

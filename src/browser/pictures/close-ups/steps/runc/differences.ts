@@ -1,5 +1,5 @@
 /** Describes how a container differs from the default, whose Pod sets nothing but an image. */
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Facts } from './facts.ts';
 
 export const ALL_CAPABILITIES = 41;

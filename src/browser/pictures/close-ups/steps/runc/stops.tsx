@@ -1,6 +1,6 @@
 /** Step 21's stops: one for each stage in which runc turns an ordinary process into a container. */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { shortImageName } from '../node/image-name.ts';

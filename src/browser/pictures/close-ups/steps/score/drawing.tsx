@@ -1,7 +1,7 @@
 /** Step 14's drawing: the scheduler's Score plugins stack their points on each node, as bricks. */
 
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import { eased, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Box, CallPill, ErrorBox, PassOrFail, Station, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';

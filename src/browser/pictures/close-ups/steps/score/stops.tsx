@@ -1,6 +1,6 @@
 /** Step 14's stops: one for each Score plugin that gives points, and one for the winning node. */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';

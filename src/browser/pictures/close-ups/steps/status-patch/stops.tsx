@@ -3,7 +3,7 @@
  * whether it's accurate.
  */
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Attempt } from '../pod-status/attempts.ts';

@@ -17,7 +17,7 @@ import {
 } from '../../../../../../engine/workbench/comparison/result.ts';
 import { ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
-import { formatCount } from '../../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../../explain/wording/format-count.ts';
 import { buildNodeColumns, COLUMNS_MAX, chartLabelsOf, type NodeColumn, rankResources } from './columns.ts';
 import { countPodsByLabel, type LabelCounts } from './labels.ts';
 

@@ -10,7 +10,7 @@ import {
   formatMetricValue,
   metricOf,
 } from '../../../../../../engine/workbench/comparison/metrics.ts';
-import { formatCount } from '../../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../../explain/wording/format-count.ts';
 import { VIEW_SEPARATOR } from '../../../close-up.ts';
 import { PickContext } from '../../../kit/openable.tsx';
 import { DayBars } from './day-bars.tsx';

@@ -7,7 +7,7 @@ import { useContext } from 'preact/hooks';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { formatMetricNumber } from '../../../../../../engine/workbench/comparison/metrics.ts';
 import type { MetricRow } from '../../../../../../engine/workbench/comparison/result.ts';
-import { formatCount } from '../../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../../explain/wording/format-count.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import type { Tone } from '../../../../shapes/tone.ts';
 import { VIEW_SEPARATOR } from '../../../close-up.ts';

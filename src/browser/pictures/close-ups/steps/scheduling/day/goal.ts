@@ -1,6 +1,6 @@
 /** Goals for a scheduler comparison. They must hold on most of its 30 days (rounds), to rule out luck. */
 import type { DayFigures } from '#engine';
-import { formatCount } from '../../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../../explain/wording/format-count.ts';
 import type { Goal } from '../../../close-up.ts';
 import type { DayFacts } from './facts.ts';
 

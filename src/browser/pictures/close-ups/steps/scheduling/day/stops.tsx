@@ -3,7 +3,7 @@
  * configuration changed, or why it changed nothing.
  */
 import { nameOf } from '../../../../../../explain/questions/run.ts';
-import { formatCount } from '../../../../../base/words/format-count.ts';
+import { formatCount } from '../../../../../../explain/wording/format-count.ts';
 import type { Stop } from '../../../close-up.ts';
 import { COLUMNS_MAX, formatResourceName } from './columns.ts';
 import type { DayFacts } from './facts.ts';

@@ -1,0 +1,115 @@
+/** Says how an edited program's Pod ends up and whether it answers, and names the cause or the cost. */
+import type { Pod } from '#engine';
+import { findPodHistory } from '../../questions/pod-history.ts';
+import { hasMadeUpImage, type PodLife } from '../../questions/pod-life.ts';
+import { isReady } from '../../questions/pod-state.ts';
+import { ofKind } from '../../questions/run.ts';
+import { writesOf } from '../../questions/versions.ts';
+import { listDiagnoses } from '../../why/causes/diagnose.ts';
+import { listFailures } from '../../why/causes/diagnose-run.ts';
+import { describeApiError } from '../../wording/describe-api-error.ts';
+import { describePodFailure } from '../failure-sentence.ts';
+import { mainContainerOf } from './difference.ts';
+import { describeBadReply, replyOf } from './reply.ts';
+import { findNewWarning } from './warnings.ts';
+
+/** The smallest delay that's reported. The kubelet only checks on its containers once a second. */
+export const NOTICEABLE_SECONDS = 3;
+
+export function describeVerdict(edited: PodLife, original: PodLife): string {
+  const failure = describeFailure(edited);
+  if (failure) return failure;
+  const reply = isReady(edited.last) ? replyOf(edited, original) : undefined;
+  const problem = describeBadReply(reply);
+  if (problem) return `${edited.name} ${problem}.`;
+  const ending = describeEnding(edited, original);
+  const warning = findNewWarning(edited, original);
+  if (warning) return `${ending} ${warning.author} warns about it.`;
+  return reply?.kind === 'answered' ? `${ending} It answers on port ${reply.port}.` : ending;
+}
+
+function describeFailure({ run, key, name, request, containers, isDeleted }: PodLife): string | undefined {
+  const history = findPodHistory(run, key);
+  if (!history) {
+    const { status = 0, message = '' } = ofKind(request, 'response.sent')[0]?.data ?? {};
+    if (status < 400) return `${name} isn’t stored${status ? ': the request is only a dry run' : ''}.`;
+    const error = describeApiError(status, message, { verb: 'create', resource: 'pods' });
+    const [, rule, reason] = /^(?:The API server|(\S+)) rejects the Pod(.*)/.exec(error) ?? [];
+    // If the reason is too long to quote, at least name the plugin.
+    const rejecter = ofKind(request, 'admission.validated').find(({ data }) => !data.allowed)?.data;
+    const author = rule ?? (reason === '' ? (rejecter?.hook ?? rejecter?.plugin) : undefined);
+    return `${name} is rejected${author ? ` by ${author}` : ''}${reason ?? `. ${error}`}.`;
+  }
+  const [failure] = listFailures(run, history);
+  const failed = containers.find(({ spec }) => spec.name === failure?.container);
+  // nginx ends an error in its log with the system's reason, as in "(13: Permission denied)".
+  const [, error] = /\(\d+: ([^)]+)\)$/.exec(failed?.failure?.message ?? '') ?? [];
+  if (failed && error && failure?.exit && !failure.clue)
+    return `${failed.label} crashes with the error “${error}”.`;
+  // The kubelet also restarts a healthy container, such as when its sandbox has died.
+  const isHealthyRestart = failure?.restarts === 1 && failed?.wasStopped && !failure.quote;
+  if (failure && !isHealthyRestart) {
+    // Leave out the control plane's taint, which keeps the original Pod away too.
+    const refusals = failure.refusals?.filter(
+      ({ node, plugin }) => !node.startsWith('control-plane') || plugin !== 'TaintToleration',
+    );
+    return describePodFailure({ ...failure, ...(refusals?.length && { refusals }) }, run, true)
+      .map((part) => (typeof part === 'string' ? part : part.mark))
+      .join('');
+  }
+  if (isDeleted) return undefined;
+  for (const { label, spec, failure: stall } of containers) {
+    if (stall?.probe) return `${label} isn’t ready: its ${stall.probe} probe fails.`;
+    if (stall?.symptom === 'init') return `${name} keeps waiting for the init container ${spec.name}.`;
+    if (stall?.symptom === 'unfinished') return `${name} isn’t ready: one of its containers has finished.`;
+  }
+  const { kind, value } = listDiagnoses(history.last, history.reports)[0]?.clue ?? {};
+  if (kind === 'readiness gate') return `${name} isn’t ready: it’s waiting for the readiness gate ${value}.`;
+  return kind === 'node not ready' ? `${name} isn’t ready, because its node isn’t.` : undefined;
+}
+
+/** Returns how many seconds after its creation a Pod's last container started, and the Pod turned ready. */
+export function measureStartup({ run, key, request, containers }: PodLife): {
+  started: number;
+  ready: number;
+} {
+  const createdAt = request[0]?.at ?? 0;
+  const startedAt = Math.max(createdAt, ...containers.map(({ starts }) => starts[0]?.at ?? 0));
+  const ready = writesOf(run, key).find(({ at, data }) => at >= startedAt && isReady(data.value as Pod));
+  return { started: (startedAt - createdAt) / 1e6, ready: ((ready?.at ?? startedAt) - createdAt) / 1e6 };
+}
+
+/** Names what an edit costs a Pod that works, as a clause that can follow "nginx runs, but". */
+function describeCost(edited: PodLife, original: PodLife): string | undefined {
+  const ignored = ofKind(edited.request, 'admission.failed').find(({ data }) => data.ignored)?.data;
+  return ignored
+    ? `${ignored.hook ?? ignored.plugin} failed and was ignored`
+    : describeDelay(edited, original);
+}
+
+export function describeDelay(edited: PodLife, original: PodLife): string | undefined {
+  const [now, before] = [measureStartup(edited), measureStartup(original)];
+  const [start, ready] = [Math.round(now.started - before.started), Math.round(now.ready - before.ready)];
+  if (ready - Math.max(start, 0) >= NOTICEABLE_SECONDS) return `is ready ${ready} s later`;
+  return start >= NOTICEABLE_SECONDS ? `starts ${start} s later` : undefined;
+}
+
+/** Says how a Pod ends up that didn't fail in any step. */
+function describeEnding(edited: PodLife, original: PodLife): string {
+  const { name, key, node, last, isDeleted, containers, run } = edited;
+  const { hasSucceeded, late, minutes } = run.outcome;
+  const main = mainContainerOf(edited, original);
+  if (isDeleted) return `${name} is deleted.`;
+  if (hasSucceeded) return `${name} finishes on ${node}.`;
+  if (!main || !isReady(last)) return `${name} isn’t ready after ${minutes} minutes.`;
+  if (containers.some(({ starts }) => starts.length > 1)) return `${name} is restarted on ${node}.`;
+  const cost = describeCost(edited, original);
+  if (cost && !hasMadeUpImage(main)) return `${name} runs on ${node}, but ${cost}.`;
+  // The Pod is still waiting for something, such as a probe with a long delay.
+  if (late.length > 0) return `${name} runs for the ${minutes} minutes that we watched.`;
+  if (hasMadeUpImage(main)) return `Your Pod runs a made-up image on ${node}.`;
+  if (!original.containers.some(({ spec }) => containers.some((each) => each.spec.image === spec.image)))
+    return `Your Pod runs ${main.spec.image} on ${node}.`;
+  if (key !== original.key) return `${name} runs on ${node}.`;
+  return `${name} ${node === original.node ? 'still' : 'now'} runs on ${node}.`;
+}

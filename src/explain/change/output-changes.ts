@@ -1,0 +1,146 @@
+/** Diffs the output of two runs line by line, and describes the result. */
+import { commonSubsequence } from '../../engine/trace/common-subsequence.ts';
+import { spellCount } from '../wording/format-count.ts';
+import type { OutputLine } from './output-lines.ts';
+import type { SentencePart } from './sentence.ts';
+import { equalsIgnoringTiming } from './timing-noise.ts';
+
+export interface MarkedLine extends OutputLine {
+  readonly change?: 'added' | 'gone' | undefined;
+}
+
+/** The most characters of a line that a sentence quotes. */
+const QUOTED_MAX = 70;
+
+/**
+ * Diffs two outputs. Returns all lines of `after`, plus the removed lines of `before`. An added line precedes
+ * the one that it replaces.
+ */
+export function diffLines(before: readonly OutputLine[], after: readonly OutputLine[]): MarkedLine[] {
+  const oldNames = new Set(before.map(generatedNameIn));
+  const sharedNames = new Set(after.map(generatedNameIn).filter((name) => name && oldNames.has(name)));
+  // If the same generated name is in both outputs, a line with that name only matches lines with that name.
+  const identityOf = (line: OutputLine): string => {
+    const name = generatedNameIn(line);
+    return sharedNames.has(name) ? `${line.key} ${name}` : line.key;
+  };
+  const oldKeys = before.map(identityOf);
+  const timed = oldKeys.filter((key) => /\d\s?ms\b/.test(key));
+  const withoutTimingNoise = (key: string): string =>
+    timed.find((other) => equalsIgnoringTiming(key, other)) ?? key;
+  const shared = commonSubsequence(
+    oldKeys.map(withoutTimingNoise),
+    after.map(identityOf).map(withoutTimingNoise),
+  );
+  const lines: MarkedLine[] = [];
+  let [old, now] = [0, 0];
+  for (const [inBefore, inAfter] of [...shared, [before.length, after.length] as const]) {
+    const [added, gone] = [after.slice(now, inAfter), before.slice(old, inBefore)];
+    for (const line of added)
+      lines.push(onlyDashMoved(line, added, gone) ? line : { ...line, change: 'added' });
+    for (const line of gone) if (!onlyDashMoved(line, gone, added)) lines.push({ ...line, change: 'gone' });
+    lines.push(...after.slice(inAfter, inAfter + 1));
+    [old, now] = [inBefore + 1, inAfter + 1];
+  }
+  return withoutShuffledRows(lines, identityOf);
+}
+
+/** Whether a YAML line only gained or lost its list item's dash, because another field now comes first. */
+function onlyDashMoved(
+  { key }: OutputLine,
+  sameSide: readonly OutputLine[],
+  others: readonly OutputLine[],
+): boolean {
+  const undashed = (text: string): string => text.replace(/^( *)- (?=\S+:)/, '$1  ');
+  const dash = undashed(key).replace(/(?: {2})?\S.*/, '- ');
+  const countItems = (lines: readonly OutputLine[]): number =>
+    lines.filter((line) => line.key.startsWith(dash)).length;
+  return (
+    others.some((other) => other.key !== key && undashed(other.key) === undashed(key)) &&
+    countItems(sameSide) === countItems(others)
+  );
+}
+
+/** The first name that the line's key has shortened, such as `web-7887448d46-rpshk` for `web-…`. */
+function generatedNameIn({ key, cells }: OutputLine): string | undefined {
+  const start = key
+    .split(/[^a-z\d…-]+/)
+    .find((word) => word.endsWith('-…'))
+    ?.slice(0, -1);
+  return (
+    start &&
+    cells
+      .join(' ')
+      .split(/[^a-z\d-]+/)
+      .find((word) => word.startsWith(start))
+  );
+}
+
+/** Unmarks rows with generated names that only moved. kubectl sorts by name, so their order is random. */
+function withoutShuffledRows(
+  lines: readonly MarkedLine[],
+  identityOf: (line: OutputLine) => string,
+): MarkedLine[] {
+  const moved = new Set<MarkedLine>();
+  for (const gone of lines.filter(({ change, key }) => change === 'gone' && key.includes('-…'))) {
+    const twin = lines.find(
+      (line) =>
+        line.change === 'added' &&
+        line.key === gone.key &&
+        !moved.has(line) &&
+        identityOf(line) === identityOf(gone),
+    );
+    if (twin) moved.add(gone).add(twin);
+  }
+  return lines
+    .filter((line) => !(moved.has(line) && line.change === 'gone'))
+    .map((line) => (moved.has(line) ? { ...line, change: undefined } : line));
+}
+
+/** Returns the sentence for two outputs in which `diffLines` found no changes. */
+export function describeSameOutput(before: readonly OutputLine[], after: readonly OutputLine[]): string {
+  const [old, now] = [before, after].map((lines) => `${lines.map(({ cells }) => cells)}`.replace(/ +/g, ' '));
+  return old === now
+    ? 'The output is the same.'
+    : 'The output is the same, apart from times or generated names.';
+}
+
+/** Says how many lines changed. The sentence is shown above the highlighted diff. */
+export function describeChangedLineCount(lines: readonly MarkedLine[]): readonly SentencePart[] {
+  const [added = 0, gone = 0] = ['added', 'gone'].map(
+    (kind) => lines.filter(({ change }) => change === kind).length,
+  );
+  const lead = 'With your change, ';
+  const count = (number: number): SentencePart => ({ mark: spellCount(number, 'line') });
+  const verb = (added || gone) === 1 ? 'is' : 'are';
+  if (!added) return [lead, count(gone), ` of the output ${verb} gone.`];
+  if (!gone) return [lead, count(added), ` of the output ${verb} new.`];
+  if (added === gone) return [lead, count(added), ` of the output ${verb} different.`];
+  return [
+    lead,
+    'the program prints ',
+    count(added),
+    ` in place of the crossed-out ${gone === 1 ? 'one' : 'ones'}.`,
+  ];
+}
+
+export const truncateLine = (line: string): string =>
+  line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line;
+
+/** Describes the diff by quoting its first changed line. The result follows "With your change,". */
+export function describeOutputChange(lines: readonly MarkedLine[]): readonly SentencePart[] | undefined {
+  const [added = [], gone = []] = ['added', 'gone'].map((kind) =>
+    lines.filter(({ change }) => change === kind),
+  );
+  const [line, other] = [added[0], gone[0]].map((each) => each && truncateLine(each.key.trim()));
+  const more = Math.max(added.length, gone.length) - 1;
+  const rest =
+    more > 0 ? `, and ${spellCount(more, 'more line')} ${more === 1 ? 'is' : 'are'} different` : '';
+  if (line === undefined)
+    return other === undefined ? undefined : ["the program doesn't print “", { mark: other }, `”${rest}`];
+  if (other === undefined) return ['the program also prints “', { mark: line }, `”${rest}`];
+  const start = lines.findIndex(({ change }) => change === 'added');
+  const isReplaced =
+    lines.slice(start).find(({ change }) => change !== 'added') === gone[0] && line !== other;
+  return ['the program prints “', { mark: line }, `”${isReplaced ? ` instead of “${other}”` : ''}${rest}`];
+}
