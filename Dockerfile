@@ -3,6 +3,7 @@ FROM node:24-slim AS build
 WORKDIR /source
 # The tools come first, so a change to the source doesn't download them again.
 COPY package.json package-lock.json ./
+COPY packages/simulator/package.json packages/simulator/
 COPY scripts/newer-node scripts/newer-node
 RUN npm ci --ignore-scripts
 COPY . .

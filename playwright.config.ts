@@ -4,13 +4,13 @@
  */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { findFreePort } from '@one-pod/simulator/internal/tests/free-port.ts';
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/chromium.ts';
-import { findFreePort } from './scripts/free-port.ts';
 import { watchWorker } from './scripts/testing/playwright-watchdog.ts';
 import { JOURNEYS } from './scripts/testing/suites.ts';
 import { countFileChange } from './src/generator/file-changes.ts';
-import { isSoak } from './tests/soak.ts';
 
 // Playwright reads this file again in every worker, which inherits the environment: the choices are made once.
 process.env.CHROMIUM_PATH ??= findChromium() ?? '';

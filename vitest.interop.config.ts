@@ -4,8 +4,12 @@ import { failIfAllSkipped } from './tests/interop/all-skipped.ts';
 
 export default defineConfig({
   test: {
-    include: ['tests/interop/*.interop.ts', 'tests/cli/serve/client-node.test.ts'],
-    globalSetup: 'tests/interop/programs/setup.ts',
+    include: [
+      'tests/interop/*.interop.ts',
+      'packages/*/tests/interop/*.interop.ts',
+      'tests/cli/serve/client-node.test.ts',
+    ],
+    globalSetup: 'tests/interop/setup.ts',
     // The verbose reporter prints why a test was skipped.
     reporters: ['verbose', failIfAllSkipped],
     testTimeout: 600_000,

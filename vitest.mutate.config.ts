@@ -25,7 +25,7 @@ export default defineConfig({
       ...[usual.test?.setupFiles ?? []].flat().filter((file) => file !== 'tests/load-engine.ts'),
     ],
     // Stryker runs a copy of the project.
-    server: { deps: { external: [/\/src\/engine\//] } },
+    server: { deps: { external: [/\/packages\/simulator\/src\//] } },
     // A thread can't have V8's flags.
     execArgv: [],
   },

@@ -13,7 +13,7 @@ const root = resolve(import.meta.dirname, '..');
 export async function buildPackage(folder: string): Promise<void> {
   await rm(folder, { recursive: true, force: true });
   const bundle = await rolldown({
-    input: { index: join(root, 'src/engine/index.ts'), 'one-pod': join(root, 'src/cli/main.ts') },
+    input: { index: join(root, 'packages/simulator/src/index.ts'), 'one-pod': join(root, 'src/cli/main.ts') },
     platform: 'node',
     resolve: { mainFields: ['module', 'main'] },
     // ws uses these native packages if they're installed.

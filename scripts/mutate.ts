@@ -25,7 +25,7 @@ function runNode(args: readonly string[], variables: Readonly<Record<string, str
 const [path, ...moreTests] = process.argv.slice(2).map(withSlashes);
 const npm = process.env['npm_execpath'];
 if (!path || !existsSync(path) || !npm) {
-  console.error('Name a file or folder: npm run mutate -- src/engine/workbench/comparison');
+  console.error('Name a file or folder: npm run mutate -- packages/simulator/src/workbench/comparison');
   process.exit(2);
 }
 
@@ -65,7 +65,7 @@ const options = {
   timeoutMS: 30_000,
   timeoutFactor: 4,
   tempDirName: `${STRYKER_FOLDER}/sandboxes`,
-  ignorePatterns: ['/.cache', '/dist', '/lib', '/tests/golden/recordings'],
+  ignorePatterns: ['/.cache', '/dist', '/lib', '/packages/simulator/tests/golden/recordings'],
   disableTypeChecks: false,
   reporters: ['progress', 'clear-text'],
   clearTextReporter: { reportTests: false, logTests: false },

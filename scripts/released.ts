@@ -7,7 +7,7 @@
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import * as engine from '../src/engine/index.ts';
+import * as engine from '#engine';
 import { coursePages } from '../src/explain/course.ts';
 import { legacyProgressKeys } from '../src/explain/mystery-keys.ts';
 import { chapterSlugs } from '../src/generator/content/chapters.ts';
@@ -33,7 +33,7 @@ export const releasedEntries = (): string[] =>
 
 /** Lists the current public entries, such as `page /lab/`. `export` includes types, and `value` doesn't. */
 export function currentEntries(): Set<string> {
-  const exports = readPublicSurface((file) => readFileSync(join('src/engine', file), 'utf8'));
+  const exports = readPublicSurface((file) => readFileSync(join('packages/simulator/src', file), 'utf8'));
   return new Set([
     ...exports.map(({ name }) => `export ${name}`),
     ...Object.keys(engine).map((name) => `value ${name}`),
@@ -52,7 +52,10 @@ const textsIn = (folder: string): string[] =>
 
 function pages(): string[] {
   const fixed = pathsIn('src/pages').filter((path) => /^[^[]+\.astro$/.test(path));
-  const sources = [...pathsIn('src/engine'), ...movedSources('src/engine').map(({ from }) => from)];
+  const sources = [
+    ...pathsIn('packages/simulator/src'),
+    ...movedSources('packages/simulator/src').map(({ from }) => from),
+  ];
   return [
     ...fixed.map((path) => (path === '404.astro' ? '404.html' : path.replace(/\.astro$/, '/'))),
     ...chapterSlugs().map((name) => `${name}/`),

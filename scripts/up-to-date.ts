@@ -6,7 +6,8 @@ import { guideFile, guides } from '../src/generator/content/guides.ts';
 import { packedPages } from '../src/generator/pack/packed-docs.ts';
 
 /** Folders that a build doesn't read. Every other folder is an input, including any new one. */
-const unread = /^(?:\.astro|\.cache|\.ci|\.git|dist|lib|node_modules|test-results|tests\/(?!golden$)[^/]*)$/;
+const unread =
+  /^(?:\.astro|\.cache|\.ci|\.git|dist|lib|test-results|tests|packages\/\w+\/tests\/(?!golden$)[^/]*)$|(?:^|\/)node_modules$/;
 /** The docs that are on the site or in the workshop pack. */
 const builtDocs = new Set([...guides.map(({ name }) => guideFile(name)), ...packedPages]);
 /** The files in the project's root that a build reads. Others, such as logs, are ignored. */
@@ -30,7 +31,7 @@ export function hashOfInputs(root: string, environment: NodeJS.ProcessEnv = proc
     for (const entry of entriesOf(join(root, folder))) {
       const path = folder ? `${folder}/${entry.name}` : entry.name;
       if (unread.test(path) || (!folder && entry.isFile() && !configuration.test(path))) continue;
-      if (folder === 'docs' && !builtDocs.has(path)) continue;
+      if (/(?:^|\/)docs$/.test(folder) && !builtDocs.has(path)) continue;
       if (entry.isDirectory()) read(path);
       else if (entry.isFile()) hash.update(`\0${path}\0`).update(readFileSync(join(root, path)));
     }

@@ -6,7 +6,7 @@
 import { registerHooks } from 'node:module';
 import { withNamedEmitCalls } from '../src/generator/bundles/emit-calls.ts';
 
-const engine = new URL('../src/engine/', import.meta.url).href;
+const engine = new URL('../packages/simulator/src/', import.meta.url).href;
 
 /** The global key that marks the hook as registered, because several test files share a worker. */
 const HOOKS = Symbol.for('one-pod.engine-hooks');

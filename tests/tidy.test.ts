@@ -9,6 +9,11 @@ import { browserImportsRunDownward } from '../scripts/lint/browser-structure.ts'
 import { sharingIsConfirmed } from '../scripts/lint/confirmed-sharing.ts';
 import { engineImportsAreAllowed, findOutOfOrderImports } from '../scripts/lint/engine-structure.ts';
 import {
+  bookImportsTheSimulatorByName,
+  internalImportsDoNotGrow,
+  simulatorDoesNotImportTheBook,
+} from '../scripts/lint/package-boundary.ts';
+import {
   contentDoesNotImportThePage,
   importsHaveExtensions,
   noImportCycles,
@@ -44,6 +49,9 @@ const rules = {
   importsHaveExtensions,
   everyFileIsUsed,
   sharingIsConfirmed,
+  simulatorDoesNotImportTheBook,
+  bookImportsTheSimulatorByName,
+  internalImportsDoNotGrow,
 };
 
 describe('the repository passes the lint rule', () => {
@@ -93,14 +101,19 @@ describe('the lint rules', () => {
   });
 
   test('a vague file name is rejected, but a name that only contains a vague word is allowed', () => {
-    expect(noVagueFileNames([file('src/engine/utils.ts'), file('src/engine/common-names.ts')])).toEqual([
-      'src/engine/utils.ts:1: the name says nothing: name the concern (quantities.ts, selectors.ts)',
+    expect(
+      noVagueFileNames([
+        file('packages/simulator/src/utils.ts'),
+        file('packages/simulator/src/common-names.ts'),
+      ]),
+    ).toEqual([
+      'packages/simulator/src/utils.ts:1: the name says nothing: name the concern (quantities.ts, selectors.ts)',
     ]);
   });
 
   test('a second type with a generic name, such as Run, is rejected', () => {
     expect(genericNamesAreUnique([file('src/a.ts', 'type RunFacts = 1;\nexport interface Run {}')])).toEqual([
-      'src/a.ts:2: Run is defined in src/engine/history/history.ts: import it, or find a more exact name',
+      'src/a.ts:2: Run is defined in packages/simulator/src/history/history.ts: import it, or find a more exact name',
     ]);
   });
 
@@ -117,10 +130,13 @@ describe('the lint rules', () => {
     expect(
       pluginsImportOnlyTheEngine([
         plugin(`import { Status } from '#engine';\nimport type { Pod } from '../../api/core-v1.ts';`),
-        file('src/engine/scheduler/plugins/registry.ts', `import { NodeName } from './node-name.ts';`),
+        file(
+          'packages/simulator/src/scheduler/plugins/registry.ts',
+          `import { NodeName } from './node-name.ts';`,
+        ),
       ]),
     ).toEqual([
-      "src/engine/scheduler/plugins/node-name.ts:2: imports ../../api/core-v1.ts: a plugin's file imports only '#engine'",
+      "packages/simulator/src/scheduler/plugins/node-name.ts:2: imports ../../api/core-v1.ts: a plugin's file imports only '#engine'",
     ]);
   });
 
@@ -134,9 +150,10 @@ describe('the lint rules', () => {
   });
 
   test('an engine component may only import from its allowed folders, even for types', () => {
-    const kubelet = (text: string) => engineImportsAreAllowed([file('src/engine/kubelet/kubelet.ts', text)]);
+    const kubelet = (text: string) =>
+      engineImportsAreAllowed([file('packages/simulator/src/kubelet/kubelet.ts', text)]);
     expect(kubelet(`import type { Etcd } from '../etcd/etcd.ts';`)).toEqual([
-      'src/engine/kubelet/kubelet.ts:1: kubelet imports etcd, but may import sim, api, trace, display, plugin-api, linux (scripts/lint/engine-structure.ts)',
+      'packages/simulator/src/kubelet/kubelet.ts:1: kubelet imports etcd, but may import sim, api, trace, display, plugin-api, linux (scripts/lint/engine-structure.ts)',
     ]);
     expect(kubelet(`const { Etcd } = await import('../etcd/etcd.ts');`)).toHaveLength(1);
     expect(kubelet(`import { Status } from '#engine';`)).toHaveLength(1);
@@ -146,8 +163,8 @@ describe('the lint rules', () => {
   test('the engine may not import from outside, and a new folder must be in the table of allowed imports', () => {
     const imports = (path: string, specifier: string) =>
       engineImportsAreAllowed([file(path, `import '${specifier}';`)]);
-    expect(imports('src/engine/sim/time.ts', '../../player/run.ts')).toHaveLength(1);
-    expect(imports('src/engine/cloud-controller/routes.ts', '../api/client.ts')).toHaveLength(1);
+    expect(imports('packages/simulator/src/sim/time.ts', '../../player/run.ts')).toHaveLength(1);
+    expect(imports('packages/simulator/src/cloud-controller/routes.ts', '../api/client.ts')).toHaveLength(1);
   });
 
   test('each engine folder is listed after those that it may import, which rules out cycles', () => {
@@ -159,7 +176,6 @@ describe('the lint rules', () => {
     ['src/compact/cluster/a.ts', '#engine'],
     ['src/compact/cluster/a.ts', '../driver/b.ts'],
     ['src/compact/cluster/a.ts', '../chapters/b.ts'],
-    ['src/engine/a.js', '../generator/b.ts'],
     ['src/compact/a.ts', './driver/b.ts'],
     ['src/compact/driver/a.ts', '../chapters/b.ts'],
   ])('%s may not import %s', (path, imported) => {
@@ -171,7 +187,7 @@ describe('the lint rules', () => {
     expect(
       findings('src/runtime/a.ts', "import '#engine';\nimport type { B } from '../browser/b.ts';"),
     ).toEqual([
-      'src/runtime/a.ts:2: imports src/browser/b.ts, but src/runtime may import src/engine (scripts/lint/source-structure.ts)',
+      'src/runtime/a.ts:2: imports src/browser/b.ts, but src/runtime may import packages/simulator (scripts/lint/source-structure.ts)',
     ]);
     expect(
       findings(
@@ -191,13 +207,41 @@ describe('the lint rules', () => {
     ]);
   });
 
-  test.each(['engine', 'runtime', 'explain', 'browser', 'cli'])(
+  test.each(['runtime', 'explain', 'browser', 'cli'])(
     'src/%s may not import the workshop or an extra',
     (part) => {
       const text = "import '../workshop/b.ts';\nimport type { C } from '../extras/mysteries/c.ts';";
       expect(sourceImportsAreAllowed([file(`src/${part}/a.ts`, text)])).toHaveLength(2);
     },
   );
+
+  test.each([
+    ['src/a.js', '../../../src/generator/b.ts'],
+    ['src/a.ts', '../../../src/workshop/b.ts'],
+    ['tests/a.test.ts', '../../../tests/b.ts'],
+  ])('the simulator’s %s may not import %s', (path, imported) => {
+    expect(
+      simulatorDoesNotImportTheBook([file(`packages/simulator/${path}`, `import '${imported}';`)]),
+    ).toHaveLength(1);
+  });
+
+  test('only a program that swaps in a plugin may import the simulator by a relative path', () => {
+    const text = "import '../../../packages/simulator/src/a.ts';\nimport '@one-pod/simulator/api/b.ts';";
+    const paths = ['src/explain/why/a.ts', 'content/cells/plugins/a.ts'];
+    expect(bookImportsTheSimulatorByName(paths.map((path) => file(path, text)))).toEqual([
+      'src/explain/why/a.ts:1: imports ../../../packages/simulator/src/a.ts: use #engine or @one-pod/simulator/…',
+    ]);
+  });
+
+  test('one more import of the simulator’s internals is reported, but one of a shared folder isn’t', () => {
+    const tree = [
+      file(
+        'src/a.ts',
+        "import '@one-pod/simulator/internal/etcd/a.ts';\nimport '@one-pod/simulator/api/b.ts';",
+      ),
+    ];
+    expect([1, 0].map((limit) => internalImportsDoNotGrow(tree, limit).length)).toEqual([0, 1]);
+  });
 
   test('code that runs in a page may not import the CLI or the class server', () => {
     const tree = [
@@ -252,35 +296,41 @@ describe('the lint rules', () => {
 
   test('an import cycle is reported with its chain of files', () => {
     const tree = [
-      file('src/engine/sim/clock.ts', "import type { Timer } from './timer.ts';"),
-      file('src/engine/sim/timer.ts', "import './heap.ts'; const load = () => import('./clock.ts');"),
-      file('src/engine/sim/heap.ts'),
+      file('packages/simulator/src/sim/clock.ts', "import type { Timer } from './timer.ts';"),
+      file(
+        'packages/simulator/src/sim/timer.ts',
+        "import './heap.ts'; const load = () => import('./clock.ts');",
+      ),
+      file('packages/simulator/src/sim/heap.ts'),
     ];
     expect(noImportCycles(tree)).toEqual([
-      'src/engine/sim/clock.ts:1: imports itself: src/engine/sim/clock.ts -> src/engine/sim/timer.ts -> src/engine/sim/clock.ts',
+      'packages/simulator/src/sim/clock.ts:1: imports itself: packages/simulator/src/sim/clock.ts -> packages/simulator/src/sim/timer.ts -> packages/simulator/src/sim/clock.ts',
     ]);
     expect(noImportCycles(tree.slice(1))).toEqual([]);
   });
 
   test('a file in src is reported as unused if only a test imports it', () => {
     const tree = [
-      file('package.json', '"golden": "node tests/golden/run.ts"'),
-      file('src/engine/index.ts', "export { a } from './a.ts';"),
-      file('src/engine/a.ts', 'const worker = "sandbox/worker.ts";'),
+      file('package.json', '"golden": "node packages/simulator/tests/golden/run.ts"'),
+      file('packages/simulator/src/index.ts', "export { a } from './a.ts';"),
+      file('packages/simulator/src/a.ts', 'const worker = "sandbox/worker.ts";'),
       file('src/runtime/sandbox/worker.ts'),
-      file('src/engine/lonely.ts'),
-      file('tests/engine/lonely.test.ts', "import '../../src/engine/lonely.ts';"),
-      file('tests/golden/run.ts', "import './difference.ts'; import '../../src/engine/index.ts';"),
-      file('tests/golden/difference.ts'),
+      file('packages/simulator/src/lonely.ts'),
+      file('packages/simulator/tests/lonely.test.ts', "import '../src/lonely.ts';"),
+      file(
+        'packages/simulator/tests/golden/run.ts',
+        "import './difference.ts'; import '../../src/index.ts';",
+      ),
+      file('packages/simulator/tests/golden/difference.ts'),
       file(
         'content/chapters/1-client.mdx',
-        '<Cell file="score/quiet.ts" />\nimport "../../src/engine/index.ts"',
+        '<Cell file="score/quiet.ts" />\nimport "../../packages/simulator/src/index.ts"',
       ),
       file('content/cells/score/quiet.ts'),
       file('content/cells/score/quiet/solution.ts'),
     ];
     expect(everyFileIsUsed(tree)).toEqual([
-      'src/engine/lonely.ts:1: nobody imports this file: use it or delete it',
+      'packages/simulator/src/lonely.ts:1: nobody imports this file: use it or delete it',
     ]);
   });
 });
@@ -306,7 +356,7 @@ describe('the lint rules that keep the engine deterministic', () => {
   ];
   const pure = ['Math.floor(f)', 'Math.imul(f, 3)', 'Math.max(f, 1)', 'f.now()', '{ Date: f }'];
 
-  test('impure expressions are rejected in src/engine, and pure ones are allowed', () => {
+  test('impure expressions are rejected in packages/simulator/src, and pure ones are allowed', () => {
     const lines = lintedLines([...impure, ...pure]);
     expect(impure.filter((_code, index) => !lines.has(index + 1))).toEqual([]);
     expect(pure.filter((_code, index) => lines.has(impure.length + index + 1))).toEqual([]);
@@ -319,9 +369,9 @@ function lintedLines(expressions: readonly string[]): Set<number> {
   try {
     cpSync(join(root, 'biome.json'), join(folder, 'biome.json'));
     cpSync(join(root, 'scripts/lint'), join(folder, 'scripts/lint'), { recursive: true });
-    mkdirSync(join(folder, 'src/engine'), { recursive: true });
+    mkdirSync(join(folder, 'packages/simulator/src'), { recursive: true });
     const lines = expressions.map((code, index) => `export const a${index} = (f) => (${code});`);
-    writeFileSync(join(folder, 'src/engine/example.ts'), lines.join('\n'));
+    writeFileSync(join(folder, 'packages/simulator/src/example.ts'), lines.join('\n'));
     const { stdout } = spawnSync(
       process.execPath,
       [
@@ -330,7 +380,7 @@ function lintedLines(expressions: readonly string[]): Set<number> {
         '--reporter=github',
         '--max-diagnostics=none',
         '--vcs-enabled=false',
-        'src/engine/example.ts',
+        'packages/simulator/src/example.ts',
       ],
       { cwd: folder, encoding: 'utf8' },
     );
@@ -348,14 +398,17 @@ function file(path: string, text = ''): SourceFile {
 }
 
 function plugin(text: string): SourceFile {
-  return file('src/engine/scheduler/plugins/node-name.ts', text);
+  return file('packages/simulator/src/scheduler/plugins/node-name.ts', text);
 }
 
 /** Reads the project's text files, except for recordings and package-lock.json. */
 function readTree(): SourceFile[] {
-  const isWritten = /^(?:src|components|content|scripts|tests|docs)\/|^(?!package-lock\.json)[^/]+$/;
+  const isWritten = /^(?:src|packages|components|content|scripts|tests|docs)\/|^(?!package-lock\.json)[^/]+$/;
   return listProjectFiles()
     .filter((path) => isWritten.test(path))
-    .filter((path) => !path.startsWith('tests/golden/recordings/') && !/\.(?:woff2|png|ico)$/.test(path))
+    .filter(
+      (path) =>
+        !path.startsWith('packages/simulator/tests/golden/recordings/') && !/\.(?:woff2|png|ico)$/.test(path),
+    )
     .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
 }

@@ -28,7 +28,7 @@ jobs:
       - name: Allow the recorder to create its namespaces
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
-      - run: npm run record -- tests/golden/recordings/api tests/golden/recordings/scheduler
+      - run: npm run record -- packages/simulator/tests/golden/recordings/api packages/simulator/tests/golden/recordings/scheduler
       - name: Pull the image for the Docker test, which is skipped without it
         if: ${{ !cancelled() }}
         run: docker pull nginx

@@ -5,7 +5,7 @@
 import { importsOf } from './imports.ts';
 import type { Rule } from './tidy.ts';
 
-const ENGINE = 'src/engine/';
+const ENGINE = 'packages/simulator/src/';
 
 /** The shared folders that every component may import. */
 const base = ['sim', 'api', 'trace', 'display'];

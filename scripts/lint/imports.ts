@@ -6,6 +6,8 @@ import type { SourceFile } from './tidy.ts';
 export interface Import {
   /** The imported file's path, relative to the project's root. */
   readonly imported: string;
+  /** The path as the import writes it. */
+  readonly specifier: string;
   readonly line: number;
 }
 
@@ -24,7 +26,9 @@ function scanImports({ path, text }: SourceFile): Import[] {
   const code = path.endsWith('.astro') ? withoutMarkup(text) : text;
   return ts.preProcessFile(code).importedFiles.flatMap(({ fileName, pos }) => {
     const imported = resolveImport(path, fileName);
-    return imported === undefined ? [] : [{ imported, line: code.slice(0, pos).split('\n').length }];
+    return imported === undefined
+      ? []
+      : [{ imported, specifier: fileName, line: code.slice(0, pos).split('\n').length }];
   });
 }
 
@@ -41,6 +45,13 @@ const withoutMarkup = (text: string): string =>
  */
 function resolveImport(importer: string, specifier: string): string | undefined {
   if (specifier === '#engine')
-    return importer.startsWith('src/engine/') ? 'src/engine/plugin-surface.ts' : 'src/engine/index.ts';
+    return importer.startsWith('packages/simulator/src/')
+      ? 'packages/simulator/src/plugin-surface.ts'
+      : 'packages/simulator/src/index.ts';
+  const exported = /^@one-pod\/simulator(?:\/internal)?(?:\/(.+))?$/.exec(specifier);
+  if (exported) {
+    const path = exported[1] ?? 'index.ts';
+    return posix.join('packages/simulator', /^(?:node\/|tests\/|vitest)/.test(path) ? '' : 'src', path);
+  }
   return specifier.startsWith('.') ? posix.join(posix.dirname(importer), specifier) : undefined;
 }

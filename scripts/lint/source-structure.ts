@@ -2,7 +2,8 @@
 import { importsOf, isCode } from './imports.ts';
 import type { Rule, SourceFile } from './tidy.ts';
 
-const CORE = ['src/engine', 'src/runtime', 'src/compact', 'src/explain'];
+const SIMULATOR = 'packages/simulator';
+const CORE = [SIMULATOR, 'src/runtime', 'src/compact', 'src/explain'];
 
 /** The allowed imports of the CLI's entry points, which also load the workshop and the extras. */
 const COMMAND_ENTRY = [...CORE, 'src/cli', 'src/workshop', 'src/extras', 'package.json'];
@@ -15,15 +16,14 @@ const SITE = [...COMMAND_ENTRY, 'src/browser', 'src/generator', 'components', 'c
  * from `scripts` or `tests`.
  */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
-  'src/engine': [],
-  'src/runtime': ['src/engine'],
-  'src/compact/driver': ['src/engine', 'src/runtime', 'src/compact'],
-  'src/compact/chapters': ['src/engine', 'src/compact', 'src/compact/cluster', 'src/compact/driver'],
+  'src/runtime': [SIMULATOR],
+  'src/compact/driver': [SIMULATOR, 'src/runtime', 'src/compact'],
+  'src/compact/chapters': [SIMULATOR, 'src/compact', 'src/compact/cluster', 'src/compact/driver'],
   // Readers open these modules in a card, and shouldn't need the engine or the driver to understand them.
   'src/compact/cluster': ['src/compact'],
   // Readers download these modules, and run them without the rest of the project.
   'src/compact': [],
-  'src/explain': ['src/engine', 'src/runtime', 'src/compact'],
+  'src/explain': [SIMULATOR, 'src/runtime', 'src/compact'],
   'src/cli/main.ts': COMMAND_ENTRY,
   'src/cli/book/command.ts': COMMAND_ENTRY,
   'src/cli': [...CORE, 'package.json'],
@@ -64,7 +64,8 @@ export const sourceImportsAreAllowed: Rule = (files) =>
   });
 
 /** Matches the files of the CLI and the servers, which only run in Node.js. */
-const NODE_ONLY = /^src\/(?:cli|workshop\/(?:server|pack)|extras\/[\w-]+\/cli)\//;
+const NODE_ONLY =
+  /^(?:src\/(?:cli|workshop\/(?:server|pack)|extras\/[\w-]+\/cli)|packages\/simulator\/node)\//;
 
 export const runsInPage = (path: string): boolean =>
   /^src\/(?:browser|workshop|extras)\//.test(path) && !NODE_ONLY.test(path);
@@ -101,11 +102,11 @@ export const contentDoesNotImportThePage: Rule = (files) =>
         ),
     );
 
-/** Forbids import cycles in src and components, even through type-only or dynamic imports. */
+/** Forbids import cycles in src, components and the simulator, even through type-only or dynamic imports. */
 export const noImportCycles: Rule = (files) => {
   const imports = new Map(
     files
-      .filter(({ path }) => (isIn(path, 'src') || isIn(path, 'components')) && isCode(path))
+      .filter(({ path }) => /^(?:src|components|packages\/\w+\/(?:src|node))\//.test(path) && isCode(path))
       .map((file) => [file.path, importsOf(file).map(({ imported }) => imported)]),
   );
   const done = new Set<string>();

@@ -4,6 +4,7 @@
  */
 import { posix } from 'node:path';
 import ts from 'typescript';
+import { importsOf } from './imports.ts';
 
 export interface SourceFile {
   /** The path from the project's root, with forward slashes. */
@@ -37,10 +38,10 @@ export const noVagueFileNames: Rule = (files) =>
 
 /** Generic names that may only be declared once in src, and the file that declares each. */
 const declaringFiles: Readonly<Record<string, string>> = {
-  Run: 'src/engine/history/history.ts',
+  Run: 'packages/simulator/src/history/history.ts',
   Scene: 'src/browser/pictures/close-ups/scene.ts',
   Moment: 'src/browser/state/run/run.ts',
-  Verdict: 'src/engine/plugin-api/scheduling/framework.ts',
+  Verdict: 'packages/simulator/src/plugin-api/scheduling/framework.ts',
   Cause: 'src/explain/why/causes/cause.ts',
   conditionOf: 'src/explain/questions/pod-state.ts',
   nameOf: 'src/explain/questions/run.ts',
@@ -52,7 +53,7 @@ const declaration = new RegExp(
 
 export const genericNamesAreUnique: Rule = (files) =>
   files
-    .filter(({ path }) => path.startsWith('src/'))
+    .filter(({ path }) => /^(?:packages\/\w+\/)?src\//.test(path))
     .flatMap(({ path, text }) =>
       [...text.matchAll(declaration)].flatMap(({ index, 1: word = '' }) =>
         declaringFiles[word] === path
@@ -70,7 +71,9 @@ export const busyDayIsOnlyForOldWork: Rule = (files) =>
   files
     .filter(
       ({ path }) =>
-        /^(?:src|components|content)\//.test(path) && !path.endsWith('.md') && !forOldWork.test(path),
+        /^(?:(?:packages\/\w+\/)?src|components|content)\//.test(path) &&
+        !path.endsWith('.md') &&
+        !forOldWork.test(path),
     )
     .flatMap(({ path, text }) =>
       [...text.matchAll(/\bbusyDay\b/g)].map(
@@ -80,7 +83,10 @@ export const busyDayIsOnlyForOldWork: Rule = (files) =>
     );
 
 /** The folders of the built-in plugins. Every file in them is a plugin, except for registry.ts. */
-const pluginFolders = ['src/engine/scheduler/plugins/', 'src/engine/apiserver/admission/plugins/'];
+const pluginFolders = [
+  'packages/simulator/src/scheduler/plugins/',
+  'packages/simulator/src/apiserver/admission/plugins/',
+];
 const notPlugins = /\/registry\.ts$/;
 
 export function isPlugin({ path }: SourceFile): boolean {
@@ -102,7 +108,7 @@ export const pluginsImportOnlyTheEngine: Rule = (files) =>
 const PROGRAM_WIDTH = 64;
 const testedOnly = /\/(?:check|scenario|(?:near-miss-|challenges\/|grading\/)[\w-]+)\.ts$/;
 /** Matches lines that can't be wrapped: an import from src, or a long media type. */
-const unbreakable = /^(?:import|export|\} from) .*\/src\/(?:engine|compact)\/|PartialObjectMetadata/;
+const unbreakable = /^(?:import|export|\} from) .*\/(?:simulator\/src|src\/compact)\/|PartialObjectMetadata/;
 
 /**
  * Limits line length in the book's programs, so that they don't wrap. Biome won't break strings or comments.
@@ -123,7 +129,7 @@ export const programsFitThePage: Rule = (files) =>
 
 /** Entry points: files that are found by their location, so nothing has to import them. */
 const entryPoints = [
-  /^[^/]+$/,
+  /^(?:packages\/\w+\/)?[^/]+$/,
   /^src\/pages\//,
   /^src\/content\.config\.ts$/,
   /\.(?:test|spec|bench|interop)\.ts$/,
@@ -152,13 +158,16 @@ const exerciseFile =
   /^(content\/cells\/[^/]+\/[^/]+)\/(?:solution|other-solution|check|scenario|starter|(?:near-miss|starter)-[\w-]+)\.ts$/;
 const code = /\.(?:tsx?|astro|css|mdx|mjs)$/;
 
+const isTest = (path: string): boolean => /^(?:packages\/\w+\/)?tests\//.test(path);
+const isSource = (path: string): boolean => /^(?:src|components|packages\/\w+\/(?:src|node))\//.test(path);
+
 /** Reports files that nothing imports. For src and components, an import from a test doesn't count. */
 export const everyFileIsUsed: Rule = (files) => {
-  const usedByProduct = new Set(files.filter(({ path }) => !path.startsWith('tests/')).flatMap(usesOf));
-  const usedByTests = new Set(files.filter(({ path }) => path.startsWith('tests/')).flatMap(usesOf));
+  const usedByProduct = new Set(files.filter(({ path }) => !isTest(path)).flatMap(usesOf));
+  const usedByTests = new Set(files.filter(({ path }) => isTest(path)).flatMap(usesOf));
   const isUsed = (path: string): boolean =>
     [`/${path}`, ...path.split('/').map((_, index, parts) => parts.slice(index).join('/'))].some(
-      (name) => usedByProduct.has(name) || (usedByTests.has(name) && !/^(?:src|components)\//.test(path)),
+      (name) => usedByProduct.has(name) || (usedByTests.has(name) && !isSource(path)),
     );
   return files
     .map(({ path }) => path)
@@ -175,9 +184,12 @@ function usesOf({ path: by, text }: SourceFile): string[] {
   const imported = [...text.matchAll(/['"`](\.{1,2}\/[^'"`\s?]+)/g)].map(
     ([, specifier = '']) => `/${posix.join(posix.dirname(by), specifier)}`,
   );
+  const exported = text.includes('@one-pod/')
+    ? importsOf({ path: by, text }).map(({ imported }) => `/${imported}`)
+    : [];
   const before = by.endsWith('.json') ? `(?<=["\\s])` : `(?<=['"])`;
   const name = new RegExp(`${before}[\\w@-][\\w@.-]*(?:/[\\w@.-]+)*\\.(?:ts|astro|css|mjs)(?=['"\\s])`, 'g');
-  return [...imported, ...(text.match(name) ?? [])];
+  return [...imported, ...exported, ...(text.match(name) ?? [])];
 }
 
 function lineAt(text: string, index: number): number {

@@ -32,7 +32,7 @@ export interface TestPlan {
 const LEFT_FOR_SOAK = 'Left for npm run soak: more seeds, widths and browsers.';
 
 const isSlow: TestFilter = ({ tags = [] }) => tags.includes('slow');
-const isEngineTest = (file: string): boolean => file.startsWith('tests/engine/');
+const isEngineTest = (file: string): boolean => file.startsWith('packages/simulator/tests/');
 
 /** Returns each test runner's arguments for sharding, and for shuffling under `npm run soak`. */
 function runnerArgs(command: Command, shard: string | undefined): { vitest: string[]; playwright: string[] } {

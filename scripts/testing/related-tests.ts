@@ -62,7 +62,7 @@ export function findRelatedTests(path: string, testFiles: readonly string[]): Re
   if (/^components\b|\.(?:astro|css)$/.test(path)) return { needsPage: true };
   if (/^(?:content|docs|src\/compact(?!\/chapters))\b|\.md$/.test(path))
     return findContentTests(path, testFiles);
-  if (!/^(?:src|scripts|tests)\b(?!\/e2e)/.test(path)) return undefined;
+  if (!/^(?:src|scripts|tests|packages)\b(?!\/e2e)/.test(path)) return undefined;
   const own = /\.\w+$/.test(path) ? testsNamedAfter(path, testFiles) : [];
   const near = [...testsAround(path, testFiles), ...testsOfImporters(path, testFiles)];
   return { own, near: [...new Set(near)].filter((file) => !own.includes(file)) };
@@ -83,7 +83,9 @@ const INDIRECT_TESTS_MAX = 50;
  */
 function testsOfImporters(path: string, testFiles: readonly string[]): string[] {
   if (testsNamedAfter(path, testFiles).length > 0) return [];
-  const groups = globSync('{src,scripts}/**/*.{ts,tsx}', { cwd: root })
+  const groups = globSync(['{src,scripts}/**/*.{ts,tsx}', 'packages/*/{src,node,scripts}/**/*.ts'], {
+    cwd: root,
+  })
     .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => imports(file, path))
     .map((importer) => testsAround(importer, testFiles))
@@ -136,6 +138,13 @@ function findContentTests(path: string, testFiles: readonly string[]): RelatedTe
 }
 
 function imports(importer: string, path: string): boolean {
-  const specifier = posix.relative(posix.dirname(importer), path);
-  return read(importer).includes(specifier.startsWith('.') ? `'${specifier}'` : `'./${specifier}'`);
+  const relative = posix.relative(posix.dirname(importer), path);
+  const inSimulator = /^packages\/simulator\/(?:src\/)?(.+)/.exec(path)?.[1];
+  const exported = inSimulator
+    ? ['', 'internal/'].map((start) => `@one-pod/simulator/${start}${inSimulator}`)
+    : [];
+  const text = read(importer);
+  return [relative.startsWith('.') ? relative : `./${relative}`, ...exported].some((specifier) =>
+    text.includes(`'${specifier}'`),
+  );
 }

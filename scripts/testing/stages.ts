@@ -22,7 +22,7 @@ export interface Stage {
 }
 
 export const REPORTS = resolve(root, '.cache/test');
-const RECORDINGS = 'tests/golden/recordings';
+const RECORDINGS = 'packages/simulator/tests/golden/recordings';
 
 /** A stage that runs a script of package.json, and counts as one test. */
 function scriptStage(name: string, ...args: readonly string[]): Stage {

@@ -5,7 +5,7 @@ import { root } from './counts.ts';
 
 /** Lists all Vitest and Playwright files, relative to the project's root. */
 export const testFiles = (): string[] =>
-  globSync('tests/**/*.{test,spec}.ts', { cwd: root })
+  globSync(['tests/**/*.{test,spec}.ts', 'packages/*/tests/**/*.test.ts'], { cwd: root })
     .map((file) => file.replaceAll('\\', '/'))
     .sort();
 

@@ -2,7 +2,7 @@
  * Checks whether `one-pod extender` can serve a file's scheduler plugins. Shared by that command and the
  * workbench, so that they agree.
  */
-import type { PluginUses } from '../engine/workbench/comparison/plugin-uses.ts';
+import type { PluginUses } from '@one-pod/simulator/workbench/comparison/plugin-uses.ts';
 
 const SERVED_POINTS = ['PreFilter', 'Filter', 'PreScore', 'Score'];
 

@@ -1,5 +1,5 @@
 /** Formats objects as kubectl-style YAML, and diffs two texts. */
-import { type DiffLine, diffLines } from '../engine/display/display.ts';
+import { type DiffLine, diffLines } from '@one-pod/simulator/display/display.ts';
 
 export type Line = DiffLine;
 

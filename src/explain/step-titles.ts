@@ -2,7 +2,7 @@
  * The list of the book's steps, from which all step counts are derived. Part one comes from the engine, and
  * covers the headline run.
  */
-import { type Phase, type StepInfo, steps } from '../engine/trace/steps.ts';
+import { type Phase, type StepInfo, steps } from '@one-pod/simulator/trace/steps.ts';
 
 /** Where in the cluster a step happens. */
 export type StepPlace = 'laptop' | 'server' | 'etcd' | 'pipes' | 'scheduler' | 'controllers' | 'node';

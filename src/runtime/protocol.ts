@@ -3,6 +3,9 @@
  * runs in a realm, which is a worker, thread or process. The realm outlives the program, so that the terminal can use
  * its last Cluster. If you start a run, call `kill` on the one that it replaces.
  */
+
+import type { Listing } from '@one-pod/simulator/internal/wire/capture/listing.ts';
+import type { CallLabel } from '@one-pod/simulator/sim/call-recorder.ts';
 import type {
   CommandProgress,
   Completions,
@@ -12,8 +15,6 @@ import type {
   UntracedWrite,
   View,
 } from '#engine';
-import type { CallLabel } from '../engine/sim/call-recorder.ts';
-import type { Listing } from '../engine/wire/capture/listing.ts';
 import type { ValueTable } from './calls/value-table.ts';
 import type { SandboxFailure } from './failure.ts';
 import type { RewindRequest, TypedCommand } from './replay/typed-commands.ts';
@@ -203,7 +204,7 @@ export interface CallDetails {
   omittedLogs: number;
 }
 
-/** A fork runs the unedited program up to an event, and the edited one from there (docs/decisions/043-fork.md). */
+/** A fork runs the unedited program up to an event, and the edited one from there (packages/simulator/docs/decisions/043-fork.md). */
 export interface Fork {
   original: Program;
   /** The last event that comes from the unedited program. */

@@ -5,8 +5,8 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Watch } from '../../src/engine/api/client/client.ts';
-import { admin, type TestServer, testServer } from '../engine/apiserver/server.ts';
+import type { Watch } from '@one-pod/simulator/api/client/client.ts';
+import { admin, type TestServer, testServer } from '@one-pod/simulator/internal/tests/apiserver/server.ts';
 import type { Bench } from './bench.ts';
 
 const PODS = 1_000;

@@ -3,7 +3,7 @@
  * cycle filters, scores and binds a new Pod. By default, kube-scheduler only sends 500 of the nodes.
  */
 import { strictEqual } from 'node:assert';
-import { nodeObject } from '../../src/engine/cluster/initial-objects.ts';
+import { nodeObject } from '@one-pod/simulator/internal/cluster/initial-objects.ts';
 import { podOn, startListWatchServer } from '../cli/list-watch-server.ts';
 import { loadRecording } from '../cli/recorded.ts';
 import { startService } from '../cli/running-service.ts';

@@ -4,11 +4,11 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { resolveEtcdSettings } from '../../src/engine/etcd/members/settings.ts';
-import { seconds } from '../../src/engine/sim/time.ts';
+import { resolveEtcdSettings } from '@one-pod/simulator/internal/etcd/members/settings.ts';
+import { ManualClock } from '@one-pod/simulator/internal/tests/etcd/manual-clock.ts';
+import { seconds } from '@one-pod/simulator/sim/time.ts';
 import { findFailures, seeds } from '../engine/etcd/checker/checker.ts';
 import * as implementation from '../engine/etcd/checker/implementation.ts';
-import { ManualClock } from '../engine/etcd/manual-clock.ts';
 import type { Bench, Measures } from './bench.ts';
 
 const WRITERS = 16;

@@ -5,12 +5,12 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Node, Pod } from '../../src/engine/api/generated/core-v1.ts';
-import { deepFreeze } from '../../src/engine/api/object.ts';
-import { CycleState } from '../../src/engine/plugin-api/scheduling/framework.ts';
-import { podInfoOf } from '../../src/engine/plugin-api/scheduling/node-info.ts';
-import { assume, schedulePod } from '../../src/engine/scheduler/schedule-one.ts';
-import { schedulingBench } from '../golden/adapters/scheduling-bench.ts';
+import type { Node, Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { deepFreeze } from '@one-pod/simulator/api/object.ts';
+import { assume, schedulePod } from '@one-pod/simulator/internal/scheduler/schedule-one.ts';
+import { schedulingBench } from '@one-pod/simulator/internal/tests/golden/adapters/scheduling-bench.ts';
+import { CycleState } from '@one-pod/simulator/plugin-api/scheduling/framework.ts';
+import { podInfoOf } from '@one-pod/simulator/plugin-api/scheduling/node-info.ts';
 import type { Bench, Measures } from './bench.ts';
 
 const PODS = 1_000;

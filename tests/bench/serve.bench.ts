@@ -3,14 +3,14 @@
  * reads, changes, lists and deletes a Pod in its own namespace, over and over. 1,000 watchers follow those namespaces.
  */
 
-import { Client } from '../cli/serve/client.ts';
-import { startOurApiServer } from '../interop/our-api-server.ts';
+import { Client } from '@one-pod/simulator/internal/tests/interop/client.ts';
 import {
   API_SERVER_PROGRAMS,
   type RunningApiServer,
   startRealApiServer,
-} from '../interop/real-api-server.ts';
-import { whyUnavailable } from '../interop/real-programs.ts';
+} from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
+import { whyUnavailable } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
+import { startOurApiServer } from '../interop/our-api-server.ts';
 import type { Bench, Measures } from './bench.ts';
 
 const CLIENTS = 50;

@@ -3,9 +3,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { type ProcessResult, runToEnd } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, onTestFinished } from 'vitest';
 import { workbenches } from '../../src/explain/workbenches.ts';
-import { type ProcessResult, runToEnd } from '../interop/real-programs.ts';
 import { signalGroup } from '../process-group.ts';
 import { createTempFolder, ROOT, readCellFile, waitUntilListening } from './running-service.ts';
 

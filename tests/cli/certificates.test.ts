@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { loadOrCreateAuthority, readKeyPair } from '@one-pod/simulator/internal/node/certificates.ts';
 import { expect, onTestFinished, test } from 'vitest';
-import { loadOrCreateAuthority, readKeyPair } from '../../src/cli/server/certificates.ts';
 
 test('a certificate and its key may be in UTF-16', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-certificates-'));

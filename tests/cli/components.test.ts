@@ -2,9 +2,10 @@
  * Replays a real API server's responses, recorded by tests/interop/our-components.interop.ts, to our
  * scheduler and kubelet.
  */
+
+import { Simulation } from '@one-pod/simulator/sim/simulation.ts';
+import { micros, seconds } from '@one-pod/simulator/sim/time.ts';
 import { expect, test } from 'vitest';
-import { Simulation } from '../../src/engine/sim/simulation.ts';
-import { micros, seconds } from '../../src/engine/sim/time.ts';
 import { startKubelet, startScheduler } from './components.ts';
 import { loadRecording } from './recorded.ts';
 import {

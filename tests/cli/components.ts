@@ -1,14 +1,15 @@
 /** Starts our scheduler or kubelet standalone, as a client of any API server. */
+
+import { ApiClient, type Transport } from '@one-pod/simulator/api/client/client.ts';
+import { podCidrOf } from '@one-pod/simulator/internal/cluster/initial-objects.ts';
+import { Containerd } from '@one-pod/simulator/internal/containerd/containerd.ts';
+import { Registry } from '@one-pod/simulator/internal/containerd/images/registry.ts';
+import { Kubelet } from '@one-pod/simulator/internal/kubelet/kubelet.ts';
+import { Scheduler } from '@one-pod/simulator/internal/scheduler/scheduler.ts';
+import { Simulation } from '@one-pod/simulator/sim/simulation.ts';
+import { Trace } from '@one-pod/simulator/trace/trace.ts';
 import { onTestFinished } from 'vitest';
 import { createSystemClock } from '../../src/cli/serve/system-clock.ts';
-import { ApiClient, type Transport } from '../../src/engine/api/client/client.ts';
-import { podCidrOf } from '../../src/engine/cluster/initial-objects.ts';
-import { Containerd } from '../../src/engine/containerd/containerd.ts';
-import { Registry } from '../../src/engine/containerd/images/registry.ts';
-import { Kubelet } from '../../src/engine/kubelet/kubelet.ts';
-import { Scheduler } from '../../src/engine/scheduler/scheduler.ts';
-import { Simulation } from '../../src/engine/sim/simulation.ts';
-import { Trace } from '../../src/engine/trace/trace.ts';
 import { createRealClock } from '../../src/runtime/bridge/wall-clock.ts';
 
 export function startScheduler(sim: Simulation, transport: Transport, config?: string): Promise<void> {

@@ -9,16 +9,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json, text } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
+import {
+  createAuthority,
+  issueClientCertificate,
+  issueServerCertificate,
+} from '@one-pod/simulator/internal/node/certificates.ts';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { type Connection, connect } from '../../src/cli/extender/connection.ts';
 import { ensureSingleKubeconfig, loadCurrentContext } from '../../src/cli/extender/kubeconfig.ts';
 import { proxyFor } from '../../src/cli/extender/proxy.ts';
-import {
-  createAuthority,
-  issueClientCertificate,
-  issueServerCertificate,
-} from '../../src/cli/server/certificates.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'one-pod-kubeconfig-'));
 const authority = await createAuthority();

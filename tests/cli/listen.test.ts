@@ -7,15 +7,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
-import { expect, onTestFinished, test } from 'vitest';
-import { type RequestError, readBody } from '../../src/cli/server/body.ts';
 import {
   createAuthority,
   issueClientCertificate,
   issueServerCertificate,
   LOOPBACK_NAMES,
   loadOrCreateAuthority,
-} from '../../src/cli/server/certificates.ts';
+} from '@one-pod/simulator/internal/node/certificates.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { type RequestError, readBody } from '../../src/cli/server/body.ts';
 import { type Handler, type ListenOptions, listen } from '../../src/cli/server/listen.ts';
 
 const authority = await createAuthority();

@@ -2,12 +2,12 @@
 // @module-tag slow
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { runToEnd } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import * as engine from '#engine';
 import { version } from '../../package.json';
 import { listen } from '../../src/runtime/bridge/http.ts';
 import { HttpTransport } from '../../src/runtime/bridge/http-transport.ts';
-import { runToEnd } from '../interop/real-programs.ts';
 import {
   expectedOutcomes,
   installPackage,

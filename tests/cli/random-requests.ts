@@ -1,6 +1,7 @@
 /** Sends a webhook or an extender random requests. Most are a real request with one part replaced. */
+
+import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import fc from 'fast-check';
-import { scaleForSoak } from '../soak.ts';
 import type { Json, RunningService } from './running-service.ts';
 
 const COUNT = scaleForSoak(500);

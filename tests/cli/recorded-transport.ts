@@ -1,9 +1,9 @@
 /** Records what a real API server says to one of our components, and plays it back. */
-import type { ApiRequest, Transport, Watch } from '../../src/engine/api/client/client.ts';
-import type { KubeObject, WatchEvent } from '../../src/engine/api/object.ts';
-import { Channel } from '../../src/engine/sim/channel.ts';
-import type { Simulation } from '../../src/engine/sim/simulation.ts';
-import { micros } from '../../src/engine/sim/time.ts';
+import type { ApiRequest, Transport, Watch } from '@one-pod/simulator/api/client/client.ts';
+import type { KubeObject, WatchEvent } from '@one-pod/simulator/api/object.ts';
+import { Channel } from '@one-pod/simulator/sim/channel.ts';
+import type { Simulation } from '@one-pod/simulator/sim/simulation.ts';
+import { micros } from '@one-pod/simulator/sim/time.ts';
 import type { Json } from './running-service.ts';
 
 /** A recorded request with its response, or a watch event. */

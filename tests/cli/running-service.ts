@@ -8,9 +8,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
+import { type ProcessResult, runToEnd } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { parseAllDocuments } from 'yaml';
 import { ONE_POD } from '../interop/our-api-server.ts';
-import { type ProcessResult, runToEnd } from '../interop/real-programs.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: any JSON
 export type Json = any;

@@ -3,8 +3,8 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runToEnd } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, onTestFinished, test } from 'vitest';
-import { runToEnd } from '../interop/real-programs.ts';
 import { ROOT, removeFolder } from './running-service.ts';
 
 const program = `import { Cluster } from '#engine';

@@ -134,7 +134,7 @@ test('the download runs in Node.js, with the reader’s edits and commands', () 
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-chapters-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const program = buildChapterProgram(5, { warmUps: CHAPTER_FILES, commands: ['crash nginx', 'k get pods'] });
-  const engine = new URL('../../src/engine/index.ts', import.meta.url);
+  const engine = new URL('../../packages/simulator/src/index.ts', import.meta.url);
   const files = {
     ...unzipSync(zipChapterProgram(program)),
     // The engine's source stands in for the installed package.

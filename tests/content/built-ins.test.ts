@@ -1,10 +1,10 @@
 /** Tests the example programs in which readers edit a built-in admission plugin or authorizer. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { fewThenSlow } from '@one-pod/simulator/internal/tests/soak.ts';
 import { afterAll, expect, test } from 'vitest';
 import { pluginOrder } from '#engine';
 import { builtIns, readBuiltInProgram } from '../../src/generator/programs/built-ins.ts';
-import { fewThenSlow } from '../soak.ts';
 import { runCell } from './run-cell.ts';
 
 // The temporary folder must be inside the project, so that programs can resolve '#engine'.
@@ -53,7 +53,7 @@ test.each(inServer.map((each) => [each.name, each] as const))(
   'replacing %s with a no-op changes the output of its program',
   async (name, builtIn) => {
     const { files, entry } = readBuiltInProgram(builtIn);
-    const file = `src/engine/${builtIn.file}`;
+    const file = `packages/simulator/src/${builtIn.file}`;
     // A no-op replacement, which must change the program's output.
     const noOp =
       builtIn.kind === 'Authorizer'

@@ -4,20 +4,20 @@
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { fewThenSlow, isQuickStep, isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { afterAll, describe, expect, test } from 'vitest';
 import { isPrinted } from '../../src/explain/change/written-sentence.ts';
 import { contentIndex } from '../../src/generator/content/content-index.ts';
 import { withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
 import { fileOfCell } from '../../src/generator/programs/card-files.ts';
 import { isSmallPart } from '../../src/generator/programs/small.ts';
-import { fewThenSlow, isQuickStep, isSoak } from '../soak.ts';
 import { type CellRun, programOf, runAsBuilt, runCell, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
 import { outlineOf, runUpFront } from './up-front.ts';
 
 const placed = [...contentIndex().cells.values()];
 
-const engine = resolve(import.meta.dirname, '../../src/engine');
+const engine = resolve(import.meta.dirname, '../../packages/simulator/src');
 // The temporary folder must be inside the project, so that programs can resolve '#engine'.
 const cache = resolve(import.meta.dirname, '../../.cache');
 mkdirSync(cache, { recursive: true });
@@ -68,7 +68,7 @@ describe('a program runs, and its suggested change alters the output as the book
         const plugin = `plugin-${basename(opens)}`;
         const source = readFileSync(join(engine, opens), 'utf8');
         writeFileSync(join(folder, plugin), withEdits(opens, source, edits));
-        writeFileSync(path, program.replace(`../../../src/engine/${opens}`, `./${plugin}`));
+        writeFileSync(path, program.replace(`../../../packages/simulator/src/${opens}`, `./${plugin}`));
       }
       const part = `content/cells/${fileOfCell(file)}`;
       const runEdited = (text: string) => (isSmallPart(part) ? runAsBuilt(part, text) : runText(text));

@@ -1,9 +1,9 @@
 /** Checks that each example program on the errors page prints the error that it illustrates. */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { fewThenSlow } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, test } from 'vitest';
 import { parseErrorGroups } from '../../src/generator/content/error-groups.ts';
-import { fewThenSlow } from '../soak.ts';
 import { runCell } from './run-cell.ts';
 
 const text = readFileSync(join(resolve(import.meta.dirname, '../..'), 'content/pages/errors.mdx'), 'utf8');

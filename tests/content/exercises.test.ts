@@ -7,11 +7,11 @@
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { isSoak, slowUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import { host, type TraceEvent } from '#engine';
 import type { Check, CheckResult } from '../../src/explain/exercise/checks.ts';
 import { answerFile } from '../../src/generator/programs/card-files.ts';
-import { isSoak, slowUnless } from '../soak.ts';
 import { renameNodes } from './rename-nodes.ts';
 import { CELLS_FOLDER, programOf, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';

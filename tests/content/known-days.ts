@@ -2,7 +2,7 @@
  * Caches the default scheduler's results in comparisons of schedulers, as the workbench does. A later
  * comparison with the same cluster and seed then only runs the reader's scheduler.
  */
-import { KNOWN_DAYS_FILE, serializeKnownDays } from '../../src/engine/workbench/comparison/known-days.ts';
+import { KNOWN_DAYS_FILE, serializeKnownDays } from '@one-pod/simulator/workbench/comparison/known-days.ts';
 import { readComparison } from '../../src/explain/questions/comparison.ts';
 import type { Run } from '../../src/explain/questions/run.ts';
 import type { Files } from '../../src/runtime/card-text.ts';

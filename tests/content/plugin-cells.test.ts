@@ -4,11 +4,11 @@
  */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { defaultPlugins } from '@one-pod/simulator/internal/scheduler/plugins/registry.ts';
+import { pluginFile, pluginText } from '@one-pod/simulator/internal/tests/scheduler/plugin-text.ts';
+import { fewThenSlow } from '@one-pod/simulator/internal/tests/soak.ts';
 import { afterAll, expect, test } from 'vitest';
 import { formatEvent } from '#engine';
-import { defaultPlugins } from '../../src/engine/scheduler/plugins/registry.ts';
-import { pluginFile, pluginText } from '../engine/scheduler/plugin-text.ts';
-import { fewThenSlow } from '../soak.ts';
 import { CELLS_FOLDER, runCell } from './run-cell.ts';
 
 // The temporary folder must be inside the project, so that programs can resolve '#engine'.
@@ -27,7 +27,7 @@ for (const [some, options] of fewThenSlow(names, 3))
   test.each(some)('the editable copy of %s behaves like the built-in one', options, async (name) => {
     const file = pluginFile(name);
     const swaps = new RegExp(`scheduler: \\{\\s+plugins: \\[\\{ plugin: ${name} \\}\\],?\\s+\\}`);
-    const imports = `import { ${name} } from '../../../src/engine/scheduler/plugins/${file}';`;
+    const imports = `import { ${name} } from '../../../packages/simulator/src/scheduler/plugins/${file}';`;
     const program = readFileSync(join(CELLS_FOLDER, 'plugins', file), 'utf8');
     expect(program).toMatch(swaps);
     expect(program).toContain(imports);

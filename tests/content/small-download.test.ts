@@ -6,12 +6,12 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join, resolve } from 'node:path';
+import { runToEnd } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { describe, expect, test } from 'vitest';
 import { replicaSet } from '../../src/compact/driver/manifests.ts';
 import { readText } from '../../src/generator/content/read-text.ts';
 import { readProgramFile } from '../../src/generator/programs/program-file.ts';
 import { readPartVariant } from '../../src/generator/programs/small.ts';
-import { runToEnd } from '../interop/real-programs.ts';
 import { FakeDocker } from './fake-docker.ts';
 import { serveDownload, unzipDownload } from './small-download.ts';
 import { eventually, followLastPage, lastPage } from './small-last-page.ts';

@@ -4,11 +4,11 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { type RunningProgram, start } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { unzipSync } from 'fflate';
 import { onTestFinished } from 'vitest';
 import { createClusterZip } from '../../src/browser/pages/small/zip.ts';
 import type { Files } from '../../src/runtime/card-text.ts';
-import { type RunningProgram, start } from '../interop/real-programs.ts';
 
 /** Unzips the download, and returns its `control-plane` folder. `overrides` replace the book's files. */
 export function unzipDownload(overrides: Files = {}): string {

@@ -2,6 +2,8 @@
  * Tests the workbenches' starters (example plugins, hooks and policies). Choosing one replaces the reader's
  * code, but preserves their test data.
  */
+
+import { fewThenSlow } from '@one-pod/simulator/internal/tests/soak.ts';
 import { describe, expect, test } from 'vitest';
 import { withStarter } from '../../src/browser/pages/workbench/files/with-rule.ts';
 import { withProfile } from '../../src/browser/pages/workbench/profiles.ts';
@@ -13,7 +15,6 @@ import { startersOf } from '../../src/generator/programs/starters.ts';
 import { fileIn, splitFiles, withFile } from '../../src/runtime/card-text.ts';
 import { withClusterInView } from '../../src/workshop/participant/contest.ts';
 import { closeUpOf, recordedProgram, releases } from '../released/recordings.ts';
-import { fewThenSlow } from '../soak.ts';
 import { programOf, runText } from './run-cell.ts';
 
 /**

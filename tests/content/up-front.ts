@@ -1,8 +1,9 @@
 /** Runs a program with the engine's lazy loading turned off, to check that lazy loading changes nothing. */
+
+import { deferral } from '@one-pod/simulator/internal/containerd/tasks/deferred-program.ts';
+import { controllers } from '@one-pod/simulator/internal/controllers/registry.ts';
 import { vi } from 'vitest';
 import type { TraceEvent } from '#engine';
-import { deferral } from '../../src/engine/containerd/tasks/deferred-program.ts';
-import { controllers } from '../../src/engine/controllers/registry.ts';
 import { type CellRun, runCell } from './run-cell.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** Accessibility tests: automated checks with axe, and keyboard navigation, which axe can't check. */
 
+import { isSoak, oneThenSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
 import { site } from '../../src/explain/site.ts';
-import { isSoak, oneThenSoak, soakUnless } from '../soak.ts';
 import { cell, openEditor, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { holdBackCompiler } from './editors.ts';

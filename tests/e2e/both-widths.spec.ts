@@ -1,5 +1,5 @@
 /** Tests suggested changes and the terminal, which readers try first, at desktop and phone widths. */
-import { oneThenSoak } from '../soak.ts';
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { cell, revealCard, rewrite, run } from './cell-card.ts';
 import { desktop, expect, findClippedTexts, phone, test } from './fixtures.ts';
 import { answerOf, kubectl, openKubectl, quietNodes, resultOf, scorePage } from './run-column.ts';

@@ -1,5 +1,5 @@
 /** Tests editing a built-in plugin or authorizer in the Playground, and how errors show their source. */
-import { oneThenSoak } from '../soak.ts';
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { outputOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 

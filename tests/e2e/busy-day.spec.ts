@@ -4,11 +4,11 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { recordedProgram } from '../released/recordings.ts';
-import { isSoak } from '../soak.ts';
 import { clickTool, codeOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openMoreFile, openOptions, openWorkbench } from './workbench.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { Cluster } from '#engine';
-import { isSoak } from '../soak.ts';
 import { desktop, expect, findAxeViolations, phone, test } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 

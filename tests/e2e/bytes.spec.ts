@@ -1,10 +1,10 @@
 /** Checks the limits on compressed download size, before any interaction and up to a cell's first run. */
 
 import { globSync, readFileSync } from 'node:fs';
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { READING_AFTER_MS } from '../../src/browser/base/dom/first-interaction.ts';
 import { clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { bookSteps } from '../../src/generator/content/steps.ts';
-import { soakUnless } from '../soak.ts';
 import { runCell, scriptBytes, sum } from './downloaded.ts';
 import {
   type Download,

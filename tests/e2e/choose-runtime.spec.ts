@@ -1,7 +1,7 @@
 /** Tests a card's runtime menu (sandbox or WebContainer), and its messages if a WebContainer fails. */
 import { resolve } from 'node:path';
+import { findFreePort } from '@one-pod/simulator/internal/tests/free-port.ts';
 import type { Locator, Page } from '@playwright/test';
-import { findFreePort } from '../../scripts/free-port.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';

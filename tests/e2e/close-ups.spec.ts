@@ -1,8 +1,8 @@
 /** Tests the steps' pictures in a browser. tests/browser/pictures/close-ups tests what each one draws. */
 
+import { isSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { bookSteps } from '../../src/generator/content/steps.ts';
 import { solutions } from '../../src/generator/content/workshop/goal-solutions.ts';
-import { isSoak, soakUnless } from '../soak.ts';
 import { cell, codeOf, outputOf, rewrite, run } from './cell-card.ts';
 import {
   closeUpOf,

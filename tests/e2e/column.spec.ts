@@ -1,6 +1,6 @@
 /** Tests a step's layout: the picture fills the right column, and output and terminal stay with the text. */
 
-import { isSoak } from '../soak.ts';
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { cell, run } from './cell-card.ts';
 import { closeUpOf, liveCloseUp, sideOf } from './close-up-controls.ts';
 import { expect, overflow, phone, stepPages, test } from './fixtures.ts';

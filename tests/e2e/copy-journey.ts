@@ -1,6 +1,7 @@
 /** Smoke tests for any copy of the book. Each check needs a different part that loads on demand. */
+
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, type Page, type TestDetails } from '@playwright/test';
-import { soakUnless } from '../soak.ts';
 import { checkAgendaImages } from './agenda-images.ts';
 import { cell, pageOf, run, solve, statusOf } from './cell-card.ts';
 import { chooseStarter } from './workbench.ts';

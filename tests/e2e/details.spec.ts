@@ -1,5 +1,5 @@
 /** Tests the Details panel of the cluster map, which shows each event's cause, object, bytes and source. */
-import { oneThenSoak } from '../soak.ts';
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { desktop, expect, findClippedTexts, phone, test } from './fixtures.ts';
 import {
   eventOf,

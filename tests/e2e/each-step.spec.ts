@@ -2,11 +2,12 @@
  * Checks that apply to every step's page. Loading a step and its engine takes longer than most checks, so
  * they share one visit. Each is a `test.step`, so that a failure names its check.
  */
+
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { type BookStep, bookSteps } from '../../src/generator/content/steps.ts';
 import { solutions } from '../../src/generator/content/workshop/goal-solutions.ts';
-import { isSoak } from '../soak.ts';
 import { cell, editorOf, outputOf, run, runBy } from './cell-card.ts';
 import {
   closeUpOf,

@@ -1,6 +1,7 @@
 /** Runs the same tests on both editors, Monaco and CodeMirror, and tests Monaco's type checking. */
+
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { oneThenSoak } from '../soak.ts';
 import {
   cell,
   clickTool,

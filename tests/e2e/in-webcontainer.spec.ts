@@ -2,6 +2,8 @@
  * Checks that a chapter's or a step's program gives the same result in a WebContainer as in the sandbox, whether the page
  * switches automatically or the reader chooses it.
  */
+
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { devices, type Locator, type Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
@@ -10,7 +12,6 @@ import { unpackParts } from '../../src/cli/site/unpack-parts.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
-import { isSoak } from '../soak.ts';
 import { cell, codeOf, openEditor, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, holdBack, readThrough, test, waitForPrefetches } from './fixtures.ts';

@@ -1,5 +1,5 @@
 /** Tests the instructor's pages, and keyboard control of the projector view. */
-import { isSoak, oneThenSoak } from '../soak.ts';
+import { isSoak, oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
 import { liveCloseUp } from './close-up-controls.ts';
 import { desktop, expect, overflow, phone, test, whenReady } from './fixtures.ts';

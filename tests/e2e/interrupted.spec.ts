@@ -1,6 +1,7 @@
 /** Tests programs that don't end, that print too much, or that lose the network. */
+
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
-import { isSoak } from '../soak.ts';
 import { cell, outputOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { asReader, expect, firstVisit, test, waitForPrefetches } from './fixtures.ts';
 import { quietNodes, scorePage } from './run-column.ts';

@@ -1,6 +1,7 @@
 /** An engineer tries a scheduling idea on their own nodes, and a colleague opens the link a year later. */
+
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
-import { oneThenSoak } from '../soak.ts';
 import { cell, clickTool, codeOf, pasteProgram, run } from './cell-card.ts';
 import { desktop, expect, phone, test } from './fixtures.ts';
 import { openPage } from './own-pages.ts';

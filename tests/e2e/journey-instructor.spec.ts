@@ -1,8 +1,8 @@
 /** An instructor downloads the pack and teaches a class in a room without internet. */
 
 import { readFileSync } from 'node:fs';
+import { isSoak, oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
-import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, openEditor, pageOf, run } from './cell-card.ts';
 import { openResults } from './class-view.ts';
 import { desktop, expect, phone, test, waitForPrefetches } from './fixtures.ts';

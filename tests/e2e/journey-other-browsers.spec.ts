@@ -1,10 +1,11 @@
 /** One reader's journey in WebKit and Firefox, through the built book as `npm start` serves it: with the isolation headers. */
+
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, test } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts';
 import { buildVariant } from '../../src/extras/mysteries/core/variant.ts';
 import { bookMystery } from '../../src/generator/content/mysteries.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
-import { soakUnless } from '../soak.ts';
 import type { InteractivePage } from './browsers/driven-page.ts';
 import { Reader } from './browsers/reader.ts';
 import { useBrowser } from './browsers/use-browser.ts';

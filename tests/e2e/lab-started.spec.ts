@@ -2,8 +2,9 @@
  * Tests the running Lab. Only the WebContainer service is replaced by a stand-in: its client library, the
  * page and the project are real.
  */
+
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
-import { oneThenSoak } from '../soak.ts';
 import { holdBackCompiler } from './editors.ts';
 import { collectErrors, desktop, expect, findAxeViolations, overflow, phone } from './fixtures.ts';
 import { LabPage, oneNodeProgram } from './lab-page.ts';

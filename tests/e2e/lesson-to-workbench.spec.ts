@@ -2,6 +2,8 @@
  * Tests carrying code from a lesson to its workbench. Programs from earlier releases that have the lesson's
  * old “Busy day” switch turned on must open in the workbench too.
  */
+
+import { fewUnlessSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
@@ -9,7 +11,6 @@ import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../released/recordings.ts';
-import { fewUnlessSoak } from '../soak.ts';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';

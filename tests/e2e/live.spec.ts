@@ -1,6 +1,7 @@
 /** Tests live editing: the reader types in a step's program, and the picture updates. */
+
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
-import { oneThenSoak } from '../soak.ts';
 import { cell, editorOf, outputOf, rewrite, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf, goalOf, scrollToMiddle, setControl, timeSliderOf } from './close-up-controls.ts';

@@ -3,11 +3,11 @@
  * tests/extras/mysteries/core solves each of them in Node.js.
  */
 import { readFileSync } from 'node:fs';
+import { isSoak, oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { buildVariant } from '../../src/extras/mysteries/core/variant.ts';
 import { bookMysteries, bookMystery } from '../../src/generator/content/mysteries.ts';
-import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, outputOf } from './cell-card.ts';
 import {
   desktop,

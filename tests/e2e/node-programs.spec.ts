@@ -1,5 +1,5 @@
+import { findFreePort } from '@one-pod/simulator/internal/tests/free-port.ts';
 import type { Locator, Page } from '@playwright/test';
-import { findFreePort } from '../../scripts/free-port.ts';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { serveStandIn, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';

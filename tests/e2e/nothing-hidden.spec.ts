@@ -2,8 +2,9 @@
  * Checks that the newest output is visible, no text overlaps, and no word is split across lines. Covers each
  * kind of page at several widths, before and after a run. each-step.spec.ts covers the steps.
  */
+
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
-import { isSoak } from '../soak.ts';
 import { cell, run } from './cell-card.ts';
 import { expect, referencePages, test } from './fixtures.ts';
 import { kubectl, playerOf, resultOf, scorePage } from './run-column.ts';

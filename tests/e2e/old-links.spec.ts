@@ -2,8 +2,9 @@
  * In early releases, each chapter was a single page. This checks that links from those releases still lead to
  * the right step.
  */
+
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { isSoak } from '../soak.ts';
 import { cell, outputOf, run } from './cell-card.ts';
 import { desktop, expect, firstVisit, phone, test } from './fixtures.ts';
 import { mapCaptionOf } from './run-column.ts';

@@ -1,5 +1,5 @@
 /** Tests the panel that shows one call of a plugin or a hook, on a step and on a workbench. */
-import { isSoak } from '../soak.ts';
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { cell, outputOf, rewrite, run } from './cell-card.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';

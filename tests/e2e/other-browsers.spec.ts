@@ -4,13 +4,13 @@
  */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { oneThenSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, test } from '@playwright/test';
 import { findRuntimePath } from '../../src/generator/bundles/runtime-path.ts';
 import { readProgramAt, runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { SEPARATE_PARTS } from '../../src/runtime/assets.ts';
 import { CHUNK_LOADER } from '../../src/runtime/sandbox/messages.ts';
 import { serveListener, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
-import { oneThenSoak, soakUnless } from '../soak.ts';
 import type { DrivenPage } from './browsers/driven-page.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { expectHarmless, prepareAttackTargets } from './hostile/attack.ts';

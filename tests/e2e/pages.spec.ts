@@ -1,7 +1,7 @@
 /** Checks every page for overflow, layout shifts and console errors, and tests the navigation. */
 
+import { isSoak, oneThenSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { site } from '../../src/explain/site.ts';
-import { isSoak, oneThenSoak, soakUnless } from '../soak.ts';
 import {
   desktop,
   expect,

@@ -2,8 +2,9 @@
  * Tests for phones: fields mustn't zoom or autocorrect, the keyboard mustn't cover what's being edited, and
  * links must be copied during the tap.
  */
+
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
-import { oneThenSoak } from '../soak.ts';
 import { cell, clickTool, codeOf, editorOf, openEditor, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf, liveCloseUp, sideOf } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';

@@ -1,7 +1,8 @@
 /** Tests the Playground's tabs and saved work. tests/browser/pages/playground.test.ts covers its buttons. */
+
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { oneThenSoak } from '../soak.ts';
 import { cell, codeOf, pasteProgram, run } from './cell-card.ts';
 import { desktop, expect, findAxeViolations, phone, test } from './fixtures.ts';
 import { kubectl, playerOf, podsOf, scrubberOf } from './run-column.ts';

@@ -1,6 +1,6 @@
 /**
  * Checks that editing a built-in plugin on its source page changes the scheduler's decision.
- * tests/engine/scheduler/swapped-plugins.test.ts covers every plugin in Node.js.
+ * packages/simulator/tests/scheduler/swapped-plugins.test.ts covers every plugin in Node.js.
  */
 import { editorOf, outputOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';

@@ -1,7 +1,7 @@
 /** Tests the pages' own Content Security Policy, and the error shown if the server sends a stricter one. */
 
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
-import { soakUnless } from '../soak.ts';
 import { pageOf } from './cell-card.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 

@@ -5,11 +5,11 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page, Request } from '@playwright/test';
 import { SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
 import type { ShowState } from '../../src/workshop/presenter/show-state.ts';
-import { isSoak } from '../soak.ts';
 import { cell, rewrite, run } from './cell-card.ts';
 import { collectErrors, expect, findAxeViolations, phone, whenReady } from './fixtures.ts';
 import { test } from './own-pages.ts';

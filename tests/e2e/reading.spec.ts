@@ -1,5 +1,5 @@
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
-import { oneThenSoak } from '../soak.ts';
 import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
 import {
   closeUpOf,

@@ -1,7 +1,8 @@
 /** Tests a card's result: what it says about the reader's change, when it's stale, and that it's in view. */
+
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { oneThenSoak } from '../soak.ts';
 import { cell, rewrite, run, solve } from './cell-card.ts';
 import { liveCloseUp, setControl, sideOf } from './close-up-controls.ts';
 import { desktop, expect, phone, stepPages, test } from './fixtures.ts';

@@ -5,10 +5,10 @@
 import { readFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, type Page, test } from '@playwright/test';
 import { readProgramAt, runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
-import { soakUnless } from '../soak.ts';
 import { logs, outputs } from './runtime-contract.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 import { expectSameBytes, lastTrace } from './traces.ts';

@@ -1,7 +1,7 @@
+import { findFreePort } from '@one-pod/simulator/internal/tests/free-port.ts';
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, type Page, test } from '@playwright/test';
-import { findFreePort } from '../../scripts/free-port.ts';
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
-import { soakUnless } from '../soak.ts';
 import { contract, errors, logs } from './runtime-contract.ts';
 import type { RunRequest } from './runtime-page.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';

@@ -1,6 +1,7 @@
 /** Checks whether text is really readable on the screen, by hit testing instead of CSS visibility. */
+
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
-import { isSoak } from '../soak.ts';
 import { expect, test } from './fixtures.ts';
 
 export interface ReadabilityReport {

@@ -1,9 +1,9 @@
 /** Tests the results of typical search queries. Uses the built index in Node.js, without a browser. */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { steps } from '@one-pod/simulator/trace/steps.ts';
 import { expect, test } from '@playwright/test';
 import { type Pagefind, searchIndex } from '../../src/browser/widgets/search/index-reader.ts';
-import { steps } from '../../src/engine/trace/steps.ts';
 
 // The tests share one worker, so the index is only loaded once.
 test.describe.configure({ mode: 'default' });

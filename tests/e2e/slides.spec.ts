@@ -3,12 +3,12 @@
  * this page's looser Content Security Policy.
  */
 
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
 import { buildPolicy } from '../../src/generator/html/content-security-policy.ts';
 import { FIRST_RUN } from '../../src/runtime/assets.ts';
 import { inlineScript } from '../../src/runtime/sandbox/frame-document.ts';
 import { serveListener } from '../runtime/webcontainer/standin/servers.ts';
-import { isSoak } from '../soak.ts';
 import { cell, codeOf, outputOf, pageOf, pasteProgram, run } from './cell-card.ts';
 import { setControl } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { withTabs } from '../../src/browser/pages/small/cluster-text.ts';
@@ -15,7 +16,6 @@ import { readPartVariant, smallFiles } from '../../src/generator/programs/small.
 import { ClassRequests } from '../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../src/workshop/server/class-store.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
-import { soakUnless } from '../soak.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { cell, clickTool, codeOf, outputOf, programOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { openResults } from './class-view.ts';

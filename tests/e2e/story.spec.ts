@@ -1,8 +1,8 @@
 /** Tests how readers interact with the story on the title page. tests/explain/story tests its content. */
 import { readFileSync } from 'node:fs';
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { recordedStory } from '../released/recordings.ts';
-import { soakUnless } from '../soak.ts';
 import { cell } from './cell-card.ts';
 import { chapterPages, expect, findAxeViolations, holdBack, overflow, phone, test } from './fixtures.ts';
 

@@ -1,8 +1,8 @@
 /** Tests the workbench's layout, and how it explains mistakes in the reader's code. */
 import { readFileSync } from 'node:fs';
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { workbenches } from '../../src/explain/workbenches.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
-import { soakUnless } from '../soak.ts';
 import { editorOf, openEditor, rewrite, run, runBy } from './cell-card.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';

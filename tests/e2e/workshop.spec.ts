@@ -127,7 +127,7 @@ test('over plain HTTP, WebContainers are disabled, but editing, links and saving
   await test.step('a #L1 link to an engine source file highlights that line', async () => {
     await page.goto('source/trace/steps.ts/#L1');
     await expect(page.locator('mark')).toHaveText(
-      readFileSync('src/engine/trace/steps.ts', 'utf8').split('\n')[0] ?? '',
+      readFileSync('packages/simulator/src/trace/steps.ts', 'utf8').split('\n')[0] ?? '',
     );
     await expect(page.locator('mark')).toBeInViewport();
   });

@@ -1,6 +1,7 @@
 /** Checks that long lines of code wrap between words on a phone, and keep their indentation. */
+
+import { isSoak, oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { readCard } from '../../src/generator/programs/card-files.ts';
-import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, editorOf, openEditor, rewrite } from './cell-card.ts';
 import { expect, phone, test } from './fixtures.ts';
 import { brokenWords, expectTidyWrapping, linesThatLoseTheirIndent } from './wrapped-code.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readPublicSurface, withoutComments } from '../../src/generator/content/reference/public-surface.ts';
 import { groupExports } from '../../src/generator/content/reference/reference.ts';
 
-const surface = readPublicSurface((file) => readFileSync(`src/engine/${file}`, 'utf8'));
+const surface = readPublicSurface((file) => readFileSync(`packages/simulator/src/${file}`, 'utf8'));
 
 test('the exports of #engine match public-surface.txt (update it with `vitest run -u`)', async () => {
   const files = [...new Set(surface.map(({ file }) => file))];
@@ -21,5 +21,5 @@ test('every export is on the reference page, with a doc comment unless it’s on
   const unexplained = groups.flatMap(({ listed, names }) =>
     listed ? [] : names.filter(({ prose }) => !prose),
   );
-  expect(unexplained.map(({ file, name }) => `src/engine/${file}: ${name}`)).toEqual([]);
+  expect(unexplained.map(({ file, name }) => `packages/simulator/src/${file}: ${name}`)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import { buildGoProgram, whyCannotBuild } from '@one-pod/simulator/internal/tests/interop/programs/build.ts';
+import { runToEnd } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, test } from 'vitest';
-import { buildGoProgram, whyCannotBuild } from './programs/build.ts';
-import { runToEnd } from './real-programs.ts';
 import { startRecordedServer } from './recorder.ts';
 
 test('client-go can watch, update, apply and elect a leader on our API server', async (context) => {

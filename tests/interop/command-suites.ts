@@ -3,9 +3,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { cacheFolder } from './programs/cache.ts';
-import type { RunningApiServer } from './real-api-server.ts';
-import { pathOf } from './real-programs.ts';
+import { cacheFolder } from '@one-pod/simulator/internal/tests/interop/programs/cache.ts';
+import type { RunningApiServer } from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
+import { pathOf } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 
 export const source = process.env['KUBERNETES_SOURCE'] ?? cacheFolder('source');
 

@@ -1,11 +1,11 @@
 /** Installs the last commit from a Git URL. It's not part of the usual tests, because npm downloads the build's tools for it, and builds the book. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { runToEnd, skipUnlessInstalled } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, onTestFinished, test } from 'vitest';
 import { ARCHIVE, readArchive } from '../../src/cli/book/archive.ts';
 import { installPackage } from '../cli/book-commands.ts';
 import { ROOT, readCellFile, removeFolder } from '../cli/running-service.ts';
-import { runToEnd, skipUnlessInstalled } from './real-programs.ts';
 
 /** The only programs on the PATH during the install. Git's shell scripts need the last three. */
 const PROGRAMS = ['node', 'npm', 'git', 'sh', 'basename', 'sed', 'uname'];

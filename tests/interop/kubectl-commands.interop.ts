@@ -1,9 +1,13 @@
 /** Each of kubectl's own test suites that passes on a real API server without controllers or nodes must pass on ours. */
+
+import {
+  API_SERVER_PROGRAMS,
+  startRealApiServer,
+} from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
+import { skipUnlessInstalled } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, test } from 'vitest';
 import { commandSuites, runSuite, serverFlags, source } from './command-suites.ts';
 import { startOurApiServer } from './our-api-server.ts';
-import { API_SERVER_PROGRAMS, startRealApiServer } from './real-api-server.ts';
-import { skipUnlessInstalled } from './real-programs.ts';
 
 const suites = commandSuites();
 

@@ -2,11 +2,12 @@
  * Tests the manifests that `one-pod webhook` and `one-pod extender` print with `--image`, on a real control
  * plane. There are no kubelets, so the tests mark Pods as ready themselves, and the webhook is always down.
  */
+
+import { kubectl } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, type TestContext, test } from 'vitest';
 import type { NodeOptions } from '#engine';
 import { type Json, readCellFile, runOnePod } from '../cli/running-service.ts';
 import { type RealCluster, startRealCluster } from './real-cluster.ts';
-import { kubectl } from './real-programs.ts';
 
 const ROLE = 'node-role.kubernetes.io/control-plane';
 /** The control plane is the largest node, so the scheduler would choose it unless the manifests avoid it. */

@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { RunningApiServer } from './real-api-server.ts';
-import { type RunningProgram, start } from './real-programs.ts';
+import type { RunningApiServer } from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
+import { type RunningProgram, start } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 
 export const ONE_POD = join(import.meta.dirname, '../../src/cli/main.ts');
 

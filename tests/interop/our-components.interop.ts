@@ -1,7 +1,10 @@
 /** Runs our scheduler and kubelet against the real API server, with the real components' permissions. */
 import { Agent } from 'node:https';
+import {
+  issueClientCertificate,
+  loadOrCreateAuthority,
+} from '@one-pod/simulator/internal/node/certificates.ts';
 import { expect, test } from 'vitest';
-import { issueClientCertificate, loadOrCreateAuthority } from '../../src/cli/server/certificates.ts';
 import { HttpTransport } from '../../src/runtime/bridge/http-transport.ts';
 import { realTimeSimulation, startKubelet, startScheduler } from '../cli/components.ts';
 import { record } from '../cli/recorded.ts';

@@ -3,12 +3,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, onTestFinished, test } from 'vitest';
 import {
   issueServerCertificate,
   LOOPBACK_NAMES,
   loadOrCreateAuthority,
-} from '../../src/cli/server/certificates.ts';
+} from '@one-pod/simulator/internal/node/certificates.ts';
+import { kubeconfigFor } from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
+import { start } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
+import { expect, onTestFinished, test } from 'vitest';
 import { listen } from '../../src/cli/server/listen.ts';
 import { adviceFor } from '../browser/pages/workbench/run-plugin.ts';
 import {
@@ -30,9 +32,7 @@ import {
   runOnePod,
   startService,
 } from '../cli/running-service.ts';
-import { kubeconfigFor } from './real-api-server.ts';
 import { type RealCluster, startRealCluster } from './real-cluster.ts';
-import { start } from './real-programs.ts';
 
 /** A pause for the API server to notice a new webhook. A reader takes longer than this to type a command. */
 const TYPING_MS = 1_000;

@@ -1,9 +1,19 @@
 /** Starts a real API server with Node objects, until the test ends. There are no kubelets or controllers. */
+
+import { nodeObject } from '@one-pod/simulator/internal/cluster/initial-objects.ts';
+import {
+  API_SERVER_PROGRAMS,
+  startRealApiServer,
+} from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
+import {
+  kubectl,
+  pathOf,
+  runToEnd,
+  skipUnlessInstalled,
+  start,
+} from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { onTestFinished } from 'vitest';
 import type { NodeOptions } from '#engine';
-import { nodeObject } from '../../src/engine/cluster/initial-objects.ts';
-import { API_SERVER_PROGRAMS, startRealApiServer } from './real-api-server.ts';
-import { kubectl, pathOf, runToEnd, skipUnlessInstalled, start } from './real-programs.ts';
 
 export type RealCluster = Awaited<ReturnType<typeof startRealCluster>>;
 

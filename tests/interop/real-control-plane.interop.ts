@@ -1,8 +1,13 @@
 /** Runs the real scheduler and controllers against our API server, with their usual permissions. */
+
+import type { ServerAddress } from '@one-pod/simulator/internal/tests/interop/client.ts';
+import { kubeconfigFor } from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
+import {
+  kubectl,
+  skipUnlessInstalled,
+  start,
+} from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, onTestFinished, test } from 'vitest';
-import type { ServerAddress } from '../cli/serve/client.ts';
-import { kubeconfigFor } from './real-api-server.ts';
-import { kubectl, skipUnlessInstalled, start } from './real-programs.ts';
 import { startRecordedServer } from './recorder.ts';
 
 /** Flags for a longer leader election lease, because the default one can expire on a busy machine. */

@@ -1,7 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import {
+  kubectl,
+  skipUnlessInstalled,
+  start,
+} from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, onTestFinished, test } from 'vitest';
-import { kubectl, skipUnlessInstalled, start } from './real-programs.ts';
 import { startRecordedServer } from './recorder.ts';
 
 const settings = (data: object, more = {}) => ({

@@ -4,17 +4,23 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
-import { expect, onTestFinished } from 'vitest';
 import {
   issueServerCertificate,
   LOOPBACK_NAMES,
   loadOrCreateAuthority,
-} from '../../src/cli/server/certificates.ts';
+} from '@one-pod/simulator/internal/node/certificates.ts';
+import {
+  ADMINISTRATOR,
+  Client,
+  objectIn,
+  readStream,
+  type ServerAddress,
+} from '@one-pod/simulator/internal/tests/interop/client.ts';
+import { kubeconfigFor } from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
+import { expect, onTestFinished } from 'vitest';
 import { listen, type Request } from '../../src/cli/server/listen.ts';
-import { ADMINISTRATOR, Client, objectIn, readStream, type ServerAddress } from '../cli/serve/client.ts';
 import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from '../cli/serve/recording.ts';
 import { startOurApiServer } from './our-api-server.ts';
-import { kubeconfigFor } from './real-api-server.ts';
 
 const RECORDED_HEADERS =
   /^(?:accept|content-type|user-agent|upgrade|impersonate-.*|sec-websocket-.*|x-stream-.*)$/;

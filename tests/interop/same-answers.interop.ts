@@ -3,18 +3,18 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, onTestFinished, test } from 'vitest';
-import { Cluster, type PatchOperation } from '#engine';
-import { findFreePort } from '../../scripts/free-port.ts';
 import {
   issueServerCertificate,
   LOOPBACK_NAMES,
   loadOrCreateAuthority,
-} from '../../src/cli/server/certificates.ts';
+} from '@one-pod/simulator/internal/node/certificates.ts';
+import { findFreePort } from '@one-pod/simulator/internal/tests/free-port.ts';
+import { start } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { Cluster, type PatchOperation } from '#engine';
 import { listen } from '../../src/cli/server/listen.ts';
 import type { Json } from '../cli/running-service.ts';
 import { type RealCluster, startRealCluster } from './real-cluster.ts';
-import { start } from './real-programs.ts';
 import { expressions, patches, profiles, weights } from './same-answers.ts';
 
 type Side = Cluster | RealCluster;

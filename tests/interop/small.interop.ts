@@ -4,13 +4,18 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import {
+  kubectl,
+  runToEnd,
+  skipUnlessInstalled,
+  start,
+} from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, onTestFinished, test } from 'vitest';
 import { Client } from '../../src/compact/client.ts';
 import { scheduler } from '../../src/compact/scheduler.ts';
 import { serveDownload } from '../content/small-download.ts';
 import { followLastPage } from '../content/small-last-page.ts';
 import { startRealCluster } from './real-cluster.ts';
-import { kubectl, runToEnd, skipUnlessInstalled, start } from './real-programs.ts';
 
 test("the real kubectl's common commands work on the compact control plane", async (context) => {
   skipUnlessInstalled(context, 'kubectl');

@@ -4,18 +4,14 @@
  */
 import { writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import type { PersistentVolume, Pod } from '../../src/engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../src/engine/api/object.ts';
-import { explain, node, pod } from '../explain/why/objects.ts';
-import { pathOf, RealCluster, WITHOUT_ADMISSION } from '../explain/why/real-cluster.ts';
-import { configurationOf, exportOf, loadUnfitCases } from '../explain/why/recorded-cases.ts';
+import type { PersistentVolume, Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import {
   API_SERVER_PROGRAMS,
   kubeconfigFor,
   type RunningApiServer,
   startRealApiServer,
-} from './real-api-server.ts';
+} from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
 import {
   kubectl,
   pathOf as programPath,
@@ -24,7 +20,11 @@ import {
   skipUnlessInstalled,
   start,
   whyUnavailable,
-} from './real-programs.ts';
+} from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { explain, node, pod } from '../explain/why/objects.ts';
+import { pathOf, RealCluster, WITHOUT_ADMISSION } from '../explain/why/real-cluster.ts';
+import { configurationOf, exportOf, loadUnfitCases } from '../explain/why/recorded-cases.ts';
 
 const programs = [...API_SERVER_PROGRAMS, 'kube-scheduler'];
 const cases = loadUnfitCases(process.env['RECORDINGS']).map((recorded, index) => ({

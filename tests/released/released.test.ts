@@ -9,8 +9,8 @@ import { currentEntries, releasedEntries, releasedLists } from '../../scripts/re
 const current = currentEntries();
 
 test.each([
-  ['export', 'export it from src/engine/index.ts again'],
-  ['value', 'export it from src/engine/index.ts again, and not only as a type'],
+  ['export', 'export it from packages/simulator/src/index.ts again'],
+  ['value', 'export it from packages/simulator/src/index.ts again, and not only as a type'],
   [
     'page',
     'keep the page; for a source file, add a line to src/generator/content/reference/moved-sources.ts',

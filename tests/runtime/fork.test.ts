@@ -2,11 +2,12 @@
  * Tests `fork`, which repeats a run up to a given event, and then continues with the edited program's hooks.
  * Here, a program is a function that takes the Cluster class. In the sandbox, it's a module.
  */
+
+import { fewThenSlow, fewUnlessSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import * as engine from '#engine';
 import { Cluster, type Fault, host, type MutatingHook, patched, type ScorePlugin } from '#engine';
 import { type ForkRequest, fork } from '../../src/runtime/replay/fork.ts';
-import { fewThenSlow, fewUnlessSoak } from '../soak.ts';
 import { typeCommands } from './type-commands.ts';
 
 type Program = (Cluster_: typeof Cluster) => Promise<unknown>;

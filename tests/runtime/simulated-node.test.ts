@@ -2,9 +2,9 @@
 import { once } from 'node:events';
 import http, { type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { sendByNode } from '@one-pod/simulator/sim/node-http.ts';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Host } from '#engine';
-import { sendByNode } from '../../src/engine/sim/node-http.ts';
 import { json } from '../../src/runtime/sandbox/node/consumers.ts';
 import { linkWithNode } from '../../src/runtime/sandbox/node/link-with-node.ts';
 import { simulateNode } from '../../src/runtime/sandbox/node/simulated-node.ts';

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { Cluster, host } from '#engine';
 
-const SETUP = '../restore-host.ts';
+const SETUP = '../../packages/simulator/tests/restore-host.ts';
 
 test('the test setup resets the engine’s host, global stubs and fake timers between test files', async () => {
   const before = { host: { ...host }, Date, fetch };

@@ -30,12 +30,12 @@ test('the slow tests are exactly those that npm test leaves out', async () => {
   expect(await linesOf('test')).toEqual(
     expect.arrayContaining(['vitest run --tagsFilter=!slow', 'playwright test --project=journeys']),
   );
-  const ofEngine = slowTestFiles().filter((file) => file.startsWith('tests/engine/'));
+  const ofEngine = slowTestFiles().filter((file) => file.startsWith('packages/simulator/tests/'));
   const others = slowTestFiles().filter((file) => !ofEngine.includes(file));
   expect(await linesOf('test:slow')).toEqual([
     'npm run build',
     'npm run check:astro',
-    'npm run golden -- tests/golden/recordings --check-stamp',
+    'npm run golden -- packages/simulator/tests/golden/recordings --check-stamp',
     `vitest run --tagsFilter=slow --maxWorkers=1 ${ofEngine.join(' ')}`,
     `vitest run --tagsFilter=slow ${others.join(' ')}`,
     'playwright test --project=chromium',
@@ -51,12 +51,14 @@ test('slowTestFiles finds the test files with the slow tag, and soak.ts is the o
     ]),
   );
   expect(slowTestFiles()).not.toContain('tests/tidy.test.ts');
-  const helpers = globSync('tests/**/*.{ts,tsx}', { cwd: root }).filter((file) => !file.endsWith('.test.ts'));
+  const helpers = globSync(['tests/**/*.{ts,tsx}', 'packages/*/tests/**/*.ts'], { cwd: root }).filter(
+    (file) => !file.endsWith('.test.ts'),
+  );
   const tagging = helpers.filter((file) => {
     const lines = readFileSync(join(root, file), 'utf8').split('\n');
     return lines.some((line) => /\btags:|slowUnless|fewThenSlow/.test(line) && SLOW_TAG.test(line));
   });
-  expect(tagging).toEqual([join('tests', 'soak.ts')]);
+  expect(tagging).toEqual([join('packages/simulator/tests/soak.ts')]);
 });
 
 test('--shard is passed to every Vitest and Playwright command', async () => {

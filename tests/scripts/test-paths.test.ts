@@ -6,9 +6,6 @@ import { testFiles } from '../../scripts/testing/suites.ts';
 const files = testFiles();
 
 test.each([
-  ['src/engine/kubectl/run.ts', 'near', 'engine/kubectl/kubectl'],
-  ['src/engine/kubectl', 'near', 'engine/kubectl/kubectl'],
-  ['src/engine/apiserver/decoding/timeout.ts', 'near', 'engine/apiserver/request-deadline'],
   ['src/runtime/sandbox/node/server.ts', 'near', 'runtime/simulated-node'],
   ['scripts/up-to-date.ts', 'own', 'scripts/up-to-date'],
   ['tests/content/up-front.ts', 'near', 'content/cells'],
@@ -24,6 +21,16 @@ test.each([
   const matches = findRelatedTests(path, files)?.[kind] ?? [];
   expect(matches).toContain(`tests/${name}.test.ts`);
   expect(matches.filter((file) => !files.includes(file))).toEqual([]);
+});
+
+test.each([
+  ['kubectl/run.ts', 'packages/simulator/tests/kubectl/kubectl'],
+  ['kubectl', 'packages/simulator/tests/kubectl/kubectl'],
+  ['kubectl', 'tests/engine/kubectl/exec'],
+  ['apiserver/decoding/timeout.ts', 'packages/simulator/tests/apiserver/request-deadline'],
+  ['sim/host.ts', 'tests/cli/components'],
+])('for the simulator’s %s, the nearby tests include %s', (path, name) => {
+  expect(findRelatedTests(`packages/simulator/src/${path}`, files)?.near).toContain(`${name}.test.ts`);
 });
 
 test.each([

@@ -42,9 +42,12 @@ test('the summary counts slow and soak tests as "left out", separately from skip
 });
 
 test('neither the tests nor their selection depend on the date or on git diff', () => {
-  const files = globSync(['tests/**/*.ts', 'scripts/test.ts', 'scripts/testing/*', '*.config.ts'], {
-    cwd: root,
-  });
+  const files = globSync(
+    ['tests/**/*.ts', 'packages/*/tests/**/*.ts', 'scripts/test.ts', 'scripts/testing/*', '*.config.ts'],
+    {
+      cwd: root,
+    },
+  );
   const calendarOrDiff = /\.get(UTC)?(Date|Day|Month)\(|['"]git['"], \[['"]diff/;
   expect(files.filter((file) => calendarOrDiff.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
 });

@@ -9,7 +9,7 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'one-pod-built-'));
   for (const file of [
     'content/steps/score.mdx',
-    'src/engine/index.ts',
+    'packages/simulator/src/index.ts',
     'dist/index.html',
     'dist/runtime/a.js',
   ])
@@ -26,7 +26,7 @@ const isCurrent = (environment = {}): boolean => isUpToDate(root, hashOfInputs(r
 
 test('a build is up to date until something that it reads changes', () => {
   expect(isCurrent()).toBe(true);
-  utimesSync(join(root, 'src/engine/index.ts'), 1, 1);
+  utimesSync(join(root, 'packages/simulator/src/index.ts'), 1, 1);
   write('tests/e2e/pages.spec.ts', 'a test');
   write('docs/architecture.md', 'a document');
   write('start.log', 'what npm start says');
@@ -37,11 +37,11 @@ test('a build is up to date until something that it reads changes', () => {
   expect(isCurrent()).toBe(false);
   write('content/steps/score.mdx', 'content/steps/score.mdx');
   expect(isCurrent()).toBe(true);
-  write('tests/golden/recordings/wire.json', '{}');
+  write('packages/simulator/tests/golden/recordings/wire.json', '{}');
   expect(isCurrent()).toBe(false);
 });
 
-test.each(['docs/serve.md', 'docs/kubelet.md', 'LICENSE'])(
+test.each(['docs/serve.md', 'packages/simulator/docs/kubelet.md', 'LICENSE'])(
   'a change to %s, which is published, needs a new build',
   (file) => {
     write(file, 'another sentence');

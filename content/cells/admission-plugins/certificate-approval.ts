@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { CertificateApproval } from '../../../src/engine/apiserver/admission/on-demand/certificate-approval.ts';
+import { CertificateApproval } from '../../../packages/simulator/src/apiserver/admission/on-demand/certificate-approval.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [CertificateApproval] },

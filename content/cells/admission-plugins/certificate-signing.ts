@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { CertificateSigning } from '../../../src/engine/apiserver/admission/on-demand/certificate-signing.ts';
+import { CertificateSigning } from '../../../packages/simulator/src/apiserver/admission/on-demand/certificate-signing.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [CertificateSigning] },

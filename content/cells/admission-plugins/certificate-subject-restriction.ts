@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { CertificateSubjectRestriction } from '../../../src/engine/apiserver/admission/on-demand/certificate-subject-restriction.ts';
+import { CertificateSubjectRestriction } from '../../../packages/simulator/src/apiserver/admission/on-demand/certificate-subject-restriction.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [CertificateSubjectRestriction] },

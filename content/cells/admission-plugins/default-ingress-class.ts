@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { DefaultIngressClass } from '../../../src/engine/apiserver/admission/on-demand/default-ingress-class.ts';
+import { DefaultIngressClass } from '../../../packages/simulator/src/apiserver/admission/on-demand/default-ingress-class.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [DefaultIngressClass] },

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { DefaultStorageClass } from '../../../src/engine/apiserver/admission/on-demand/default-storage-class.ts';
+import { DefaultStorageClass } from '../../../packages/simulator/src/apiserver/admission/on-demand/default-storage-class.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [DefaultStorageClass] },

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { DefaultTolerationSeconds } from '../../../src/engine/apiserver/admission/plugins/default-toleration-seconds.ts';
+import { DefaultTolerationSeconds } from '../../../packages/simulator/src/apiserver/admission/plugins/default-toleration-seconds.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [DefaultTolerationSeconds] },

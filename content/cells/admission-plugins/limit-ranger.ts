@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { LimitRanger } from '../../../src/engine/apiserver/admission/on-demand/limit-ranger.ts';
+import { LimitRanger } from '../../../packages/simulator/src/apiserver/admission/on-demand/limit-ranger.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [LimitRanger] },

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NamespaceLifecycle } from '../../../src/engine/apiserver/admission/plugins/namespace-lifecycle.ts';
+import { NamespaceLifecycle } from '../../../packages/simulator/src/apiserver/admission/plugins/namespace-lifecycle.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [NamespaceLifecycle] },

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NodeRestriction } from '../../../src/engine/apiserver/admission/plugins/node-restriction.ts';
+import { NodeRestriction } from '../../../packages/simulator/src/apiserver/admission/plugins/node-restriction.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [NodeRestriction] },

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { PersistentVolumeClaimResize } from '../../../src/engine/apiserver/admission/on-demand/persistent-volume-claim-resize.ts';
+import { PersistentVolumeClaimResize } from '../../../packages/simulator/src/apiserver/admission/on-demand/persistent-volume-claim-resize.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [PersistentVolumeClaimResize] },

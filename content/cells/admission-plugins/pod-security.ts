@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { PodSecurity } from '../../../src/engine/apiserver/admission/plugins/pod-security.ts';
+import { PodSecurity } from '../../../packages/simulator/src/apiserver/admission/plugins/pod-security.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [PodSecurity] },

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { PodTopologyLabels } from '../../../src/engine/apiserver/admission/plugins/pod-topology-labels.ts';
+import { PodTopologyLabels } from '../../../packages/simulator/src/apiserver/admission/plugins/pod-topology-labels.ts';
 
 const labels = { 'topology.kubernetes.io/zone': 'north' };
 const cluster = new Cluster({

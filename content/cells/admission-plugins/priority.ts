@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { Priority } from '../../../src/engine/apiserver/admission/plugins/priority.ts';
+import { Priority } from '../../../packages/simulator/src/apiserver/admission/plugins/priority.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [Priority] },

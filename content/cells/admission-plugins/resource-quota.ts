@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { ResourceQuota } from '../../../src/engine/apiserver/admission/on-demand/resource-quota.ts';
+import { ResourceQuota } from '../../../packages/simulator/src/apiserver/admission/on-demand/resource-quota.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [ResourceQuota] },

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { RuntimeClass } from '../../../src/engine/apiserver/admission/plugins/runtime-class.ts';
+import { RuntimeClass } from '../../../packages/simulator/src/apiserver/admission/plugins/runtime-class.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [RuntimeClass] },

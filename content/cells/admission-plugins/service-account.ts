@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { ServiceAccount } from '../../../src/engine/apiserver/admission/plugins/service-account.ts';
+import { ServiceAccount } from '../../../packages/simulator/src/apiserver/admission/plugins/service-account.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [ServiceAccount] },

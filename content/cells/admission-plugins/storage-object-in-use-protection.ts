@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { StorageObjectInUseProtection } from '../../../src/engine/apiserver/admission/on-demand/storage-object-in-use-protection.ts';
+import { StorageObjectInUseProtection } from '../../../packages/simulator/src/apiserver/admission/on-demand/storage-object-in-use-protection.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [StorageObjectInUseProtection] },

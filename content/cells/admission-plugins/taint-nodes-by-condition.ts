@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { TaintNodesByCondition } from '../../../src/engine/apiserver/admission/plugins/taint-nodes-by-condition.ts';
+import { TaintNodesByCondition } from '../../../packages/simulator/src/apiserver/admission/plugins/taint-nodes-by-condition.ts';
 
 const cluster = new Cluster({
   admission: { plugins: [TaintNodesByCondition] },

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { Node } from '../../../src/engine/apiserver/authorizers/node.ts';
+import { Node } from '../../../packages/simulator/src/apiserver/authorizers/node.ts';
 
 const cluster = new Cluster({ authorizers: [Node] });
 await cluster.create({

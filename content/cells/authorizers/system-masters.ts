@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { SystemMasters } from '../../../src/engine/apiserver/authorizers/system-masters.ts';
+import { SystemMasters } from '../../../packages/simulator/src/apiserver/authorizers/system-masters.ts';
 
 const cluster = new Cluster({ authorizers: [SystemMasters] });
 await cluster.kubectl('get nodes');

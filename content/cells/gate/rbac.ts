@@ -1,5 +1,5 @@
 import { Cluster } from '#engine';
-import { RBAC } from '../../../src/engine/apiserver/authorizers/rbac.ts';
+import { RBAC } from '../../../packages/simulator/src/apiserver/authorizers/rbac.ts';
 
 const cluster = new Cluster({ authorizers: [RBAC] });
 for (const command of [

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { DefaultBinder } from '../../../src/engine/scheduler/plugins/default-binder.ts';
+import { DefaultBinder } from '../../../packages/simulator/src/scheduler/plugins/default-binder.ts';
 
 const cluster = new Cluster({
   nodes: 3,

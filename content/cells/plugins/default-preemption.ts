@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { DefaultPreemption } from '../../../src/engine/scheduler/plugins/default-preemption.ts';
+import { DefaultPreemption } from '../../../packages/simulator/src/scheduler/plugins/default-preemption.ts';
 
 const cluster = new Cluster({
   nodes: [{ name: 'only', cpu: '2' }],

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { DynamicResources } from '../../../src/engine/scheduler/plugins/dynamic-resources.ts';
+import { DynamicResources } from '../../../packages/simulator/src/scheduler/plugins/dynamic-resources.ts';
 
 const cluster = new Cluster({
   nodes: 3,

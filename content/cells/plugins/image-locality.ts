@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { ImageLocality } from '../../../src/engine/scheduler/plugins/image-locality.ts';
+import { ImageLocality } from '../../../packages/simulator/src/scheduler/plugins/image-locality.ts';
 
 const cluster = new Cluster({
   nodes: [

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { InterPodAffinity } from '../../../src/engine/scheduler/plugins/inter-pod-affinity.ts';
+import { InterPodAffinity } from '../../../packages/simulator/src/scheduler/plugins/inter-pod-affinity.ts';
 
 const cluster = new Cluster({
   nodes: 3,

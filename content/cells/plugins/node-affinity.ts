@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NodeAffinity } from '../../../src/engine/scheduler/plugins/node-affinity.ts';
+import { NodeAffinity } from '../../../packages/simulator/src/scheduler/plugins/node-affinity.ts';
 
 const cluster = new Cluster({
   nodes: [

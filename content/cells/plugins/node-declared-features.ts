@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NodeDeclaredFeatures } from '../../../src/engine/scheduler/plugins/node-declared-features.ts';
+import { NodeDeclaredFeatures } from '../../../packages/simulator/src/scheduler/plugins/node-declared-features.ts';
 
 const cluster = new Cluster({
   nodes: 3,

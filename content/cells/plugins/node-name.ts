@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NodeName } from '../../../src/engine/scheduler/plugins/node-name.ts';
+import { NodeName } from '../../../packages/simulator/src/scheduler/plugins/node-name.ts';
 
 const cluster = new Cluster({
   nodes: 3,

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NodePorts } from '../../../src/engine/scheduler/plugins/node-ports.ts';
+import { NodePorts } from '../../../packages/simulator/src/scheduler/plugins/node-ports.ts';
 
 const cluster = new Cluster({
   nodes: 2,

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NodeResourcesBalancedAllocation } from '../../../src/engine/scheduler/plugins/node-resources-balanced-allocation.ts';
+import { NodeResourcesBalancedAllocation } from '../../../packages/simulator/src/scheduler/plugins/node-resources-balanced-allocation.ts';
 
 const cluster = new Cluster({
   nodes: [

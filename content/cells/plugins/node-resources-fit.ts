@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NodeResourcesFit } from '../../../src/engine/scheduler/plugins/node-resources-fit.ts';
+import { NodeResourcesFit } from '../../../packages/simulator/src/scheduler/plugins/node-resources-fit.ts';
 
 const cluster = new Cluster({
   nodes: [

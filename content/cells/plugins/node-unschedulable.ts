@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NodeUnschedulable } from '../../../src/engine/scheduler/plugins/node-unschedulable.ts';
+import { NodeUnschedulable } from '../../../packages/simulator/src/scheduler/plugins/node-unschedulable.ts';
 
 const cluster = new Cluster({
   nodes: [

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { NodeVolumeLimits } from '../../../src/engine/scheduler/plugins/node-volume-limits.ts';
+import { NodeVolumeLimits } from '../../../packages/simulator/src/scheduler/plugins/node-volume-limits.ts';
 
 const cluster = new Cluster({
   nodes: [{ name: 'node-1' }, { name: 'node-2' }],

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { PodTopologySpread } from '../../../src/engine/scheduler/plugins/pod-topology-spread.ts';
+import { PodTopologySpread } from '../../../packages/simulator/src/scheduler/plugins/pod-topology-spread.ts';
 
 const cluster = new Cluster({
   nodes: [

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { PrioritySort } from '../../../src/engine/scheduler/plugins/priority-sort.ts';
+import { PrioritySort } from '../../../packages/simulator/src/scheduler/plugins/priority-sort.ts';
 
 const cluster = new Cluster({
   scheduler: { plugins: [{ plugin: PrioritySort }] },

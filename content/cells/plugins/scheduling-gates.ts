@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { SchedulingGates } from '../../../src/engine/scheduler/plugins/scheduling-gates.ts';
+import { SchedulingGates } from '../../../packages/simulator/src/scheduler/plugins/scheduling-gates.ts';
 
 const cluster = new Cluster({
   scheduler: { plugins: [{ plugin: SchedulingGates }] },

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { TaintToleration } from '../../../src/engine/scheduler/plugins/taint-toleration.ts';
+import { TaintToleration } from '../../../packages/simulator/src/scheduler/plugins/taint-toleration.ts';
 
 const spot = 'example.com/spot';
 const broken = 'example.com/broken';

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { VolumeBinding } from '../../../src/engine/scheduler/plugins/volume-binding.ts';
+import { VolumeBinding } from '../../../packages/simulator/src/scheduler/plugins/volume-binding.ts';
 
 const cluster = new Cluster({
   nodes: 2,

@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { VolumeRestrictions } from '../../../src/engine/scheduler/plugins/volume-restrictions.ts';
+import { VolumeRestrictions } from '../../../packages/simulator/src/scheduler/plugins/volume-restrictions.ts';
 
 const cluster = new Cluster({
   nodes: 2,

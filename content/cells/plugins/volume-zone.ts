@@ -1,5 +1,5 @@
 import { Cluster, display } from '#engine';
-import { VolumeZone } from '../../../src/engine/scheduler/plugins/volume-zone.ts';
+import { VolumeZone } from '../../../packages/simulator/src/scheduler/plugins/volume-zone.ts';
 
 const zone = 'topology.kubernetes.io/zone';
 const cluster = new Cluster({

@@ -3,10 +3,13 @@
  * extender watches them, and keeps them in the same cache as the book's scheduler.
  */
 import { EventEmitter, once } from 'node:events';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
+import { SchedulerCache } from '@one-pod/simulator/internal/scheduler/cache/cache.ts';
+import {
+  UNFINISHED,
+  watchedResources,
+} from '@one-pod/simulator/internal/scheduler/cache/watched-resources.ts';
 import type { KubeObject, ListedResource, Node, Pod, ReadonlyPod } from '#engine';
-import { objectKey } from '../../engine/api/object.ts';
-import { SchedulerCache } from '../../engine/scheduler/cache/cache.ts';
-import { UNFINISHED, watchedResources } from '../../engine/scheduler/cache/watched-resources.ts';
 import { RequestError } from '../server/body.ts';
 import { log } from '../service/log.ts';
 import { UserError } from '../user-error.ts';

@@ -2,7 +2,7 @@
  * Builds the configuration for a kube-scheduler that calls the extender, and lists the extender's
  * limitations.
  */
-import { base64 } from '../../engine/api/encoding/base64.ts';
+import { base64 } from '@one-pod/simulator/api/encoding/base64.ts';
 import type { PluginSettings } from './plugins.ts';
 
 export const PORT = 8888;

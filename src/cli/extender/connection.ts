@@ -3,7 +3,7 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest, type RequestOptions } from 'node:https';
 import { text } from 'node:stream/consumers';
-import { readBody } from '../../engine/api/client/local-server.ts';
+import { readBody } from '@one-pod/simulator/api/client/local-server.ts';
 import { RequestError } from '../server/body.ts';
 import { isObject, truncateForLog } from '../service/json.ts';
 import { type CurrentContext, loadCurrentContext } from './kubeconfig.ts';

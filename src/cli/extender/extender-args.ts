@@ -1,6 +1,7 @@
 /** Reads what kube-scheduler sends an extender. Source: k8s.io/kube-scheduler/extender/v1, `ExtenderArgs`. */
+
+import { deepFreeze } from '@one-pod/simulator/api/object.ts';
 import type { Node, Pod } from '#engine';
-import { deepFreeze } from '../../engine/api/object.ts';
 import { RequestError } from '../server/body.ts';
 import { isObject, isStringList, type JsonObject, parseObject } from '../service/json.ts';
 

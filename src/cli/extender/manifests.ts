@@ -2,7 +2,7 @@
  * The manifests that run a second kube-scheduler in the cluster. That also works on managed clusters, where you can't
  * configure the default one.
  */
-import { KUBERNETES_VERSION } from '../../engine/api/kubernetes-version.ts';
+import { KUBERNETES_VERSION } from '@one-pod/simulator/api/kubernetes-version.ts';
 import {
   buildDeployment,
   buildProgramMount,

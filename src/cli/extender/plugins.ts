@@ -3,19 +3,22 @@ import { readFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
+import { readYaml } from '@one-pod/simulator/api/go-yaml/read-yaml.ts';
+import { loadConfiguration } from '@one-pod/simulator/internal/scheduler/configuration/configuration.ts';
+import { loadConfigurationText } from '@one-pod/simulator/internal/scheduler/configuration/configuration-text.ts';
+import { makeProfiles } from '@one-pod/simulator/internal/scheduler/configuration/configured-profiles.ts';
+import { defaultReferences } from '@one-pod/simulator/internal/scheduler/configuration/plugin-sets.ts';
+import type { SchedulerConfiguration } from '@one-pod/simulator/internal/scheduler/configuration/scheduler-configuration.ts';
+import { countAllNodes } from '@one-pod/simulator/internal/scheduler/fast-path/tallies.ts';
+import { extensionPoints } from '@one-pod/simulator/internal/scheduler/framework/extension-points.ts';
+import { Framework } from '@one-pod/simulator/internal/scheduler/framework/framework-runtime.ts';
+import { Simulation } from '@one-pod/simulator/sim/simulation.ts';
+import {
+  extractConfiguration,
+  withoutPlugins,
+} from '@one-pod/simulator/workbench/comparison/configuration.ts';
+import { pluginUsesIn } from '@one-pod/simulator/workbench/comparison/plugin-uses.ts';
 import { ApiClient, type ClusterOptions, type Handle, type PluginOrFactory, parseDuration } from '#engine';
-import { readYaml } from '../../engine/api/go-yaml/read-yaml.ts';
-import { loadConfiguration } from '../../engine/scheduler/configuration/configuration.ts';
-import { loadConfigurationText } from '../../engine/scheduler/configuration/configuration-text.ts';
-import { makeProfiles } from '../../engine/scheduler/configuration/configured-profiles.ts';
-import { defaultReferences } from '../../engine/scheduler/configuration/plugin-sets.ts';
-import type { SchedulerConfiguration } from '../../engine/scheduler/configuration/scheduler-configuration.ts';
-import { countAllNodes } from '../../engine/scheduler/fast-path/tallies.ts';
-import { extensionPoints } from '../../engine/scheduler/framework/extension-points.ts';
-import { Framework } from '../../engine/scheduler/framework/framework-runtime.ts';
-import { Simulation } from '../../engine/sim/simulation.ts';
-import { extractConfiguration, withoutPlugins } from '../../engine/workbench/comparison/configuration.ts';
-import { pluginUsesIn } from '../../engine/workbench/comparison/plugin-uses.ts';
 import { describeExtenderRefusal, describeInvalidWeight, isWeight } from '../../explain/extender-refusal.ts';
 import type { ProgramRun } from '../program.ts';
 import { RequestError } from '../server/body.ts';

@@ -5,7 +5,7 @@
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { deepFreeze, type KubeList, type KubeObject, objectKey } from '../../engine/api/object.ts';
+import { deepFreeze, type KubeList, type KubeObject, objectKey } from '@one-pod/simulator/api/object.ts';
 import { RequestError } from '../server/body.ts';
 import { log } from '../service/log.ts';
 import type { Connection } from './connection.ts';

@@ -2,6 +2,11 @@
  * Implements an extender's two verbs with plugins: `filter` runs PreFilter and Filter, and `prioritize` runs
  * PreScore and Score.
  */
+
+import {
+  type Framework,
+  MAX_NODE_SCORE,
+} from '@one-pod/simulator/internal/scheduler/framework/framework-runtime.ts';
 import {
   CycleState,
   type ExtenderFilterResult,
@@ -11,7 +16,6 @@ import {
   type Pod,
   Status,
 } from '#engine';
-import { type Framework, MAX_NODE_SCORE } from '../../engine/scheduler/framework/framework-runtime.ts';
 import { UserError } from '../user-error.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { ParsedExtenderArgs } from './extender-args.ts';

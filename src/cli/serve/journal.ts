@@ -16,7 +16,7 @@ import {
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 import { crc32 } from 'node:zlib';
-import type { SavedState, SavedWrite } from '../../engine/cluster/standalone/saved-state.ts';
+import type { SavedState, SavedWrite } from '@one-pod/simulator/internal/cluster/standalone/saved-state.ts';
 import { UserError } from '../user-error.ts';
 
 const FORMAT = 'one-pod journal';

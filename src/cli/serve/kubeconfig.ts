@@ -1,9 +1,9 @@
 /** Writes the kubeconfig for `one-pod serve`. */
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { NAME } from '@one-pod/simulator/internal/node/kubeconfig-text.ts';
 import { parseDocument } from 'yaml';
 import { UserError } from '../user-error.ts';
-import { NAME } from './kubeconfig-text.ts';
 
 /**
  * Writes a kubeconfig that only its owner can read. Throws a UserError rather than replace a file that

@@ -1,7 +1,7 @@
 /** The command line of `one-pod serve`. */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { plugins } from '../../engine/apiserver/admission/plugins/registry.ts';
+import { plugins } from '@one-pod/simulator/internal/apiserver/admission/plugins/registry.ts';
 import { parsePort, parseWholeNumber } from '../arguments.ts';
 import { UsageError } from '../user-error.ts';
 

@@ -1,13 +1,9 @@
 /** Puts `one-pod serve` together: the cluster, its journal, the certificates, and the HTTPS server. */
 import { hkdfSync, randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import { resolveNodeOptions } from '../../engine/cluster/initial-objects.ts';
-import { createInitialState } from '../../engine/cluster/standalone/saved-state.ts';
-import { startStandalone } from '../../engine/cluster/standalone/standalone.ts';
-import { type Micros, micros, seconds } from '../../engine/sim/time.ts';
-import { type Backend, handleApiRequest } from '../../runtime/bridge/answer.ts';
-import { upgrade } from '../../runtime/bridge/streams/upgrade.ts';
-import { createRealClock } from '../../runtime/bridge/wall-clock.ts';
+import { resolveNodeOptions } from '@one-pod/simulator/internal/cluster/initial-objects.ts';
+import { createInitialState } from '@one-pod/simulator/internal/cluster/standalone/saved-state.ts';
+import { startStandalone } from '@one-pod/simulator/internal/cluster/standalone/standalone.ts';
 import {
   createAuthority,
   issueClientCertificate,
@@ -16,12 +12,16 @@ import {
   LOOPBACK_NAMES,
   loadOrCreateAuthority,
   reissueCertificate,
-} from '../server/certificates.ts';
+} from '@one-pod/simulator/internal/node/certificates.ts';
+import { kubeconfigText } from '@one-pod/simulator/internal/node/kubeconfig-text.ts';
+import { type Micros, micros, seconds } from '@one-pod/simulator/sim/time.ts';
+import { type Backend, handleApiRequest } from '../../runtime/bridge/answer.ts';
+import { upgrade } from '../../runtime/bridge/streams/upgrade.ts';
+import { createRealClock } from '../../runtime/bridge/wall-clock.ts';
 import { defaultLimits, listen, type ServerLimits } from '../server/listen.ts';
 import { createTlsAuthenticator, readTokenFile } from './callers.ts';
 import { Journal, readJournal, type SavedCluster } from './journal.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
-import { kubeconfigText } from './kubeconfig-text.ts';
 import type { ServeOptions } from './options.ts';
 import { createSystemClock } from './system-clock.ts';
 

@@ -1,5 +1,5 @@
 /** Converts the system time to the engine's time, in microseconds since EPOCH_SECONDS. */
-import { EPOCH_SECONDS, type Micros, millis } from '../../engine/sim/time.ts';
+import { EPOCH_SECONDS, type Micros, millis } from '@one-pod/simulator/sim/time.ts';
 
 /**
  * Returns a function that reads the time. It never goes backward, even if the system's clock does, and it catches up

@@ -1,14 +1,14 @@
 /** Where a webhook or an extender listens, how the cluster reaches it, and which certificate it shows. */
 import { readFile } from 'node:fs/promises';
-import { fileText } from '../../engine/api/encoding/file-text.ts';
-import { parsePort } from '../arguments.ts';
+import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
 import {
   issueServerCertificate,
   type KeyPair,
   LOOPBACK_NAMES,
   loadOrCreateAuthority,
   readKeyPair,
-} from '../server/certificates.ts';
+} from '@one-pod/simulator/internal/node/certificates.ts';
+import { parsePort } from '../arguments.ts';
 import { isLoopback } from '../server/listen.ts';
 import { UsageError } from '../user-error.ts';
 

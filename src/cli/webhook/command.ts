@@ -1,7 +1,7 @@
 /** `one-pod webhook`: serves a program's admission hooks to a real API server. */
 import { parseArgs } from 'node:util';
+import { loadOrCreateAuthority } from '@one-pod/simulator/internal/node/certificates.ts';
 import { requireOneFile } from '../arguments.ts';
-import { loadOrCreateAuthority } from '../server/certificates.ts';
 import { addressFlags, addressHelp, resolveServiceAddress } from '../service/address.ts';
 import { checkNamespaceName, installFlags, installHelp, parseInstallation } from '../service/manifests.ts';
 import { ProgramThread } from '../service/program-thread.ts';

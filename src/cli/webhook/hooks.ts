@@ -1,11 +1,15 @@
 /** Finds the hooks in a program, and calls them as the book's API server does. */
-import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from '#engine';
-import { deepFreeze } from '../../engine/api/object.ts';
-import { decodeHookResponse, ignoredField } from '../../engine/apiserver/admission/hook-call.ts';
+
+import { deepFreeze } from '@one-pod/simulator/api/object.ts';
+import {
+  decodeHookResponse,
+  ignoredField,
+} from '@one-pod/simulator/internal/apiserver/admission/hook-call.ts';
 import {
   describeIgnoredField,
   describeUnreadableResponse,
-} from '../../engine/apiserver/admission/response-advice.ts';
+} from '@one-pod/simulator/internal/apiserver/admission/response-advice.ts';
+import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from '#engine';
 import type { ProgramRun } from '../program.ts';
 import { isObject } from '../service/json.ts';
 import { selectExports } from '../service/select-exports.ts';

@@ -1,6 +1,6 @@
 /** The manifests that install a webhook. */
-import { base64 } from '../../engine/api/encoding/base64.ts';
-import { issueServerCertificate, type KeyPair } from '../server/certificates.ts';
+import { base64 } from '@one-pod/simulator/api/encoding/base64.ts';
+import { issueServerCertificate, type KeyPair } from '@one-pod/simulator/internal/node/certificates.ts';
 import {
   buildDeployment,
   buildProgramMount,

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import type { Resource } from '../../engine/workbench/export/fields.ts';
+import type { Resource } from '@one-pod/simulator/workbench/export/fields.ts';
 import { toPrintable } from '../../explain/why/answer-text.ts';
 import type { ClusterExport } from '../../explain/why/cluster-export.ts';
 import { readCluster } from '../../explain/why/read-file.ts';

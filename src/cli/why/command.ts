@@ -1,7 +1,7 @@
 /** `one-pod why`: explains why a Pod in the user's own cluster is pending. */
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { InputError } from '../../engine/workbench/export/shape.ts';
+import { InputError } from '@one-pod/simulator/workbench/export/shape.ts';
 import { Analysis, type ListedPod } from '../../explain/why/analysis.ts';
 import { formatAnswer, toPlainText, wrapText } from '../../explain/why/answer-text.ts';
 import { ClusterExport } from '../../explain/why/cluster-export.ts';

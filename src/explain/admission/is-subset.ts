@@ -1,4 +1,4 @@
-import { isJsonObject } from '../../engine/api/object.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 
 /** Whether `whole` has all of the fields and list items in `part`, at every depth. It may have more. */
 export function isSubset(part: unknown, whole: unknown): boolean {

@@ -2,9 +2,10 @@
  * Finds the settings that a Pod came with, and that a mutating rule took away. Running the Pod wouldn't reveal
  * such a loss, because the simulated programs don't need the reader's variables or tolerations.
  */
+
+import type { Toleration } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import type { Container, Pod } from '#engine';
-import type { Toleration } from '../../engine/api/generated/core-v1.ts';
-import { isJsonObject } from '../../engine/api/object.ts';
 import { templateOf } from '../manifest/workloads.ts';
 import { type Admission, mutationsOf } from '../questions/admission.ts';
 import { code } from '../words.ts';

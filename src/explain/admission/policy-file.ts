@@ -1,8 +1,12 @@
 /** Exports a run's admission policies, bindings and params as one YAML file for a real cluster. */
+
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import { labelSelector } from '@one-pod/simulator/api/selectors.ts';
+import type {
+  PolicyBinding,
+  PolicySpec,
+} from '@one-pod/simulator/internal/apiserver/admission/policies/policy.ts';
 import type { KubeObject } from '#engine';
-import { toYaml } from '../../engine/api/encoding/yaml.ts';
-import { labelSelector } from '../../engine/api/selectors.ts';
-import type { PolicyBinding, PolicySpec } from '../../engine/apiserver/admission/policies/policy.ts';
 import { readAdmission, writeRequestsOf } from '../questions/admission.ts';
 import { isFromReader } from '../questions/requests.ts';
 import { ofKind, type Run } from '../questions/run.ts';

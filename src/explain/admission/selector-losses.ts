@@ -1,7 +1,7 @@
 /** Finds the controllers and Services that no longer select a Pod, because a rule has changed the Pod's labels. */
-import type { LabelSelector } from '../../engine/api/generated/core-v1.ts';
-import { deepEqual } from '../../engine/api/object.ts';
-import { type Labels, labelSelector } from '../../engine/api/selectors.ts';
+import type { LabelSelector } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
+import { type Labels, labelSelector } from '@one-pod/simulator/api/selectors.ts';
 import { templateOf } from '../manifest/workloads.ts';
 import { type Admission, mutationsOf } from '../questions/admission.ts';
 import { hasPods } from './startup/changed-pods.ts';

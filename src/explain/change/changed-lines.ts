@@ -1,5 +1,5 @@
 /** Says which lines of a card an edit has changed, for readers who can't see the marks in the code. */
-import { commonSubsequence } from '../../engine/trace/common-subsequence.ts';
+import { commonSubsequence } from '@one-pod/simulator/trace/common-subsequence.ts';
 import { fileIn, splitFiles } from '../../runtime/card-text.ts';
 
 /** New code is only read aloud if it has at most this many lines. */

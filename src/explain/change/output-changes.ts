@@ -1,5 +1,5 @@
 /** Diffs the output of two runs line by line, and describes the result. */
-import { commonSubsequence } from '../../engine/trace/common-subsequence.ts';
+import { commonSubsequence } from '@one-pod/simulator/trace/common-subsequence.ts';
 import { spellCount } from '../wording/format-count.ts';
 import type { OutputLine } from './output-lines.ts';
 import type { SentencePart } from './sentence.ts';

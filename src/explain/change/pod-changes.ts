@@ -1,6 +1,7 @@
 /** What a webhook changed in an object, as a person would say it: "added the container log". */
+
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import type { TraceEvent } from '#engine';
-import { deepEqual } from '../../engine/api/object.ts';
 import { ofKind } from '../questions/run.ts';
 import { indexByMergeKey } from './list-items.ts';
 

@@ -1,6 +1,7 @@
 /** Says what an admission policy saw in an object, and what it decided. */
+
+import type { FieldRead } from '@one-pod/simulator/internal/apiserver/trace-events.ts';
 import type { Pod, TraceEvent } from '#engine';
-import type { FieldRead } from '../../engine/apiserver/trace-events.ts';
 import { formatList } from '../words.ts';
 import { truncateLine } from './output-changes.ts';
 

@@ -2,17 +2,17 @@
  * Adapts a reader's manifest to the simulated cluster, by replacing what only works in their own pipeline or
  * cluster: placeholders, images and IP addresses.
  */
-import { toYaml } from '../../engine/api/encoding/yaml.ts';
-import type { Container, Service, ServiceSpec } from '../../engine/api/generated/core-v1.ts';
-import { fullImageName, imageReference, parseReference } from '../../engine/api/image-reference.ts';
-import { parseAddress } from '../../engine/api/ip-address.ts';
-import { deepCopy, type KubeObject } from '../../engine/api/object.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import type { Container, Service, ServiceSpec } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { fullImageName, imageReference, parseReference } from '@one-pod/simulator/api/image-reference.ts';
+import { parseAddress } from '@one-pod/simulator/api/ip-address.ts';
+import { deepCopy, type KubeObject } from '@one-pod/simulator/api/object.ts';
 import {
   imageExists,
   isMistypedHost,
   isPlausibleDigest,
-} from '../../engine/containerd/images/image-names.ts';
-import { PRIVATE } from '../../engine/containerd/images/registry-errors.ts';
+} from '@one-pod/simulator/internal/containerd/images/image-names.ts';
+import { PRIVATE } from '@one-pod/simulator/internal/containerd/images/registry-errors.ts';
 import { code, formatNamed } from '../words.ts';
 import { type Assume, type Assumption, createAssumptionList } from './assumption.ts';
 import { valueAt } from './lines.ts';

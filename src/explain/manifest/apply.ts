@@ -1,7 +1,8 @@
 /** Applies a manifest with kubectl. If that fails, finds the object with the mistake. */
+
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import type { Cluster } from '#engine';
-import { toYaml } from '../../engine/api/encoding/yaml.ts';
-import type { KubeObject } from '../../engine/api/object.ts';
 import { describeWithBestFix } from '../why/causes/cause.ts';
 import { clue } from '../why/causes/clue.ts';
 import { clueOfRejection, errorsIn, unknownKindIn } from '../why/messages/clues.ts';

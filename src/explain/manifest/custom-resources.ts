@@ -2,7 +2,7 @@
  * Finds custom resources in a manifest that may create or scale Pods. These are heuristics, because the
  * simulation runs no operators.
  */
-import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
+import { isJsonObject, type KubeObject } from '@one-pod/simulator/api/object.ts';
 import { isCustomResource } from './kinds.ts';
 import { namespaceOf, type WorkloadTemplate } from './templates.ts';
 

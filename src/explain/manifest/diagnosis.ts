@@ -3,9 +3,9 @@
  * the manifest.
  */
 
-import type { Pod } from '../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../engine/api/object.ts';
-import { exportKinds } from '../../engine/workbench/export/fields.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import { exportKinds } from '@one-pod/simulator/workbench/export/fields.ts';
 import { Analysis } from '../why/analysis.ts';
 import { type Cause, createCause, withClue } from '../why/causes/cause.ts';
 import { clue } from '../why/causes/clue.ts';

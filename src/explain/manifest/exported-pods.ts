@@ -2,10 +2,10 @@
  * Handles Pods in a manifest that were exported from a real cluster. Their status reveals more than a
  * simulated run can.
  */
-import { toYaml } from '../../engine/api/encoding/yaml.ts';
-import type { Pod } from '../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../engine/api/object.ts';
-import { InputError } from '../../engine/workbench/export/shape.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import { InputError } from '@one-pod/simulator/workbench/export/shape.ts';
 import { Analysis } from '../why/analysis.ts';
 import type { PodAnswer } from '../why/answer.ts';
 import { ClusterExport } from '../why/cluster-export.ts';

@@ -1,4 +1,4 @@
-import { fileText } from '../../engine/api/encoding/file-text.ts';
+import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
 import { BadInput, checkSize } from './bad-input.ts';
 
 /**

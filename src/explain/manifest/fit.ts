@@ -9,10 +9,11 @@
  *
  * Each adjustment is recorded as an assumption, which the reader can turn off.
  */
+
+import type { PersistentVolume } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import { resolveNodeOptions } from '@one-pod/simulator/internal/cluster/initial-objects.ts';
 import type { Cluster, ClusterOptions } from '#engine';
-import type { PersistentVolume } from '../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../engine/api/object.ts';
-import { resolveNodeOptions } from '../../engine/cluster/initial-objects.ts';
 import { type Assumption, createAssumptionList } from './assumption.ts';
 import { addRequiredLabels, assignZones, nodeSelectorTermsOf } from './node-labels.ts';
 import { enlargeNodes } from './node-size.ts';

@@ -2,8 +2,8 @@
  * Distinguishes custom resources, which the reader's cluster may know, from kinds that no cluster of this
  * version serves.
  */
-import type { KubeObject } from '../../engine/api/object.ts';
-import { resourceTypes } from '../../engine/kubectl/resource/resources.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import { resourceTypes } from '@one-pod/simulator/internal/kubectl/resource/resources.ts';
 import { type Clue, clue } from '../why/causes/clue.ts';
 import { code, formatList } from '../words.ts';
 

@@ -1,6 +1,6 @@
 /** Detects labels that an app may add to its own Pods at run time, as when a database marks its primary. */
-import type { KubeObject } from '../../engine/api/object.ts';
-import type { Role, RoleBinding } from '../../engine/api/types/rbac-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import type { Role, RoleBinding } from '@one-pod/simulator/api/types/rbac-v1.ts';
 import { isLikelyTypo } from './near-names.ts';
 import { findWellFormed, namespaceOf, type WorkloadTemplate } from './templates.ts';
 

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../engine/api/object.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import { type Cause, createCause } from '../why/causes/cause.ts';
 import { code } from '../words.ts';
 import type { FieldPlace } from './lines.ts';

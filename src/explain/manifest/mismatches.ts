@@ -1,5 +1,5 @@
 /** Finds broken references in a manifest, all of which the API server accepts without a warning. */
-import type { KubeObject } from '../../engine/api/object.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import { code, formatNamed } from '../words.ts';
 import type { FieldPlace } from './lines.ts';
 import { commonNamespace, createMismatch, type Mismatch, namespaceAdvice } from './mismatch.ts';

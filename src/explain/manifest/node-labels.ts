@@ -1,6 +1,7 @@
 /** Gives nodes the zones and the labels that a manifest asks for. */
+
+import type { NodeSelectorRequirement } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { NodeOptions } from '#engine';
-import type { NodeSelectorRequirement } from '../../engine/api/generated/core-v1.ts';
 import { formatNamed } from '../words.ts';
 import type { Assume } from './assumption.ts';
 import { isLikelyTypo } from './near-names.ts';

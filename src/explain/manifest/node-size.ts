@@ -1,6 +1,7 @@
 /** Enlarges nodes to fit a manifest's Pods, and adds the devices that the Pods request, such as GPUs. */
+
+import { isQuantity, quantityMillis } from '@one-pod/simulator/api/quantities.ts';
 import type { NodeOptions } from '#engine';
-import { isQuantity, quantityMillis } from '../../engine/api/quantities.ts';
 import { code, count, formatList } from '../words.ts';
 import type { Assume } from './assumption.ts';
 import { isWorker, matchesNodeTerms, nodeSelectorTermsOf } from './node-labels.ts';

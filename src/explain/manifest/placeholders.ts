@@ -1,8 +1,8 @@
 /** Replaces each placeholder in a manifest, such as `$TAG`, with a value that suits its field's type. */
-import '../../engine/api/go-types/other-tables.ts';
-import { type GoType, goType, kindType } from '../../engine/api/go-types/go-types.ts';
-import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
-import { isQuantity } from '../../engine/api/quantities.ts';
+import '@one-pod/simulator/api/go-types/other-tables.ts';
+import { type GoType, goType, kindType } from '@one-pod/simulator/api/go-types/go-types.ts';
+import { isJsonObject, type KubeObject } from '@one-pod/simulator/api/object.ts';
+import { isQuantity } from '@one-pod/simulator/api/quantities.ts';
 import { builtInType, groupVersionOf } from './kinds.ts';
 import { type FieldPlace, valueAt } from './lines.ts';
 import { BARE_PLACEHOLDER, defaultOf, PLACEHOLDER, variableOf } from './placeholder-syntax.ts';

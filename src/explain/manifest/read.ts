@@ -1,13 +1,13 @@
 /** Reads pasted text as a manifest, and says what's wrong with text that isn't one. */
-import { jsonIfValid } from '../../engine/api/encoding/json-if-valid.ts';
-import { readYaml } from '../../engine/api/go-yaml/read-yaml.ts';
-import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
+import { jsonIfValid } from '@one-pod/simulator/api/encoding/json-if-valid.ts';
+import { readYaml } from '@one-pod/simulator/api/go-yaml/read-yaml.ts';
+import { isJsonObject, type KubeObject } from '@one-pod/simulator/api/object.ts';
 import {
   itemsOf,
   type PastedDocument,
   PasteError,
   readPasted,
-} from '../../engine/workbench/export/pasted-yaml.ts';
+} from '@one-pod/simulator/workbench/export/pasted-yaml.ts';
 import { BadInput, checkCount, checkSize } from './bad-input.ts';
 import { rewriteInvalidPlaceholders, rewriteMisreadPlaceholders } from './placeholder-syntax.ts';
 

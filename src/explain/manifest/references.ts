@@ -1,7 +1,7 @@
 /**
  * Finds the objects that a manifest's Pods refer to by name, and the likely target of a mistaken reference.
  */
-import type { KubeObject } from '../../engine/api/object.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import type { FieldPlace } from './lines.ts';
 import { isLikelyTypo, nameDistance } from './near-names.ts';
 import type { FieldPath } from './read.ts';

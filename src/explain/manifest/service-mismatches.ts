@@ -1,11 +1,11 @@
 /**
  * Finds broken references between Ingresses, Services and container ports, and selectors that match no Pod.
  */
-import { declaredPorts } from '../../engine/api/declared-ports.ts';
-import type { Container, Service } from '../../engine/api/generated/core-v1.ts';
-import type { Ingress } from '../../engine/api/generated/networking-v1.ts';
-import { parseReference } from '../../engine/api/image-reference.ts';
-import type { KubeObject } from '../../engine/api/object.ts';
+import { declaredPorts } from '@one-pod/simulator/api/declared-ports.ts';
+import type { Container, Service } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { Ingress } from '@one-pod/simulator/api/generated/networking-v1.ts';
+import { parseReference } from '@one-pod/simulator/api/image-reference.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import { code, formatList } from '../words.ts';
 import { customResourcesIn, findCustomPodOwner } from './custom-resources.ts';
 import { findLateLabels } from './late-labels.ts';

@@ -2,10 +2,10 @@
  * Generates stand-ins for objects that a manifest uses but doesn't define, such as Namespaces, StorageClasses
  * and Secrets.
  */
-import { isDefaultClass } from '../../engine/api/default-class.ts';
-import type { PersistentVolume, PersistentVolumeClaim } from '../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../engine/api/object.ts';
-import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
+import { isDefaultClass } from '@one-pod/simulator/api/default-class.ts';
+import type { PersistentVolume, PersistentVolumeClaim } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import type { StorageClass } from '@one-pod/simulator/api/types/storage-v1.ts';
 import { code, formatList } from '../words.ts';
 import type { Assume, AssumptionId } from './assumption.ts';
 import { isLikelyTypo } from './near-names.ts';

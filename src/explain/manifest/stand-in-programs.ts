@@ -2,15 +2,16 @@
  * Decides which of a manifest's images, volumes and webhooks the engine replaces with stand-ins, and records
  * each decision as an assumption.
  */
+
+import type { Container, PersistentVolume } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { imageReference, parseReference } from '@one-pod/simulator/api/image-reference.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import { imageExists } from '@one-pod/simulator/internal/containerd/images/image-names.ts';
+import { isStandIn } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
+import { isInCatalog } from '@one-pod/simulator/internal/containerd/images/registry.ts';
+import { typosOf } from '@one-pod/simulator/internal/containerd/images/typos.ts';
+import { needsDriver } from '@one-pod/simulator/internal/kubelet/volumes/missing-drivers.ts';
 import type { ClusterOptions } from '#engine';
-import type { Container, PersistentVolume } from '../../engine/api/generated/core-v1.ts';
-import { imageReference, parseReference } from '../../engine/api/image-reference.ts';
-import type { KubeObject } from '../../engine/api/object.ts';
-import { imageExists } from '../../engine/containerd/images/image-names.ts';
-import { isStandIn } from '../../engine/containerd/images/image-programs.ts';
-import { isInCatalog } from '../../engine/containerd/images/registry.ts';
-import { typosOf } from '../../engine/containerd/images/typos.ts';
-import { needsDriver } from '../../engine/kubelet/volumes/missing-drivers.ts';
 import { code, formatList, formatNamed } from '../words.ts';
 import type { Assume, AssumptionId } from './assumption.ts';
 import type { FieldPlace } from './lines.ts';

@@ -1,6 +1,6 @@
 /** Extracts the Pod templates from a manifest's objects, which haven't been validated yet. */
-import type { Container, PodSpec } from '../../engine/api/generated/core-v1.ts';
-import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
+import type { Container, PodSpec } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { isJsonObject, type KubeObject } from '@one-pod/simulator/api/object.ts';
 import type { FieldPlace } from './lines.ts';
 import type { FieldPath } from './read.ts';
 import { desiredPodCount, makesPods, templateOf, templatePath, type Workload } from './workloads.ts';

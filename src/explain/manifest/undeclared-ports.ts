@@ -2,9 +2,9 @@
  * Finds ports that a Service targets but no container declares. A real program may listen on them anyway, so
  * the engine's stand-in programs must too.
  */
-import { declaredPorts } from '../../engine/api/declared-ports.ts';
-import type { Container, Service } from '../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../engine/api/object.ts';
+import { declaredPorts } from '@one-pod/simulator/api/declared-ports.ts';
+import type { Container, Service } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import type { FieldPlace } from './lines.ts';
 import { selectedBy } from './service-mismatches.ts';
 import { findWellFormed, type WorkloadTemplate } from './templates.ts';

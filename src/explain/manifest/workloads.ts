@@ -1,6 +1,6 @@
 /** Helpers for workloads: the kinds of object that create Pods, such as Deployments and Jobs. */
-import type { PersistentVolumeClaim, Pod } from '../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../engine/api/object.ts';
+import type { PersistentVolumeClaim, Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 
 /** Maps each workload kind to its controller's service account, and the kind that the controller creates. */
 export const ownerKinds: Readonly<Record<string, { readonly controller: string; readonly makes: string }>> = {

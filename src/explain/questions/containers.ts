@@ -1,6 +1,7 @@
 /** Reads from a run what containerd did for a Pod. */
+
+import type { CriRequest, PodSandboxConfig } from '@one-pod/simulator/api/types/cri-v1.ts';
 import type { Container, OciSpec, Pod, TraceEvent } from '#engine';
-import type { CriRequest, PodSandboxConfig } from '../../engine/api/types/cri-v1.ts';
 import { aboutPod, nameOf, ofKind, type Run } from './run.ts';
 
 /** Returns the node of an event's actor, such as `node-1` for `containerd/node-1`. */

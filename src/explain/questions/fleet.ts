@@ -2,11 +2,12 @@
  * Replays a trace to track the "fleet": the nodes and Pods, where each Pod is, whether it gets requests, and
  * what blocks it.
  */
+
+import type { Event, Node } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { deepEqual, objectKey } from '@one-pod/simulator/api/object.ts';
+import type { ServiceRule } from '@one-pod/simulator/internal/kube-proxy/rules.ts';
+import { ANY_PORT } from '@one-pod/simulator/internal/linux/network.ts';
 import type { KubeObject, Pod, TraceEvent } from '#engine';
-import type { Event, Node } from '../../engine/api/generated/core-v1.ts';
-import { deepEqual, objectKey } from '../../engine/api/object.ts';
-import type { ServiceRule } from '../../engine/kube-proxy/rules.ts';
-import { ANY_PORT } from '../../engine/linux/network.ts';
 import { failureReasonOf, isPod, isReady, type PodState, stateOf } from './pod-state.ts';
 import type { Run } from './run.ts';
 

@@ -1,8 +1,8 @@
 /** Prints an object as lines of YAML, and tracks who wrote each line, like `git blame`. */
 
-import { byNaturalOrder, toYaml } from '../../engine/api/encoding/yaml.ts';
-import { isJsonObject } from '../../engine/api/object.ts';
-import { diffLines } from '../../engine/display/display.ts';
+import { byNaturalOrder, toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
+import { diffLines } from '@one-pod/simulator/display/display.ts';
 import type { Author, PodVersion } from './versions.ts';
 
 export interface PodLine {

@@ -2,8 +2,9 @@
  * Sorts a trace by Pod, in one pass. A history is the part of a `PodLife` that's cheap enough to read for all
  * of a run's Pods.
  */
+
+import type { ContainerStatus, Event } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { Container, Pod, TraceEvent } from '#engine';
-import type { ContainerStatus, Event } from '../../engine/api/generated/core-v1.ts';
 import { containerStatusesOf } from './pod-state.ts';
 import { ofKind, PODS, type Run } from './run.ts';
 

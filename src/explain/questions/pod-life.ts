@@ -1,6 +1,7 @@
 /** Reads what happened to one Pod, from the request that created it until the end of the run. */
+
+import type { CriRequest } from '@one-pod/simulator/api/types/cri-v1.ts';
 import type { OciSpec, Pod, TraceEvent } from '#engine';
-import type { CriRequest } from '../../engine/api/types/cri-v1.ts';
 import type { Observations } from '../admission/startup/observe.ts';
 import type { TimedOutcome } from '../admission/startup/outcome.ts';
 import type { Reply } from '../admission/startup/request-pod.ts';

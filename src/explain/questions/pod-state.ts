@@ -1,11 +1,11 @@
 /** Derives a Pod's state from its stored status. */
 
-import type { KubeObject, Pod } from '#engine';
 import type {
   ContainerStateWaiting,
   ContainerStatus,
   PodCondition,
-} from '../../engine/api/generated/core-v1.ts';
+} from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject, Pod } from '#engine';
 import type { Run } from './run.ts';
 import { writesOf } from './versions.ts';
 

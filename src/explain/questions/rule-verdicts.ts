@@ -1,6 +1,7 @@
 /** The verdicts of the policies, webhooks and admission plugins on one request, ordered by severity. */
+
+import { isBuiltInPlugin } from '@one-pod/simulator/internal/apiserver/admission/order.ts';
 import type { EventData, TraceEvent } from '#engine';
-import { isBuiltInPlugin } from '../../engine/apiserver/admission/order.ts';
 
 type Evaluation = EventData['policy.evaluated'];
 

@@ -3,8 +3,8 @@
  * facts that several pictures share. They identify a Pod by a key such as `default/nginx`.
  */
 
+import type { Run } from '@one-pod/simulator/history/history.ts';
 import type { EventKind, TraceEvent } from '#engine';
-import type { Run } from '../../engine/history/history.ts';
 
 export type { Run };
 

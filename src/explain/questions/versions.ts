@@ -1,8 +1,8 @@
 /** The versions of an object, from the request that created it to its last write, and who wrote each one. */
 
+import { etcdAt } from '@one-pod/simulator/history/history.ts';
+import { isBuiltInPlugin } from '@one-pod/simulator/internal/apiserver/admission/order.ts';
 import type { KubeObject, TraceEvent } from '#engine';
-import { isBuiltInPlugin } from '../../engine/apiserver/admission/order.ts';
-import { etcdAt } from '../../engine/history/history.ts';
 import { podCreationEventsOf, requestBehind } from './requests.ts';
 import { isCreation, ofKind, ofRequest, PODS, type Run } from './run.ts';
 

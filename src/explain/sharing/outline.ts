@@ -2,7 +2,7 @@
  * Finds out how a text's lines are nested, from their indentation alone. A parser would give up on a fragment, a template
  * or a commented-out block, and those hold passwords too.
  */
-import { cleanLine } from '../../engine/workbench/export/pasted-text.ts';
+import { cleanLine } from '@one-pod/simulator/workbench/export/pasted-text.ts';
 
 interface Position {
   /** The line number, counted from 1. */

@@ -1,5 +1,5 @@
 /** Validates the kubectl command that a story starts with. */
-import type { KubeObject } from '../../engine/api/object.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import { BadInput } from '../manifest/bad-input.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Builds the notes that accompany a story: what didn't work, and what the simulation only imitates. */
-import { describeIdleKind, idleKinds, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
+import { describeIdleKind, idleKinds, kindNameOf } from '@one-pod/simulator/internal/cluster/idle-reasons.ts';
 import { desiredPodCount } from '../manifest/workloads.ts';
 import { describeClue } from '../why/causes/clue-text.ts';
 import { code, formatList } from '../words.ts';

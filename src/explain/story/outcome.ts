@@ -1,5 +1,5 @@
+import type { Service } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { Cluster } from '#engine';
-import type { Service } from '../../engine/api/generated/core-v1.ts';
 import type { Mismatch } from '../manifest/mismatch.ts';
 import type { Workload } from '../manifest/workloads.ts';
 import type { CreateAttempt } from './read/documents.ts';

@@ -1,10 +1,11 @@
 /** Finds the Service in front of a Pod, and sends it a request from another node. */
+
+import type { Pod, Service } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { NetworkPolicy } from '@one-pod/simulator/api/generated/networking-v1.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
+import { labelSelector } from '@one-pod/simulator/api/selectors.ts';
+import { matchesPort } from '@one-pod/simulator/internal/cni/network-policies.ts';
 import type { Cluster } from '#engine';
-import type { Pod, Service } from '../../engine/api/generated/core-v1.ts';
-import type { NetworkPolicy } from '../../engine/api/generated/networking-v1.ts';
-import { objectKey } from '../../engine/api/object.ts';
-import { labelSelector } from '../../engine/api/selectors.ts';
-import { matchesPort } from '../../engine/cni/network-policies.ts';
 import type { Mismatch } from '../manifest/mismatch.ts';
 import { type PodTemplate, templateOf } from '../manifest/workloads.ts';
 import type { CreateAttempt } from './read/documents.ts';

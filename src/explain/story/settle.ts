@@ -3,8 +3,8 @@
  * changing.
  */
 
+import type { Pod, Probe } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { Cluster } from '#engine';
-import type { Pod, Probe } from '../../engine/api/generated/core-v1.ts';
 import { desiredPodCount, type Workload } from '../manifest/workloads.ts';
 import { containerStatusesOf } from '../questions/pod-state.ts';
 import { containerOf } from '../why/pods.ts';

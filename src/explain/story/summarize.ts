@@ -1,5 +1,5 @@
 /** Runs every workload of a manifest until it settles, and summarizes the results. */
-import { isStandIn } from '../../engine/containerd/images/image-programs.ts';
+import { isStandIn } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
 import { formatClusterTime } from '../../runtime/format-time.ts';
 import type { AdaptedManifest } from '../manifest/adapt.ts';
 import { diagnoseExportedPods } from '../manifest/exported-pods.ts';

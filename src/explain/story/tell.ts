@@ -10,8 +10,8 @@
  * Along the way, interventions/ applies the reader's actions, such as stopping a component.
  */
 
+import { objectKey } from '@one-pod/simulator/api/object.ts';
 import { Cluster, host, type MutatingHook, type PluginOrFactory } from '#engine';
-import { objectKey } from '../../engine/api/object.ts';
 import { adaptManifest } from '../manifest/adapt.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
 import { resetExportedPods } from '../manifest/exported-pods.ts';

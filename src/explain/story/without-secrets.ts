@@ -1,7 +1,7 @@
 /** Takes the values of Secrets out of a story's input, before it goes into a link. */
-import { toYaml } from '../../engine/api/encoding/yaml.ts';
-import { isJsonObject } from '../../engine/api/object.ts';
-import { splitShellWords } from '../../engine/kubectl/command-line/shell-words.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
+import { splitShellWords } from '@one-pod/simulator/internal/kubectl/command-line/shell-words.ts';
 import { BadInput } from '../manifest/bad-input.ts';
 import { parseParts } from '../manifest/read.ts';
 import type { StoryInput } from './input.ts';

@@ -1,6 +1,6 @@
 /** "Why is my Pod pending?" for one cluster: which Pods are waiting, and the answer for each. */
-import { objectKey } from '../../engine/api/object.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../questions/pod-state.ts';
 import type { PodAnswer } from './answer.ts';
 import { explainDeletingPod } from './being-deleted.ts';

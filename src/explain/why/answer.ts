@@ -1,6 +1,6 @@
 /** The answer to "Why is my Pod pending?", for the page and the terminal. Backticks in its text mark code. */
-import type { DeepReadonly, KubeObject } from '../../engine/api/object.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { DeepReadonly, KubeObject } from '@one-pod/simulator/api/object.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import type { Cause } from './causes/cause.ts';
 import type { AnswerStep } from './steps.ts';
 

@@ -1,6 +1,6 @@
 /** Explains why a Pod that's being deleted hasn't gone away yet. */
-import { objectKey } from '../../engine/api/object.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
 import type { AnswerNote, PodAnswer } from './answer.ts';
 import { createCause } from './causes/cause.ts';

@@ -1,7 +1,7 @@
 /** A Pod's PersistentVolumeClaims, and what's wrong with them. */
-import { isFullyBound } from '../../engine/plugin-api/scheduling/persistent-volumes.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import { claimNameOf, classOfClaim } from '../../engine/plugin-api/scheduling/volume-claims.ts';
+import { isFullyBound } from '@one-pod/simulator/plugin-api/scheduling/persistent-volumes.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import { claimNameOf, classOfClaim } from '@one-pod/simulator/plugin-api/scheduling/volume-claims.ts';
 import { type ClueEvidence, clue } from './causes/clue.ts';
 import type { ClaimProblem, Remark } from './causes/unscheduled.ts';
 import type { ClusterExport, ExportedObject } from './cluster-export.ts';

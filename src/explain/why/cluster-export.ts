@@ -9,14 +9,19 @@ import type {
   PersistentVolume,
   PersistentVolumeClaim,
   Pod,
-} from '../../engine/api/generated/core-v1.ts';
-import { type DeepReadonly, isJsonObject, type KubeObject, objectKey } from '../../engine/api/object.ts';
-import type { PodDisruptionBudget } from '../../engine/api/types/policy-v1.ts';
-import type { PriorityClass } from '../../engine/api/types/scheduling-v1.ts';
-import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
-import { setDefaults } from '../../engine/workbench/export/defaults.ts';
-import { exportKinds, type Kinds, type Resource } from '../../engine/workbench/export/fields.ts';
-import { FieldError, InputError, pickFields } from '../../engine/workbench/export/shape.ts';
+} from '@one-pod/simulator/api/generated/core-v1.ts';
+import {
+  type DeepReadonly,
+  isJsonObject,
+  type KubeObject,
+  objectKey,
+} from '@one-pod/simulator/api/object.ts';
+import type { PodDisruptionBudget } from '@one-pod/simulator/api/types/policy-v1.ts';
+import type { PriorityClass } from '@one-pod/simulator/api/types/scheduling-v1.ts';
+import type { StorageClass } from '@one-pod/simulator/api/types/storage-v1.ts';
+import { setDefaults } from '@one-pod/simulator/workbench/export/defaults.ts';
+import { exportKinds, type Kinds, type Resource } from '@one-pod/simulator/workbench/export/fields.ts';
+import { FieldError, InputError, pickFields } from '@one-pod/simulator/workbench/export/shape.ts';
 import { type ParsedSchedulerConfiguration, readConfiguration } from './configuration.ts';
 
 interface Types {

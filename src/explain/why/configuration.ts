@@ -1,12 +1,12 @@
 /** Reads a KubeSchedulerConfiguration, without custom plugins and extenders, which can't be simulated. */
 
-import { loadConfiguration } from '../../engine/scheduler/configuration/configuration.ts';
+import { loadConfiguration } from '@one-pod/simulator/internal/scheduler/configuration/configuration.ts';
 import type {
   CompleteConfiguration,
   CompleteProfile,
-} from '../../engine/scheduler/configuration/scheduler-configuration.ts';
-import { Extenders } from '../../engine/scheduler/extenders/extenders.ts';
-import { InputError } from '../../engine/workbench/export/shape.ts';
+} from '@one-pod/simulator/internal/scheduler/configuration/scheduler-configuration.ts';
+import { Extenders } from '@one-pod/simulator/internal/scheduler/extenders/extenders.ts';
+import { InputError } from '@one-pod/simulator/workbench/export/shape.ts';
 
 export interface ParsedSchedulerConfiguration {
   readonly profiles: readonly CompleteProfile[];

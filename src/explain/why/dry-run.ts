@@ -2,26 +2,30 @@
  * Runs the engine's scheduler against an export of the reader's cluster. It finds nodes, but never binds or
  * evicts.
  */
-import { ApiClient } from '../../engine/api/client/client.ts';
-import { type DeepReadonly, type KubeObject, objectKey } from '../../engine/api/object.ts';
-import { CycleState, type Handle, NodeToStatus } from '../../engine/plugin-api/scheduling/framework.ts';
-import { preferredNodeAffinityError } from '../../engine/plugin-api/scheduling/node-affinity.ts';
-import { type NodeInfo, type PodInfo, podInfoOf } from '../../engine/plugin-api/scheduling/node-info.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import { Status } from '../../engine/plugin-api/scheduling/status.ts';
-import { SchedulerCache } from '../../engine/scheduler/cache/cache.ts';
-import { makeProfiles } from '../../engine/scheduler/configuration/configured-profiles.ts';
-import type { CompleteProfile } from '../../engine/scheduler/configuration/scheduler-configuration.ts';
-import { countAllNodes } from '../../engine/scheduler/fast-path/tallies.ts';
-import { findNodesThatFitPod } from '../../engine/scheduler/filter.ts';
-import { fitErrorMessage } from '../../engine/scheduler/framework/fit-error.ts';
-import { Framework } from '../../engine/scheduler/framework/framework-runtime.ts';
-import type { Profile } from '../../engine/scheduler/framework/profile.ts';
-import { prioritizeNodes } from '../../engine/scheduler/score.ts';
-import { ClaimBinder } from '../../engine/scheduler/volumes/volume-binder.ts';
-import { Simulation } from '../../engine/sim/simulation.ts';
-import { Trace } from '../../engine/trace/trace.ts';
-import { exportKinds } from '../../engine/workbench/export/fields.ts';
+import { ApiClient } from '@one-pod/simulator/api/client/client.ts';
+import { type DeepReadonly, type KubeObject, objectKey } from '@one-pod/simulator/api/object.ts';
+import { SchedulerCache } from '@one-pod/simulator/internal/scheduler/cache/cache.ts';
+import { makeProfiles } from '@one-pod/simulator/internal/scheduler/configuration/configured-profiles.ts';
+import type { CompleteProfile } from '@one-pod/simulator/internal/scheduler/configuration/scheduler-configuration.ts';
+import { countAllNodes } from '@one-pod/simulator/internal/scheduler/fast-path/tallies.ts';
+import { findNodesThatFitPod } from '@one-pod/simulator/internal/scheduler/filter.ts';
+import { fitErrorMessage } from '@one-pod/simulator/internal/scheduler/framework/fit-error.ts';
+import { Framework } from '@one-pod/simulator/internal/scheduler/framework/framework-runtime.ts';
+import type { Profile } from '@one-pod/simulator/internal/scheduler/framework/profile.ts';
+import { prioritizeNodes } from '@one-pod/simulator/internal/scheduler/score.ts';
+import { ClaimBinder } from '@one-pod/simulator/internal/scheduler/volumes/volume-binder.ts';
+import { CycleState, type Handle, NodeToStatus } from '@one-pod/simulator/plugin-api/scheduling/framework.ts';
+import { preferredNodeAffinityError } from '@one-pod/simulator/plugin-api/scheduling/node-affinity.ts';
+import {
+  type NodeInfo,
+  type PodInfo,
+  podInfoOf,
+} from '@one-pod/simulator/plugin-api/scheduling/node-info.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import { Status } from '@one-pod/simulator/plugin-api/scheduling/status.ts';
+import { Simulation } from '@one-pod/simulator/sim/simulation.ts';
+import { Trace } from '@one-pod/simulator/trace/trace.ts';
+import { exportKinds } from '@one-pod/simulator/workbench/export/fields.ts';
 import type { ClusterChange } from './answer.ts';
 import type { ClusterExport, ExportedObject } from './cluster-export.ts';
 import { defaultProfile } from './configuration.ts';

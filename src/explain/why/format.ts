@@ -1,7 +1,7 @@
 /** Formats Pods, nodes, taints and kubectl commands for the answers of `one-pod why`. */
 
-import type { NodeSelectorRequirement, Taint } from '../../engine/api/generated/core-v1.ts';
-import type { DeepReadonly, KubeObject } from '../../engine/api/object.ts';
+import type { NodeSelectorRequirement, Taint } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { DeepReadonly, KubeObject } from '@one-pod/simulator/api/object.ts';
 import { code, count, formatList } from '../words.ts';
 import { UNNAMED } from './pods.ts';
 

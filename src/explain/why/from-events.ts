@@ -1,5 +1,5 @@
 /** Diagnoses a scheduled Pod when the reader has only pasted its events. */
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
 import type { PodAnswer } from './answer.ts';
 import { causeOnNode, describeWithBestFix } from './causes/cause.ts';

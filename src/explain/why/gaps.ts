@@ -2,9 +2,9 @@
  * Lists what a cluster export lacks for diagnosing an unscheduled Pod, with the commands that would supply
  * it.
  */
-import { objectKey } from '../../engine/api/object.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import { classOfClaim } from '../../engine/plugin-api/scheduling/volume-claims.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import { classOfClaim } from '@one-pod/simulator/plugin-api/scheduling/volume-claims.ts';
 import { code, formatNamed } from '../words.ts';
 import type { AnswerNote } from './answer.ts';
 import { claimsOf, waitsForPod } from './claims.ts';

@@ -1,5 +1,5 @@
 /** The general caveats about the answers of `one-pod why`, shown both on its page and in the terminal. */
-import { KUBERNETES_RELEASE } from '../../engine/api/kubernetes-version.ts';
+import { KUBERNETES_RELEASE } from '@one-pod/simulator/api/kubernetes-version.ts';
 export const limits: readonly string[] = [
   `Your scheduler may have other rules. The answers use the Kubernetes ${KUBERNETES_RELEASE} defaults, unless you add your KubeSchedulerConfiguration.`,
   'Scheduler extenders and custom plugins may rule out more nodes.',

@@ -2,11 +2,11 @@ import {
   type AffinityTerm,
   affinityTermsOf,
   termMatches,
-} from '../../engine/plugin-api/scheduling/affinity-terms.ts';
-import { matchesNodeSelectorTerm } from '../../engine/plugin-api/scheduling/node-affinity.ts';
-import { HostPorts, hostPortsOf, type NodeInfo } from '../../engine/plugin-api/scheduling/node-info.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import { findUntoleratedTaint } from '../../engine/plugin-api/scheduling/taints.ts';
+} from '@one-pod/simulator/plugin-api/scheduling/affinity-terms.ts';
+import { matchesNodeSelectorTerm } from '@one-pod/simulator/plugin-api/scheduling/node-affinity.ts';
+import { HostPorts, hostPortsOf, type NodeInfo } from '@one-pod/simulator/plugin-api/scheduling/node-info.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import { findUntoleratedTaint } from '@one-pod/simulator/plugin-api/scheduling/taints.ts';
 import type { DryRun } from './dry-run.ts';
 import { nodeAffinityTerms, type Requirement } from './pods.ts';
 

@@ -1,5 +1,5 @@
 /** Builds the answer of `one-pod why` for a Pod that's already scheduled to a node. */
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
 import type { PodAnswer } from './answer.ts';
 import { causeOnNode, describeWithBestFix } from './causes/cause.ts';

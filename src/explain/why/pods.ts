@@ -1,7 +1,7 @@
 /** Constants and small accessors for Pods and nodes, shared by the code of `one-pod why`. */
-import type { Node, NodeSelectorRequirement } from '../../engine/api/generated/core-v1.ts';
-import type { DeepReadonly } from '../../engine/api/object.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { Node, NodeSelectorRequirement } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { DeepReadonly } from '@one-pod/simulator/api/object.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 
 export type Requirement = DeepReadonly<NodeSelectorRequirement>;
 

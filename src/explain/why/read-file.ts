@@ -1,6 +1,6 @@
 /** Reads a reader's file into a ClusterExport: YAML, JSON, the output of `kubectl describe`, or events. */
-import { readExport } from '../../engine/workbench/export/read-export.ts';
-import { InputError } from '../../engine/workbench/export/shape.ts';
+import { readExport } from '@one-pod/simulator/workbench/export/read-export.ts';
+import { InputError } from '@one-pod/simulator/workbench/export/shape.ts';
 import { type Chunks, decodeChunks } from '../../runtime/bridge/decoded-text.ts';
 import { ClusterExport } from './cluster-export.ts';
 import { DescribeOutputParser } from './described/described-objects.ts';

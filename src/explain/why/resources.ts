@@ -1,8 +1,8 @@
 /** How much of a resource a node is missing. CPU is counted in thousandths, as in the scheduler. */
-import { binaryMultiples } from '../../engine/api/quantities.ts';
-import type { NodeInfo } from '../../engine/plugin-api/scheduling/node-info.ts';
-import { podRequests, type Resource } from '../../engine/plugin-api/scheduling/pod-requests.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { binaryMultiples } from '@one-pod/simulator/api/quantities.ts';
+import type { NodeInfo } from '@one-pod/simulator/plugin-api/scheduling/node-info.ts';
+import { podRequests, type Resource } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
 import { insufficientResources } from './messages/refusals.ts';
 

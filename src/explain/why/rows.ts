@@ -1,8 +1,8 @@
 /** Sorts the nodes that can't run a Pod into rows, one for each reason. */
-import type { PodAffinityTerm } from '../../engine/api/generated/core-v1.ts';
-import type { DeepReadonly } from '../../engine/api/object.ts';
-import { selectorText } from '../../engine/api/selector-text.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { PodAffinityTerm } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { DeepReadonly } from '@one-pod/simulator/api/object.ts';
+import { selectorText } from '@one-pod/simulator/api/selector-text.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { count } from '../words.ts';
 import type { NodeReasonRow } from './answer.ts';
 import { describeNextObjection, describeNodeDetail, describeObjection } from './causes/node-text.ts';

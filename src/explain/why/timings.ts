@@ -2,8 +2,8 @@
  * Computes how long each part of a Pod's startup took, from its events and conditions. Kubernetes rounds
  * these times to seconds, and most events expire after an hour.
  */
-import { humanDuration } from '../../engine/api/tables.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { humanDuration } from '@one-pod/simulator/api/tables.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../questions/pod-state.ts';
 import { capitalized, formatList } from '../words.ts';
 import type { Timing } from './answer.ts';

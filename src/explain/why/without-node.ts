@@ -1,7 +1,7 @@
 /** Builds the answer of `one-pod why` for a Pod that hasn't been scheduled yet. */
-import { objectKey } from '../../engine/api/object.ts';
-import { selectedNode } from '../../engine/plugin-api/scheduling/persistent-volumes.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
+import { selectedNode } from '@one-pod/simulator/plugin-api/scheduling/persistent-volumes.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../questions/pod-state.ts';
 import type { PodAnswer } from './answer.ts';
 import { type Cause, createCause } from './causes/cause.ts';

@@ -1,7 +1,7 @@
 /** Why the scheduler ruled out a node, in plain words. */
 
+import type { NodeRefusal } from '@one-pod/simulator/internal/scheduler/trace-events.ts';
 import type { TraceEvent } from '#engine';
-import type { NodeRefusal } from '../../engine/scheduler/trace-events.ts';
 import { insufficientResources } from '../why/messages/refusals.ts';
 
 /** A reason in the singular and the plural, such as "is full" and "are full". */

@@ -1,6 +1,7 @@
 /** Turns Zod's validation issues into messages for the file's author. */
+
+import { nearest } from '@one-pod/simulator/api/validation/spelling.ts';
 import type * as z from 'zod';
-import { nearest } from '../../engine/api/validation/spelling.ts';
 import { type FieldMistake, type FileFormat, nameWithArticle, type Path } from './file-format.ts';
 
 const kinds: Readonly<Record<string, string>> = {

@@ -42,7 +42,7 @@ export interface BuiltAsset {
 
 const root = resolve(import.meta.dirname, '../../..');
 const src = join(root, 'src');
-const ENGINE = join(src, 'engine/index.ts');
+const ENGINE = join(root, 'packages/simulator/src/index.ts');
 
 /** The IDs of all modules that this process has bundled, for third-party-notices.txt. */
 export const bundledModules = new Set<string>();

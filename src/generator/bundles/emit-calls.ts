@@ -17,14 +17,14 @@ interface Span {
 }
 
 interface EmittingFile {
-  /** The path under src/engine. */
+  /** The path under packages/simulator/src. */
   readonly file: string;
   readonly code: string;
   /** The file's emit calls. `argument` is the position of a call's last argument. */
   readonly calls: readonly (EmitCall & { readonly argument: Span })[];
 }
 
-const ENGINE = 'src/engine';
+const ENGINE = 'packages/simulator/src';
 const RUNTIME = 'trace/emit-calls.ts';
 
 /** Returns all emit calls in the engine. `root` is the repository's root. */
@@ -76,7 +76,7 @@ export function nameEmitCalls(root = process.cwd()): Plugin {
 
 /**
  * Rewrites one file's emit calls to record their locations, without a bundler. `path` is relative to
- * src/engine.
+ * packages/simulator/src.
  */
 export function withNamedEmitCalls(path: string, code: string): string {
   const file = parseFile(path, code);
@@ -138,7 +138,9 @@ function callsIn(file: string, code: string): EmittingFile['calls'] {
       const kind = String(first.value);
       const enclosing = functions.findLast((each) => each.start <= start && start < each.end);
       if (!enclosing)
-        throw new Error(`src/engine/${file}:${lineAt(start)} emits an event outside of a function`);
+        throw new Error(
+          `packages/simulator/src/${file}:${lineAt(start)} emits an event outside of a function`,
+        );
       calls.push({
         file,
         kind,

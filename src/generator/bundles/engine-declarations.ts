@@ -5,11 +5,11 @@ import { relativeImports, withImportPaths } from '../../runtime/scan-code.ts';
 import { readText } from '../content/read-text.ts';
 import { cacheUntilFilesChange } from '../until-files-change.ts';
 
-const engine = resolve(import.meta.dirname, '../../engine');
+const engine = resolve(import.meta.dirname, '../../../packages/simulator/src');
 
 /**
  * Returns the text of `index.d.ts` and of the declaration files that it imports, by path relative to
- * src/engine. The editor doesn't need the other files, and the plugins' inferred types alone would be
+ * packages/simulator/src. The editor doesn't need the other files, and the plugins' inferred types alone would be
  * megabytes.
  */
 export const buildEngineDeclarations = cacheUntilFilesChange((): Readonly<Record<string, string>> => {
@@ -34,7 +34,7 @@ function declarationsOf(path: string): string {
   const { code, errors } = isolatedDeclarationSync(path, text, { stripInternal: true });
   const messages = errors.map(({ labels, message }) => {
     const line = text.slice(0, labels[0]?.start ?? 0).split('\n').length;
-    return `src/engine/${path}:${line}: write this type, which the editor needs. ${message}`;
+    return `packages/simulator/src/${path}:${line}: write this type, which the editor needs. ${message}`;
   });
   if (messages.length > 0) throw new Error(messages.join('\n'));
   return code;

@@ -6,7 +6,9 @@ export const inlineDescriptions: Plugin = {
   load: {
     filter: { id: /open-api[\\/]client-descriptions\.js$/ },
     async handler() {
-      const { descriptions } = await import('../../engine/apiserver/open-api/client-descriptions.js');
+      const { descriptions } = await import(
+        '@one-pod/simulator/internal/apiserver/open-api/client-descriptions.js'
+      );
       return `export const descriptions = JSON.parse(${JSON.stringify(JSON.stringify(descriptions))});`;
     },
   },

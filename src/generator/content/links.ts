@@ -1,5 +1,5 @@
 /** Addresses of the book's pages and of the sources that it cites. */
-import { KUBERNETES_VERSION } from '../../engine/api/kubernetes-version.ts';
+import { KUBERNETES_VERSION } from '@one-pod/simulator/api/kubernetes-version.ts';
 
 /**
  * Returns the URL path of a page, including the site's base. `path` has no leading slash, and `''` is the

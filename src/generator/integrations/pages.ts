@@ -93,7 +93,7 @@ export function pages(): AstroIntegration {
                 outputFileOf(pathname, route);
               const paths = sortByRenderOrder(await standard.getStaticPaths(), fileOfPath);
               // A thousand source files have moved. Their redirects need nothing from Astro.
-              for (const { from, to } of movedSources('src/engine')) {
+              for (const { from, to } of movedSources('packages/simulator/src')) {
                 const file = `source/${from}/index.html`;
                 if (shouldBuild(file))
                   await writePage(file, redirectPage(`source/${from}/`, `source/${to}/`));

@@ -19,7 +19,9 @@ import { countFileChange } from '../file-changes.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 /** The source folders of the bundles in `runtime/`. */
-const runtimeSources = ['engine', 'runtime', 'explain'].map((name) => join(root, 'src', name));
+const runtimeSources = ['packages/simulator/src', 'src/runtime', 'src/explain'].map((path) =>
+  join(root, path),
+);
 /** Cells are read from disk rather than imported, so Vite doesn't know that pages depend on them. */
 const cells = join(root, 'content/cells');
 const programSources = [cells, join(root, 'src/compact')];

@@ -3,9 +3,10 @@ import { readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { readText } from '../content/read-text.ts';
 
-export const packedPages = ['class', 'class-reference', 'mysteries', 'kubectl', 'kubelet', 'kube-system'].map(
-  (name) => `docs/${name}.md`,
-);
+export const packedPages = [
+  ...['class', 'class-reference', 'mysteries'].map((name) => `docs/${name}.md`),
+  ...['kubectl', 'kubelet', 'kube-system'].map((name) => `packages/simulator/docs/${name}.md`),
+];
 const EXAMPLES = 'content/mysteries';
 /** Matches code too, so that an example such as `![Logo](logo.png)` isn't mistaken for a link. */
 const codeOrLocalLinks = /(`+)[\s\S]*?\1|!?\[([^\]]*)\]\((?![a-z]+:)([^)#\s]+)[^)]*\)/g;
@@ -23,7 +24,7 @@ export function packedDocs(root: string): Record<string, string> {
     return text.replace(
       codeOrLocalLinks,
       (match, backticks: string | undefined, linkText: string, target: string) =>
-        backticks || isPacked(posix.join('docs', target)) ? match : linkText,
+        backticks || isPacked(posix.join(path, '..', target)) ? match : linkText,
     );
   };
   return Object.fromEntries(paths.map((path) => [path, textOf(path)]));

@@ -10,7 +10,7 @@ import { site } from '../../explain/site.ts';
 import { readText } from '../content/read-text.ts';
 import { escapeHtml } from '../html/escape-html.ts';
 
-const engine = resolve(import.meta.dirname, '../../engine');
+const engine = resolve(import.meta.dirname, '../../../packages/simulator/src');
 
 /** A script that highlights the line in a URL fragment such as `#store.ts#L27`. */
 const markLine = `{
@@ -54,7 +54,7 @@ const redirect = (to: string): string =>
 function folderPage(folder: string, content: string): string {
   const top = posix.relative(`/${folder}`, '/') || '.';
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>src/engine/${folder} · ${escapeHtml(site.name)}</title><link rel="icon" href="${top}/../${site.logo ?? 'icon.svg'}">
+<title>packages/simulator/src/${folder} · ${escapeHtml(site.name)}</title><link rel="icon" href="${top}/../${site.logo ?? 'icon.svg'}">
 <style>html{color-scheme:light dark;font:1rem/1.5 system-ui;margin:1rem}pre{white-space:pre-wrap;overflow-wrap:anywhere}</style>
-<main><a href="${top}/../index.html">${escapeHtml(site.name)}</a> · <a href="${top}/../index.html#contents">Contents</a> · <a href="${top}/../search/index.html">Search</a><h1>src/engine/${folder}</h1>${content}</main><script src="${top}/mark-line.js"></script>`;
+<main><a href="${top}/../index.html">${escapeHtml(site.name)}</a> · <a href="${top}/../index.html#contents">Contents</a> · <a href="${top}/../search/index.html">Search</a><h1>packages/simulator/src/${folder}</h1>${content}</main><script src="${top}/mark-line.js"></script>`;
 }

@@ -11,7 +11,7 @@ import { cacheUntilFilesChange } from '../until-files-change.ts';
 export interface BuiltIn {
   readonly name: string;
   readonly kind: (typeof kinds)[keyof typeof kinds];
-  /** The plugin's source file, relative to src/engine. */
+  /** The plugin's source file, relative to packages/simulator/src. */
   readonly file: string;
   /** The program that swaps it in, relative to content/cells. */
   readonly program: string;
@@ -35,9 +35,11 @@ export const builtIns = cacheUntilFilesChange((): BuiltIn[] => {
 
 function readBuiltIn(program: string, kind: BuiltIn['kind']): BuiltIn {
   const text = readText(join(cells, program));
-  const swapped = relativeImports(text).find(({ path, isType }) => !isType && path.includes('/src/engine/'));
+  const swapped = relativeImports(text).find(
+    ({ path, isType }) => !isType && path.includes('/packages/simulator/src/'),
+  );
   const name = swapped && /\{ (\w+) \}/.exec(text.slice(swapped.start, swapped.at))?.[1];
-  const file = swapped?.path.split('/src/engine/')[1];
+  const file = swapped?.path.split('/packages/simulator/src/')[1];
   if (!name || !file) throw new Error(`content/cells/${program} imports no file of the engine to swap in`);
   return { name, kind, file, program };
 }
@@ -59,6 +61,6 @@ export function readBuiltInProgram({ file, program }: BuiltIn): {
     for (const { path: specifier, isType, isDynamic } of relativeImports(text))
       if (!isType && !isDynamic) add(posix.join(posix.dirname(path), specifier));
   };
-  add(`src/engine/${file}`);
+  add(`packages/simulator/src/${file}`);
   return { files, entry };
 }

@@ -61,12 +61,12 @@ const hasYamlAnswers = (file: string): boolean => existsSync(join(folderOf(file)
 /**
  * Reads a program's editable text and its hidden supporting files. An exercise that's answered in YAML hides
  * its TypeScript.
- * @param opens a file that the reader edits instead, relative to src/engine
+ * @param opens a file that the reader edits instead, relative to packages/simulator/src
  */
 export function readCard(key: string, opens?: string): CellSource {
   const text = readCardText(key);
   if (opens) {
-    const original = readText(resolve('src/engine', opens)).trimEnd();
+    const original = readText(resolve('packages/simulator/src', opens)).trimEnd();
     return { key, opens, original, beside: { [`content/cells/${key}`]: text } };
   }
   const firstFile = isChapterCell(key) ? fileOfCell(key) : undefined;

@@ -6,14 +6,14 @@ import type { Plugin } from 'rolldown';
 export const LOADED_MODULES = 'onePodLoadedModules';
 
 /**
- * A bundler plugin that makes each engine module add its path, such as `src/engine/kubectl/cmd/delete.ts`, to
+ * A bundler plugin that makes each engine module add its path, such as `packages/simulator/src/kubectl/cmd/delete.ts`, to
  * the `LOADED_MODULES` array when it's evaluated.
  */
 export const listLoadedModules = (root: string): Plugin => ({
   name: 'loaded-modules',
   transform(code, id) {
     const path = relative(root, id).split(sep).join('/');
-    if (!/^src\/engine\/.*\.ts$/.test(path)) return null;
+    if (!/^packages\/simulator\/src\/.*\.ts$/.test(path)) return null;
     return { code: `${code}\n;globalThis.${LOADED_MODULES}?.push(${JSON.stringify(path)});`, map: null };
   },
 });

@@ -1,5 +1,5 @@
+import { beginsIdleWork } from '@one-pod/simulator/trace/idle.ts';
 import type { TraceEvent } from '#engine';
-import { beginsIdleWork } from '../../engine/trace/idle.ts';
 import type { BookStep } from '../content/steps.ts';
 import { positionOfStep } from './headline.ts';
 

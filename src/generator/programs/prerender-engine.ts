@@ -59,7 +59,7 @@ async function bundle(root: string): Promise<CachedBundle> {
   const [program, thread, types] = await Promise.all([
     bundleScript(root, 'prerender-program.ts', { format: 'iife', name: 'onePodProgram', keepNames: true }),
     bundleScript(root, 'prerender-thread.ts', { format: 'cjs' }),
-    readExportedTypeNames(join(root, 'src/engine/index.ts')),
+    readExportedTypeNames(join(root, 'packages/simulator/src/index.ts')),
   ]);
   const scripts = { thread: thread.code, engine: `${program.code}\nonePodProgram;`, types };
   const hash = createHash('sha256').update(JSON.stringify(scripts)).digest('hex');

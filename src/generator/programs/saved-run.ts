@@ -10,7 +10,7 @@ export interface Prerendered {
   trace: TraceEvent[];
   /** Writes to etcd that have no trace event, such as the cluster's initial objects. */
   untraced: UntracedWrite[];
-  /** With `listsModules`, the modules that the run loaded on demand, such as `src/engine/kubectl/cmd/delete.ts`. */
+  /** With `listsModules`, the modules that the run loaded on demand, such as `packages/simulator/src/kubectl/cmd/delete.ts`. */
   modules: string[];
 }
 

@@ -1,5 +1,5 @@
 /** Turns a file's bytes into text. */
-import { fileDecoder } from '../../engine/api/encoding/file-text.ts';
+import { fileDecoder } from '@one-pod/simulator/api/encoding/file-text.ts';
 
 /**
  * Decodes bytes as kubectl does: as UTF-16 if they start with its byte order mark, or else as UTF-8. The mark

@@ -4,16 +4,16 @@
  */
 import { Agent, IncomingMessage, request } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { ApiRequest, ApiResponse, Transport, Watch } from '../../engine/api/client/client.ts';
-import { statusError } from '../../engine/api/client/client.ts';
-import type { OutputPiece, OutputStream, PortForwarder } from '../../engine/api/client/pod-streams.ts';
-import { requestTarget } from '../../engine/api/client/request-text.ts';
-import type { KubeObject, WatchEvent } from '../../engine/api/object.ts';
-import { CommandError } from '../../engine/kubectl/errors/errors.ts';
-import { PrintedError } from '../../engine/kubectl/errors/printed-error.ts';
-import { refused } from '../../engine/kubectl/rest/unexpected-responses.ts';
-import { Channel } from '../../engine/sim/channel.ts';
-import type { Simulation } from '../../engine/sim/simulation.ts';
+import type { ApiRequest, ApiResponse, Transport, Watch } from '@one-pod/simulator/api/client/client.ts';
+import { statusError } from '@one-pod/simulator/api/client/client.ts';
+import type { OutputPiece, OutputStream, PortForwarder } from '@one-pod/simulator/api/client/pod-streams.ts';
+import { requestTarget } from '@one-pod/simulator/api/client/request-text.ts';
+import type { KubeObject, WatchEvent } from '@one-pod/simulator/api/object.ts';
+import { CommandError } from '@one-pod/simulator/internal/kubectl/errors/errors.ts';
+import { PrintedError } from '@one-pod/simulator/internal/kubectl/errors/printed-error.ts';
+import { refused } from '@one-pod/simulator/internal/kubectl/rest/unexpected-responses.ts';
+import { Channel } from '@one-pod/simulator/sim/channel.ts';
+import type { Simulation } from '@one-pod/simulator/sim/simulation.ts';
 import { inWebContainer, noWebSockets } from '../webcontainer/in-webcontainer.ts';
 import { openWebSocket, remotePort, remoteProcess } from './streams/client.ts';
 

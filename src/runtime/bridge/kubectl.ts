@@ -6,23 +6,26 @@
  */
 import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
-import type { ApiRequest } from '../../engine/api/client/client.ts';
-import type { ProcessStream } from '../../engine/api/client/pod-streams.ts';
-import { kubeconfig as administrator, type Kubeconfig } from '../../engine/kubectl/clientcmd/kubeconfig.ts';
-import { Flags } from '../../engine/kubectl/command-line/flags.ts';
-import { globalFlags } from '../../engine/kubectl/command-line/global-flags.ts';
-import { parseInvocation } from '../../engine/kubectl/command-line/invocation.ts';
-import { shellQuoted } from '../../engine/kubectl/command-line/shell-words.ts';
-import { CommandError } from '../../engine/kubectl/errors/errors.ts';
-import { kubectl } from '../../engine/kubectl/kubectl.ts';
-import { accept } from '../../engine/kubectl/rest/media-types.ts';
-import { parseServer } from '../../engine/kubectl/rest/server-url.ts';
-import type { KubectlEnvironment } from '../../engine/kubectl/session.ts';
-import type { Terminal } from '../../engine/kubectl/terminal/terminal.ts';
-import { Simulation } from '../../engine/sim/simulation.ts';
-import { micros } from '../../engine/sim/time.ts';
-import { Trace } from '../../engine/trace/trace.ts';
-import { runInShell } from '../../engine/workstation/shell.ts';
+import type { ApiRequest } from '@one-pod/simulator/api/client/client.ts';
+import type { ProcessStream } from '@one-pod/simulator/api/client/pod-streams.ts';
+import {
+  kubeconfig as administrator,
+  type Kubeconfig,
+} from '@one-pod/simulator/internal/kubectl/clientcmd/kubeconfig.ts';
+import { Flags } from '@one-pod/simulator/internal/kubectl/command-line/flags.ts';
+import { globalFlags } from '@one-pod/simulator/internal/kubectl/command-line/global-flags.ts';
+import { parseInvocation } from '@one-pod/simulator/internal/kubectl/command-line/invocation.ts';
+import { shellQuoted } from '@one-pod/simulator/internal/kubectl/command-line/shell-words.ts';
+import { CommandError } from '@one-pod/simulator/internal/kubectl/errors/errors.ts';
+import { kubectl } from '@one-pod/simulator/internal/kubectl/kubectl.ts';
+import { accept } from '@one-pod/simulator/internal/kubectl/rest/media-types.ts';
+import { parseServer } from '@one-pod/simulator/internal/kubectl/rest/server-url.ts';
+import type { KubectlEnvironment } from '@one-pod/simulator/internal/kubectl/session.ts';
+import type { Terminal } from '@one-pod/simulator/internal/kubectl/terminal/terminal.ts';
+import { runInShell } from '@one-pod/simulator/internal/workstation/shell.ts';
+import { Simulation } from '@one-pod/simulator/sim/simulation.ts';
+import { micros } from '@one-pod/simulator/sim/time.ts';
+import { Trace } from '@one-pod/simulator/trace/trace.ts';
 import { HttpTransport } from './http-transport.ts';
 import { type ParsedKubectlCommand, readCommandInput, writeOutput } from './local-files.ts';
 import { openLocalPorts } from './local-servers.ts';

@@ -2,8 +2,8 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import type { Invocation } from '../../engine/kubectl/command-line/verb.ts';
-import type { CommandOptions } from '../../engine/kubectl/terminal/terminal.ts';
+import type { Invocation } from '@one-pod/simulator/internal/kubectl/command-line/verb.ts';
+import type { CommandOptions } from '@one-pod/simulator/internal/kubectl/terminal/terminal.ts';
 import { decodeLikeKubectl } from './decoded-text.ts';
 
 export type ParsedKubectlCommand = Pick<Invocation, 'command' | 'flags'>;

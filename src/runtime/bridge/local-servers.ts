@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { createServer, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
-import { readChunks } from '../../engine/api/client/open-body.ts';
-import { type LocalServer, localPorts } from '../../engine/kubectl/terminal/local-ports.ts';
-import type { Simulation } from '../../engine/sim/simulation.ts';
+import { readChunks } from '@one-pod/simulator/api/client/open-body.ts';
+import { type LocalServer, localPorts } from '@one-pod/simulator/internal/kubectl/terminal/local-ports.ts';
+import type { Simulation } from '@one-pod/simulator/sim/simulation.ts';
 import { loopbackAdministrator } from './caller.ts';
 import { readBody, toApiRequest } from './request.ts';
 

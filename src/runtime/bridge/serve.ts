@@ -6,9 +6,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
+import { filesNextTo } from '@one-pod/simulator/internal/workstation/program-files.ts';
 import { type Cluster, host } from '#engine';
-import { fileText } from '../../engine/api/encoding/file-text.ts';
-import { filesNextTo } from '../../engine/workstation/program-files.ts';
 import { cellErrorFrom } from '../errors/errors.ts';
 import { simulateDateAndRandom } from '../host/program-date.ts';
 import type { ExportedNames } from '../link/exported-names.ts';

@@ -1,15 +1,20 @@
 /** Runs one of the engine's programs, such as grep, on this process's streams and on real files. */
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { absolutePath, makeDirectories } from '../../engine/linux/files.ts';
-import { MountNamespace } from '../../engine/linux/mounts.ts';
-import { LinuxProcess, PidNamespace, ProcessGroup } from '../../engine/linux/process.ts';
-import type { Input } from '../../engine/linux/streams.ts';
-import { Simulation } from '../../engine/sim/simulation.ts';
-import { micros } from '../../engine/sim/time.ts';
-import { execute } from '../../engine/userland/execute.ts';
-import { createWorkstationRoot, HOME, readUserFiles, WORK } from '../../engine/workstation/home.ts';
-import { workstationNetwork } from '../../engine/workstation/network.ts';
+import { absolutePath, makeDirectories } from '@one-pod/simulator/internal/linux/files.ts';
+import { MountNamespace } from '@one-pod/simulator/internal/linux/mounts.ts';
+import { LinuxProcess, PidNamespace, ProcessGroup } from '@one-pod/simulator/internal/linux/process.ts';
+import type { Input } from '@one-pod/simulator/internal/linux/streams.ts';
+import { execute } from '@one-pod/simulator/internal/userland/execute.ts';
+import {
+  createWorkstationRoot,
+  HOME,
+  readUserFiles,
+  WORK,
+} from '@one-pod/simulator/internal/workstation/home.ts';
+import { workstationNetwork } from '@one-pod/simulator/internal/workstation/network.ts';
+import { Simulation } from '@one-pod/simulator/sim/simulation.ts';
+import { micros } from '@one-pod/simulator/sim/time.ts';
 import { readLocalFiles } from './local-files.ts';
 import { toolNames } from './tool-names.ts';
 import { wallClock } from './wall-clock.ts';

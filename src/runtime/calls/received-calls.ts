@@ -1,5 +1,5 @@
 /** Validates a worker's answer about recorded plugin and hook calls, because a program can post anything. */
-import { isJsonObject } from '../../engine/api/object.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import { type CallAnswer, CHECKPOINTS_MAX } from '../protocol.ts';
 import { hasFields, hasOptionalFields, isError } from '../run/received-message.ts';
 

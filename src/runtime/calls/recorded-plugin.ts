@@ -1,11 +1,11 @@
 /** Reports a custom plugin's calls to the recorder, with copies of the arguments that can change afterward. */
-import { deepCopy } from '../../engine/api/object.ts';
-import type { AnyPlugin, CycleState, Handle } from '../../engine/plugin-api/scheduling/framework.ts';
-import type { NodeInfo } from '../../engine/plugin-api/scheduling/node-info.ts';
-import type { Resource } from '../../engine/plugin-api/scheduling/pod-requests.ts';
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import type { IsolatedPlugin } from '../../engine/scheduler/isolation/isolated-plugin.ts';
-import type { CallRecorder } from '../../engine/sim/call-recorder.ts';
+import { deepCopy } from '@one-pod/simulator/api/object.ts';
+import type { IsolatedPlugin } from '@one-pod/simulator/internal/scheduler/isolation/isolated-plugin.ts';
+import type { AnyPlugin, CycleState, Handle } from '@one-pod/simulator/plugin-api/scheduling/framework.ts';
+import type { NodeInfo } from '@one-pod/simulator/plugin-api/scheduling/node-info.ts';
+import type { Resource } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import type { CallRecorder } from '@one-pod/simulator/sim/call-recorder.ts';
 
 type Method = Exclude<keyof AnyPlugin, 'name'>;
 

@@ -2,8 +2,8 @@
  * Records the calls of a program's plugins and hooks, and holds them in the worker until the page asks for
  * one. It only has the calls of the last cluster, or of each "day" (round) of the last scheduler comparison.
  */
-import type { AnyPlugin } from '../../engine/plugin-api/scheduling/framework.ts';
-import type { CallLabel, CallRecorder } from '../../engine/sim/call-recorder.ts';
+import type { AnyPlugin } from '@one-pod/simulator/plugin-api/scheduling/framework.ts';
+import type { CallLabel, CallRecorder } from '@one-pod/simulator/sim/call-recorder.ts';
 import type { CallAnswer, CallQuestion, CellError, LoggingCall } from '../protocol.ts';
 import { recordedPlugin } from './recorded-plugin.ts';
 import { buildValueTable, type ValueTable } from './value-table.ts';

@@ -3,8 +3,9 @@
  * the page, limits the output, and finds the line of each error. Call `startCellHost` once the engine has loaded,
  * then `run` once, and then `command` for each line in the terminal.
  */
+
+import type { host as engineHost } from '@one-pod/simulator/sim/host.ts';
 import type { Cluster, CommandProgress, Host } from '#engine';
-import type { host as engineHost } from '../../engine/sim/host.ts';
 import { Recorder } from '../calls/recorder.ts';
 import { CellException, cellErrorFrom, type LocateFile, positionOf } from '../errors/errors.ts';
 import type { CellError, CommandRequest, PaceAnswer, RunMessage } from '../protocol.ts';

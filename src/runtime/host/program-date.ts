@@ -1,8 +1,8 @@
+import type { host as engineHost } from '@one-pod/simulator/sim/host.ts';
+import type { RandomStream } from '@one-pod/simulator/sim/random.ts';
+import { simulateDate } from '@one-pod/simulator/sim/simulated-date.ts';
+import { simulateRandom } from '@one-pod/simulator/sim/simulated-random.ts';
 import type { Host } from '#engine';
-import type { host as engineHost } from '../../engine/sim/host.ts';
-import type { RandomStream } from '../../engine/sim/random.ts';
-import { simulateDate } from '../../engine/sim/simulated-date.ts';
-import { simulateRandom } from '../../engine/sim/simulated-random.ts';
 
 /** Makes `Date` read the cluster's clock, and random numbers follow the seed, so that runs are repeatable. */
 export function simulateDateAndRandom(host: Host): void {

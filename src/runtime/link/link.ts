@@ -4,8 +4,8 @@
  * with `relink` (linked-module.ts).
  */
 
+import { nearest } from '@one-pod/simulator/api/validation/spelling.ts';
 import { transform } from 'sucrase';
-import { nearest } from '../../engine/api/validation/spelling.ts';
 import { isYaml } from '../card-text.ts';
 import { CellException, syntaxSentence } from '../errors/errors.ts';
 import type { CellError, Program } from '../protocol.ts';

@@ -2,8 +2,9 @@
  * Finds the line that caused a syntax error. The parser only says where it gave up, which can be much later: it lets a
  * string or a regular expression run on over many lines, and it misses an open bracket until the wrong one closes.
  */
+
+import { webhookAdvice } from '@one-pod/simulator/workbench/trial/webhook-advice.ts';
 import { type TokenType, tokenizer, tokTypes } from 'acorn';
-import { webhookAdvice } from '../../engine/workbench/trial/webhook-advice.ts';
 import type { ParseError } from './module-syntax.ts';
 
 export interface SyntaxMistake {

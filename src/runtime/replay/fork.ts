@@ -1,6 +1,6 @@
 /**
  * "Run from here" repeats a run, and switches to the edited hooks and plugins after a given event
- * (docs/decisions/043-fork.md). First, the unedited program runs as a reference. It's then loaded again to create a
+ * (packages/simulator/docs/decisions/043-fork.md). First, the unedited program runs as a reference. It's then loaded again to create a
  * cluster with unused hooks, and is paused at its first `await`. The edited program gets that cluster from `new
  * Cluster`, and drives the run. Up to the switch, each event has to match the reference.
  */

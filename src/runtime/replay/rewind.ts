@@ -1,6 +1,6 @@
 /**
  * Rewinds a run, so that a terminal command can run at an earlier moment. It replays the run up to an event,
- * drops the rest, and waits for the terminal (docs/decisions/043-fork.md).
+ * drops the rest, and waits for the terminal (packages/simulator/docs/decisions/043-fork.md).
  */
 
 import type { Cluster, Host } from '#engine';

@@ -2,8 +2,9 @@
  * Validates each message from the worker or process that runs a program, because a hostile program can post
  * anything.
  */
+
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import type { TraceEvent, UntracedWrite } from '#engine';
-import { isJsonObject } from '../../engine/api/object.ts';
 import type { CellError, Output, RunMessage } from '../protocol.ts';
 
 /**

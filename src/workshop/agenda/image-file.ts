@@ -1,4 +1,6 @@
 /** Reads a PNG, JPEG or SVG file for an agenda, and checks its size and its content. It needs a browser. */
+
+import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
 import {
   type ImageSize,
   type SavedImage,
@@ -8,7 +10,6 @@ import {
   wrapSvg,
 } from '../../browser/state/saved-work/image-data.ts';
 import { normalizeImageName } from '../../browser/state/saved-work/image-names.ts';
-import { fileText } from '../../engine/api/encoding/file-text.ts';
 
 export const IMAGE_MB_MAX = 5;
 export const AGENDA_IMAGES_MB_MAX = 50;

@@ -1,6 +1,7 @@
 /** Works out what one row of an agenda's file covers, and checks that the row's fields belong together. */
+
+import { nearest } from '@one-pod/simulator/api/validation/spelling.ts';
 import { shortHash } from '../../browser/base/dom/short-hash.ts';
-import { nearest } from '../../engine/api/validation/spelling.ts';
 import type { FieldMistake } from '../../explain/yaml-file/file-format.ts';
 import { mistakeAt } from '../../explain/yaml-file/schema-mistakes.ts';
 import { KIND_FIELDS, type RawAgendaRow } from './format.ts';

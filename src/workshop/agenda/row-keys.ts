@@ -2,8 +2,9 @@
  * Identifies an agenda's rows and slides by their content, so that the presenter keeps its place when the
  * agenda changes. Instructors don't write IDs for their rows.
  */
+
+import { commonSubsequence } from '@one-pod/simulator/trace/common-subsequence.ts';
 import { shortHash } from '../../browser/base/dom/short-hash.ts';
-import { commonSubsequence } from '../../engine/trace/common-subsequence.ts';
 import type { AgendaRow } from './agenda.ts';
 import { isCustom } from './questions.ts';
 import { PREPENDED_WHAT_IFS } from './released-keys.ts';

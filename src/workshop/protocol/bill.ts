@@ -3,7 +3,7 @@
  * fine for an unplaced Pod is more than any node plus the single-zone fine, so refusing a Pod only pays if
  * that makes room for others.
  */
-import type { Comparison, DayOutcome } from '#engine';
+
 import {
   appsInOneZone,
   meanOf,
@@ -11,7 +11,8 @@ import {
   priceOf,
   type Side,
   zoneOf,
-} from '../../engine/workbench/comparison/figures.ts';
+} from '@one-pod/simulator/workbench/comparison/figures.ts';
+import type { Comparison, DayOutcome } from '#engine';
 
 export interface Bill {
   /** The prices of the nodes in use. */

@@ -1,12 +1,6 @@
 /** Tests the HTML for a program's output: key results come first, and long output is collapsed, not cut. */
 import { expect, test } from 'vitest';
-import {
-  Cluster,
-  type MutatingHook,
-  patched,
-  type ScorePlugin,
-  type View,
-} from '../../../src/engine/index.ts';
+import { Cluster, type MutatingHook, patched, type ScorePlugin, type View } from '#engine';
 import { outputHtml } from '../../../src/generator/stills/output-html.ts';
 import type { Output } from '../../../src/runtime/protocol.ts';
 

@@ -1,4 +1,5 @@
 import { brotliCompressSync } from 'node:zlib';
+import { fewThenSlow } from '@one-pod/simulator/internal/tests/soak.ts';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
@@ -17,7 +18,6 @@ import { stopsOf } from '../../../src/browser/pictures/world/story/timeline.ts';
 import { framingOf, placeFrameLabels, World } from '../../../src/browser/pictures/world/story/world.tsx';
 import type { Story } from '../../../src/explain/story/story.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
-import { fewThenSlow } from '../../soak.ts';
 
 const manifest = (...objects: object[]) => ({
   command: '',

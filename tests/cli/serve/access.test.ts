@@ -4,19 +4,19 @@ import { KeyObject } from 'node:crypto';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { json, text } from 'node:stream/consumers';
-import { Pkcs10CertificateRequestGenerator } from '@peculiar/x509';
-import { expect, onTestFinished, test } from 'vitest';
-import { writeKubeconfig } from '../../../src/cli/serve/kubeconfig.ts';
-import { parseOptions } from '../../../src/cli/serve/options.ts';
+import type { CertificateSigningRequest } from '@one-pod/simulator/api/generated/certificates-v1.ts';
 import {
   createAuthority,
   issueClientCertificate,
   issueServerCertificate,
   LOOPBACK_NAMES,
-} from '../../../src/cli/server/certificates.ts';
+} from '@one-pod/simulator/internal/node/certificates.ts';
+import { Client } from '@one-pod/simulator/internal/tests/interop/client.ts';
+import { Pkcs10CertificateRequestGenerator } from '@peculiar/x509';
+import { expect, onTestFinished, test } from 'vitest';
+import { writeKubeconfig } from '../../../src/cli/serve/kubeconfig.ts';
+import { parseOptions } from '../../../src/cli/serve/options.ts';
 import { listen } from '../../../src/cli/server/listen.ts';
-import type { CertificateSigningRequest } from '../../../src/engine/api/generated/certificates-v1.ts';
-import { Client } from './client.ts';
 import {
   API_SERVER_ONLY,
   CONFIG_MAPS,

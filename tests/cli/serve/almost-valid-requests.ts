@@ -1,11 +1,12 @@
 /** Requests with a valid object that has one random field. Many are accepted, so they also reach the controllers. */
+
+import { messageOf, messageOfKind } from '@one-pod/simulator/api/protobuf/messages.ts';
+import { findMoreKind } from '@one-pod/simulator/internal/apiserver/resources/more-kinds.ts';
+import { findKind } from '@one-pod/simulator/internal/apiserver/resources/registry.ts';
+import { anyMessage } from '@one-pod/simulator/internal/tests/api/protobuf/any-message.ts';
+import { smallObjects } from '@one-pod/simulator/internal/tests/apiserver/small-objects.ts';
 import fc from 'fast-check';
 import type { ApiRequest } from '#engine';
-import { messageOf, messageOfKind } from '../../../src/engine/api/protobuf/messages.ts';
-import { findMoreKind } from '../../../src/engine/apiserver/resources/more-kinds.ts';
-import { findKind } from '../../../src/engine/apiserver/resources/registry.ts';
-import { anyMessage } from '../../engine/api/protobuf/any-message.ts';
-import { smallObjects } from '../../engine/apiserver/small-objects.ts';
 
 const values = {
   string: fc.constantFrom('a', 'x', 'nginx', 'node-1', ''),

@@ -1,11 +1,14 @@
 /** Tests how `one-pod serve` restores deleted or changed default RBAC roles at startup. */
 import { join } from 'node:path';
+import type { ClusterRole } from '@one-pod/simulator/api/types/rbac-v1.ts';
+import { resolveNodeOptions } from '@one-pod/simulator/internal/cluster/initial-objects.ts';
+import {
+  createInitialState,
+  type SavedWrite,
+} from '@one-pod/simulator/internal/cluster/standalone/saved-state.ts';
+import { micros } from '@one-pod/simulator/sim/time.ts';
 import { expect, test } from 'vitest';
 import { Journal } from '../../../src/cli/serve/journal.ts';
-import type { ClusterRole } from '../../../src/engine/api/types/rbac-v1.ts';
-import { resolveNodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
-import { createInitialState, type SavedWrite } from '../../../src/engine/cluster/standalone/saved-state.ts';
-import { micros } from '../../../src/engine/sim/time.ts';
 import { PODS, startTestServer, temporaryFolder, untilPhase } from './served.ts';
 
 const SCHEDULER = '/apis/rbac.authorization.k8s.io/v1/clusterroles/system:kube-scheduler';

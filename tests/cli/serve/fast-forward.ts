@@ -1,9 +1,10 @@
 /** Starts the cluster of `one-pod serve` with a clock that can jump ahead, to simulate hours quickly. */
+
+import { resolveNodeOptions } from '@one-pod/simulator/internal/cluster/initial-objects.ts';
+import { createInitialState } from '@one-pod/simulator/internal/cluster/standalone/saved-state.ts';
+import { startStandalone } from '@one-pod/simulator/internal/cluster/standalone/standalone.ts';
+import { micros } from '@one-pod/simulator/sim/time.ts';
 import { type ApiRequest, type ApiResponse, type Duration, parseDuration } from '#engine';
-import { resolveNodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
-import { createInitialState } from '../../../src/engine/cluster/standalone/saved-state.ts';
-import { startStandalone } from '../../../src/engine/cluster/standalone/standalone.ts';
-import { micros } from '../../../src/engine/sim/time.ts';
 import { createRealClock } from '../../../src/runtime/bridge/wall-clock.ts';
 
 const certificate = { commonName: 'admin', organizations: ['system:masters'] };

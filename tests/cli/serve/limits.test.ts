@@ -3,13 +3,13 @@
 import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { anyRequest } from '@one-pod/simulator/internal/tests/apiserver/any-request.ts';
+import type { Client } from '@one-pod/simulator/internal/tests/interop/client.ts';
+import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '#engine';
-import { anyRequest } from '../../engine/apiserver/any-request.ts';
-import { scaleForSoak } from '../../soak.ts';
 import { almostValidRequest } from './almost-valid-requests.ts';
-import type { Client } from './client.ts';
 import { API_SERVER_ONLY, CONFIG_MAPS, LONG_TIMEOUT, PODS, startTestServer, untilPhase } from './served.ts';
 
 const REQUESTS = scaleForSoak(500);

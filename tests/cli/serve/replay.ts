@@ -1,10 +1,8 @@
 /** Sends a real client's recorded requests to a new server, where objects have other UIDs, versions and random names. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { expect, vi } from 'vitest';
-import type { KubeObject } from '#engine';
-import { encodeObject } from '../../../src/engine/api/protobuf/envelope.ts';
-import { readMessage } from '../../../src/engine/api/protobuf/read.ts';
+import { encodeObject } from '@one-pod/simulator/api/protobuf/envelope.ts';
+import { readMessage } from '@one-pod/simulator/api/protobuf/read.ts';
 import {
   ADMINISTRATOR,
   Client,
@@ -12,7 +10,9 @@ import {
   objectIn,
   PROTOBUF,
   type ServerAddress,
-} from './client.ts';
+} from '@one-pod/simulator/internal/tests/interop/client.ts';
+import { expect, vi } from 'vitest';
+import type { KubeObject } from '#engine';
 import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from './recording.ts';
 import { LONG_TIMEOUT } from './served.ts';
 

@@ -1,12 +1,13 @@
 /** Runs `one-pod serve` as a child process, kills it while clients write, and restarts it. */
 // @module-tag slow
+
+import type { KubeList, KubeObject } from '@one-pod/simulator/api/object.ts';
+import { Client } from '@one-pod/simulator/internal/tests/interop/client.ts';
+import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, onTestFinished, test } from 'vitest';
 import { lockFolder } from '../../../src/cli/serve/folder-lock.ts';
-import type { KubeList, KubeObject } from '../../../src/engine/api/object.ts';
 import { startOurApiServer } from '../../interop/our-api-server.ts';
 import { STOPPED_EXIT_CODE } from '../../process-group.ts';
-import { scaleForSoak } from '../../soak.ts';
-import { Client } from './client.ts';
 import { CONFIG_MAPS, LONG_TIMEOUT, PODS, temporaryFolder, untilPhase } from './served.ts';
 
 const KILLS = scaleForSoak(1);

@@ -2,12 +2,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Client } from '@one-pod/simulator/internal/tests/interop/client.ts';
 import { expect, onTestFinished } from 'vitest';
 import type { Pod } from '#engine';
 import { parseOptions } from '../../../src/cli/serve/options.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import type { ServerLimits } from '../../../src/cli/server/listen.ts';
-import { Client } from './client.ts';
 
 export const PODS = '/api/v1/namespaces/default/pods';
 export const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';

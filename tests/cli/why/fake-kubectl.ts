@@ -1,7 +1,7 @@
 /** Runs `one-pod why` with a shell script in place of kubectl. */
 import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { type ProcessResult, runToEnd } from '../../interop/real-programs.ts';
+import { type ProcessResult, runToEnd } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 
 /** Writes `script` to `folder` as kubectl, and runs the command there. */
 export function whyWithKubectl(

@@ -1,6 +1,6 @@
 /** Drives Debian's WebKitGTK with WebKitWebDriver (W3C WebDriver over HTTP), on a virtual X display. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { findFreePort } from '../../../scripts/free-port.ts';
+import { findFreePort } from '@one-pod/simulator/internal/tests/free-port.ts';
 import type { DrivenBrowser } from './driven-page.ts';
 import { findExecutable } from './find-executable.ts';
 

@@ -1,11 +1,12 @@
 /** Tests the HorizontalPodAutoscaler, metrics-server and `kubectl top`. */
+
+import type { HorizontalPodAutoscaler } from '@one-pod/simulator/api/generated/autoscaling-v2.ts';
+import { needsMetricsServer } from '@one-pod/simulator/internal/cluster/metrics-on-demand.ts';
+import type { PromptAnswer } from '@one-pod/simulator/internal/cluster/prompt.ts';
+import { apply, eventsAbout, get } from '@one-pod/simulator/internal/tests/controllers/test-cluster.ts';
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import type { HorizontalPodAutoscaler } from '../../../src/engine/api/generated/autoscaling-v2.ts';
-import { needsMetricsServer } from '../../../src/engine/cluster/metrics-on-demand.ts';
-import type { PromptAnswer } from '../../../src/engine/cluster/prompt.ts';
 import { replayCommand } from '../../../src/runtime/replay/rewind.ts';
-import { apply, eventsAbout, get } from './test-cluster.ts';
 
 /** Returns the YAML of a Deployment in which each Pod keeps `cpu` cores busy. */
 const deployment = ({ cpu = 1, requests = 'requests: {cpu: 500m}', replicas = 1 } = {}): string => `

@@ -2,9 +2,9 @@
  * Tests controllers that readers write: what triggers `reconcile`, what it can do, and its error messages.
  */
 import { spawnSync } from 'node:child_process';
+import { describeNewIdleKinds } from '@one-pod/simulator/internal/cluster/idle-kinds.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Cluster, type ConfigMap, type Controller, type ControllerApi, host } from '#engine';
-import { describeNewIdleKinds } from '../../../src/engine/cluster/idle-kinds.ts';
 import { runCell } from '../../content/run-cell.ts';
 
 const reportedErrors: (Error & { hint?: string })[] = [];

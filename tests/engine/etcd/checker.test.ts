@@ -1,9 +1,10 @@
 // @module-tag slow
+
+import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { transform } from 'sucrase';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { decodeLink } from '../../../src/browser/widgets/permalink/link.ts';
-import { scaleForSoak } from '../../soak.ts';
 import { brokenVersions, buildBrokenVersion } from './checker/broken-versions.ts';
 import { describeFailure, type Failure, findFailures, seeds, shrinkFailure } from './checker/checker.ts';
 import * as implementation from './checker/implementation.ts';

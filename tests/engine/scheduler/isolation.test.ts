@@ -1,6 +1,7 @@
 /** Tests that a custom plugin can't corrupt the scheduler's data by mutating its arguments. */
 import { readFileSync } from 'node:fs';
 import { inspect } from 'node:util';
+import { fakeApi, node, pod } from '@one-pod/simulator/internal/tests/scheduler/fake-api.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import {
   type AnyPlugin,
@@ -14,7 +15,6 @@ import {
   Status,
 } from '#engine';
 import { describeError } from '../../../src/cli/program.ts';
-import { fakeApi, node, pod } from './fake-api.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 

@@ -1,11 +1,12 @@
 /** Compares snapshots of a running cluster's etcd with what `etcdAt` reconstructs from the trace. */
+
+import type { KeyValue } from '@one-pod/simulator/api/types/key-value.ts';
+import { etcdAt } from '@one-pod/simulator/history/history.ts';
+import type { Components } from '@one-pod/simulator/internal/cluster/components.ts';
+import type { KeyValueStore } from '@one-pod/simulator/internal/etcd/key-value-store.ts';
+import { privateField } from '@one-pod/simulator/internal/tests/private-field.ts';
 import { expect } from 'vitest';
 import { type Cluster, deepEqual, type TraceEvent } from '#engine';
-import type { KeyValue } from '../../../src/engine/api/types/key-value.ts';
-import type { Components } from '../../../src/engine/cluster/components.ts';
-import type { KeyValueStore } from '../../../src/engine/etcd/key-value-store.ts';
-import { etcdAt } from '../../../src/engine/history/history.ts';
-import { privateField } from '../private-field.ts';
 
 /** The maximum number of trace positions to compare in each run. */
 const POSITIONS = 200;

@@ -1,14 +1,17 @@
 /** Tests that `etcdAt` reconstructs etcd's past contents, in recorded scenarios and the book's programs. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { etcdAt, objectsAt } from '@one-pod/simulator/history/history.ts';
+import { play } from '@one-pod/simulator/internal/tests/golden/adapters/story/playback.ts';
+import {
+  isRecording,
+  withoutReadBackLimits,
+} from '@one-pod/simulator/internal/tests/golden/adapters/story/recording.ts';
+import { fewThenSlow } from '@one-pod/simulator/internal/tests/soak.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import { Cluster, host } from '#engine';
-import { etcdAt, objectsAt } from '../../../src/engine/history/history.ts';
 import { needsNode } from '../../../src/runtime/needs-node.ts';
 import { CELLS_FOLDER, runCell } from '../../content/run-cell.ts';
-import { play } from '../../golden/adapters/story/playback.ts';
-import { isRecording, withoutReadBackLimits } from '../../golden/adapters/story/recording.ts';
-import { fewThenSlow } from '../../soak.ts';
 import { sampleEtcd } from './sample-etcd.ts';
 
 const originalClusterCreated = host.clusterCreated;
@@ -45,7 +48,7 @@ const programsWithFewEvents = new Set([
   'workbench/score.ts',
 ]);
 
-const recordings = resolve(import.meta.dirname, '../../golden/recordings/story');
+const recordings = resolve(import.meta.dirname, '../../../packages/simulator/tests/golden/recordings/story');
 
 describe('etcdAt matches the live etcd at 200 random trace positions', () => {
   const files = readdirSync(recordings, { recursive: true, encoding: 'utf8' })

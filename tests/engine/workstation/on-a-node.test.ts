@@ -1,8 +1,9 @@
 /** Tests the node commands that people practice for the CKA exam, entered as in the page's terminal. */
+
+import { Pods } from '@one-pod/simulator/internal/tests/containerd/pods.ts';
 import { expect, test } from 'vitest';
 import type { Cluster, PromptAnswer } from '#engine';
 import { parseTerminalCommand } from '../../../src/browser/state/terminal/command-lines.ts';
-import { Pods } from '../containerd/pods.ts';
 
 /** Enters a line in the terminal. Returns its output, including any file that it opens in the editor. */
 async function enterLine(cluster: Cluster, line: string): Promise<string> {

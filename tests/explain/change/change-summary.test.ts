@@ -1,13 +1,7 @@
 /** Tests the sentence that tells a reader what their edit changed, which is computed from two runs. */
 import { expect, test } from 'vitest';
+import { type Authorizer, Cluster, type ClusterOptions, type MutatingHook, type ScorePlugin } from '#engine';
 import { buildFilm } from '../../../src/browser/pictures/world/run/film.ts';
-import {
-  type Authorizer,
-  Cluster,
-  type ClusterOptions,
-  type MutatingHook,
-  type ScorePlugin,
-} from '../../../src/engine/index.ts';
 import {
   type ComparableRun,
   compareRuns,

@@ -1,13 +1,14 @@
 /** Sets each simulated field of a Pod's spec, and checks the list of affected steps against the container's view. */
+
+import { type FieldGroup, specFields } from '@one-pod/simulator/internal/cluster/simulated/fields.ts';
+import { fewThenSlow } from '@one-pod/simulator/internal/tests/soak.ts';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { Cluster, type Pod } from '#engine';
-import { type FieldGroup, specFields } from '../../../src/engine/cluster/simulated/fields.ts';
 import { showOutcome } from '../../../src/explain/admission/startup/continue-cluster.ts';
 import { compareLives } from '../../../src/explain/change/later-steps/edit-summary.ts';
 import { type ContinuedRun, type PodLife, readPodLife } from '../../../src/explain/questions/pod-life.ts';
-import { fewThenSlow } from '../../soak.ts';
 import { specSamples } from './spec-samples.ts';
 
 const POD = 'default/nginx';

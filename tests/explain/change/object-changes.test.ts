@@ -1,6 +1,7 @@
 /** Tests that two objects' lists are compared by their merge keys. */
+
+import { patchSchema } from '@one-pod/simulator/api/patch/patch-schema.ts';
 import { expect, test } from 'vitest';
-import { patchSchema } from '../../../src/engine/api/patch/patch-schema.ts';
 import { findFieldChanges } from '../../../src/explain/change/object-changes.ts';
 
 const spec = patchSchema('', 'Pod').below('spec');

@@ -2,8 +2,8 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
+import { Cluster, type TraceEvent, type View } from '#engine';
 import { MarkedOutput } from '../../../src/browser/pictures/output/marked-output.tsx';
-import { Cluster, type TraceEvent, type View } from '../../../src/engine/index.ts';
 import { describeSameOutput, diffLines } from '../../../src/explain/change/output-changes.ts';
 import { type OutputLine, readOutputLines } from '../../../src/explain/change/output-lines.ts';
 

@@ -1,7 +1,8 @@
 /** Tests what the verdict and the row say about the request that ends an edited run. */
+
+import { fewThenSlow } from '@one-pod/simulator/internal/tests/soak.ts';
 import { describe, expect, test } from 'vitest';
 import { ofKind } from '../../../src/explain/questions/run.ts';
-import { fewThenSlow } from '../../soak.ts';
 import { drawStep, editCard, followEdit, inWebhook, readPage } from './follow-edit.ts';
 
 const DROP_SETGID = "nginx.securityContext = { capabilities: { drop: ['SETGID'] } };";

@@ -1,8 +1,9 @@
 // @module-tag slow
 /** Tests that the row, the caption and the picture are true for edits that the book doesn't suggest. */
+
+import { host } from '@one-pod/simulator/sim/host.ts';
+import { simulateRandom } from '@one-pod/simulator/sim/simulated-random.ts';
 import { expect, test } from 'vitest';
-import { host } from '../../../src/engine/sim/host.ts';
-import { simulateRandom } from '../../../src/engine/sim/simulated-random.ts';
 import { summarizeChange } from '../../../src/explain/change/change-summary.ts';
 import { runText } from '../../browser/pictures/close-ups/play.ts';
 import {

@@ -1,4 +1,6 @@
 /** Drops, swaps and repeats lines of the chapters' files, and checks each caption against the end of its run. */
+
+import { fewThenSlow, scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ChapterLog } from '../../../src/compact/chapters/chapter-log.ts';
@@ -7,7 +9,6 @@ import { type ClusterState, clusterAt, rowsOf } from '../../../src/explain/chapt
 import { applyEdits } from '../../../src/explain/chapters/files.ts';
 import { type PodFacts, readPodFacts, statusOf } from '../../../src/explain/chapters/pod-facts.ts';
 import { toYaml } from '../../../src/explain/object-text.ts';
-import { fewThenSlow, scaleForSoak } from '../../soak.ts';
 import { readBookFiles, runEdit } from './run-edit.ts';
 
 const CHANGES = {

@@ -2,8 +2,9 @@
  * Tests `isLeanDay`, which checks whether a round of scheduling meets an exercise's goal: all Pods fit, two
  * nodes stay empty, and each app with replicas is in two zones.
  */
+
+import { computeFigures } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import { expect, test } from 'vitest';
-import { computeFigures } from '../../../src/engine/workbench/comparison/figures.ts';
 import { isLeanDay } from '../../../src/explain/questions/comparison.ts';
 
 const cluster = {

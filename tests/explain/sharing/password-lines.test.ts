@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { buildClusterYaml } from '@one-pod/simulator/workbench/comparison/from-export.ts';
 import { describe, expect, test } from 'vitest';
-import { buildClusterYaml } from '../../../src/engine/workbench/comparison/from-export.ts';
 import { findPasswordLines, linesIn } from '../../../src/explain/sharing/password-lines.ts';
 import { cloudExport } from '../../engine/workbench/comparison/clusters.ts';
 

@@ -1,3 +1,4 @@
+import { preferring } from '@one-pod/simulator/internal/tests/scheduler/preferring.ts';
 import { describe, expect, test } from 'vitest';
 import { AnswerView } from '../../../src/browser/pages/why/answer-view.tsx';
 import { exampleCluster } from '../../../src/browser/pages/why/example.ts';
@@ -5,7 +6,6 @@ import { Session } from '../../../src/browser/pages/why/session.ts';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
 import { formatAnswer, toPlainText } from '../../../src/explain/why/answer-text.ts';
 import { renderHtml } from '../../../src/generator/stills/render-html.ts';
-import { preferring } from '../../engine/scheduler/preferring.ts';
 import { explain, node, pod, readExport, withSchedulerMessage, yamlOf } from './objects.ts';
 import { configurationOf } from './recorded-cases.ts';
 

@@ -1,11 +1,12 @@
 /** Checks that the card, the row of later steps, Mutate, the story and `why` name the same cause. */
+
+import { objectsAt } from '@one-pod/simulator/history/history.ts';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import type { Pod } from '#engine';
 import { StartupReason } from '../../../src/browser/pictures/close-ups/steps/admission/startup-reason.tsx';
 import type { FollowedEdit } from '../../../src/browser/state/run/edit-follower.ts';
-import { objectsAt } from '../../../src/engine/history/history.ts';
 import { watchPod } from '../../../src/explain/admission/startup/watch-pod.ts';
 import { describePodFailure } from '../../../src/explain/change/failure-sentence.ts';
 import { columnsOf } from '../../../src/explain/questions/pod-columns.ts';

@@ -3,8 +3,8 @@
  * in their environment.
  */
 
-import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
-import type { Pod, PodSpec } from '../../../src/engine/api/generated/core-v1.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import type { Pod, PodSpec } from '@one-pod/simulator/api/generated/core-v1.ts';
 import { node, pod } from './objects.ts';
 import { recordedPod } from './recorded-pod.ts';
 

@@ -1,7 +1,7 @@
 /** Test helpers that build nodes and Pods, and ask `why` to explain a stuck Pod. */
 
-import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
-import type { Node, NodeSpec, Pod, PodSpec } from '../../../src/engine/api/generated/core-v1.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import type { Node, NodeSpec, Pod, PodSpec } from '@one-pod/simulator/api/generated/core-v1.ts';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
 import type { PodAnswer } from '../../../src/explain/why/answer.ts';
 import { readClusterFile } from '../../../src/explain/why/read-file.ts';

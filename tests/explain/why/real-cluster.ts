@@ -4,17 +4,20 @@ import { Agent, request } from 'node:https';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { issueClientCertificate, loadOrCreateAuthority } from '../../../src/cli/server/certificates.ts';
 import type {
   PersistentVolume,
   PersistentVolumeClaim,
   Pod,
-} from '../../../src/engine/api/generated/core-v1.ts';
-import type { KubeList, KubeObject } from '../../../src/engine/api/object.ts';
-import { bindCompleted, selectedNode } from '../../../src/engine/plugin-api/scheduling/persistent-volumes.ts';
-import { exportKinds } from '../../../src/engine/workbench/export/fields.ts';
+} from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeList, KubeObject } from '@one-pod/simulator/api/object.ts';
+import {
+  issueClientCertificate,
+  loadOrCreateAuthority,
+} from '@one-pod/simulator/internal/node/certificates.ts';
+import type { RunningApiServer } from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
+import { bindCompleted, selectedNode } from '@one-pod/simulator/plugin-api/scheduling/persistent-volumes.ts';
+import { exportKinds } from '@one-pod/simulator/workbench/export/fields.ts';
 import { conditionOf } from '../../../src/explain/questions/pod-state.ts';
-import type { RunningApiServer } from '../../interop/real-api-server.ts';
 
 /**
  * The kube-apiserver flag that disables admission plugins which would change the objects, or wait for

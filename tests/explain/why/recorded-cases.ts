@@ -1,8 +1,8 @@
 /** Loads the real scheduler's recordings in which a Pod fits no node, and turns them into cluster exports. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../../src/engine/api/object.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 
 export interface UnfitCase {
   readonly name: string;
@@ -29,7 +29,7 @@ interface Recorded {
 }
 
 export function loadUnfitCases(
-  folder = join(import.meta.dirname, '../../golden/recordings/scheduler'),
+  folder = join(import.meta.dirname, '../../../packages/simulator/tests/golden/recordings/scheduler'),
 ): UnfitCase[] {
   return readdirSync(folder)
     .filter((file) => file.endsWith('.json'))

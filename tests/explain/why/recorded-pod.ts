@@ -1,12 +1,15 @@
 /** Rebuilds a Pod and its events from a recording of a real cluster. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
-import type { Recording } from '../../golden/adapters/story/recording.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { Recording } from '@one-pod/simulator/internal/tests/golden/adapters/story/recording.ts';
 
 /** Returns the Pod and its events at the first moment when the JSON of its status contains `status`. */
 export function recordedPod(scenario: string, status: string): [Pod, ...object[]] {
-  const file = join(import.meta.dirname, `../../golden/recordings/story/scenarios/${scenario}.json`);
+  const file = join(
+    import.meta.dirname,
+    `../../../packages/simulator/tests/golden/recordings/story/scenarios/${scenario}.json`,
+  );
   const { timeline } = JSON.parse(readFileSync(file, 'utf8')) as Recording;
   const pod = {} as Pod;
   const events: object[] = [];

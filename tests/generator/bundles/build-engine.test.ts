@@ -3,8 +3,8 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runToEnd } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, onTestFinished, test } from 'vitest';
-import { runToEnd } from '../../interop/real-programs.ts';
 
 /** A module that lowers Brotli's quality, since the best compression takes much longer than the build. */
 const quickBrotli = `data:text/javascript,${encodeURIComponent(`

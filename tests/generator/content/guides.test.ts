@@ -22,7 +22,7 @@ test.each([
   ['#limits', '#limits'],
   ['https://example.com/cli.md', 'https://example.com/cli.md'],
   ['kubelet.md#disks', `${repository}blob/main/docs/kubelet.md#disks`],
-  ['../src/engine/index.ts', `${repository}blob/main/src/engine/index.ts`],
+  ['../packages/simulator/src/index.ts', `${repository}blob/main/packages/simulator/src/index.ts`],
 ])('a link to %s leads to %s', (written, address) => {
   expect(withSiteLinks(link(written), { base: '/book/', repository })).toBe(link(address));
 });

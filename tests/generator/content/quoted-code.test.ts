@@ -17,23 +17,23 @@ const root = resolve(import.meta.dirname, '../../..');
 
 /** The quoted regions that the headline command doesn't run, each with the reason. */
 const otherCases: Readonly<Record<string, string>> = {
-  'src/engine/apiserver/admission/policies/validating-policies.ts#policies':
+  'packages/simulator/src/apiserver/admission/policies/validating-policies.ts#policies':
     'a new cluster has no admission policies',
-  'src/engine/apiserver/admission/webhook-dispatch.ts#at-once': 'a new cluster has no webhooks',
-  'src/engine/apiserver/authenticators/service-account-token.ts#is-valid':
+  'packages/simulator/src/apiserver/admission/webhook-dispatch.ts#at-once': 'a new cluster has no webhooks',
+  'packages/simulator/src/apiserver/authenticators/service-account-token.ts#is-valid':
     'kubectl, the scheduler and the kubelet show certificates, not tokens',
-  'src/engine/apiserver/auth/escalation.ts#confirm-role': 'the command creates no role',
-  'src/engine/apiserver/managed-fields/updater.ts#changed':
+  'packages/simulator/src/apiserver/auth/escalation.ts#confirm-role': 'the command creates no role',
+  'packages/simulator/src/apiserver/managed-fields/updater.ts#changed':
     'managedFields are worked out when somebody looks at them (docs/decisions/003)',
-  'src/engine/apiserver/validation/pods/pod-update.ts#frozen': "nobody changes the Pod's spec",
-  'src/engine/kubectl/clientcmd/in-cluster.ts#in-cluster': 'kubectl runs outside of the cluster',
-  'src/engine/etcd/members/raft-node.ts#ready': 'a single etcd member runs without Raft',
-  'src/engine/raft/leadership.ts#commit': 'a single etcd member runs without Raft',
-  'src/engine/wire/certificates/certificate.ts#refusal':
+  'packages/simulator/src/apiserver/validation/pods/pod-update.ts#frozen': "nobody changes the Pod's spec",
+  'packages/simulator/src/kubectl/clientcmd/in-cluster.ts#in-cluster': 'kubectl runs outside of the cluster',
+  'packages/simulator/src/etcd/members/raft-node.ts#ready': 'a single etcd member runs without Raft',
+  'packages/simulator/src/raft/leadership.ts#commit': 'a single etcd member runs without Raft',
+  'packages/simulator/src/wire/certificates/certificate.ts#refusal':
     'a run only works out its bytes and certificates when a program asks for them',
-  'src/engine/wire/certificates/rsa.ts#is-signed-with':
+  'packages/simulator/src/wire/certificates/rsa.ts#is-signed-with':
     'a run only works out its bytes and certificates when a program asks for them',
-  'src/engine/wire/tls/record.ts#cipher':
+  'packages/simulator/src/wire/tls/record.ts#cipher':
     'a run only works out its bytes and certificates when a program asks for them',
 };
 

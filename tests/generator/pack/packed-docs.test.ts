@@ -7,8 +7,11 @@ test('every link in the zip’s docs leads to a file in the zip', () => {
   const docs = packedDocs(resolve(import.meta.dirname, '../../..'));
   const linked = Object.entries(docs)
     .filter(([path]) => path.endsWith('.md'))
-    .flatMap(([, text]) => [...marked(text, { async: false }).matchAll(/(?:href|src)="(?![a-z]+:)([^"#]+)/g)])
-    .map(([, target = '']) => posix.join('docs', target));
+    .flatMap(([path, text]) =>
+      [...marked(text, { async: false }).matchAll(/(?:href|src)="(?![a-z]+:)([^"#]+)/g)].map(
+        ([, target = '']) => posix.join(path, '..', target),
+      ),
+    );
   expect(linked).toContain('content/mysteries/refused.yaml');
   expect(
     linked.filter((path) => !Object.keys(docs).some((file) => `${file}/`.startsWith(`${path}/`))),

@@ -23,10 +23,18 @@ beforeAll(() => {
   mkdirSync(join(project, '.cache'), { recursive: true });
   // Work on a copy of the project, because these tests change the engine.
   root = mkdtempSync(join(project, '.cache/project-'));
-  for (const folder of ['src/engine', 'src/runtime', 'src/explain', 'src/generator'])
+  for (const folder of ['packages/simulator/src', 'src/runtime', 'src/explain', 'src/generator'])
     cpSync(join(project, folder), join(root, folder), { recursive: true });
-  for (const file of ['package.json', 'tsconfig.json']) cpSync(join(project, file), join(root, file));
-  symlinkSync(join(project, 'node_modules'), join(root, 'node_modules'), 'junction');
+  for (const file of [
+    'package.json',
+    'tsconfig.json',
+    'packages/simulator/package.json',
+    'packages/simulator/tsconfig.json',
+  ])
+    cpSync(join(project, file), join(root, file));
+  // The copy is inside the project, so it finds all other packages there.
+  mkdirSync(join(root, 'node_modules/@one-pod'), { recursive: true });
+  symlinkSync(join(root, 'packages/simulator'), join(root, 'node_modules/@one-pod/simulator'), 'junction');
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
@@ -85,7 +93,7 @@ test('a cached run expires when the program or the engine’s code changes, but 
   expect(await outputOf('seed.ts', ...lines)).toEqual(['1']);
   const runs = cachedRuns();
 
-  const host = join(root, 'src/engine/sim/host.ts');
+  const host = join(root, 'packages/simulator/src/sim/host.ts');
   const text = readFileSync(host, 'utf8');
   writeFileSync(host, `/** Another comment. */\n${text}`);
   expect(await outputOf('seed.ts', ...lines)).toEqual(['1']);

@@ -47,7 +47,7 @@ test('listsModules reports what a program loads, even if earlier programs have l
   const lines = ["import { Cluster } from '#engine';", "await new Cluster().kubectl('delete pod nginx');"];
   await prerender(await writeCell('delete.ts', ...lines), { root });
   const { modules } = await prerender(await writeCell('again.ts', ...lines), { root, listsModules: true });
-  expect(modules).toContain('src/engine/kubectl/cmd/delete.ts');
+  expect(modules).toContain('packages/simulator/src/kubectl/cmd/delete.ts');
 });
 
 test('a program can give kubectl a kubeconfig to read', async () => {

@@ -6,9 +6,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { findFreePort } from '@one-pod/simulator/internal/tests/free-port.ts';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { findFreePort } from '../../../scripts/free-port.ts';
 import { type ListeningServer, listen } from '../../../src/runtime/bridge/http.ts';
 import { serveListener } from '../webcontainer/standin/servers.ts';
 

@@ -1,7 +1,7 @@
 /** Checks that kubectl only reads stdin for `-f -`, because a pipe may never end. */
 import { Readable } from 'node:stream';
+import { Flags } from '@one-pod/simulator/internal/kubectl/command-line/flags.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { Flags } from '../../../src/engine/kubectl/command-line/flags.ts';
 import { readCommandInput } from '../../../src/runtime/bridge/local-files.ts';
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,9 +1,9 @@
 /** How kubectl reads the WebSocket messages of exec and port-forward. */
 import { EventEmitter } from 'node:events';
 import { text } from 'node:stream/consumers';
+import { Simulation } from '@one-pod/simulator/sim/simulation.ts';
 import { expect, test } from 'vitest';
 import type { WebSocket } from 'ws';
-import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { channels, messageOn } from '../../../src/runtime/bridge/streams/channels.ts';
 import { remotePort, remoteProcess } from '../../../src/runtime/bridge/streams/client.ts';
 

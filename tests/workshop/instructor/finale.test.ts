@@ -4,6 +4,7 @@
  * nodes plus fines, and the lowest wins. tests/e2e/contest.spec.ts tests the browser's sandbox.
  */
 import { readFileSync } from 'node:fs';
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { afterEach, expect, test } from 'vitest';
 import { host } from '#engine';
 import { withStarter } from '../../../src/browser/pages/workbench/files/with-rule.ts';
@@ -14,7 +15,6 @@ import { Ranking, type RankingRow } from '../../../src/workshop/instructor/ranki
 import { BOOK_SOLUTION_TOTALS, CONTEST_CELL } from '../../../src/workshop/participant/contest.ts';
 import { totalOf } from '../../../src/workshop/protocol/bill.ts';
 import { runText } from '../../content/run-cell.ts';
-import { isSoak } from '../../soak.ts';
 import { booksAnswer, followHints, listsNames, namesNodes, original, readsPrices } from './plugins.ts';
 
 afterEach(() => void (host.seed = 1));

@@ -3,12 +3,13 @@
  * Property test of the presenter's position in its agenda. It runs random slide changes, agenda edits,
  * reloads and server restarts, in two of the instructor's browsers.
  */
+
+import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Slideshow } from '../../../src/workshop/presenter/show.ts';
 import { momentOf } from '../../../src/workshop/presenter/slide-info.ts';
 import type { RoomMoment } from '../../../src/workshop/protocol/room.ts';
-import { scaleForSoak } from '../../soak.ts';
 import { FakeBrowser, FakeServer } from './fake-classroom.ts';
 
 const ROWS = [

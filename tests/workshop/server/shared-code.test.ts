@@ -2,9 +2,9 @@
 import { copyFileSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
+import { fewUnlessSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, test } from 'vitest';
 import { type Handout, SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../../../src/workshop/protocol/shared-code.ts';
-import { fewUnlessSoak } from '../../soak.ts';
 import { smallBook } from './small-book.ts';
 import { newFolder, spawnClass, startClass } from './started-class.ts';
 

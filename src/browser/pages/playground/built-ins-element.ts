@@ -21,11 +21,12 @@ export class BuiltInsElement extends HTMLElement {
         import('../../widgets/cell/custom-card.tsx'),
         fetchJson<Program>(new URL(`${name}.json`, new URL(this.dataset['url'] ?? '', document.baseURI))),
       ]);
-      const file = Object.keys(program.files).find((path) => path.startsWith('src/engine/')) ?? '';
+      const file =
+        Object.keys(program.files).find((path) => path.startsWith('packages/simulator/src/')) ?? '';
       status.textContent = '';
       openCard({
         program,
-        opens: file.replace('src/engine/', ''),
+        opens: file.replace('packages/simulator/src/', ''),
         note: `This is the built-in plugin ${name}. Change it and press Run, and your version replaces it.`,
       });
     } catch (error) {

@@ -3,9 +3,9 @@
  * reader's cluster.
  */
 
+import type { Deployment } from '@one-pod/simulator/api/types/apps-v1.ts';
+import { objectsAt } from '@one-pod/simulator/history/history.ts';
 import type { KubeObject } from '#engine';
-import type { Deployment } from '../../../engine/api/types/apps-v1.ts';
-import { objectsAt } from '../../../engine/history/history.ts';
 import {
   drainCommands,
   kubectlTargetOf,

@@ -3,7 +3,7 @@
  * cluster only exists in that worker's memory.
  */
 
-import { InputError } from '../../../engine/workbench/export/shape.ts';
+import { InputError } from '@one-pod/simulator/workbench/export/shape.ts';
 import { Analysis, type ListedPod } from '../../../explain/why/analysis.ts';
 import type { PodAnswer } from '../../../explain/why/answer.ts';
 import { ClusterExport } from '../../../explain/why/cluster-export.ts';

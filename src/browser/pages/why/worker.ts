@@ -1,5 +1,5 @@
 /** Reads files and runs the scheduler on a thread of its own, so that the page stays responsive. */
-import { InputError } from '../../../engine/workbench/export/shape.ts';
+import { InputError } from '@one-pod/simulator/workbench/export/shape.ts';
 import { Session } from './session.ts';
 
 export interface WorkerCall {

@@ -2,8 +2,9 @@
  * Describes the side effects on the Pods that the reader's webhook or policy changed, and which checks were
  * run.
  */
+
+import { qosClass } from '@one-pod/simulator/api/qos-class.ts';
 import type { Pod } from '#engine';
-import { qosClass } from '../../../engine/api/qos-class.ts';
 import { spellCount } from '../../../explain/wording/format-count.ts';
 import { capitalized, code, count, formatList } from '../../../explain/words.ts';
 import { groupByKey } from '../../pictures/close-ups/steps/admission/groups.ts';

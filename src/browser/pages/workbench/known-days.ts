@@ -2,8 +2,9 @@
  * Caches the default scheduler's results in a comparison, and passes them to the next run. For a large
  * cluster, that halves the run's time.
  */
+
+import { KNOWN_DAYS_FILE, serializeKnownDays } from '@one-pod/simulator/workbench/comparison/known-days.ts';
 import type { Comparison } from '#engine';
-import { KNOWN_DAYS_FILE, serializeKnownDays } from '../../../engine/workbench/comparison/known-days.ts';
 import { readComparison } from '../../../explain/questions/comparison.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { PageStore } from '../../state/run/page-store.ts';

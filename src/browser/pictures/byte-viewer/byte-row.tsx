@@ -1,7 +1,8 @@
 /** One row of the hex dump: its offset, its bytes, and the same bytes as characters. */
+
+import type { Layer } from '@one-pod/simulator/internal/wire/capture/listing.ts';
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { Layer } from '../../../engine/wire/capture/listing.ts';
 
 export interface DumpBytes {
   /** Two hex digits for each byte. */

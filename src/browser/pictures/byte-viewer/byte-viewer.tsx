@@ -2,9 +2,10 @@
  * The dialog that shows a connection between kubectl and the API server as a hex dump. This module loads when
  * the reader first hovers over a button that opens the dialog.
  */
+
+import type { Listing } from '@one-pod/simulator/internal/wire/capture/listing.ts';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Listing } from '../../../engine/wire/capture/listing.ts';
 import { mount } from '../../base/dom/mount.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 // Import the CSS as a string. With a plain import, the build would link it from every page.

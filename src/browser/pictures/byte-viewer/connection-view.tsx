@@ -2,9 +2,10 @@
  * Lists a network connection's messages, and shows the selected message's bytes at one protocol layer, such
  * as the TCP packet or the decrypted TLS record.
  */
+
+import type { Layer, ListedMessage } from '@one-pod/simulator/internal/wire/capture/listing.ts';
 import { Fragment, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Layer, ListedMessage } from '../../../engine/wire/capture/listing.ts';
 import { explainMessage, layerTitles, phaseTitles, senders } from './explanations.ts';
 import { Inspector } from './inspector.tsx';
 import { indexAfterKey, indexAt, scrollToItem } from './list-navigation.ts';

@@ -1,7 +1,7 @@
 /**
  * The byte viewer's explanations of a connection's messages and fields, keyed by their names in the engine.
  */
-import type { Layer, ListedMessage } from '../../../engine/wire/capture/listing.ts';
+import type { Layer, ListedMessage } from '@one-pod/simulator/internal/wire/capture/listing.ts';
 
 export const senders = { client: 'kubectl', server: 'API server' } as const;
 

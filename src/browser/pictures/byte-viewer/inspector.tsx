@@ -2,10 +2,11 @@
  * Shows a hex dump next to a list of its fields. Hovering over either highlights the matching part of the
  * other, and a click or a key selects it.
  */
+
+import type { Layer } from '@one-pod/simulator/internal/wire/capture/listing.ts';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Field } from '#engine';
-import type { Layer } from '../../../engine/wire/capture/listing.ts';
 import { ByteRow, bytesOf } from './byte-row.tsx';
 import { explainField, highlights } from './explanations.ts';
 import { indexAfterKey, indexAt, scrollToItem } from './list-navigation.ts';

@@ -2,7 +2,7 @@
  * Loads a network connection's messages for the byte viewer. Uses the page's current run, and falls back to
  * the prebuilt headline run (`kubectl run nginx`).
  */
-import type { Listing } from '../../../engine/wire/capture/listing.ts';
+import type { Listing } from '@one-pod/simulator/internal/wire/capture/listing.ts';
 import { fetchJson } from '../../base/dom/fetch-json.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 

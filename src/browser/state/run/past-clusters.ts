@@ -1,6 +1,6 @@
 /**
  * Answers commands at an earlier moment of a run, without changing the run on the screen
- * (docs/decisions/043-fork.md).
+ * (packages/simulator/docs/decisions/043-fork.md).
  */
 import {
   BOOK_RUN_TIMEOUT_MS,

@@ -2,7 +2,7 @@
  * The form in which an agenda's image is saved and shown: a `data:` URL that can't run scripts or load anything.
  * A `blob:` URL wouldn't do, because it has the book's origin when it's opened in a tab of its own.
  */
-import { isJsonObject } from '../../../engine/api/object.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import { normalizeImageName } from './image-names.ts';
 
 export interface ImageSize {

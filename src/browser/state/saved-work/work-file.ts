@@ -1,7 +1,7 @@
 /** Reads and writes the work file: a versioned JSON export of all of a reader's work. */
 
-import { fileText } from '../../../engine/api/encoding/file-text.ts';
-import { isJsonObject } from '../../../engine/api/object.ts';
+import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import type { ExportedWork } from './all-work.ts';
 import { isSavedImage } from './image-data.ts';
 import type { Revision } from './revision.ts';

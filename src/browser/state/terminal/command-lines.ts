@@ -2,10 +2,17 @@
  * Turns what was typed or pasted in the terminal into commands. The engine's shell reads the lines and runs them. This file
  * picks out the few commands that are about the terminal itself, and those that the page doesn't have.
  */
-import { shellQuoted, splitShellWords } from '../../../engine/kubectl/command-line/shell-words.ts';
-import { readCommandLine } from '../../../engine/userland/shell/parser.ts';
-import type { ShellCommand, Word } from '../../../engine/userland/shell/syntax.ts';
-import { describeMissingProgram, nodePrograms, programs } from '../../../engine/workstation/programs.ts';
+import {
+  shellQuoted,
+  splitShellWords,
+} from '@one-pod/simulator/internal/kubectl/command-line/shell-words.ts';
+import { readCommandLine } from '@one-pod/simulator/internal/userland/shell/parser.ts';
+import type { ShellCommand, Word } from '@one-pod/simulator/internal/userland/shell/syntax.ts';
+import {
+  describeMissingProgram,
+  nodePrograms,
+  programs,
+} from '@one-pod/simulator/internal/workstation/programs.ts';
 
 export type TerminalCommand =
   | {

@@ -21,7 +21,7 @@ export interface CustomCard {
   readonly program: Program;
   /** A sentence that describes the program, shown above the card. */
   readonly note: string;
-  /** The file to edit instead of the program's entry point, as a path relative to src/engine. */
+  /** The file to edit instead of the program's entry point, as a path relative to packages/simulator/src. */
   readonly opens?: string;
   /** Whether the program may contain someone else's code. */
   readonly isFromOutside?: boolean;
@@ -37,7 +37,7 @@ export function ranFromOutside({ key, code }: { readonly key: string; readonly c
 
 /** Creates the card, scrolls to it, and focuses its Run button. */
 export function openCard({ program: { files, entry }, note, opens, isFromOutside }: CustomCard): void {
-  const { [opens === undefined ? entry : `src/engine/${opens}`]: text = '', ...rest } = files;
+  const { [opens === undefined ? entry : `packages/simulator/src/${opens}`]: text = '', ...rest } = files;
   // YAML files always get a tab. Other files only do if the entry point isn't in a folder.
   const isTab = (name: string): boolean => isYaml(name) || !entry.includes('/');
   const beside = Object.fromEntries(Object.entries(rest).filter(([name]) => !isTab(name)));

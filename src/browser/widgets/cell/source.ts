@@ -17,7 +17,7 @@ export interface CellSource {
   readonly key: string;
   /**
    * An engine file that the reader edits instead of the program, which imports it. The path is relative to
-   * src/engine.
+   * packages/simulator/src.
    */
   readonly opens?: string | undefined;
   /**
@@ -90,7 +90,7 @@ export const fileNameOf = (path: string): string => path.slice(path.lastIndexOf(
 
 /** The path of the file that the reader edits, as the program knows it. */
 export function editedPath({ key, firstFile = key, opens, beside }: CellSource): string {
-  if (opens !== undefined) return `src/engine/${opens}`;
+  if (opens !== undefined) return `packages/simulator/src/${opens}`;
   return beside ? `content/cells/${firstFile}` : fileNameOf(key);
 }
 

@@ -4,8 +4,8 @@
  * field is validated.
  */
 
-import { isJsonObject } from '../../../engine/api/object.ts';
-import { steps } from '../../../engine/trace/steps.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
+import { steps } from '@one-pod/simulator/trace/steps.ts';
 import { BROKEN_LINK_MESSAGE, LinkError, type LinkFormat, pack, unpackFields } from './packing.ts';
 
 export { LinkError };

@@ -2,10 +2,11 @@
  * Shows the selected trace event: its source line, whether a real cluster's recording confirms it, its cause
  * and effects, and its data.
  */
+
+import { recordedCases } from '@one-pod/simulator/trace/generated/recorded-cases.ts';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { TraceEvent } from '#engine';
-import { recordedCases } from '../../../engine/trace/generated/recorded-cases.ts';
 import type { EmitCall } from '../../../explain/emit-call.ts';
 import { toYaml } from '../../../explain/object-text.ts';
 import { IndentedText } from '../../base/code/lines.tsx';

@@ -1,9 +1,10 @@
 /** A filterable, paginated list of the run's events. It shows the page that contains the current event. */
+
+import { findIdleWork } from '@one-pod/simulator/trace/idle.ts';
 import { useComputed, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TraceEvent } from '#engine';
-import { findIdleWork } from '../../../engine/trace/idle.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { curlApostrophes, describeEvent } from '../../base/words/describe-event.ts';
 import type { PlayerPlayback } from './playback.ts';

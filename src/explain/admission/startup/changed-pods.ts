@@ -1,6 +1,7 @@
 /** Finds the Pods that the reader's rules changed. The trace has both versions, so no hook is called again. */
+
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import type { Container, KubeObject, Pod } from '#engine';
-import { deepEqual } from '../../../engine/api/object.ts';
 import { makesPods, templateOf, type Workload } from '../../manifest/workloads.ts';
 import { type Admission, mutationsOf } from '../../questions/admission.ts';
 import { ofKind, type Run } from '../../questions/run.ts';

@@ -10,9 +10,10 @@
  *
  * No result promises that a Pod works, because real programs fail in many ways that ours don't.
  */
+
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
+import { quantityValue } from '@one-pod/simulator/api/quantities.ts';
 import { type Container, display, type Pod, readFile } from '#engine';
-import { deepEqual } from '../../../engine/api/object.ts';
-import { quantityValue } from '../../../engine/api/quantities.ts';
 import { type ChangedPod, containersOf, type ProvidedObject } from './changed-pods.ts';
 import { findEndlessAddition, findEndlessInitAddition, neverExits } from './endless-containers.ts';
 import { findHiddenProgram } from './hidden-programs.ts';

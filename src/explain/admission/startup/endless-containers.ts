@@ -1,9 +1,10 @@
 /** Recognizes containers that never exit, which keep a Job from finishing, or any Pod in Init. */
+
+import { parseReference } from '@one-pod/simulator/api/image-reference.ts';
+import { mayHaveProgram } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
+import { Registry } from '@one-pod/simulator/internal/containerd/images/registry.ts';
+import { baseName } from '@one-pod/simulator/internal/linux/files.ts';
 import type { Container } from '#engine';
-import { parseReference } from '../../../engine/api/image-reference.ts';
-import { mayHaveProgram } from '../../../engine/containerd/images/image-programs.ts';
-import { Registry } from '../../../engine/containerd/images/registry.ts';
-import { baseName } from '../../../engine/linux/files.ts';
 import { normalizeCommand, sleepSecondsOf } from '../../manifest/commands.ts';
 import type { ChangedPod } from './changed-pods.ts';
 import { hasKnownImage } from './known.ts';

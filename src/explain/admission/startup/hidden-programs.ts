@@ -1,9 +1,10 @@
 /** Finds a container that can't start, because a volume is mounted over the folder with its program. */
+
+import { parseReference } from '@one-pod/simulator/api/image-reference.ts';
+import { installPathOf, programsOf } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
+import { Registry } from '@one-pod/simulator/internal/containerd/images/registry.ts';
+import { baseName } from '@one-pod/simulator/internal/linux/files.ts';
 import type { Container, Pod } from '#engine';
-import { parseReference } from '../../../engine/api/image-reference.ts';
-import { installPathOf, programsOf } from '../../../engine/containerd/images/image-programs.ts';
-import { Registry } from '../../../engine/containerd/images/registry.ts';
-import { baseName } from '../../../engine/linux/files.ts';
 import { type ChangedPod, containersOf } from './changed-pods.ts';
 import { hasKnownImage } from './known.ts';
 import type { StartFailure } from './start-failure.ts';

@@ -1,10 +1,11 @@
 /** Decides which containers are simulated accurately enough that their failures can be trusted. */
+
+import type { Probe } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { imageReference, parseReference } from '@one-pod/simulator/api/image-reference.ts';
+import { imageExists } from '@one-pod/simulator/internal/containerd/images/image-names.ts';
+import { hasStandInProgram } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
+import { isInCatalog } from '@one-pod/simulator/internal/containerd/images/registry.ts';
 import type { Container, Pod } from '#engine';
-import type { Probe } from '../../../engine/api/generated/core-v1.ts';
-import { imageReference, parseReference } from '../../../engine/api/image-reference.ts';
-import { imageExists } from '../../../engine/containerd/images/image-names.ts';
-import { hasStandInProgram } from '../../../engine/containerd/images/image-programs.ts';
-import { isInCatalog } from '../../../engine/containerd/images/registry.ts';
 import { normalizeCommand, sleepSecondsOf } from '../../manifest/commands.ts';
 import { containersOf } from './changed-pods.ts';
 

@@ -2,10 +2,11 @@
  * Lists what a mutated Pod needs from the cluster that the original didn't. Each need is a phrase that can
  * follow "now needs", such as "the Secret `tls`".
  */
+
+import type { NodeSelectorRequirement } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { imageReference, parseReference } from '@one-pod/simulator/api/image-reference.ts';
+import { needsDriver } from '@one-pod/simulator/internal/kubelet/volumes/missing-drivers.ts';
 import { type Pod, podRequests } from '#engine';
-import type { NodeSelectorRequirement } from '../../../engine/api/generated/core-v1.ts';
-import { imageReference, parseReference } from '../../../engine/api/image-reference.ts';
-import { needsDriver } from '../../../engine/kubelet/volumes/missing-drivers.ts';
 import { nodeSelectorTermsOf } from '../../manifest/node-labels.ts';
 import { referencesOf } from '../../manifest/references.ts';
 import { templatesOf } from '../../manifest/templates.ts';

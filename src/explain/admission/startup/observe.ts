@@ -1,10 +1,11 @@
 /** Reads the facts about a run that its trace lacks, such as the files on a node. It needs the live cluster. */
+
+import type { CriRequest } from '@one-pod/simulator/api/types/cri-v1.ts';
+import type { HookRule } from '@one-pod/simulator/internal/apiserver/admission/hooks.ts';
+import { type FileNode, nodeAt } from '@one-pod/simulator/internal/linux/files.ts';
+import { diskOf } from '@one-pod/simulator/internal/linux/machine.ts';
+import type { Simulation } from '@one-pod/simulator/sim/simulation.ts';
 import { type Cluster, type ClusterOptions, host } from '#engine';
-import type { CriRequest } from '../../../engine/api/types/cri-v1.ts';
-import type { HookRule } from '../../../engine/apiserver/admission/hooks.ts';
-import { type FileNode, nodeAt } from '../../../engine/linux/files.ts';
-import { diskOf } from '../../../engine/linux/machine.ts';
-import type { Simulation } from '../../../engine/sim/simulation.ts';
 
 /** What the wrapper around a replayed program has noticed. */
 export interface ProgramUsage {

@@ -1,14 +1,15 @@
 /** Finds out whether nginx works, by sending it an HTTP request from its node. A ready Pod may not answer. */
+
+import { originalOf } from '@one-pod/simulator/internal/containerd/images/registry.ts';
+import { logFileOf } from '@one-pod/simulator/internal/containerd/tasks/container-log.ts';
+import { runProgram } from '@one-pod/simulator/internal/containerd/tasks/container-processes.ts';
+import { connectInside } from '@one-pod/simulator/internal/containerd/tasks/exec.ts';
+import { type Node, podKey, runtimes, type Task } from '@one-pod/simulator/internal/containerd/tasks/task.ts';
+import { ANY_PORT, ConnectionError } from '@one-pod/simulator/internal/linux/network.ts';
+import { waitUntil } from '@one-pod/simulator/internal/linux/open-requests.ts';
+import type { ProcessGroup } from '@one-pod/simulator/internal/linux/process.ts';
+import type { Simulation } from '@one-pod/simulator/sim/simulation.ts';
 import { type Cluster, host } from '#engine';
-import { originalOf } from '../../../engine/containerd/images/registry.ts';
-import { logFileOf } from '../../../engine/containerd/tasks/container-log.ts';
-import { runProgram } from '../../../engine/containerd/tasks/container-processes.ts';
-import { connectInside } from '../../../engine/containerd/tasks/exec.ts';
-import { type Node, podKey, runtimes, type Task } from '../../../engine/containerd/tasks/task.ts';
-import { ANY_PORT, ConnectionError } from '../../../engine/linux/network.ts';
-import { waitUntil } from '../../../engine/linux/open-requests.ts';
-import type { ProcessGroup } from '../../../engine/linux/process.ts';
-import type { Simulation } from '../../../engine/sim/simulation.ts';
 
 type RequestResult =
   | {

@@ -1,6 +1,7 @@
 /** Turns a watched Pod's diagnoses into the failures that the Mutate workbench and the later steps report. */
+
+import { quantityValue } from '@one-pod/simulator/api/quantities.ts';
 import type { Cluster, Container, Pod } from '#engine';
-import { quantityValue } from '../../../engine/api/quantities.ts';
 import {
   type ContainerHistory,
   type PodHistory,

@@ -2,7 +2,7 @@
  * Works out what a Pod is still waiting for, such as the end of a `sleep` or a probe's first run. The startup
  * check uses this to decide how long to watch the Pod.
  */
-import type { Probe } from '../../../engine/api/generated/core-v1.ts';
+import type { Probe } from '@one-pod/simulator/api/generated/core-v1.ts';
 import { sleepSecondsOf } from '../../manifest/commands.ts';
 import {
   type ContainerHistory,

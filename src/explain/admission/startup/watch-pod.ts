@@ -1,6 +1,7 @@
 /** Watches one Pod on a cluster of its own, which has the nodes and objects that the Pod asks for. */
+
+import { deepCopy } from '@one-pod/simulator/api/object.ts';
 import { Cluster, host, type Pod } from '#engine';
-import { deepCopy } from '../../../engine/api/object.ts';
 import { createAssumedObjects, fitCluster } from '../../manifest/fit.ts';
 import { containersOf } from './changed-pods.ts';
 import { hasKnownImage } from './known.ts';

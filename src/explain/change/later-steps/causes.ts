@@ -1,5 +1,5 @@
 /** Finds the changes of a webhook that decided a Pod's fate, by running the program again without each one. */
-import { deepEqual } from '../../../engine/api/object.ts';
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
 import { ofKind } from '../../questions/run.ts';
 import { formatList } from '../../words.ts';

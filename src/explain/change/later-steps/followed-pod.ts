@@ -1,6 +1,7 @@
 /** Chooses the Pod to follow in an edited run, and the Pod of the original run to compare it with. */
+
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import type { Pod } from '#engine';
-import { deepEqual } from '../../../engine/api/object.ts';
 import { listPodRequests } from '../../questions/pod-life.ts';
 import { choosePod } from '../../questions/pod-manifests.ts';
 import { podCreationEventsOf } from '../../questions/requests.ts';

@@ -1,6 +1,7 @@
 /** Compares what the policies saw and decided in an edited run and in the original (step 9). */
+
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import type { KubeObject, Pod } from '#engine';
-import { deepEqual } from '../../../engine/api/object.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
 import { warnedLevelOf, warningsOf } from '../../questions/requests.ts';
 import { ofKind } from '../../questions/run.ts';

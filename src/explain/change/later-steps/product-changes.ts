@@ -1,5 +1,5 @@
 /** Compares two Pods' products (see products.ts), and reports the changes that no step's comparison covers. */
-import { deepEqual } from '../../../engine/api/object.ts';
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
 import { formatList } from '../../words.ts';
 import { type ChangedItem, type ItemMatcher, pairContainers, type StepDifference } from './difference.ts';

@@ -2,8 +2,8 @@
  * Reads what the node produced for a Pod: the sandbox's request, each config.json, and the containers' files.
  * Each product is a list of items, without IDs, labels and annotations. product-changes.ts compares them.
  */
-import type { CriRequest, PortMapping } from '../../../engine/api/types/cri-v1.ts';
-import type { OciMount, OciNamespace } from '../../../engine/runc/oci-spec.ts';
+import type { CriRequest, PortMapping } from '@one-pod/simulator/api/types/cri-v1.ts';
+import type { OciMount, OciNamespace } from '@one-pod/simulator/internal/runc/oci-spec.ts';
 import type { ListedFile } from '../../admission/startup/observe.ts';
 import type { ContainerLife, PodLife } from '../../questions/pod-life.ts';
 

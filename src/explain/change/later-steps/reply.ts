@@ -1,5 +1,5 @@
 /** Describes how nginx replied to the request that ends an edited run (see request-pod.ts). */
-import type { Service } from '../../../engine/api/generated/core-v1.ts';
+import type { Service } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { Reply } from '../../admission/startup/request-pod.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
 import { isReady } from '../../questions/pod-state.ts';

@@ -1,5 +1,5 @@
 /** Reads what the reader's policies and plugins decided about a Pod, and compares that between two runs. */
-import type { ValidatingAdmissionPolicy } from '../../../../engine/apiserver/admission/policies/policy.ts';
+import type { ValidatingAdmissionPolicy } from '@one-pod/simulator/internal/apiserver/admission/policies/policy.ts';
 import type { InstalledRule } from '../../admission/startup/observe.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
 import {

@@ -1,9 +1,9 @@
 /** Compares what the scheduler did with the Pod in an edited run and in the original (steps 13 to 15). */
 
+import { quantityMillis } from '@one-pod/simulator/api/quantities.ts';
+import type { NodeRefusal } from '@one-pod/simulator/internal/scheduler/trace-events.ts';
+import { podRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
 import type { Node } from '#engine';
-import { quantityMillis } from '../../../engine/api/quantities.ts';
-import { podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
-import type { NodeRefusal } from '../../../engine/scheduler/trace-events.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
 import { ofKind } from '../../questions/run.ts';
 import { objectsOf } from '../../questions/versions.ts';

@@ -2,7 +2,7 @@
  * Continues a run after the story's end: kills a container or disconnects a node if the reader asked for
  * that, or else fetches the title of the Pod's web page.
  */
-import type { Node, Pod } from '../../../engine/api/generated/core-v1.ts';
+import type { Node, Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
 import { columnsOf } from '../../questions/pod-columns.ts';
 import { conditionOf, containerStatusesOf, isReady } from '../../questions/pod-state.ts';
 import type { DocumentOutcome } from '../outcome.ts';

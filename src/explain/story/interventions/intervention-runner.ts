@@ -2,8 +2,9 @@
  * Carries out a reader's interventions, such as stopping a component, around the story's command. Records
  * each call as a line of TypeScript, from which an editable program is generated.
  */
+
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import { Cluster } from '#engine';
-import type { KubeObject } from '../../../engine/api/object.ts';
 import { readManifest } from '../../manifest/read.ts';
 import { makesPods, templateOf } from '../../manifest/workloads.ts';
 import { toYaml } from '../../object-text.ts';

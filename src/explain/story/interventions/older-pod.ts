@@ -1,5 +1,5 @@
 /** Tests whether a running Pod needs the scheduler: starts one before the scheduler stops, and then sends it requests. */
-import type { Pod } from '../../../engine/api/generated/core-v1.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { RunIndex } from '../read/run.ts';
 import { type OlderPod, SCHEDULER } from './intervention.ts';
 import type { InterventionRunner } from './intervention-runner.ts';

@@ -1,6 +1,7 @@
 /** Generates an editable program that reproduces a story's run, including the reader's interventions. */
+
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import type { ClusterOptions } from '#engine';
-import type { KubeObject } from '../../../engine/api/object.ts';
 import { fitCluster } from '../../manifest/fit.ts';
 import { toYaml } from '../../object-text.ts';
 import { PLUGIN_WEIGHT, type Story } from '../story.ts';

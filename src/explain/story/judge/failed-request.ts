@@ -1,7 +1,7 @@
 /** Explains why a request to the story's Service fails although the Pod is ready. */
-import { declaredPorts } from '../../../engine/api/declared-ports.ts';
-import type { Container, Pod, Service } from '../../../engine/api/generated/core-v1.ts';
-import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
+import { declaredPorts } from '@one-pod/simulator/api/declared-ports.ts';
+import type { Container, Pod, Service } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { isStandIn } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
 import { parseFieldPath } from '../../manifest/lines.ts';
 import { createCause } from '../../why/causes/cause.ts';
 import { type Clue, clue } from '../../why/causes/clue.ts';

@@ -1,4 +1,4 @@
-import { objectKey } from '../../../engine/api/object.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
 import { locateInManifest } from '../../manifest/diagnosis.ts';
 import { findPodHistory } from '../../questions/pod-history.ts';
 import { withClue } from '../../why/causes/cause.ts';

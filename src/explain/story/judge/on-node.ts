@@ -2,9 +2,9 @@
  * Explains why the story's Pod is stuck on its node. Uses the diagnosis from explain/why, and then checks
  * whether a limit of the simulation is to blame.
  */
-import type { Container, Pod } from '../../../engine/api/generated/core-v1.ts';
-import { type KubeObject, objectKey } from '../../../engine/api/object.ts';
-import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
+import type { Container, Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { type KubeObject, objectKey } from '@one-pod/simulator/api/object.ts';
+import { isStandIn } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
 import { referencesOf, refersTo } from '../../manifest/references.ts';
 import { isMistypedImage } from '../../manifest/stand-in-programs.ts';
 import { templatesOf } from '../../manifest/templates.ts';

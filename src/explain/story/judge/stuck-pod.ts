@@ -1,8 +1,8 @@
 /**
  * Explains why the story's Pod is stuck, using the diagnosis from explain/why, and finds when it got stuck.
  */
-import type { Pod } from '../../../engine/api/generated/core-v1.ts';
-import { objectKey } from '../../../engine/api/object.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
 import { buildClusterExport, diagnosePod } from '../../manifest/diagnosis.ts';
 import { conditionOf } from '../../questions/pod-state.ts';
 import type { DocumentOutcome } from '../outcome.ts';

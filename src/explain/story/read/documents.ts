@@ -1,5 +1,5 @@
 /** Reads the result for each object that kubectl tried to create. */
-import type { KubeObject } from '../../../engine/api/object.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import { makesPods } from '../../manifest/workloads.ts';
 import type { SentDocument } from '../story.ts';
 import { answerTo, bodyOf, isRejected, type SentRequest } from './passage.ts';

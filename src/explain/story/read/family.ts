@@ -2,7 +2,7 @@
  * Reads the "family" of the document that the story follows: its chain of owners, such as a Deployment and
  * its ReplicaSet, and their Pods.
  */
-import type { Pod } from '../../../engine/api/generated/core-v1.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
 import { desiredPodCount, ownerKinds, type Workload } from '../../manifest/workloads.ts';
 import { conditionOf, isReady } from '../../questions/pod-state.ts';
 import type { StoryOwner } from '../story.ts';

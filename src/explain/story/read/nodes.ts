@@ -1,4 +1,4 @@
-import type { Node } from '../../../engine/api/generated/core-v1.ts';
+import type { Node } from '@one-pod/simulator/api/generated/core-v1.ts';
 import { decidingCycleOf } from '../../questions/scheduling.ts';
 import { isControlPlaneTaint } from '../../why/messages/refusals.ts';
 import type { StoryNode } from '../story.ts';

@@ -1,8 +1,8 @@
 /** Reads a request's "passage": its path through the API server's checks and into etcd. */
 
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import type { TraceEvent } from '#engine';
-import type { Pod } from '../../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../../engine/api/object.ts';
 import { gatesOf } from '../../questions/requests.ts';
 import { ofKind } from '../../questions/run.ts';
 import type { Passage, Story } from '../story.ts';

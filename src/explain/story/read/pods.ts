@@ -1,10 +1,10 @@
 /** What happened to a Pod, from the scheduler's choice to its containers. */
 
-import type { Pod } from '../../../engine/api/generated/core-v1.ts';
-import { objectKey } from '../../../engine/api/object.ts';
-import { podTable } from '../../../engine/apiserver/resources/pods/pod-table.ts';
-import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
-import type { Micros } from '../../../engine/sim/time.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
+import { podTable } from '@one-pod/simulator/internal/apiserver/resources/pods/pod-table.ts';
+import { isStandIn } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
+import type { Micros } from '@one-pod/simulator/sim/time.ts';
 import { columnsOf } from '../../questions/pod-columns.ts';
 import { readPodHistories } from '../../questions/pod-history.ts';
 import { type ContainerLife, readPodLife } from '../../questions/pod-life.ts';

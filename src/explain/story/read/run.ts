@@ -3,9 +3,9 @@
  * the cluster runs.
  */
 
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import { etcdAt } from '@one-pod/simulator/history/history.ts';
 import type { EventKind, Trace, TraceEvent } from '#engine';
-import type { KubeObject } from '../../../engine/api/object.ts';
-import { etcdAt } from '../../../engine/history/history.ts';
 import { causesOf } from '../../questions/run.ts';
 
 export interface ObjectVersion<T = KubeObject> {

@@ -1,7 +1,7 @@
 /** Reads who wrote each version of the story's objects, and which watchers were notified. */
 
-import type { Pod } from '../../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../../engine/api/object.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import { ownerKinds, type Workload } from '../../manifest/workloads.ts';
 import { conditionOf, containerStatusesOf, isReady } from '../../questions/pod-state.ts';
 import { clientOf, type Author as VersionAuthor } from '../../questions/versions.ts';

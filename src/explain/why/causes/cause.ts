@@ -2,7 +2,7 @@
  * The diagnosis of a stuck Pod or a broken reference. `one-pod why`, the story and the rehearsal all display
  * it.
  */
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import type { FieldPlace } from '../../manifest/lines.ts';
 import { capitalized } from '../../words.ts';
 import type { RefusalKind } from '../messages/refusals.ts';

@@ -2,8 +2,8 @@
  * The sentences that describe a stuck Pod's stage (how far it got) and its clues (facts such as a missing
  * Secret). They're only for display, so no code depends on their wording.
  */
-import { KUBERNETES_RELEASE } from '../../../engine/api/kubernetes-version.ts';
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { KUBERNETES_RELEASE } from '@one-pod/simulator/api/kubernetes-version.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code, count, formatNamed } from '../../words.ts';
 import { containerOf } from '../pods.ts';
 import type { Clue, ClueKind } from './clue.ts';

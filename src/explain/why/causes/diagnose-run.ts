@@ -2,9 +2,10 @@
  * Finds the failures of a run's Pods. It adds to diagnose.ts what only a trace shows: a rejected request, the
  * scheduler's reason for each node, and an exit that the kubelet hasn't reported yet.
  */
+
+import type { ContainerStatus } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { NodeRefusal } from '@one-pod/simulator/internal/scheduler/trace-events.ts';
 import type { Pod } from '#engine';
-import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
-import type { NodeRefusal } from '../../../engine/scheduler/trace-events.ts';
 import { type PodHistory, readContainerHistories, readPodHistories } from '../../questions/pod-history.ts';
 import { conditionOf } from '../../questions/pod-state.ts';
 import { ofKind, type Run } from '../../questions/run.ts';

@@ -2,9 +2,9 @@
  * Finds how far a scheduled Pod has got on its node (its stage) and why, from its status and events. These
  * can come from a real cluster's export, or from a run (see diagnose-run.ts).
  */
-import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
-import type { DeepReadonly } from '../../../engine/api/object.ts';
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ContainerStatus } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { DeepReadonly } from '@one-pod/simulator/api/object.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../../questions/pod-state.ts';
 import type { ClusterExport, ExportedObject } from '../cluster-export.ts';
 import { clueIn } from '../messages/clues.ts';

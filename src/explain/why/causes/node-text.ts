@@ -1,5 +1,5 @@
 /** The sentences about nodes that can't run a Pod. */
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code, count, formatList, formatNamed } from '../../words.ts';
 import { conjugateForCount, domainName, formatRequirement, podNames } from '../format.ts';
 import {

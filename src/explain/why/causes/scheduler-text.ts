@@ -1,5 +1,5 @@
 /** The sentences about an unscheduled Pod and its PersistentVolumeClaims. */
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code, count, formatList, formatNamed } from '../../words.ts';
 import type { AnswerNote } from '../answer.ts';
 import { formatRequirement, kubectl, podName, podNames, someNode } from '../format.ts';

@@ -1,5 +1,5 @@
 /** The stages that a Pod can be in once it has a node. */
-import type { ContainerStateTerminated } from '../../../engine/api/generated/core-v1.ts';
+import type { ContainerStateTerminated } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { AnswerStep } from '../steps.ts';
 import type { Clue } from './clue.ts';
 

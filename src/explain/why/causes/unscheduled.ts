@@ -1,5 +1,5 @@
 /** The data types for why a Pod has no node. scheduler-text.ts and node-text.ts turn them into sentences. */
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import type { ExportedObject } from '../cluster-export.ts';
 import type { ProblemTaint, RefusalKind } from '../messages/refusals.ts';
 import type { Requirement } from '../pods.ts';

@@ -3,9 +3,9 @@
  * scheduler then finds a node.
  */
 
-import type { Pod, PodSpec } from '../../../engine/api/generated/core-v1.ts';
-import { deepCopy } from '../../../engine/api/object.ts';
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { Pod, PodSpec } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { deepCopy } from '@one-pod/simulator/api/object.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import type { ClusterChange } from '../answer.ts';
 
 /** Each kind of fix's "size": a score for how disruptive it is. The smallest fixes are suggested first. */

@@ -1,8 +1,8 @@
 /** Fixes that make room for a pending Pod by taking other Pods off a node. */
-import { objectKey } from '../../../engine/api/object.ts';
-import { labelSelector } from '../../../engine/api/selectors.ts';
-import { podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
+import { labelSelector } from '@one-pod/simulator/api/selectors.ts';
+import { podRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code, formatList } from '../../words.ts';
 import type { ClusterChange } from '../answer.ts';
 import { claimNames, claimsOf } from '../claims.ts';

@@ -1,11 +1,11 @@
 /** Suggests adding a node, with the labels and resources that a pending Pod needs. */
 
-import type { Node } from '../../../engine/api/generated/core-v1.ts';
-import { ownValue } from '../../../engine/api/own-value.ts';
-import type { Labels } from '../../../engine/api/selectors.ts';
-import { podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
-import type { NodeAffinityArgs } from '../../../engine/scheduler/plugins/node-affinity.ts';
+import type { Node } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { ownValue } from '@one-pod/simulator/api/own-value.ts';
+import type { Labels } from '@one-pod/simulator/api/selectors.ts';
+import type { NodeAffinityArgs } from '@one-pod/simulator/internal/scheduler/plugins/node-affinity.ts';
+import { podRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code, formatList, formatNamed } from '../../words.ts';
 import type { Suggestion } from '../answer.ts';
 import { claimsOf, nodeRequirementsOf } from '../claims.ts';

@@ -1,5 +1,5 @@
 /** Fixes for cordons, taints, node selectors and node affinity. */
-import { matchesNodeSelectorTerm } from '../../../engine/plugin-api/scheduling/node-affinity.ts';
+import { matchesNodeSelectorTerm } from '@one-pod/simulator/plugin-api/scheduling/node-affinity.ts';
 import { code, formatList, formatNamed } from '../../words.ts';
 import { describeObjection } from '../causes/node-text.ts';
 import { conjugateForCount, formatRequirement, formatTaint } from '../format.ts';

@@ -1,5 +1,5 @@
 /** Fixes for the rules that place a Pod relative to others: host ports, spread constraints and Pod affinity. */
-import type { TopologySpreadConstraint } from '../../../engine/api/generated/core-v1.ts';
+import type { TopologySpreadConstraint } from '@one-pod/simulator/api/generated/core-v1.ts';
 import { code, formatNamed } from '../../words.ts';
 import { domainName } from '../format.ts';
 import { type Obstacle, takenPorts } from '../obstacle.ts';

@@ -1,9 +1,9 @@
 /** A fix that lowers a Pod's resource requests to what a node has free. */
 
-import type { PodSpec, ResourceRequirements } from '../../../engine/api/generated/core-v1.ts';
-import { quantityMillis, quantityValue } from '../../../engine/api/quantities.ts';
-import { isScalarResource, podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { PodSpec, ResourceRequirements } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { quantityMillis, quantityValue } from '@one-pod/simulator/api/quantities.ts';
+import { isScalarResource, podRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { formatList } from '../../words.ts';
 import type { Obstacle } from '../obstacle.ts';
 import {

@@ -2,7 +2,7 @@
  * Looks for the smallest changes that get a Pod scheduled. It picks the nodes that are closest to fitting, tries the
  * fixes for what's in the way, and runs the scheduler on each result. Fixes are only combined if no small one is enough.
  */
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { capitalized } from '../../words.ts';
 import type { ClusterChange, Suggestion } from '../answer.ts';
 import type { DryRun } from '../dry-run.ts';

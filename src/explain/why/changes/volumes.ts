@@ -1,9 +1,9 @@
 /** Suggests fixes for a pending Pod's PersistentVolumeClaims that don't have a volume. */
 
-import type { PersistentVolume, PersistentVolumeClaim } from '../../../engine/api/generated/core-v1.ts';
-import { deepCopy } from '../../../engine/api/object.ts';
-import { bindCompleted } from '../../../engine/plugin-api/scheduling/persistent-volumes.ts';
-import { classOfClaim } from '../../../engine/plugin-api/scheduling/volume-claims.ts';
+import type { PersistentVolume, PersistentVolumeClaim } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { deepCopy } from '@one-pod/simulator/api/object.ts';
+import { bindCompleted } from '@one-pod/simulator/plugin-api/scheduling/persistent-volumes.ts';
+import { classOfClaim } from '@one-pod/simulator/plugin-api/scheduling/volume-claims.ts';
 import { code } from '../../words.ts';
 import { claimsOf, type PodClaim, waitsForPod } from '../claims.ts';
 import { refusalOf } from '../messages/refusals.ts';

@@ -1,7 +1,7 @@
 /** Turns the output of `kubectl describe pod` and `kubectl describe node` back into objects, as far as it shows them. */
 
-import { indentOf } from '../../../engine/workbench/export/kubectl-yaml.ts';
-import { plainLine } from '../../../engine/workbench/export/pasted-text.ts';
+import { indentOf } from '@one-pod/simulator/workbench/export/kubectl-yaml.ts';
+import { plainLine } from '@one-pod/simulator/workbench/export/pasted-text.ts';
 import type { ClusterExport } from '../cluster-export.ts';
 import { showsNode } from '../from-events.ts';
 import { groupBy } from '../group-by.ts';

@@ -1,7 +1,7 @@
 /**
  * Parses the layout of `kubectl describe`: a tree of `Name: value` lines, each with indented lines below it.
  */
-import { indentOf } from '../../../engine/workbench/export/kubectl-yaml.ts';
+import { indentOf } from '@one-pod/simulator/workbench/export/kubectl-yaml.ts';
 
 export class Description {
   readonly name: string;

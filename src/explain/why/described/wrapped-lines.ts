@@ -1,7 +1,7 @@
 /** Joins lines that were wrapped. A terminal breaks them at a fixed column, and an editor breaks them between words. */
 
-import { indentOf } from '../../../engine/workbench/export/kubectl-yaml.ts';
-import { TERMINAL_WIDTH_MIN, widthOf } from '../../../engine/workbench/export/pasted-text.ts';
+import { indentOf } from '@one-pod/simulator/workbench/export/kubectl-yaml.ts';
+import { TERMINAL_WIDTH_MIN, widthOf } from '@one-pod/simulator/workbench/export/pasted-text.ts';
 import { isEventRow } from './event-rows.ts';
 
 /** The length at which joining stops. Longer text isn't a wrapped line, but something else, such as a log. */

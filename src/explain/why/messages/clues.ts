@@ -2,7 +2,7 @@
  * Extracts clues (facts about a stuck Pod, such as a missing Secret) from Kubernetes' error messages, and
  * guesses them from a container's log. A pattern's named groups become the clue's fields.
  */
-import { describeUnsimulated } from '../../../engine/userland/unsimulated.ts';
+import { describeUnsimulated } from '@one-pod/simulator/internal/userland/unsimulated.ts';
 import { type Clue, type ClueKind, clue } from '../causes/clue.ts';
 import { FULL_QUOTA } from './refusals.ts';
 

@@ -1,5 +1,5 @@
 /** Finds and parses the messages that the reader's real scheduler wrote about a Pod. */
-import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../../questions/pod-state.ts';
 import type { ClusterExport } from '../cluster-export.ts';
 import { groupBy } from '../group-by.ts';

@@ -2,7 +2,7 @@
  * Builds the sandbox programs that set up and check a mystery. The mystery is embedded as JSON, so its text
  * can't run as code.
  */
-import { splitShellWords } from '../../../engine/kubectl/command-line/shell-words.ts';
+import { splitShellWords } from '@one-pod/simulator/internal/kubectl/command-line/shell-words.ts';
 import type { Output, Program } from '../../../runtime/protocol.ts';
 import rewind from '../../../runtime/replay/rewind.ts?raw';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';

@@ -1,7 +1,8 @@
 /** Mistakes in how a mystery's YAML is written, which the parser either accepts or blames on something else. */
+
+import { ParseError } from '@one-pod/simulator/api/go-json/json-values.ts';
+import { readYaml } from '@one-pod/simulator/api/go-yaml/read-yaml.ts';
 import { type Document, isPair, isScalar, Scalar, visit } from 'yaml';
-import { ParseError } from '../../../engine/api/go-json/json-values.ts';
-import { readYaml } from '../../../engine/api/go-yaml/read-yaml.ts';
 import type { OffsetProblem } from '../../../explain/yaml-file/file-format.ts';
 import type { Mystery } from './format.ts';
 import { buildVariant, seedsToCover } from './variant.ts';

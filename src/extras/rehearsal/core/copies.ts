@@ -2,7 +2,7 @@
  * Detects conflicting definitions of one object. kubectl applies the second over the first, so a copy in
  * `staging/` would hide a fault in `prod/`.
  */
-import { deepEqual } from '../../../engine/api/object.ts';
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import { BadInput } from '../../../explain/manifest/bad-input.ts';
 import { builtInType, groupVersionOf } from '../../../explain/manifest/kinds.ts';
 import { lineOf } from '../../../explain/manifest/lines.ts';

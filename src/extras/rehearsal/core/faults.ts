@@ -2,8 +2,9 @@
  * Diagnoses an event that ended badly, such as a stuck rollout: finds the cause, the manifest fields behind
  * it, and possible remedies.
  */
+
+import { labelSelector } from '@one-pod/simulator/api/selectors.ts';
 import type { PodDisruptionBudget } from '#engine';
-import { labelSelector } from '../../../engine/api/selectors.ts';
 import type { FieldPlace } from '../../../explain/manifest/lines.ts';
 import { findWellFormed, namespaceOf } from '../../../explain/manifest/templates.ts';
 import { workloadKey } from '../../../explain/questions/fleet.ts';

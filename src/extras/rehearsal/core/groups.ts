@@ -2,10 +2,11 @@
  * Splits a manifest into groups of workloads that can affect each other. Each group gets a cluster of its own, because a
  * neighbor that's slow to stop holds up a drain, and that can hide an outage.
  */
+
+import type { PodAffinityTerm, Service } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import { labelSelector } from '@one-pod/simulator/api/selectors.ts';
 import type { LabelSelector, PodDisruptionBudget } from '#engine';
-import type { PodAffinityTerm, Service } from '../../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../../engine/api/object.ts';
-import { labelSelector } from '../../../engine/api/selectors.ts';
 import { findCustomPodOwner } from '../../../explain/manifest/custom-resources.ts';
 import { isCustomResource } from '../../../explain/manifest/kinds.ts';
 import { referencesOf, refersTo } from '../../../explain/manifest/references.ts';

@@ -1,8 +1,8 @@
 /** Reads a manifest for a rehearsal: its workloads, and a cluster that fits them. */
-import type { Service } from '../../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../../engine/api/object.ts';
-import { resolveNodeOptions } from '../../../engine/cluster/initial-objects.ts';
-import { resourceTypes } from '../../../engine/kubectl/resource/resources.ts';
+import type { Service } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import { resolveNodeOptions } from '@one-pod/simulator/internal/cluster/initial-objects.ts';
+import { resourceTypes } from '@one-pod/simulator/internal/kubectl/resource/resources.ts';
 import { type AdaptedManifest, adaptManifest } from '../../../explain/manifest/adapt.ts';
 import { BadInput, REPLICAS_MAX } from '../../../explain/manifest/bad-input.ts';
 import { type ClusterFit, fitCluster } from '../../../explain/manifest/fit.ts';

@@ -2,8 +2,8 @@
  * Candidate fixes for a manifest. None is shown until the whole rehearsal has been rerun with it. A
  * simulation can't reveal every harm, such as corrupt data, so each remedy is only offered where it's safe.
  */
-import type { Service } from '../../../engine/api/generated/core-v1.ts';
-import { labelSelector } from '../../../engine/api/selectors.ts';
+import type { Service } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { labelSelector } from '@one-pod/simulator/api/selectors.ts';
 import type { FieldPlace } from '../../../explain/manifest/lines.ts';
 import { parseFieldPath, valueAt } from '../../../explain/manifest/lines.ts';
 import { isLikelyTypo } from '../../../explain/manifest/near-names.ts';

@@ -2,9 +2,10 @@
  * A simulated cluster on which a rehearsal plays its events. It takes a snapshot of a workload's fleet (its
  * Pods and the nodes) whenever that changes.
  */
+
+import type { Event } from '@one-pod/simulator/api/generated/core-v1.ts';
+import { exportKinds } from '@one-pod/simulator/workbench/export/fields.ts';
 import { Cluster, type Pod } from '#engine';
-import type { Event } from '../../../engine/api/generated/core-v1.ts';
-import { exportKinds } from '../../../engine/workbench/export/fields.ts';
 import { type ApplyResult, applyOrThrow } from '../../../explain/manifest/apply.ts';
 import {
   buildClusterExport,

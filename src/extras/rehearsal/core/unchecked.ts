@@ -1,9 +1,9 @@
 /** What a rehearsal assumed or didn't check, so that a report without findings doesn't promise too much. */
 
-import type { Container, Service } from '../../../engine/api/generated/core-v1.ts';
-import type { NetworkPolicy } from '../../../engine/api/generated/networking-v1.ts';
-import type { KubeObject } from '../../../engine/api/object.ts';
-import { labelSelector } from '../../../engine/api/selectors.ts';
+import type { Container, Service } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { NetworkPolicy } from '@one-pod/simulator/api/generated/networking-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import { labelSelector } from '@one-pod/simulator/api/selectors.ts';
 import { findCustomScaler } from '../../../explain/manifest/custom-resources.ts';
 import { findWellFormed, namespaceOf, type WorkloadTemplate } from '../../../explain/manifest/templates.ts';
 import { code, count, formatList, formatNamed } from '../../../explain/words.ts';

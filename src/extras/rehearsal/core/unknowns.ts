@@ -2,7 +2,7 @@
  * Downgrades a failure to a warning if it depends on something outside the manifest, such as the size of the
  * nodes.
  */
-import type { KubeObject } from '../../../engine/api/object.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import {
   customResourcesIn,
   findCustomPodOwner,

@@ -2,9 +2,10 @@
  * Simulates the worst placement for Pods that share a disk. A ReadWriteOnce disk is attached to one node at a
  * time, and the scheduler ignores which. So a second Pod only starts if it happens to land on that node.
  */
+
+import type { PodSpec } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { DeepReadonly } from '@one-pod/simulator/api/object.ts';
 import type { ScorePlugin } from '#engine';
-import type { PodSpec } from '../../../engine/api/generated/core-v1.ts';
-import type { DeepReadonly } from '../../../engine/api/object.ts';
 import type { Fleet } from '../../../explain/questions/fleet.ts';
 
 export const claimsOf = ({ spec }: { readonly spec: DeepReadonly<PodSpec> }): string[] =>

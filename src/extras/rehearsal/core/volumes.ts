@@ -1,8 +1,8 @@
 /** Where a workload keeps its files, which decides whether its Pod can move or run twice. */
 
-import { isDiskDriver } from '../../../engine/api/attachable-volumes.ts';
-import type { PersistentVolume, PersistentVolumeClaim } from '../../../engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../../engine/api/object.ts';
+import { isDiskDriver } from '@one-pod/simulator/api/attachable-volumes.ts';
+import type { PersistentVolume, PersistentVolumeClaim } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import type { FieldPlace } from '../../../explain/manifest/lines.ts';
 import { findWellFormed, namespaceOf, type WorkloadTemplate } from '../../../explain/manifest/templates.ts';
 import { claimsOf } from './unlucky-node.ts';

@@ -29,8 +29,8 @@ export function findBrokenLinks(file: string, text: string, exists: (path: strin
 }
 
 function checkSourcePath(path: string, exists: (path: string) => boolean): string | undefined {
-  if (!path.startsWith('src/engine/'))
-    return `"${path}" is not under src/engine/; write the path from the root`;
+  if (!path.startsWith('packages/simulator/src/'))
+    return `"${path}" is not under packages/simulator/src/; write the path from the root`;
   return exists(path) ? undefined : `there is no ${path}; name the file or folder that does this step`;
 }
 
@@ -48,7 +48,7 @@ function checkImage(file: string, path: string, exists: (path: string) => boolea
  */
 function checkLink(link: string, exists: (path: string) => boolean): string | undefined {
   const [, source] = /^\/source\/(.+)\/(?:#L\d+)?$/.exec(link) ?? [];
-  if (source) return checkSourcePath(`src/engine/${source}`, exists);
+  if (source) return checkSourcePath(`packages/simulator/src/${source}`, exists);
   const [, chapter, step] = /^\/([\w-]+)\/(?:([\w-]+)\/)?(?:#[\w-]+)?$/.exec(link) ?? [];
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
   if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;

@@ -6,7 +6,13 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText } from '../read-text.ts';
 
-const DOCS = ['README.md', 'docs', 'content/cells'];
+const DOCS = [
+  'README.md',
+  'docs',
+  'packages/simulator/README.md',
+  'packages/simulator/docs',
+  'content/cells',
+];
 const CODE = [
   'components',
   'content/cells',

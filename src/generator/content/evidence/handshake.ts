@@ -18,7 +18,7 @@ export interface HandshakeMessage {
   readonly encrypted: boolean;
 }
 
-/** The fields that this module reads from a file in tests/golden/recordings/wire. */
+/** The fields that this module reads from a file in packages/simulator/tests/golden/recordings/wire. */
 export interface WireRecording {
   readonly tcp: readonly { readonly dir: Flight['from']; readonly flags: string; readonly len: number }[];
   readonly connections: readonly {

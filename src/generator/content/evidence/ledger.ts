@@ -28,7 +28,7 @@ export interface RecordedFact {
   readonly evidence: readonly RecordedEvidence[];
 }
 
-const file = 'tests/golden/recordings/story/claims.json';
+const file = 'packages/simulator/tests/golden/recordings/story/claims.json';
 /** Corrected texts for facts that claims.json gets wrong, by ID. Recordings are never edited. */
 const corrections: Readonly<Record<string, string>> = {
   m09: 'Opportunistic batching, on by default since 1.35: the scheduler asks whether the Pod can reuse the result of the last one. It can affect which of two equal nodes wins. The default constraints of PodTopologySpread make this Pod unsignable.',

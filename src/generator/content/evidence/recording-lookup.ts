@@ -6,7 +6,7 @@ import { readText } from '../read-text.ts';
 /**
  * `recordings` has the recordings that the engine must match. `cited` has those that only the text relies on.
  */
-const folders = ['tests/golden/recordings', 'tests/golden/cited'];
+const folders = ['packages/simulator/tests/golden/recordings', 'packages/simulator/tests/golden/cited'];
 const cache = new Map<string, unknown>();
 
 /**

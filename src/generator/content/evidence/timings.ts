@@ -95,7 +95,7 @@ export function readTimings(): {
   readonly parts: readonly TimedPart[];
   readonly whole: readonly Percentiles[];
 } {
-  const file = 'tests/golden/recordings/story/timings.json';
+  const file = 'packages/simulator/tests/golden/recordings/story/timings.json';
   const { results } = JSON.parse(readFileSync(join(process.cwd(), file), 'utf8')) as Recorded;
   const timesOf = (name: string): (Percentiles | undefined)[] =>
     kindsOfRuns.map(({ mode }) => results[mode]?.phases[name] ?? undefined);

@@ -9,7 +9,7 @@ export type Edit = readonly [text: string, replacement: string];
 export interface MdxCell {
   /** The program's path, relative to content/cells. */
   readonly file: string;
-  /** An engine file that's shown instead of the program, relative to src/engine. */
+  /** An engine file that's shown instead of the program, relative to packages/simulator/src. */
   readonly opens: string | undefined;
   /** The edits that the text suggests for the program. `change` describes them, as HTML. */
   readonly edits: readonly Edit[];

@@ -16,7 +16,7 @@ const compilerOptions = {
  * instead of fifteen. Every export therefore needs an explicit type. Throws an error that lists those without
  * one.
  *
- * @param path the file's path, relative to src/engine
+ * @param path the file's path, relative to packages/simulator/src
  */
 export function generateDeclarations(path: string, text: string): string {
   const cached = cache.read(text);
@@ -28,7 +28,7 @@ export function generateDeclarations(path: string, text: string): string {
   });
   const errors = diagnostics.map(({ file, start = 0, messageText }) => {
     const line = (file?.getLineAndCharacterOfPosition(start).line ?? 0) + 1;
-    return `src/engine/${path}:${line}: write this type, which the editor needs. ${ts.flattenDiagnosticMessageText(messageText, ' ')}`;
+    return `packages/simulator/src/${path}:${line}: write this type, which the editor needs. ${ts.flattenDiagnosticMessageText(messageText, ' ')}`;
   });
   if (errors.length > 0) throw new Error(errors.join('\n'));
   return cache.write(text, outputText);

@@ -1,9 +1,9 @@
-/** Reads the tables in src/engine/README.md: each component's size, and the file and the function for each step. */
+/** Reads the tables in packages/simulator/src/README.md: each component's size, and the file and the function for each step. */
 import { readFileSync } from 'node:fs';
 
 export interface TourStop {
   readonly step: number;
-  /** The source file, relative to src/engine. */
+  /** The source file, relative to packages/simulator/src. */
   readonly file: string;
   /** The function or method where a reader should start reading this step's code. */
   readonly entry: string;
@@ -15,12 +15,15 @@ export interface TourStop {
 const row = /^\| (\d+) [^|]+\| \[(.+?)\]\(\2\) \| `(#?\w+)` \| (.+) \|\r?$/gm;
 
 /** Parses the README's table of steps. Throws if a row names a file or a function that doesn't exist. */
-export function readEngineTour(readme: string = readFileSync('src/engine/README.md', 'utf8')): TourStop[] {
+export function readEngineTour(
+  readme: string = readFileSync('packages/simulator/src/README.md', 'utf8'),
+): TourStop[] {
   return [...readme.matchAll(row)].map(([, step, file = '', entry = '', summary = '']) => {
     const declaration = new RegExp(`^(export (async )?function |  (async )?)${entry}[(<](?!.*;$)`);
-    const lines = readFileSync(`src/engine/${file}`, 'utf8').split(/\r?\n/);
+    const lines = readFileSync(`packages/simulator/src/${file}`, 'utf8').split(/\r?\n/);
     const line = lines.findIndex((text) => declaration.test(text)) + 1;
-    if (line === 0) throw new Error(`src/engine/README.md, step ${step}: ${file} has no function ${entry}.`);
+    if (line === 0)
+      throw new Error(`packages/simulator/src/README.md, step ${step}: ${file} has no function ${entry}.`);
     return { step: Number(step), file, entry, summary, path: `source/${file}/#L${line}` };
   });
 }
@@ -35,7 +38,7 @@ export interface ComponentSize {
 const sizeRow = /^\| ([^|]+) \| `([^|]+)` \| ([\d,]+) \| ([\d,]+) \|\r?$/gm;
 
 export const componentSizes = (): ComponentSize[] =>
-  [...readFileSync('src/engine/README.md', 'utf8').matchAll(sizeRow)].map(
+  [...readFileSync('packages/simulator/src/README.md', 'utf8').matchAll(sizeRow)].map(
     ([, name = '', folders = '', headline = '', onDemand = '']) => ({
       name,
       folders: folders.split('`, `'),

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Maps the old path of a file or folder to its current one. Both are relative to src/engine. */
+/** Maps the old path of a file or folder to its current one. Both are relative to packages/simulator/src. */
 const moved: Readonly<Record<string, string>> = {
   'api/dns-subdomain.ts': 'api/validation/name-patterns.ts',
   'api/faults.ts': 'api/validation/field-errors.ts',
@@ -227,7 +227,7 @@ const splitFolders: Readonly<Record<string, string>> = {
 const mergedIntoHistory =
   'containers etcd fold folded-trace kubelet network nodes raft-log scheduler watches';
 
-/** Lists all redirects, including one for each file in a moved folder. `engine` is the path of src/engine. */
+/** Lists all redirects, including one for each file in a moved folder. `engine` is the path of packages/simulator/src. */
 export function movedSources(engine: string): { readonly from: string; readonly to: string }[] {
   const filesIn = (folder: string) =>
     readdirSync(join(engine, folder), { recursive: true, encoding: 'utf8' }).map((file) =>

@@ -8,7 +8,7 @@ import { generateDeclarations } from './declaration-text.ts';
 
 export interface PublicName {
   readonly name: string;
-  /** The source file that declares it, relative to src/engine. */
+  /** The source file that declares it, relative to packages/simulator/src. */
   readonly file: string;
   /** The text of its doc comment, or an empty string. */
   readonly prose: string;
@@ -17,7 +17,7 @@ export interface PublicName {
 }
 
 /**
- * Returns all exports, in the order of `index.ts`. `read` returns the text of a file in src/engine. Throws if
+ * Returns all exports, in the order of `index.ts`. `read` returns the text of a file in packages/simulator/src. Throws if
  * an export lacks an explicit type, because the reference couldn't show one.
  */
 export function readPublicSurface(read: (file: string) => string): PublicName[] {
@@ -62,7 +62,8 @@ function exportsIn(
           : [...exportsOf(from).keys()];
       for (const name of names) {
         const exported = exportsOf(from).get(name);
-        if (!exported) throw new Error(`src/engine/${file} exports ${name}, which ${from} does not declare`);
+        if (!exported)
+          throw new Error(`packages/simulator/src/${file} exports ${name}, which ${from} does not declare`);
         const joined = findAugmentations(name, source).flatMap((part) => {
           const imported = source.statements
             .filter(ts.isImportDeclaration)
@@ -126,7 +127,7 @@ function toPublicName(name: string, { file, statement, joined = [] }: Exported):
     .replace(/^ +#private;\n/m, '')
     .replace(/^(?: {4})+/gm, (indent) => indent.slice(indent.length / 2));
   if (/\bany\b|^\s+(?:readonly )?\w+;$/m.test(withoutComments(declaration)))
-    throw new Error(`src/engine/${file}: ${name} has a part without a written type: write it`);
+    throw new Error(`packages/simulator/src/${file}: ${name} has a part without a written type: write it`);
   return { name, file, prose, declaration };
 }
 

@@ -7,7 +7,7 @@ import { type PublicName, readPublicSurface } from './public-surface.ts';
 interface Group {
   readonly title: string;
   readonly about: string;
-  /** Path prefixes, relative to src/engine. An export belongs to the first group that matches its file. */
+  /** Path prefixes, relative to packages/simulator/src. An export belongs to the first group that matches its file. */
   readonly files: readonly string[];
   /** The exports to list first. The others follow in export order. */
   readonly first: readonly string[];
@@ -223,7 +223,7 @@ const groups: readonly Group[] = [
 ];
 
 export const referenceSections: () => ReferenceGroup[] = cacheUntilFilesChange(() =>
-  groupExports(readPublicSurface((file) => readText(`src/engine/${file}`))),
+  groupExports(readPublicSurface((file) => readText(`packages/simulator/src/${file}`))),
 );
 
 /** The path of an export's entry, with its anchor. Throws an Error if there's no such export. */

@@ -1,7 +1,7 @@
 /** The engine's tables of what it simulates, in the shape that the book's page shows them. */
-import { idleKinds, partialUses } from '../../../engine/cluster/idle-reasons.ts';
-import { type FieldGroup, specFields } from '../../../engine/cluster/simulated/fields.ts';
-import { simulatedFlags } from '../../../engine/userland/simulated-flags.ts';
+import { idleKinds, partialUses } from '@one-pod/simulator/internal/cluster/idle-reasons.ts';
+import { type FieldGroup, specFields } from '@one-pod/simulator/internal/cluster/simulated/fields.ts';
+import { simulatedFlags } from '@one-pod/simulator/internal/userland/simulated-flags.ts';
 
 /** A table row: fields, kinds or commands that share one description. */
 export interface NamedRow {

@@ -2,11 +2,11 @@
 import type { Agent, IncomingMessage } from 'node:http';
 import { Duplex } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
+import type { OutputPiece, ProcessStream } from '@one-pod/simulator/api/client/pod-streams.ts';
+import type { ApiStatus } from '@one-pod/simulator/api/status.ts';
+import { Channel } from '@one-pod/simulator/sim/channel.ts';
+import type { Simulation } from '@one-pod/simulator/sim/simulation.ts';
 import { WebSocket } from 'ws';
-import type { OutputPiece, ProcessStream } from '../../../engine/api/client/pod-streams.ts';
-import type { ApiStatus } from '../../../engine/api/status.ts';
-import { Channel } from '../../../engine/sim/channel.ts';
-import type { Simulation } from '../../../engine/sim/simulation.ts';
 import { channels, messageOn, V4, V5 } from './channels.ts';
 
 /** Resolves with a paused socket, or with the response if the server refuses. */

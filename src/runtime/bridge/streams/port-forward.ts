@@ -5,8 +5,8 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createInterface } from 'node:readline';
 import { Duplex } from 'node:stream';
+import type { PortCall, PortReply } from '@one-pod/simulator/internal/wire/http/outside-streams.ts';
 import type { WebSocket } from 'ws';
-import type { PortCall, PortReply } from '../../../engine/wire/http/outside-streams.ts';
 import { readBody, toApiRequest } from '../request.ts';
 import { messageOn } from './channels.ts';
 import type { StreamSession } from './session.ts';

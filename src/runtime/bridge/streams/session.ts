@@ -1,5 +1,5 @@
 /** An open exec, attach or port-forward, between the engine and the protocol that carries it. */
-import type { StreamInput, StreamOutput } from '../../../engine/wire/http/outside-streams.ts';
+import type { StreamInput, StreamOutput } from '@one-pod/simulator/internal/wire/http/outside-streams.ts';
 
 /** Buffers the engine's output until `listen` is called. */
 export class StreamSession {

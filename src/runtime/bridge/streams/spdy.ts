@@ -4,7 +4,7 @@
  * Source: SPDY draft 3.1, section 2.
  */
 import { Duplex } from 'node:stream';
-import { emptyHeaders, HeaderReader } from './spdy-headers.ts';
+import { emptyHeaders, HeaderReader } from '@one-pod/simulator/internal/node/spdy-headers.ts';
 
 /** The first four bytes of a control frame: a set bit, the version and the type. A data frame has its stream's id there. */
 const [SYN_STREAM, SYN_REPLY, RST_STREAM, PING, GOAWAY] = [

@@ -1,5 +1,5 @@
 /** The response that a simulated server writes. The cluster only reads its status and its body. */
-import type { HttpAnswer } from '../../../engine/sim/http.ts';
+import type { HttpAnswer } from '@one-pod/simulator/sim/http.ts';
 import { type Chunk, joinChunks } from './consumers.ts';
 import { EventEmitter, emitLater } from './events.ts';
 import { markMissing } from './missing.ts';

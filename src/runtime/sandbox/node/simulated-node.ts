@@ -2,8 +2,9 @@
  * The subset of Node.js that the sandbox simulates. A worker only loads it if the program imports a Node.js
  * module.
  */
+
+import type { HttpAnswer, HttpRequest } from '@one-pod/simulator/sim/http.ts';
 import type { Host } from '#engine';
-import type { HttpAnswer, HttpRequest } from '../../../engine/sim/http.ts';
 import { json, text } from './consumers.ts';
 import { EventEmitter, emitLater, once } from './events.ts';
 import { IncomingMessage } from './incoming-message.ts';

@@ -1,6 +1,8 @@
 /** Tests that a confirmation dialog appears before anything pasted is shared in a link or a handout. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import { fewThenSlow, scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { clearShareChoices } from '../../../../src/browser/base/dom/share-choices.ts';
@@ -13,7 +15,6 @@ import { shareCardLink } from '../../../../src/browser/widgets/cell/card-link.ts
 import { shareCard } from '../../../../src/browser/widgets/cell/share-card.ts';
 import { type CellSource, suggestedText } from '../../../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../../../src/browser/widgets/permalink/link.ts';
-import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
 import {
   type FileToConfirm,
   findFilesToConfirm,
@@ -27,7 +28,6 @@ import { decodeRehearsalLink, shareRehearsal } from '../../../../src/extras/rehe
 import { readCard } from '../../../../src/generator/programs/card-files.ts';
 import { startersOf } from '../../../../src/generator/programs/starters.ts';
 import { fileIn, splitFiles, withFile } from '../../../../src/runtime/card-text.ts';
-import { fewThenSlow, scaleForSoak } from '../../../soak.ts';
 
 const stored = new Map<string, string>();
 vi.stubGlobal('localStorage', {

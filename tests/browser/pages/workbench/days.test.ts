@@ -3,6 +3,8 @@
  * Tests the report of the Score and Filter workbenches, which compare the scheduler with and without the
  * reader's plugin over 30 "days" (rounds of scheduling), and draw one of those days.
  */
+
+import { host } from '@one-pod/simulator/sim/host.ts';
 import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
 import { withReport } from '../../../../src/browser/pages/workbench/days/with-report.ts';
@@ -15,7 +17,6 @@ import {
 } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { buildScene, type Scene } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
-import { host } from '../../../../src/engine/sim/host.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { programOf, runText } from '../../pictures/close-ups/play.ts';
 

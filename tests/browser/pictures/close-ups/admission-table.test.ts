@@ -3,6 +3,8 @@
  * Tests that the admission table never shows an untested object as allowed, and that it offers the kind of
  * request that a policy matches, such as a delete.
  */
+
+import { parseManifests } from '@one-pod/simulator/workbench/trial/manifest-file.ts';
 import { expect, test } from 'vitest';
 import {
   readSettings,
@@ -17,7 +19,6 @@ import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/ste
 import { closeUp as step9 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
-import { parseManifests } from '../../../../src/engine/workbench/trial/manifest-file.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import {
   binding,

@@ -1,6 +1,7 @@
 /** Tests that however a reader reformats a step's files, a control changes only its value or is disabled. */
 import { globSync } from 'node:fs';
 import { basename } from 'node:path';
+import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { tokenizer } from 'acorn';
 import fc from 'fast-check';
 import { h } from 'preact';
@@ -19,7 +20,6 @@ import {
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { isYaml, joinFiles, splitFiles } from '../../../../src/runtime/card-text.ts';
-import { scaleForSoak } from '../../../soak.ts';
 import { controlValues } from './control-values.ts';
 
 /** Generates a reader's coding style, and extra code of theirs. */

@@ -4,6 +4,7 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { isQuickStep, slowUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { lastCaptionOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
@@ -17,7 +18,6 @@ import { solutions } from '../../../../src/generator/content/workshop/goal-solut
 import { fileIn } from '../../../../src/runtime/card-text.ts';
 import { ruleFileOf } from '../../../../src/runtime/parse-card.ts';
 import { CELLS_FOLDER, runCell } from '../../../content/run-cell.ts';
-import { isQuickStep, slowUnless } from '../../../soak.ts';
 import { controlValues } from './control-values.ts';
 import { type DrawnCloseUp, draw, play, programOf, runText, runWith } from './play.ts';
 import released from './released-settings.json' with { type: 'json' };

@@ -1,3 +1,4 @@
+import type { MetricRow } from '@one-pod/simulator/workbench/comparison/result.ts';
 import { expect, test } from 'vitest';
 import { NARROW, WIDE } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { wrapText } from '../../../../src/browser/pictures/close-ups/kit/text.tsx';
@@ -5,7 +6,6 @@ import {
   layOutFigures,
   PADDING,
 } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/figure-layout.ts';
-import type { MetricRow } from '../../../../src/engine/workbench/comparison/result.ts';
 
 const row = (
   name: string,

@@ -2,6 +2,8 @@
  * Tests each goal's "finding", the sentence shown when the goal is met. It must be true of the run, even if
  * the reader's solution differs from the book's.
  */
+
+import { isQuickStep, slowUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../../../src/browser/pictures/close-ups/load-close-up.ts';
@@ -11,7 +13,6 @@ import {
   solutions,
   workbenchSolutions,
 } from '../../../../src/generator/content/workshop/goal-solutions.ts';
-import { isQuickStep, slowUnless } from '../../../soak.ts';
 import { play } from './play.ts';
 
 const kubectl = (line: string): string => `await cluster.kubectl('${line}');`;

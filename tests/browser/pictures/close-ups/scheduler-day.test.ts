@@ -3,6 +3,7 @@
  * (rounds in which all Pods are scheduled from scratch).
  */
 
+import { fewUnlessSoak, isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { describe, expect, test } from 'vitest';
 import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
 import {
@@ -27,7 +28,6 @@ import { filterAnswers, scoreAnswers } from '../../../../src/generator/content/w
 import { startersOf } from '../../../../src/generator/programs/starters.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { cloudExport } from '../../../engine/workbench/comparison/clusters.ts';
-import { fewUnlessSoak, isSoak } from '../../../soak.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: DayFacts }>>;

@@ -1,11 +1,11 @@
 /** Tests the YAML editor's diagnostics and autocompletion. */
 import { globSync, readFileSync } from 'node:fs';
+import { defaultReferences } from '@one-pod/simulator/internal/scheduler/configuration/plugin-sets.ts';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { fieldNameAt, suggestionsAt } from '../../../../src/browser/widgets/editor/manifest/completions.ts';
 import { descriptionOf } from '../../../../src/browser/widgets/editor/manifest/descriptions.ts';
 import { findManifestMistakes } from '../../../../src/browser/widgets/editor/manifest/mistakes.ts';
-import { defaultReferences } from '../../../../src/engine/scheduler/configuration/plugin-sets.ts';
 
 const pod = `apiVersion: v1
 kind: Pod

@@ -1,6 +1,11 @@
 /** Checks that `sourceOf` finds the engine's line that emitted each event, by comparing with stack traces. */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { controlEtcd } from '@one-pod/simulator/internal/cluster/etcd-members.ts';
+import { Etcd } from '@one-pod/simulator/internal/etcd/etcd.ts';
+import { withServer } from '@one-pod/simulator/internal/tests/local-server.ts';
+import { Simulation } from '@one-pod/simulator/sim/simulation.ts';
+import { Trace } from '@one-pod/simulator/trace/trace.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
   type AdmissionPlugin,
@@ -16,14 +21,9 @@ import {
   type ValidatingHook,
 } from '#engine';
 import { sourceOf } from '../../../../src/browser/widgets/player/source-of.ts';
-import { controlEtcd } from '../../../../src/engine/cluster/etcd-members.ts';
-import { Etcd } from '../../../../src/engine/etcd/etcd.ts';
-import { Simulation } from '../../../../src/engine/sim/simulation.ts';
-import { Trace } from '../../../../src/engine/trace/trace.ts';
 import { findEmitCalls } from '../../../../src/generator/bundles/emit-calls.ts';
-import { withServer } from '../../../engine/local-server.ts';
 
-const engine = resolve('src/engine');
+const engine = resolve('packages/simulator/src');
 /** One sample event for each call site, keyed by `file:line kind`. */
 const emitted = new Map<string, TraceEvent>();
 
@@ -56,8 +56,8 @@ function isSample({ kind, source, call }: TraceEvent): boolean {
 /** Returns the `file:line` that emitted an event. Skips this test's frame, and wrappers named `emit`. */
 function placeOfCall(stack = ''): string {
   const frames = stack.replaceAll('\\', '/').split('\n').slice(2);
-  const call = frames.find((frame) => frame.includes('/src/engine/') && !/\bemit \(/.test(frame)) ?? '';
-  return /.*\/src\/engine\/(.+:\d+):\d+\)?$/.exec(call)?.[1] ?? '';
+  const call = frames.find((frame) => frame.includes('/simulator/src/') && !/\bemit \(/.test(frame)) ?? '';
+  return /.*\/simulator\/src\/(.+:\d+):\d+\)?$/.exec(call)?.[1] ?? '';
 }
 
 const pods = [{ operations: ['CREATE' as const], resources: ['pods'] }];

@@ -6,7 +6,7 @@ import type { Implementation } from './trial.ts';
 
 export interface BrokenVersion {
   readonly mistake: string;
-  /** The file to edit, relative to src/engine. */
+  /** The file to edit, relative to packages/simulator/src. */
   readonly file: string;
   readonly edit: readonly [right: string, wrong: string];
   readonly violates: Property;
@@ -132,7 +132,7 @@ export async function buildBrokenVersion({
 }: BrokenVersion): Promise<Implementation> {
   let matchCount = 0;
   const transform = (code: string, id: string): string | undefined => {
-    if (!id.replaceAll('\\', '/').endsWith(`src/engine/${file}`)) return undefined;
+    if (!id.replaceAll('\\', '/').endsWith(`packages/simulator/src/${file}`)) return undefined;
     matchCount = code.split(right).length - 1;
     return code.replace(right, wrong);
   };

@@ -1,6 +1,6 @@
 /**
  * Runs random schedules (timed lists of faults and requests) against etcd, and turns a failing one into a
- * short program that reproduces it. See docs/etcd.md.
+ * short program that reproduces it. See packages/simulator/docs/etcd.md.
  */
 import { encodeLink } from '../../../../src/browser/widgets/permalink/link.ts';
 import type { Violation } from './invariants.ts';

@@ -1,8 +1,8 @@
 /** Checks the guarantees in figure 3 of the Raft paper whenever an etcd member's state changes. */
-import type { Member, Observer } from '../../../../src/engine/etcd/members/etcd-cluster.ts';
-import type { Command } from '../../../../src/engine/etcd/members/state-machine.ts';
-import type { RaftLog } from '../../../../src/engine/raft/log.ts';
-import type { Entry } from '../../../../src/engine/raft/messages.ts';
+import type { Member, Observer } from '@one-pod/simulator/internal/etcd/members/etcd-cluster.ts';
+import type { Command } from '@one-pod/simulator/internal/etcd/members/state-machine.ts';
+import type { RaftLog } from '@one-pod/simulator/internal/raft/log.ts';
+import type { Entry } from '@one-pod/simulator/internal/raft/messages.ts';
 
 export type Property =
   | 'election safety'

@@ -3,8 +3,9 @@
  * times rarely hit the few milliseconds that matter, so it also injects faults right after elections and
  * commits.
  */
+
+import { RandomStream } from '@one-pod/simulator/sim/random.ts';
 import type { EtcdOptions } from '#engine';
-import { RandomStream } from '../../../../src/engine/sim/random.ts';
 import type { Call, Schedule, Step } from './schedule.ts';
 import { type Implementation, KEYS, Trial } from './trial.ts';
 

@@ -1,11 +1,11 @@
 /** Runs a schedule (a timed list of faults and requests) against etcd, and checks etcd's guarantees. */
 
-import type { RangeResponse } from '../../../../src/engine/etcd/key-value-store.ts';
-import type { ApplyResult } from '../../../../src/engine/etcd/members/errors.ts';
-import { COMMAND_TIMEOUT } from '../../../../src/engine/etcd/members/operator.ts';
-import { resolveEtcdSettings } from '../../../../src/engine/etcd/members/settings.ts';
-import type { Request } from '../../../../src/engine/etcd/requests.ts';
-import { ManualClock } from '../manual-clock.ts';
+import type { RangeResponse } from '@one-pod/simulator/internal/etcd/key-value-store.ts';
+import type { ApplyResult } from '@one-pod/simulator/internal/etcd/members/errors.ts';
+import { COMMAND_TIMEOUT } from '@one-pod/simulator/internal/etcd/members/operator.ts';
+import { resolveEtcdSettings } from '@one-pod/simulator/internal/etcd/members/settings.ts';
+import type { Request } from '@one-pod/simulator/internal/etcd/requests.ts';
+import { ManualClock } from '@one-pod/simulator/internal/tests/etcd/manual-clock.ts';
 import type * as implementation from './implementation.ts';
 import { Invariants, Violation } from './invariants.ts';
 import { findNonLinearizableKey, type Operation } from './linearizability.ts';

@@ -1,5 +1,5 @@
 /** Generates fake output of `kubectl get nodes,pods -A -o yaml`. */
-import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
 
 const APPS = ['checkout', 'payments', 'frontend', 'search', 'redis', 'kafka', 'worker', 'ingress'];
 const nodeName = (at: number): string => `ip-10-0-${at % 3}-${101 + at}.ec2.internal`;

@@ -1,4 +1,11 @@
 import { readFileSync } from 'node:fs';
+import { fewUnlessSoak } from '@one-pod/simulator/internal/tests/soak.ts';
+import { buildSeries, verdictOf } from '@one-pod/simulator/workbench/comparison/figures.ts';
+import { buildClusterYaml } from '@one-pod/simulator/workbench/comparison/from-export.ts';
+import { planDay } from '@one-pod/simulator/workbench/comparison/one-day.ts';
+import { ruleNameOf } from '@one-pod/simulator/workbench/comparison/summary.ts';
+import { buildWorkload } from '@one-pod/simulator/workbench/comparison/workload.ts';
+import { readClusterFile } from '@one-pod/simulator/workbench/export/cluster-file.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import {
   type AnyPlugin,
@@ -9,14 +16,7 @@ import {
   host,
   Status,
 } from '#engine';
-import { buildSeries, verdictOf } from '../../../../src/engine/workbench/comparison/figures.ts';
-import { buildClusterYaml } from '../../../../src/engine/workbench/comparison/from-export.ts';
-import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts';
-import { ruleNameOf } from '../../../../src/engine/workbench/comparison/summary.ts';
-import { buildWorkload } from '../../../../src/engine/workbench/comparison/workload.ts';
-import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { decodeChunks } from '../../../../src/runtime/bridge/decoded-text.ts';
-import { fewUnlessSoak } from '../../../soak.ts';
 import { cloudExport } from './clusters.ts';
 
 const bookCluster = readFileSync('content/cells/workbench/score/cluster.yaml', 'utf8');

@@ -4,25 +4,29 @@
  * one round of scheduling all Pods. The two "sides" are without and with the reader's changes.
  */
 import { readFileSync } from 'node:fs';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type ComparisonOptions, compareSchedulers, host, type NodeInfo, type ReadonlyPod } from '#engine';
-import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
-import { buildClusterYaml } from '../../../../src/engine/workbench/comparison/from-export.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import { preferring } from '@one-pod/simulator/internal/tests/scheduler/preferring.ts';
 import {
-  KNOWN_DAYS_FILE,
-  serializeKnownDays,
-} from '../../../../src/engine/workbench/comparison/known-days.ts';
+  containers,
+  fileOf,
+  node,
+  ownedBy,
+  pod,
+  ZONE,
+} from '@one-pod/simulator/internal/tests/workbench/comparison/objects.ts';
+import { buildClusterYaml } from '@one-pod/simulator/workbench/comparison/from-export.ts';
+import { KNOWN_DAYS_FILE, serializeKnownDays } from '@one-pod/simulator/workbench/comparison/known-days.ts';
 import {
   appsThatAre,
   listMetricMembers,
   usedNodes,
-} from '../../../../src/engine/workbench/comparison/members.ts';
-import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts';
-import { buildWorkload } from '../../../../src/engine/workbench/comparison/workload.ts';
-import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
+} from '@one-pod/simulator/workbench/comparison/members.ts';
+import { planDay } from '@one-pod/simulator/workbench/comparison/one-day.ts';
+import { buildWorkload } from '@one-pod/simulator/workbench/comparison/workload.ts';
+import { readClusterFile } from '@one-pod/simulator/workbench/export/cluster-file.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { type ComparisonOptions, compareSchedulers, host, type NodeInfo, type ReadonlyPod } from '#engine';
 import { runText } from '../../../content/run-cell.ts';
-import { preferring } from '../../scheduler/preferring.ts';
-import { containers, fileOf, node, ownedBy, pod, ZONE } from './objects.ts';
 
 const exportAsYaml = async (items: readonly object[]): Promise<string> =>
   (await buildClusterYaml([toYaml({ apiVersion: 'v1', items, kind: 'List' })])).yaml;

@@ -3,10 +3,11 @@
  * Tests that the three places where readers paste YAML (the title page's story, objects.yaml and
  * cluster.yaml) find the same objects in it, or report the same error.
  */
+
+import { readClusterFile } from '@one-pod/simulator/workbench/export/cluster-file.ts';
+import { itemsOf, readPasted } from '@one-pod/simulator/workbench/export/pasted-yaml.ts';
+import { parseManifests } from '@one-pod/simulator/workbench/trial/manifest-file.ts';
 import { describe, expect, test } from 'vitest';
-import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
-import { itemsOf, readPasted } from '../../../../src/engine/workbench/export/pasted-yaml.ts';
-import { parseManifests } from '../../../../src/engine/workbench/trial/manifest-file.ts';
 import { adaptManifest } from '../../../../src/explain/manifest/adapt.ts';
 import { lineOf } from '../../../../src/explain/manifest/lines.ts';
 import { readManifest } from '../../../../src/explain/manifest/read.ts';

@@ -2,12 +2,13 @@
  * Tests three helpers for admission trials: describing what a policy matches, building the objects that a
  * controller would create, and removing fields that another cluster assigned.
  */
+
+import type { KubeObject } from '@one-pod/simulator/api/object.ts';
+import type { ApiStatus } from '@one-pod/simulator/api/status.ts';
+import { withoutAssignedField } from '@one-pod/simulator/workbench/trial/assigned-fields.ts';
+import { type AdmissionRule, summarizeRule } from '@one-pod/simulator/workbench/trial/rules.ts';
+import { buildJob, buildPod, templateOf } from '@one-pod/simulator/workbench/trial/workloads.ts';
 import { expect, test } from 'vitest';
-import type { KubeObject } from '../../../../src/engine/api/object.ts';
-import type { ApiStatus } from '../../../../src/engine/api/status.ts';
-import { withoutAssignedField } from '../../../../src/engine/workbench/trial/assigned-fields.ts';
-import { type AdmissionRule, summarizeRule } from '../../../../src/engine/workbench/trial/rules.ts';
-import { buildJob, buildPod, templateOf } from '../../../../src/engine/workbench/trial/workloads.ts';
 import { object, rule, service, workload } from './trial.ts';
 
 const summaryWith = (match: object, more: object = {}) =>

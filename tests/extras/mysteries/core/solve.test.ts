@@ -1,9 +1,9 @@
+import { fewUnlessSoak, slowUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { describe, expect, test, vi } from 'vitest';
 import { host } from '#engine';
 import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.ts';
 import { difficulties, topics } from '../../../../src/extras/mysteries/core/topics.ts';
 import { buildVariant, seedsToCover } from '../../../../src/extras/mysteries/core/variant.ts';
-import { fewUnlessSoak, slowUnless } from '../../../soak.ts';
 import { bookMystery, mysteryIds } from './book-mysteries.ts';
 import { drawCause } from './picture.ts';
 

@@ -2,8 +2,8 @@
 /** Tests the parts of the pages for mysteries (troubleshooting exercises) that don't need a browser. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { Cluster } from '#engine';
 import { type Facts, statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
-import { Cluster } from '../../../../src/engine/index.ts';
 import { MYSTERY_BYTES_MAX } from '../../../../src/extras/mysteries/core/limits.ts';
 import { parseMystery } from '../../../../src/extras/mysteries/core/parse.ts';
 import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.ts';

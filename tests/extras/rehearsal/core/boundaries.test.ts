@@ -3,6 +3,8 @@
  * Tests the threshold of each rule in a rehearsal, which plays four events on an app: its start, a rollout, a
  * drain and a node's loss. Each test has two inputs that differ in one value.
  */
+
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, test } from 'vitest';
 import {
   defaultSetup,
@@ -10,7 +12,6 @@ import {
   type RehearsalSetup,
 } from '../../../../src/extras/rehearsal/core/report.ts';
 import { ruleOf } from '../../../../src/extras/rehearsal/core/rules.ts';
-import { isSoak } from '../../../soak.ts';
 import { app, autoscaler, avoiding, budget, labels, object } from './manifests.ts';
 import { rehearseUntil } from './rehearse-until.ts';
 

@@ -3,6 +3,8 @@
  * Tests that a rehearsal (a simulated start, rollout, drain and node loss) finds faults that a lucky run
  * would hide, and never suggests a harmful fix.
  */
+
+import { preferring } from '@one-pod/simulator/internal/tests/scheduler/preferring.ts';
 import { describe, expect, test } from 'vitest';
 import { buildPlan } from '../../../../src/extras/rehearsal/core/plan.ts';
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
@@ -15,7 +17,6 @@ import {
   type WorkloadReport,
 } from '../../../../src/extras/rehearsal/core/report.ts';
 import { ruleOf } from '../../../../src/extras/rehearsal/core/rules.ts';
-import { preferring } from '../../../engine/scheduler/preferring.ts';
 import { app, autoscaler, budget, labels, object } from './manifests.ts';
 import { hasPlayed, rehearseUntil, rehearseUntilFix } from './rehearse-until.ts';
 

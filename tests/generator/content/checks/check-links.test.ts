@@ -2,23 +2,25 @@ import { expect, test } from 'vitest';
 import { findBrokenLinks } from '../../../../src/generator/content/checks/check-links.ts';
 import { readText } from '../../../../src/generator/content/read-text.ts';
 
-const files = ['src/engine/scheduler', 'content/steps/score.mdx', 'src/pages/glossary.astro'];
+const files = ['packages/simulator/src/scheduler', 'content/steps/score.mdx', 'src/pages/glossary.astro'];
 const mistakes = (text: string) => findBrokenLinks('a.mdx', text, (path) => files.includes(path));
 
 test('valid links and source paths aren’t reported', () => {
   expect(
     mistakes(
-      '<EngineSource path="src/engine/scheduler" />\n[one](/3-handoff/score/) [two](/glossary/#taint)',
+      '<EngineSource path="packages/simulator/src/scheduler" />\n[one](/3-handoff/score/) [two](/glossary/#taint)',
     ),
   ).toEqual([]);
 });
 
 test('an invalid EngineSource path is reported with its line and a suggested fix', () => {
   expect(
-    mistakes('\n<EngineSource path="src/engine/scheduler/score.ts" /><EngineSource path="scheduler" />'),
+    mistakes(
+      '\n<EngineSource path="packages/simulator/src/scheduler/score.ts" /><EngineSource path="scheduler" />',
+    ),
   ).toEqual([
-    'a.mdx:2: there is no src/engine/scheduler/score.ts; name the file or folder that does this step',
-    'a.mdx:2: "scheduler" is not under src/engine/; write the path from the root',
+    'a.mdx:2: there is no packages/simulator/src/scheduler/score.ts; name the file or folder that does this step',
+    'a.mdx:2: "scheduler" is not under packages/simulator/src/; write the path from the root',
   ]);
 });
 
@@ -48,14 +50,14 @@ test.for([
 
 test('a link to the engine’s source needs an existing file', () => {
   const text = '[a](/source/a.ts/#L2) [b](/source/b.ts/)';
-  expect(findBrokenLinks('a.mdx', text, (path) => path === 'src/engine/a.ts')).toEqual([
-    expect.stringContaining('there is no src/engine/b.ts'),
+  expect(findBrokenLinks('a.mdx', text, (path) => path === 'packages/simulator/src/a.ts')).toEqual([
+    expect.stringContaining('there is no packages/simulator/src/b.ts'),
   ]);
 });
 
 test('step 14 links to the line that defines leastAllocated', () => {
   const file = 'scheduler/plugins/node-resources-fit.ts';
-  const lines = readText(`src/engine/${file}`).split('\n');
+  const lines = readText(`packages/simulator/src/${file}`).split('\n');
   const line = lines.findIndex((text) => text.startsWith('const leastAllocated')) + 1;
   expect(readText('content/steps/score.mdx')).toContain(`(/source/${file}/#L${line})`);
 });

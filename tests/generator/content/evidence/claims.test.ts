@@ -13,7 +13,7 @@ test('findInRecording finds an entry by ID or path, and throws if it’s missing
     "story/nginx.json has no entry or path 'e9999'",
   );
   expect(() => findInRecording('story/other.json', [])).toThrow(
-    'there is no recording story/other.json in tests/golden/',
+    'there is no recording story/other.json in packages/simulator/tests/golden/',
   );
 });
 

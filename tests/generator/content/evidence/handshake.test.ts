@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readFlights, type WireRecording } from '../../../../src/generator/content/evidence/handshake.ts';
 
 const recording = JSON.parse(
-  readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8'),
+  readFileSync('packages/simulator/tests/golden/recordings/wire/run-warm.json', 'utf8'),
 ) as WireRecording;
 
 test('kubectl’s recorded connection has five flights of packets, with the POST in the last', () => {

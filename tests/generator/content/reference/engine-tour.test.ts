@@ -6,7 +6,7 @@ import { steps } from '#engine';
 import { componentSizes, readEngineTour } from '../../../../src/generator/content/reference/engine-tour.ts';
 
 const tour = readEngineTour();
-const sources = tour.map(({ file }) => readFileSync(`src/engine/${file}`, 'utf8'));
+const sources = tour.map(({ file }) => readFileSync(`packages/simulator/src/${file}`, 'utf8'));
 
 test('the engine guide’s table lists each step once, each with a different file', () => {
   expect(tour.map(({ step }) => step)).toEqual(steps.map(({ number }) => number));
@@ -32,14 +32,17 @@ test('`kubectl run nginx` loads at most 38,000 engine lines, and the documented 
     encoding: 'utf8',
   }).split('\n');
   const linesIn = (patterns: string[], isLoaded: boolean): number =>
-    globSync(patterns, { cwd: 'src/engine' })
+    globSync(patterns, { cwd: 'packages/simulator/src' })
       .filter(
         (file) => !file.includes('generated') && loaded.includes(file.replaceAll('\\', '/')) === isLoaded,
       )
-      .reduce((sum, file) => sum + readFileSync(`src/engine/${file}`, 'utf8').split('\n').length - 1, 0);
+      .reduce(
+        (sum, file) => sum + readFileSync(`packages/simulator/src/${file}`, 'utf8').split('\n').length - 1,
+        0,
+      );
   expect(linesIn(['**/*.ts'], true)).toBeLessThanOrEqual(38_000);
   const sizes = componentSizes();
-  expect(sizes.flatMap(({ folders }) => folders)).toHaveLength(globSync('src/engine/*/').length);
+  expect(sizes.flatMap(({ folders }) => folders)).toHaveLength(globSync('packages/simulator/src/*/').length);
   for (const { name, folders, headlineLines, onDemandLines } of sizes) {
     const patterns = folders.map((folder) => `${folder}/**/*.ts`);
     expect(linesIn(patterns, true), name).toBeCloseTo(headlineLines, -3);

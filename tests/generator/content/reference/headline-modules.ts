@@ -5,7 +5,7 @@ import { registerHooks } from 'node:module';
 
 registerHooks({
   load(url, context, next) {
-    console.log(url.split('/src/engine/')[1] ?? '');
+    console.log(url.split('/simulator/src/')[1] ?? '');
     return next(url, context);
   },
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { movedSources } from '../../../../src/generator/content/reference/moved-sources.ts';
 
-const engine = 'src/engine';
+const engine = 'packages/simulator/src';
 const moved = movedSources(engine);
 
 test('every redirect for a moved source file points to an existing file', () => {

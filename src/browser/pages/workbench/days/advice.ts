@@ -2,11 +2,12 @@
  * Generates feedback on the reader's scheduler plugin: how often its filter rejected a node, and likely
  * mistakes. A "day" is one round of the comparison with the default scheduler.
  */
+
+import { formatDuration, millis } from '@one-pod/simulator/sim/time.ts';
+import type { ComparisonResult } from '@one-pod/simulator/workbench/comparison/result.ts';
+import { describeCaveats } from '@one-pod/simulator/workbench/comparison/summary.ts';
+import { describeMissingFields } from '@one-pod/simulator/workbench/comparison/untested-words.ts';
 import type { Comparison } from '#engine';
-import { formatDuration, millis } from '../../../../engine/sim/time.ts';
-import type { ComparisonResult } from '../../../../engine/workbench/comparison/result.ts';
-import { describeCaveats } from '../../../../engine/workbench/comparison/summary.ts';
-import { describeMissingFields } from '../../../../engine/workbench/comparison/untested-words.ts';
 
 const MISREADS_MAX = 2;
 const UNIFORM_READS_MAX = 2;

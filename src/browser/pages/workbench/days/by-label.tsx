@@ -2,9 +2,10 @@
  * Lists, below a scheduler comparison's charts, where each app's Pods ran, grouped by the node labels that
  * the reader's plugin reads. Long lists are cut short, and the "All metrics" panel has the rest.
  */
+
+import { formatList } from '@one-pod/simulator/display/listed.ts';
+import type { Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import type { VNode } from 'preact';
-import { formatList } from '../../../../engine/display/listed.ts';
-import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
 import type { DayFacts } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import type { LabelValue } from '../../../pictures/close-ups/steps/scheduling/day/labels.ts';
 

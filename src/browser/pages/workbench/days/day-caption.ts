@@ -2,11 +2,12 @@
  * Builds the caption for the selected day (round) of a scheduler comparison: why that day is shown, and why a
  * Pod got no node. The reader's "rule" is their plugin or configuration.
  */
+
+import { appsInOneZone, type Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
+import { formatMetricValue, insteadOf, metricOf } from '@one-pod/simulator/workbench/comparison/metrics.ts';
+import { type ComparisonResult, isChange } from '@one-pod/simulator/workbench/comparison/result.ts';
+import { shortReason } from '@one-pod/simulator/workbench/comparison/summary.ts';
 import type { Comparison } from '#engine';
-import { appsInOneZone, type Side } from '../../../../engine/workbench/comparison/figures.ts';
-import { formatMetricValue, insteadOf, metricOf } from '../../../../engine/workbench/comparison/metrics.ts';
-import { type ComparisonResult, isChange } from '../../../../engine/workbench/comparison/result.ts';
-import { shortReason } from '../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../explain/questions/run.ts';
 import { formatCount } from '../../../../explain/wording/format-count.ts';
 import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';

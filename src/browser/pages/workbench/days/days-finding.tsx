@@ -2,8 +2,9 @@
  * The summary above a scheduler comparison, which runs 30 simulated days. Until the reader has written a
  * plugin or configuration, it describes the default scheduler's results.
  */
+
+import { formatDays } from '@one-pod/simulator/workbench/comparison/change-words.ts';
 import type { ComponentChildren, VNode } from 'preact';
-import { formatDays } from '../../../../engine/workbench/comparison/change-words.ts';
 import { formatCount, spellCount } from '../../../../explain/wording/format-count.ts';
 import { BUSY_DAY, VIEW_SEPARATOR } from '../../../pictures/close-ups/close-up.ts';
 import { type DayFacts, encodeDayView } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';

@@ -3,11 +3,11 @@
  * without the reader's plugin. Until the plugin moves a Pod, buttons for examples replace its chart.
  */
 
+import { formatList } from '@one-pod/simulator/display/listed.ts';
+import type { Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
+import { shortName } from '@one-pod/simulator/workbench/comparison/short-name.ts';
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import { formatList } from '../../../../engine/display/listed.ts';
-import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
-import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
 import { unbroken } from '../../../base/dom/unbroken.tsx';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../../pictures/clock/clock.ts';

@@ -2,19 +2,20 @@
  * Chooses a scheduler comparison's headline metric, and the day (round) that illustrates it best. Each metric
  * has values `with` and `without` the reader's rule, which is their plugin or configuration.
  */
-import type { Comparison } from '#engine';
-import { type Side, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
+
+import { type Side, verdictOf } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import {
   type HeadlinePhrases,
   isCustomMetric,
   metricOf,
-} from '../../../../engine/workbench/comparison/metrics.ts';
+} from '@one-pod/simulator/workbench/comparison/metrics.ts';
 import {
   type ComparisonResult,
   isChange,
   type MetricRow,
-} from '../../../../engine/workbench/comparison/result.ts';
-import { meanChangeOf } from '../../../../engine/workbench/comparison/shift.ts';
+} from '@one-pod/simulator/workbench/comparison/result.ts';
+import { meanChangeOf } from '@one-pod/simulator/workbench/comparison/shift.ts';
+import type { Comparison } from '#engine';
 
 export interface Measure extends MetricRow {
   /**

@@ -2,26 +2,27 @@
  * Describes the result of a scheduler comparison: a headline, and lines for what the reader's rule (plugin or
  * configuration) made better and worse. A "day" is one round of the comparison.
  */
-import type { Comparison, DayOutcome } from '#engine';
-import { capitalized, formatDays } from '../../../../engine/workbench/comparison/change-words.ts';
-import { appsInOneZone, meanOf, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
+
+import { capitalized, formatDays } from '@one-pod/simulator/workbench/comparison/change-words.ts';
+import { appsInOneZone, meanOf, verdictOf } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import {
   describeFinding,
   describeMetricChange,
   describePreemptions,
-} from '../../../../engine/workbench/comparison/finding.ts';
+} from '@one-pod/simulator/workbench/comparison/finding.ts';
 import {
   formatMetricValue,
   isCustomMetric,
   metricOf,
-} from '../../../../engine/workbench/comparison/metrics.ts';
+} from '@one-pod/simulator/workbench/comparison/metrics.ts';
 import {
   type ComparisonResult,
   isChange,
   type MetricRow,
-} from '../../../../engine/workbench/comparison/result.ts';
-import { meanChangeOf } from '../../../../engine/workbench/comparison/shift.ts';
-import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
+} from '@one-pod/simulator/workbench/comparison/result.ts';
+import { meanChangeOf } from '@one-pod/simulator/workbench/comparison/shift.ts';
+import { shortName } from '@one-pod/simulator/workbench/comparison/short-name.ts';
+import type { Comparison, DayOutcome } from '#engine';
 import { spellCount } from '../../../../explain/wording/format-count.ts';
 import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import {

@@ -2,9 +2,10 @@
  * Draws the main metric for each day (round) of a scheduler comparison. An invisible slider on top selects
  * the day.
  */
+
+import type { Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import { Fragment, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
 import { VIEW_SEPARATOR } from '../../../pictures/close-ups/close-up.ts';
 import { DayBars } from '../../../pictures/close-ups/steps/scheduling/day/day-bars.tsx';
 import { encodeDayView } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';

@@ -1,12 +1,12 @@
 /** Converts the scheduler.yaml of the Filter and Score workbenches into a file for a real kube-scheduler. */
 
-import { toYaml } from '../../../../engine/api/encoding/yaml.ts';
-import { readYaml } from '../../../../engine/api/go-yaml/read-yaml.ts';
-import type { SchedulerConfiguration } from '../../../../engine/scheduler/configuration/scheduler-configuration.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import { readYaml } from '@one-pod/simulator/api/go-yaml/read-yaml.ts';
+import type { SchedulerConfiguration } from '@one-pod/simulator/internal/scheduler/configuration/scheduler-configuration.ts';
 import {
   extractConfiguration,
   withoutPlugins,
-} from '../../../../engine/workbench/comparison/configuration.ts';
+} from '@one-pod/simulator/workbench/comparison/configuration.ts';
 import { fileIn } from '../../../../runtime/card-text.ts';
 
 export const CONFIGURATION_FILE = 'scheduler-config.yaml';

@@ -3,9 +3,9 @@
  * needs.
  */
 
-import { buildClusterYaml } from '../../../../engine/workbench/comparison/from-export.ts';
-import { REMOVED_FIELDS } from '../../../../engine/workbench/export/cluster-yaml.ts';
-import { InputError } from '../../../../engine/workbench/export/shape.ts';
+import { buildClusterYaml } from '@one-pod/simulator/workbench/comparison/from-export.ts';
+import { REMOVED_FIELDS } from '@one-pod/simulator/workbench/export/cluster-yaml.ts';
+import { InputError } from '@one-pod/simulator/workbench/export/shape.ts';
 import { MANIFEST_CHARS_MAX } from '../../../../explain/manifest/bad-input.ts';
 import { readManifestFiles } from '../../../../explain/manifest/file-text.ts';
 import { formatCount } from '../../../../explain/wording/format-count.ts';

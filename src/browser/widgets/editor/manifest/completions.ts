@@ -1,6 +1,7 @@
 /** Autocompletion of field names and values in Kubernetes manifests. */
+
+import type { GoType } from '@one-pod/simulator/api/go-types/go-types.ts';
 import { isMap, isNode, type YAMLMap } from 'yaml';
-import type { GoType } from '../../../../engine/api/go-types/go-types.ts';
 import {
   describeGoType,
   type Manifest,

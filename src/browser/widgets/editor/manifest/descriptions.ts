@@ -1,6 +1,6 @@
 /** What `kubectl explain` says about a field. The texts are large, so this loads when the first one is wanted. */
-import type { GoType } from '../../../../engine/api/go-types/go-types.ts';
-import { descriptionsOf } from '../../../../engine/apiserver/open-api/descriptions.ts';
+import type { GoType } from '@one-pod/simulator/api/go-types/go-types.ts';
+import { descriptionsOf } from '@one-pod/simulator/internal/apiserver/open-api/descriptions.ts';
 import type { ManifestField } from './documents.ts';
 
 /**

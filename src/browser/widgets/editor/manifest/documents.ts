@@ -2,8 +2,9 @@
  * Splits a YAML file into documents, and finds the Go type of each value in them. Incomplete YAML is parsed
  * as far as possible.
  */
+
+import type { GoStruct, GoType } from '@one-pod/simulator/api/go-types/go-types.ts';
 import { type Document, isMap, isNode, isScalar, isSeq, type Node, parseDocument } from 'yaml';
-import type { GoStruct, GoType } from '../../../../engine/api/go-types/go-types.ts';
 import type { Kind } from './schema.ts';
 
 export interface Manifest extends Kind {

@@ -1,10 +1,11 @@
 /** Finds syntax and schema errors in a file of manifests. Other validation is left to the API server. */
+
+import { ParseError } from '@one-pod/simulator/api/go-json/json-values.ts';
+import type { GoStruct, GoType } from '@one-pod/simulator/api/go-types/go-types.ts';
+import { readYaml } from '@one-pod/simulator/api/go-yaml/read-yaml.ts';
+import { scalarValue } from '@one-pod/simulator/api/go-yaml/scalars.ts';
+import { nearest } from '@one-pod/simulator/api/validation/spelling.ts';
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node, Scalar, type YAMLMap } from 'yaml';
-import { ParseError } from '../../../../engine/api/go-json/json-values.ts';
-import type { GoStruct, GoType } from '../../../../engine/api/go-types/go-types.ts';
-import { readYaml } from '../../../../engine/api/go-yaml/read-yaml.ts';
-import { scalarValue } from '../../../../engine/api/go-yaml/scalars.ts';
-import { nearest } from '../../../../engine/api/validation/spelling.ts';
 import {
   describeGoType,
   type Manifest,

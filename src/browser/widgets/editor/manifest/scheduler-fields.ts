@@ -1,7 +1,8 @@
 /** Autocompletion for a KubeSchedulerConfiguration, loaded when the reader types in one. */
+
+import type { GoType } from '@one-pod/simulator/api/go-types/go-types.ts';
+import { type FieldType, structs } from '@one-pod/simulator/internal/scheduler/configuration/schema.ts';
 import { isMap, isSeq, type YAMLMap } from 'yaml';
-import type { GoType } from '../../../../engine/api/go-types/go-types.ts';
-import { type FieldType, structs } from '../../../../engine/scheduler/configuration/schema.ts';
 import { textOf } from './documents.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** The kinds, fields and values that a manifest can have, from the tables that the book's API server uses. */
-import { type GoStruct, goType, kindType } from '../../../../engine/api/go-types/go-types.ts';
-import '../../../../engine/api/go-types/other-tables.ts';
-import { servedResources } from '../../../../engine/apiserver/discovery/generated/served-resources.ts';
-import { packages } from '../../../../engine/apiserver/open-api/generated/packages.ts';
+import { type GoStruct, goType, kindType } from '@one-pod/simulator/api/go-types/go-types.ts';
+import '@one-pod/simulator/api/go-types/other-tables.ts';
+import { servedResources } from '@one-pod/simulator/internal/apiserver/discovery/generated/served-resources.ts';
+import { packages } from '@one-pod/simulator/internal/apiserver/open-api/generated/packages.ts';
 
 export interface Kind {
   readonly apiVersion: string;

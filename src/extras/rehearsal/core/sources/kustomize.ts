@@ -1,6 +1,7 @@
 /** Builds a folder that has a kustomization, with the engine's `kubectl kustomize`. */
+
+import { absolutePath } from '@one-pod/simulator/internal/kubectl/load-kubeconfig.ts';
 import { Cluster } from '#engine';
-import { absolutePath } from '../../../../engine/kubectl/load-kubeconfig.ts';
 import { BadInput } from '../../../../explain/manifest/bad-input.ts';
 import { code, formatList } from '../../../../explain/words.ts';
 import { BadFile, type Disk, type FileLine, readAndParseFile } from './disk.ts';

@@ -2,8 +2,8 @@
  * Checks admission goals against the book's sample objects. Readers can add objects, but can't meet a goal by
  * editing or removing the difficult samples.
  */
-import { hexadecimal, sha256 } from '../../../../../engine/api/encoding/sha256.ts';
-import { utf8 } from '../../../../../engine/api/encoding/utf8.ts';
+import { hexadecimal, sha256 } from '@one-pod/simulator/api/encoding/sha256.ts';
+import { utf8 } from '@one-pod/simulator/api/encoding/utf8.ts';
 import type { Admission } from '../../../../../explain/questions/admission.ts';
 
 export type AdmissionsByTitle = ReadonlyMap<string, Admission>;

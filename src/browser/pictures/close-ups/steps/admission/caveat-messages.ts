@@ -2,8 +2,9 @@
  * Describes the simulated values that an admission rule saw, which may differ on a real cluster. Backticks
  * mark code.
  */
+
+import { formatLongDate } from '@one-pod/simulator/display/date-words.ts';
 import type { EventData } from '#engine';
-import { formatLongDate } from '../../../../../engine/display/date-words.ts';
 import type { TrialTally } from '../../../../../explain/admission/outcome.ts';
 import { code, formatList } from '../../../../../explain/words.ts';
 

@@ -1,6 +1,6 @@
 /** Formats an object as YAML lines, marking the fields that a policy read or a webhook changed. */
-import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
-import { deepEqual } from '../../../../../engine/api/object.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import { type Admission, mutationsOf } from '../../../../../explain/questions/admission.ts';
 import { isNotable } from '../../../../../explain/questions/rule-verdicts.ts';
 

@@ -2,8 +2,8 @@
  * Lists each distinct mutation by the reader's rules (webhooks and policies) once, as a diff, with the
  * objects that it was applied to. A diff only has the changes that reach the stored object.
  */
-import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
-import { deepEqual, isJsonObject } from '../../../../../engine/api/object.ts';
+import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
+import { deepEqual, isJsonObject } from '@one-pod/simulator/api/object.ts';
 import { isSubset } from '../../../../../explain/admission/is-subset.ts';
 import { templateOf } from '../../../../../explain/manifest/workloads.ts';
 import { type Admission, mutationsOf, storedObjectOf } from '../../../../../explain/questions/admission.ts';

@@ -1,5 +1,5 @@
 /** Extracts step 5's data from the trace: a request's credentials, and the user that they authenticated. */
-import { certificateError } from '../../../../../engine/apiserver/authenticators/x509.ts';
+import { certificateError } from '@one-pod/simulator/internal/apiserver/authenticators/x509.ts';
 import { isFromReader, type TracedRequest } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { indexRequestsByLabel } from '../gate/requests.ts';

@@ -2,13 +2,14 @@
  * Finds the RBAC binding and rule that came closest to allowing a request, among the objects stored at that
  * time.
  */
-import type { AuthorizerAttributes, KubeObject, ObjectLister, RoleBinding } from '#engine';
+
 import {
   findRole,
   type GrantedRule,
   ruleAllows,
   rulesGranted,
-} from '../../../../../engine/plugin-api/authorization/rbac-rules.ts';
+} from '@one-pod/simulator/plugin-api/authorization/rbac-rules.ts';
+import type { AuthorizerAttributes, KubeObject, ObjectLister, RoleBinding } from '#engine';
 import type { Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 

@@ -1,7 +1,8 @@
 /** What the trace says about authorization: who asked for what, and what each authorizer answered. */
+
+import { requestInfo } from '@one-pod/simulator/internal/apiserver/request/request-info.ts';
+import { nodeOf } from '@one-pod/simulator/plugin-api/authorization/user-info.ts';
 import type { ApiRequest, TraceEvent } from '#engine';
-import { requestInfo } from '../../../../../engine/apiserver/request/request-info.ts';
-import { nodeOf } from '../../../../../engine/plugin-api/authorization/user-info.ts';
 import { isFromReader, readRequests, type TracedRequest } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { indexRequestsByLabel } from '../gate/requests.ts';

@@ -2,10 +2,10 @@
  * Extracts step 1's data from the trace: the Pod that kubectl built, and which argument each of its lines
  * comes from.
  */
-import { type FlagSpecs, parseFlags } from '../../../../../engine/kubectl/command-line/flags.ts';
-import { globalFlags } from '../../../../../engine/kubectl/command-line/global-flags.ts';
-import { runFlags } from '../../../../../engine/kubectl/command-line/run-flags.ts';
-import { splitShellWords } from '../../../../../engine/kubectl/command-line/shell-words.ts';
+import { type FlagSpecs, parseFlags } from '@one-pod/simulator/internal/kubectl/command-line/flags.ts';
+import { globalFlags } from '@one-pod/simulator/internal/kubectl/command-line/global-flags.ts';
+import { runFlags } from '@one-pod/simulator/internal/kubectl/command-line/run-flags.ts';
+import { splitShellWords } from '@one-pod/simulator/internal/kubectl/command-line/shell-words.ts';
 import { linesOf, type PodLine } from '../../../../../explain/questions/lines.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { builtPod, type Command, commandsWith, subjectsOf } from '../client/commands.ts';

@@ -2,7 +2,7 @@
  * Reads from the trace how a Pod's newest container got its command line: the image's defaults, the Pod's
  * overrides, and what containerd wrote to config.json.
  */
-import type { CriRequest } from '../../../../../engine/api/types/cri-v1.ts';
+import type { CriRequest } from '@one-pod/simulator/api/types/cri-v1.ts';
 import { containersOf } from '../../../../../explain/questions/containers.ts';
 import { waitingMessage } from '../../../../../explain/questions/pod-state.ts';
 import { causesOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';

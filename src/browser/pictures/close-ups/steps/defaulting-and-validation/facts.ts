@@ -1,7 +1,8 @@
 /** Reads a new Pod's defaults, resource requests and limits, and validation errors from the trace. */
+
+import { qosClass } from '@one-pod/simulator/api/qos-class.ts';
+import { isQuantity, quantityMillis } from '@one-pod/simulator/api/quantities.ts';
 import type { Node, Pod, TraceEvent } from '#engine';
-import { qosClass } from '../../../../../engine/api/qos-class.ts';
-import { isQuantity, quantityMillis } from '../../../../../engine/api/quantities.ts';
 import { podCreationEventsOf, podsOf, readRequests } from '../../../../../explain/questions/requests.ts';
 import { isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';

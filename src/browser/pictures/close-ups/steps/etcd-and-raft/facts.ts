@@ -1,8 +1,9 @@
 /**
  * Reads a Pod's first write from the trace: which etcd members saved it, when, and the API server's answer.
  */
+
+import { majorityOf } from '@one-pod/simulator/internal/raft/quorum.ts';
 import type { TraceEvent } from '#engine';
-import { majorityOf } from '../../../../../engine/raft/quorum.ts';
 import {
   podCreates,
   podCreationEventsOf,

@@ -1,8 +1,9 @@
 /** Reads a Service from a trace: its Pods, kube-proxy's rules on the client's node, and the requests. */
+
+import type { Service } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { EndpointSlice } from '@one-pod/simulator/api/generated/discovery-v1.ts';
+import type { RuleEndpoint, ServiceRule } from '@one-pod/simulator/internal/kube-proxy/rules.ts';
 import type { Pod, TraceEvent } from '#engine';
-import type { Service } from '../../../../../engine/api/generated/core-v1.ts';
-import type { EndpointSlice } from '../../../../../engine/api/generated/discovery-v1.ts';
-import type { RuleEndpoint, ServiceRule } from '../../../../../engine/kube-proxy/rules.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 

@@ -1,6 +1,7 @@
 /** What the trace says about a container's image: its full name, the requests for it, and what happened to each layer. */
+
+import { parseReference } from '@one-pod/simulator/api/image-reference.ts';
 import type { Pod, TraceEvent } from '#engine';
-import { parseReference } from '../../../../../engine/api/image-reference.ts';
 import {
   type CriCall,
   containersOf,

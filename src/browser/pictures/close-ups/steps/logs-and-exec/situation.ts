@@ -1,6 +1,7 @@
 /** The state of a Pod, its node, one of its containers and that container's log file, at one moment of a run. */
+
+import { hasQuorum } from '@one-pod/simulator/internal/raft/quorum.ts';
 import type { Pod, TraceEvent } from '#engine';
-import { hasQuorum } from '../../../../../engine/raft/quorum.ts';
 import { isCreation, ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
 
 export interface Situation {

@@ -3,12 +3,12 @@
  * which lines of the Pod's YAML each one wrote.
  */
 
-import type { Pod, TraceEvent } from '#engine';
 import {
   isBuiltInPlugin,
   MUTATING_WEBHOOKS,
   pluginOrder,
-} from '../../../../../engine/apiserver/admission/order.ts';
+} from '@one-pod/simulator/internal/apiserver/admission/order.ts';
+import type { Pod, TraceEvent } from '#engine';
 import {
   changesIn,
   describeChange,

@@ -1,6 +1,7 @@
 /** Step 7's second goal: each container without a memory limit gets one. */
+
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import type { Container, Pod } from '#engine';
-import { deepEqual } from '../../../../../engine/api/object.ts';
 import type { Admission } from '../../../../../explain/questions/admission.ts';
 import {
   type AdmissionsByTitle,

@@ -1,6 +1,7 @@
 /** What the trace says about the parts of a Pod that a step only shows in the background. */
+
+import { fullImageName } from '@one-pod/simulator/api/image-reference.ts';
 import type { Node, Pod } from '#engine';
-import { fullImageName } from '../../../../../engine/api/image-reference.ts';
 import { containersOf, criCallsFor } from '../../../../../explain/questions/containers.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';

@@ -2,8 +2,9 @@
  * Reads from a trace what happens to a Service's Pods and requests during a rollout. A "rule" is kube-proxy's
  * route to one Pod. Times are in ms since the first change to a Pod or a rule.
  */
+
+import type { EndpointSlice } from '@one-pod/simulator/api/generated/discovery-v1.ts';
 import type { Pod, TraceEvent } from '#engine';
-import type { EndpointSlice } from '../../../../../engine/api/generated/discovery-v1.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { msOf, type Period, spansOf } from '../pod-status/spans.ts';

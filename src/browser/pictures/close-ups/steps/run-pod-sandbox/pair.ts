@@ -1,6 +1,7 @@
 /** Reads a run in which a copy of a Pod starts on the same node. It shows why each Pod needs its own network. */
+
+import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import type { Pod } from '#engine';
-import { deepEqual } from '../../../../../engine/api/object.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 

@@ -1,7 +1,8 @@
 /** Helpers for CPU requests and capacity. Like the scheduler, they count in millicores. */
+
+import { quantityMillis } from '@one-pod/simulator/api/quantities.ts';
+import { podRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
 import type { Node, Pod } from '#engine';
-import { quantityMillis } from '../../../../../engine/api/quantities.ts';
-import { podRequests } from '../../../../../engine/plugin-api/scheduling/pod-requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 

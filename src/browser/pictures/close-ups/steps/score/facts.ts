@@ -1,7 +1,8 @@
 /** Reads the scheduler's scoring from a trace: each node's points from each plugin, and the winner. */
+
+import { quantityMillis, quantityValue } from '@one-pod/simulator/api/quantities.ts';
+import { scoredPodRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
 import type { Node, Pod } from '#engine';
-import { quantityMillis, quantityValue } from '../../../../../engine/api/quantities.ts';
-import { scoredPodRequests } from '../../../../../engine/plugin-api/scheduling/pod-requests.ts';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';

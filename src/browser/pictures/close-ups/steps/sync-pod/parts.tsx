@@ -1,8 +1,9 @@
 /**
  * Draws the node in step 16. Each thing that the Pod needs starts as an outline, and fills in once it exists.
  */
+
+import { parseReference } from '@one-pod/simulator/api/image-reference.ts';
 import type { ComponentChildren } from 'preact';
-import { parseReference } from '../../../../../engine/api/image-reference.ts';
 import { between, eased } from '../../../clock/motion.ts';
 import { Document, SHEET } from '../../../shapes/document.tsx';
 import { facing, type Point, project, shifted } from '../../../shapes/projection.ts';

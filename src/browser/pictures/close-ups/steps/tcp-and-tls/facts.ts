@@ -1,11 +1,12 @@
 /** Reads kubectl's TLS handshake from a trace: who answered, and whether kubectl accepted the certificate. */
-import { rfc3339 } from '../../../../../engine/sim/time.ts';
+
 import {
   pastValidity,
   serverAddresses,
   serverNames,
   validity,
-} from '../../../../../engine/wire/certificates/certificate-terms.ts';
+} from '@one-pod/simulator/internal/wire/certificates/certificate-terms.ts';
+import { rfc3339 } from '@one-pod/simulator/sim/time.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { builtPod, type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
 import { type ConnectionFailure, readConnectionFailure } from './connection-failure.ts';

@@ -1,13 +1,13 @@
 /** Reads validating admission from a trace: the result of each check ("gate"), and the Pod fields it read. */
 
-import type { Container, KubeObject, Pod, TraceEvent } from '#engine';
 import {
   isBuiltInPlugin,
   pluginOrder,
   VALIDATING_POLICIES,
   VALIDATING_WEBHOOKS,
-} from '../../../../../engine/apiserver/admission/order.ts';
-import type { FieldRead } from '../../../../../engine/apiserver/trace-events.ts';
+} from '@one-pod/simulator/internal/apiserver/admission/order.ts';
+import type { FieldRead } from '@one-pod/simulator/internal/apiserver/trace-events.ts';
+import type { Container, KubeObject, Pod, TraceEvent } from '#engine';
 import {
   podCreationEventsOf,
   podsOf,

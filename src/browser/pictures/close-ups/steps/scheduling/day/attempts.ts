@@ -2,8 +2,9 @@
  * Converts one day (round) of a scheduler comparison into a `Run`, which the Filter and Score close-ups can
  * draw.
  */
+
+import type { AttemptEvent } from '@one-pod/simulator/workbench/comparison/trace-events.ts';
 import type { Comparison, TraceEvent, UntracedWrite } from '#engine';
-import type { AttemptEvent } from '../../../../../../engine/workbench/comparison/trace-events.ts';
 import { nameOf, ofKind, PODS, type Run } from '../../../../../../explain/questions/run.ts';
 
 export const attemptsOf = (run: Run, day: number): string | undefined =>

@@ -2,8 +2,9 @@
  * Draws one scheduler's result on a busy day (one round of a comparison of two schedulers). Each node is a
  * column as tall as its capacity, and Pods fall into it as blocks.
  */
+
+import type { Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import type { ComponentChildren } from 'preact';
-import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { between, mix } from '../../../../clock/motion.ts';
 import { Box } from '../../../kit/basic-shapes.tsx';
 import { Openable } from '../../../kit/openable.tsx';

@@ -1,7 +1,8 @@
 /** Prepares the columns of a scheduler comparison's chart: one per node, with its name and capacity. */
+
+import { quantityMillis, quantityValue } from '@one-pod/simulator/api/quantities.ts';
+import { priceOf, ZONE_LABEL, zoneOf } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import type { Comparison } from '#engine';
-import { quantityMillis, quantityValue } from '../../../../../../engine/api/quantities.ts';
-import { priceOf, ZONE_LABEL, zoneOf } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { formatLabelValue, labelsOf } from './labels.ts';
 
 type ComparedNode = Comparison['nodes'][number];

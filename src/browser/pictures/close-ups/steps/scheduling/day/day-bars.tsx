@@ -2,9 +2,10 @@
  * Draws one scheduler's values for a metric, with a bar for each day (round) of the comparison. Both
  * schedulers' charts use the same scale.
  */
+
+import type { Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
+import type { MetricRow } from '@one-pod/simulator/workbench/comparison/result.ts';
 import type { VNode } from 'preact';
-import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
-import type { MetricRow } from '../../../../../../engine/workbench/comparison/result.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 
 const HEIGHT = 20;

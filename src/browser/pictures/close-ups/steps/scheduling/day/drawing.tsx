@@ -2,9 +2,10 @@
  * Draws a busy day (one round of a scheduler comparison): the cluster without and with the reader's plugin or
  * configuration, above the metrics of all days.
  */
+
+import { shortName } from '@one-pod/simulator/workbench/comparison/short-name.ts';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { shortName } from '../../../../../../engine/workbench/comparison/short-name.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../../close-up.ts';
 import { Box, ErrorBox } from '../../../kit/basic-shapes.tsx';
 import { ViewButton } from '../../../kit/openable.tsx';

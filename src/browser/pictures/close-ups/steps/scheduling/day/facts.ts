@@ -2,20 +2,18 @@
  * Builds the data for the picture of a scheduler comparison. In each round, or "day", the same Pods are
  * scheduled on two "sides": without and with the reader's plugin or configuration.
  */
-import type { ComparedDay, Comparison, DayFigures } from '#engine';
-import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { describeFinding } from '../../../../../../engine/workbench/comparison/finding.ts';
-import {
-  listMetricMembers,
-  type MetricMember,
-} from '../../../../../../engine/workbench/comparison/members.ts';
-import { metricOf } from '../../../../../../engine/workbench/comparison/metrics.ts';
+
+import { meanOf, type Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
+import { describeFinding } from '@one-pod/simulator/workbench/comparison/finding.ts';
+import { listMetricMembers, type MetricMember } from '@one-pod/simulator/workbench/comparison/members.ts';
+import { metricOf } from '@one-pod/simulator/workbench/comparison/metrics.ts';
 import {
   analyzeComparison,
   type ComparisonResult,
   type MetricRow,
-} from '../../../../../../engine/workbench/comparison/result.ts';
-import { ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
+} from '@one-pod/simulator/workbench/comparison/result.ts';
+import { ruleNameOf } from '@one-pod/simulator/workbench/comparison/summary.ts';
+import type { ComparedDay, Comparison, DayFigures } from '#engine';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { formatCount } from '../../../../../../explain/wording/format-count.ts';
 import { buildNodeColumns, COLUMNS_MAX, chartLabelsOf, type NodeColumn, rankResources } from './columns.ts';

@@ -4,8 +4,8 @@ import {
   isSearched,
   isShift,
   metricOf,
-} from '../../../../../../engine/workbench/comparison/metrics.ts';
-import type { MetricRow } from '../../../../../../engine/workbench/comparison/result.ts';
+} from '@one-pod/simulator/workbench/comparison/metrics.ts';
+import type { MetricRow } from '@one-pod/simulator/workbench/comparison/result.ts';
 import { WIDE } from '../../../close-up.ts';
 import { LINE_HEIGHT, widthOf, wrapText } from '../../../kit/text.tsx';
 import type { DayFacts } from './facts.ts';

@@ -2,14 +2,15 @@
  * A panel that lists a scheduler comparison's metrics, or breaks one down by Pod, app or node. It's HTML
  * instead of SVG, so that text wraps and rows scroll.
  */
-import type { ComponentChildren, RenderableProps } from 'preact';
-import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
-import { formatShortNumber, meanOf } from '../../../../../../engine/workbench/comparison/figures.ts';
+
+import { formatShortNumber, meanOf } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import {
   formatMetricNumber,
   formatMetricValue,
   metricOf,
-} from '../../../../../../engine/workbench/comparison/metrics.ts';
+} from '@one-pod/simulator/workbench/comparison/metrics.ts';
+import type { ComponentChildren, RenderableProps } from 'preact';
+import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
 import { formatCount } from '../../../../../../explain/wording/format-count.ts';
 import { VIEW_SEPARATOR } from '../../../close-up.ts';
 import { PickContext } from '../../../kit/openable.tsx';

@@ -2,11 +2,12 @@
  * Draws a scheduler comparison's metrics. Each row has both schedulers' averages and, if the values vary, a
  * dot for each day (round of the comparison).
  */
+
+import { meanOf, type Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
+import { formatMetricNumber } from '@one-pod/simulator/workbench/comparison/metrics.ts';
+import type { MetricRow } from '@one-pod/simulator/workbench/comparison/result.ts';
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
-import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { formatMetricNumber } from '../../../../../../engine/workbench/comparison/metrics.ts';
-import type { MetricRow } from '../../../../../../engine/workbench/comparison/result.ts';
 import { formatCount } from '../../../../../../explain/wording/format-count.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import type { Tone } from '../../../../shapes/tone.ts';

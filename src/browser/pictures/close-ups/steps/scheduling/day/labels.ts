@@ -1,9 +1,10 @@
 /**
  * Counts a scheduler comparison's Pods by app and node label, for the labels that the reader's plugin reads.
  */
+
+import type { Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
+import { shortName } from '@one-pod/simulator/workbench/comparison/short-name.ts';
 import type { ComparedDay, Comparison } from '#engine';
-import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { shortName } from '../../../../../../engine/workbench/comparison/short-name.ts';
 
 /** How many of an app's Pods are on a group of nodes, without and with the reader's plugin. */
 export interface AppCount extends Record<Side, number> {

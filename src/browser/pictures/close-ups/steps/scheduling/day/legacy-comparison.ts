@@ -2,9 +2,10 @@
  * Supports an older kind of program in saved work and links, which compares schedulers by running two full
  * clusters. Converts its run into a `Comparison` with a single day (round).
  */
+
+import { podRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
+import { computeFigures } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import type { Comparison, DayOutcome, Node, Pod } from '#engine';
-import { podRequests } from '../../../../../../engine/plugin-api/scheduling/pod-requests.ts';
-import { computeFigures } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { ofKind, type Run } from '../../../../../../explain/questions/run.ts';
 import { readCycles } from '../../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../../explain/questions/versions.ts';

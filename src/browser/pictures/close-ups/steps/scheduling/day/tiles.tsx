@@ -1,6 +1,7 @@
 /** Draws a large cluster's nodes as tiles, grouped by zone. Each tile fills up with its Pods' requests. */
+
+import { type Side, ZONE_LABEL } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import type { ComponentChildren } from 'preact';
-import { type Side, ZONE_LABEL } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { formatCount } from '../../../../../../explain/wording/format-count.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import { Text, widthOf } from '../../../kit/text.tsx';
