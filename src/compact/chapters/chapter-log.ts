@@ -18,7 +18,7 @@ export interface Sandbox {
   restarts: number;
 }
 
-/** What a node's runtime has, whatever was reported. */
+/** The images and sandboxes that a node really has, even if its kubelet has reported something else. */
 export interface RuntimeContents {
   images: string[];
   sandboxes: Sandbox[];

@@ -23,7 +23,7 @@ export function readLogOrError(outputs: readonly Output[], ranIn?: CellRuntime['
 
 /**
  * Resolves with the program's first log. A chapter may pause at a checkpoint, and then output that log again
- * with the referee's notes. The program only goes on for those if there's an `onNotes`.
+ * with notes on what real Kubernetes would do. The program only goes on for those if there's an `onNotes`.
  */
 export function runInBackground<Log extends StoreLog>(
   runtime: CellRuntime,

@@ -29,7 +29,7 @@ function withPendingCommands<Log extends StoreLog>(log: Log, lines: readonly str
   return { ...log, commands: [...unchanged, ...rest], folded: Math.min(log.folded, unchanged.length) };
 }
 
-/** Copies the notes of the same commands in an earlier log, so that they don't flicker while the referee works. */
+/** Copies the notes of the same commands in an earlier log, so that they don't flicker until the new ones arrive. */
 const withNotesOf = <Log extends StoreLog>({ commands: old }: Log, log: Log): Log => ({
   ...log,
   commands: log.commands.map((command, at) =>
@@ -102,7 +102,7 @@ export function followLog<Log extends StoreLog>(
       return untracked(() => show(result));
     return undefined;
   });
-  // A chapter outputs its log before it asks the referee, so draw that log without waiting for the result.
+  // A chapter outputs its log before the engine has checked its Pods, so draw that log without waiting.
   effect(() => {
     const run = cell.store.latest.value;
     const code = cell.text.value;

@@ -5,7 +5,10 @@ import type { ChapterLog } from '../chapter-log.ts';
 import { withoutRepeatedNotes } from './repeats.ts';
 import { findUnusualWrites } from './used-fields.ts';
 
-/** If a command stored an unusual Pod or Node, loads the referee, and outputs the log again with its notes. */
+/**
+ * If a command stored an unusual Pod or Node, asks the referee (the detailed engine) what Kubernetes would do
+ * with it, and outputs the log again with those notes.
+ */
 export async function askReferee(log: ChapterLog, typed: Typed[]): Promise<void> {
   const unusual = typed.map(({ entries }) => findUnusualWrites(entries));
   if (unusual.flat().length === 0) return;

@@ -1,4 +1,4 @@
-/** The fields of Pods and Nodes that the compact cluster acts on. Any other field or value goes to the referee. */
+/** The fields of Pods and Nodes that the compact cluster acts on. The detailed engine checks all others. */
 import { isSame } from '../../cluster/objects.ts';
 import type { Entry, Write } from '../../driver/entries.ts';
 import type { KubeObject } from '../../objects.ts';

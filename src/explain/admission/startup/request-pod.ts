@@ -61,7 +61,7 @@ export async function requestPod(cluster: Cluster, pod: string): Promise<Reply[]
 /** Tries the container's ports until one works. Returns undefined if it runs some other kind of server. */
 async function requestContainer(node: Node, task: Task): Promise<RequestResult | undefined> {
   const group = runProgram(node, task);
-  // An idle nginx is only simulated from now on, so let it catch up and open its ports.
+  // The engine defers a container's program until `runProgram` asks for it, so wait for it to open its ports.
   await node.sim.settled();
   // A container can see other containers' ports, and sometimes their processes.
   const processes = [...group.processes.values()].filter((each) => each.group.cgroup === group.cgroup);
