@@ -66,7 +66,7 @@ const checks = {
 
     await page.evaluate(() => localStorage.removeItem('one-pod.show'));
     await page.reload();
-    for (const key of Array(3).fill('PageDown')) await page.keyboard.press(key);
+    for (const key of Array(4).fill('PageDown')) await page.keyboard.press(key);
     await expect(page.locator('.slide pre')).toContainText("kind: 'Pod'");
     await expect(page.locator('.slide .chapter-world')).toContainText('run.ts');
   },
