@@ -5,7 +5,7 @@ import type { Rule, SourceFile } from './tidy.ts';
 const PACKAGE = 'packages/simulator/';
 
 /** The number of imports of `@one-pod/simulator/internal/*` outside of tests. It may only go down. */
-const INTERNAL_IMPORTS = 159;
+const INTERNAL_IMPORTS = 158;
 
 /**
  * Matches the programs that swap in a built-in plugin. A card holds the reader's edit at the plugin's path, and
