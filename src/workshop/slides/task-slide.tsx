@@ -28,7 +28,7 @@ export function TaskSlide(props: Props): VNode {
           <b>Stuck?</b>{' '}
           {room && task.cell ? (
             <>
-              Press <b>Ask for help</b>, at the top of your page.
+              Press <b>Ask for help</b>.
             </>
           ) : (
             'Raise your hand.'
