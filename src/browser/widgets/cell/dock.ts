@@ -1,7 +1,7 @@
 /**
  * Keeps the Run button and the top of the result visible while the reader types, by sticking them to the
  * bottom of the window as a "dock" that overlaps the code. The dock shrinks as the cursor approaches it. Once
- * only Run is left, typing scrolls the page.
+ * it only has room for an error message, typing scrolls the page.
  * While a phone's keyboard is open, the card has `data-cramped`, and the code and the dock each get half the
  * room.
  */
@@ -13,6 +13,8 @@ import { cursorIn } from './cursor.ts';
  */
 const SHOWN_MAX = 190;
 const SHOWN_MIN = 24;
+/** The height of an error message with two lines, in px. Typing always leaves that much room for the result. */
+const ERROR_ROOM = 72;
 /** The gap between the cursor and the dock, in px, which keeps the next line visible. */
 const CURSOR_MARGIN = 24;
 /** On a phone, a viewport shorter than this many px means that the keyboard is open. */
@@ -87,7 +89,7 @@ class Dock {
     const [{ top, bottom }, edge] = [cursor.getBoundingClientRect(), bottomEdge()];
     // The reader has scrolled away from the cursor.
     if (top > edge) return;
-    const needed = this.#buttons.offsetHeight + (this.#isCramped ? this.#shownMax : 0);
+    const needed = this.#buttons.offsetHeight + (this.#isCramped ? this.#shownMax : ERROR_ROOM);
     const missing = this.#highestTop(bottom) + needed - edge;
     const distance = Math.min(missing, top - topEdge());
     if (distance >= 1) scrollBy({ top: distance, behavior: 'instant' });
