@@ -91,7 +91,7 @@ export const rushHour: Experiment = {
     const start = position > 0 ? `After ${count(position, 'web Pod')}` : 'On a quiet day';
     return [`${start}, ${redis}`, describeOthers(cluster, position)].filter(Boolean).join(' ');
   },
-  withoutWarmUp: 'Your `score` doesn’t send redis to the SSD yet. You can add that bonus under “Try it”.',
+  withoutWarmUp: 'On a quiet day, your `score` doesn’t send redis to the SSD yet. “Try it” has that task.',
   stillPosition: TASK_POSITION,
   task: { id: savePlace.id, position: TASK_POSITION },
 };
