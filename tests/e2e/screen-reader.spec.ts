@@ -157,10 +157,9 @@ test('in a chapter, a screen reader gets each press’s result once, and no answ
     await expect(guess.locator('[data-right]')).toHaveAccessibleName('They get nodes');
   });
 
-  // The picture's note is only news if the guess's run hadn't finished before the press.
   await expectSpeech(
     press('They wait forever'),
-    /^Wrong\. The answer is “They get nodes”\.\nblog gets .*(?:\nThis experiment .*)?$/,
+    /^Wrong\. The answer is “They get nodes”\.\nblog gets .*\nThis experiment runs on a copy of your cluster\.$/,
   );
   await expect(guess.locator('[data-right]')).toHaveAccessibleName('Right: They get nodes');
   await expectSpeech(press('Add scheduler.ts'), /^The scheduler gets a copy of nginx through its watch\.$/);

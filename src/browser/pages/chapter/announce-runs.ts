@@ -12,13 +12,13 @@ interface Action {
   readonly pauseMs?: number;
   /** For new commands: the number of commands that the log had before them. */
   readonly commandsBefore?: number;
-  /** Whether to announce the caption even if the picture already showed it. */
+  /** Whether to announce the caption and its note even if the picture already showed them. */
   readonly repeatsCaption?: boolean;
 }
 
 export interface RunAnnouncer {
   expectEdit(): void;
-  /** Announces the output of the commands after the first `count`, once a log has them. */
+  /** Announces the output of the reader's next commands. `count` is how many commands the log has so far. */
   expectCommands(count: number): void;
 }
 
@@ -46,7 +46,7 @@ export function announceRuns(
   const expect = (next: Action): void => {
     // Wait a frame, because the press itself may scroll to another section.
     requestAnimationFrame(() => {
-      if (next.repeatsCaption) known = known.slice(1);
+      if (next.repeatsCaption) known = [];
       action.value = next;
     });
   };
@@ -54,7 +54,7 @@ export function announceRuns(
   computed(() => section.value.stop ?? shown.value.kind).subscribe(() => (action.value = undefined));
 
   const handlePress = ({ target }: Event): void => {
-    // The ending's trip announces its own events.
+    // Skip the buttons of the last chapter's replay (`.pod-trip`), which makes its own announcements.
     const control = (target as Element).closest('.lesson :is(button:not(.pod-trip *), [type="range"])');
     if (control) expect({ repeatsCaption: control.matches(SHOW_BUTTONS) });
   };
