@@ -2,7 +2,7 @@
  * Adapts the projector view to running in a slide's iframe: forwards keys to the slides, and prevents
  * navigation.
  */
-import { postAcrossFrame, SLIDE_FRAME } from './slide-frame-name.ts';
+import { postAcrossFrame, SLIDE_FRAME } from './frame-messages.ts';
 
 export const isInSlide = (): boolean => window.name === SLIDE_FRAME && parent !== window;
 
@@ -24,7 +24,7 @@ export function forwardClickerKey(event: KeyboardEvent): void {
   if (!event.repeat) forwardKeyToSlides(event.key);
 }
 
-/** Matches what Escape closes first: a dialog, or an editor's suggestions or search. */
+/** Matches an open dialog, suggestion list or search box. While one is open, Escape only closes that. */
 const POPUPS = ':modal, :is(.suggest-widget, .find-widget).visible, .cm-search';
 
 /** Reports an Escape in the editor or the prompt, which can close the presenter's dialog around this frame. */

@@ -8,6 +8,7 @@ import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { type CellElement, cellsIn } from '../../browser/widgets/cell/cell-element.tsx';
 import { fileNameOf, shownTabs } from '../../browser/widgets/cell/source.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
+import { postAcrossFrame } from './frame-messages.ts';
 import {
   forwardClickerKey,
   forwardKeyToSlides,
@@ -18,7 +19,6 @@ import {
 import oneFunctionStyles from './one-function.css?inline';
 import styles from './projector.css?inline';
 import { scrollToRule } from './scroll-to-rule.ts';
-import { postAcrossFrame } from './slide-frame-name.ts';
 import { showSlideProgram, WHAT_IF_SUFFIX } from './slide-program.ts';
 
 const prefix = '#projector';

@@ -4,10 +4,10 @@ import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { WhatIf } from '../../browser/widgets/close-up/step-runs.ts';
+import type { SlideMessage } from './frame-messages.ts';
 import { mirrorCard } from './mirror-card.ts';
 import { scrollToChange } from './scroll-to-change.ts';
 import { showFunction } from './show-function.ts';
-import type { SlideMessage } from './slide-frame-name.ts';
 
 /** Matches the end of a URL fragment that names a what-if's slide, as in `#projector/steps/score.ts/guess/0`. */
 export const WHAT_IF_SUFFIX = /\/(guess|outcome)\/(\d+)$/;

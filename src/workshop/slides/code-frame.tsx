@@ -5,7 +5,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Slide } from '../agenda/slides.ts';
-import { type FrameMessage, postAcrossFrame, SLIDE_FRAME } from '../projector/slide-frame-name.ts';
+import { type FrameMessage, postAcrossFrame, SLIDE_FRAME } from '../projector/frame-messages.ts';
 import { pageUrlOf } from './address.ts';
 import { SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';

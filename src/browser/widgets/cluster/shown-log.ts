@@ -102,7 +102,7 @@ export function followLog<Log extends StoreLog>(
       return untracked(() => show(result));
     return undefined;
   });
-  // A chapter outputs its log before the engine has checked its Pods, so draw that log without waiting.
+  // A chapter's run outputs its log first, and then loads the detailed engine to add notes. Draw the log right away.
   effect(() => {
     const run = cell.store.latest.value;
     const code = cell.text.value;

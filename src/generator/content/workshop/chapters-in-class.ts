@@ -1,5 +1,10 @@
 /** Turns the five chapters' MDX and runs into the workshop's slides, votes and tasks. */
-import { type ClusterChapter, clusterChapters, taskWithId } from '../../../explain/chapters/chapters.ts';
+import {
+  type ClusterChapter,
+  chapterOfFile,
+  clusterChapters,
+  taskWithId,
+} from '../../../explain/chapters/chapters.ts';
 import { clusterAt } from '../../../explain/chapters/cluster-at.ts';
 import { applyEdits, filesIn } from '../../../explain/chapters/files.ts';
 import { functionAtLine, listFunctions } from '../../../explain/chapters/functions.ts';
@@ -100,8 +105,8 @@ export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
     } = taskWithId(id);
     const original = book[file] ?? '';
     const solved = applyEdits(original, edits);
-    // A further task's answer also shows the warm-up that it builds on, as its handout does.
-    const start = index > 0 && file === chapter.file ? applyEdits(original, chapter.warmUp.edits) : original;
+    // A further task builds on its file's warm-up, so its answer shows those lines too.
+    const start = index > 0 ? applyEdits(original, chapterOfFile(file).warmUp.edits) : original;
     const following = tasks[index + 1];
     return {
       id,
