@@ -126,6 +126,7 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await press(page, 'Make this change');
     await expect(cardOf(page)).toContainText('âœ“ Done');
     await press(page, 'Hand admission.ts to the room');
+    await expect(cardOf(page)).toContainText('The room can open this version now.');
     const { 'admission.ts': handout = '' } = filesIn(await codeOf(cardOf(page)), 2);
     await page.close();
     await expect(sam.getByRole('region', { name: 'Handout' })).toBeVisible();
