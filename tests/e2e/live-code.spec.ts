@@ -31,12 +31,16 @@ test('the projector shows one function in large type, and follows the instructor
     await presenter.getByRole('button', { name: 'Edit the code here' }).click();
     const edited = presenter.frameLocator('.slide-code').locator('one-pod-cell[data-projected]');
     await expect(edited.locator('.fold')).toBeVisible();
+    // A key that misses the editor mustn't change the projector's slide, or blank it.
+    for (const key of ['ArrowLeft', 'b']) await edited.locator('[data-action="run"]').press(key);
     await openEditor(edited);
     await presenter.keyboard.press('ControlOrMeta+End');
     await presenter.keyboard.insertText(`${'\n'.repeat(30)}// far below`);
     await presenter.keyboard.press('End');
     await expect(lines.last()).toHaveText('// far below');
     await expect(lines.last()).toBeInViewport();
+    await expect(projector.locator('.projector-blank')).toHaveCount(0);
+    await expect(presenter.getByRole('button', { name: 'Next: The code of schedule' })).toBeAttached();
     await edited.locator('.editor').hover();
     await presenter.mouse.wheel(0, -2000);
     await expect(lines.first()).toBeInViewport();

@@ -21,8 +21,10 @@ export function CodeFrame(props: SlideProps & { readonly path: string }): VNode 
       if (data.type === 'ready') return setIsReady(true);
       const dialog = frame.current.closest('dialog');
       // The browser only closes a dialog on an Escape in the dialog's own document.
-      if (data.key === 'Escape' && dialog) dialog.close();
-      else if (!data.isInEditor)
+      if (data.key === 'Escape' && dialog) return dialog.close();
+      // The dialog is for typing, so a letter or an arrow key that misses the editor isn't a shortcut there.
+      const isShortcut = dialog ? data.key.startsWith('Page') : !data.isInEditor;
+      if (isShortcut)
         document.body.dispatchEvent(
           new KeyboardEvent('keydown', { key: data.key, bubbles: true, cancelable: true }),
         );
