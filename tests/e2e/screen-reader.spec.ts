@@ -169,4 +169,10 @@ test('in a chapter, a screen reader gets each press’s result once, and no answ
     press('Make this change'),
     /^In scheduler\.ts, added [\s\S]*50;\nnode-2 now gets 70 points.*\nredis gets the SSD.*$/,
   );
+
+  await test.step('a task’s button whose commands have already run says their result again', async () => {
+    await page.goto('4-node/');
+    await expectSpeech(press('Stop, delete redis, and start'), /deleted/);
+    await expectSpeech(press('Stop, delete redis, and start'), /^.*redis/);
+  });
 });
