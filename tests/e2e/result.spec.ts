@@ -139,6 +139,12 @@ test('a step’s result summary and output diff are in view while typing, and th
     }, room);
     await expect.poll(() => isFullyVisible(card.locator('.run'))).toBe(true);
   }
+  await test.step('typing at the window’s edge leaves room for an error', async () => {
+    await page.keyboard.insertText('`');
+    await expect(answerOf(page)).toContainText('needs a whole number');
+    await expect.poll(() => isFullyVisible(answerOf(page))).toBe(true);
+    await page.keyboard.press('Backspace');
+  });
   await page.keyboard.insertText('0\n  hostname: mine');
   await expect(answerOf(page)).toHaveText(
     'The output is the same. With your change, the hostname of app is mine.',
