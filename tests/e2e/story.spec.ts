@@ -335,8 +335,8 @@ for (const [where, options] of Object.entries({
         await page.goto('');
         await scene(page, 'title').getByRole('link', { name }).press('Enter');
         const card = cell(page, 'cluster/run.ts');
-        await expect(card.getByText(file, { exact: true }).first()).toBeInViewport();
-        await expect(card.locator('.line:visible').first()).toBeInViewport();
+        await expect(card.getByText(file, { exact: true }).filter({ visible: true })).toBeInViewport();
+        await expect(card.locator('[data-part="code"] .line').first()).toBeInViewport();
       }
     });
   });
@@ -419,6 +419,6 @@ test.describe('without JavaScript', () => {
     await expect(scene(page, 'schedule')).toContainText('node-1 beat node-2 by 3 points');
     await expect(page.locator('one-pod-story').getByRole('button')).toHaveCount(0);
     await scene(page, 'title').getByRole('link', { name: 'Change the scheduler’s scoring' }).press('Enter');
-    await expect(cell(page, 'cluster/run.ts').locator('.line:visible').first()).toBeInViewport();
+    await expect(cell(page, 'cluster/run.ts').getByText('export function score')).toBeInViewport();
   });
 });
