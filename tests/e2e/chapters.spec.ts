@@ -271,6 +271,19 @@ test('on a phone, a reader does each chapter’s warm-up, and they’re saved as
     await expect(page.locator('html')).toHaveAttribute('data-picture', 'pinned');
   });
   await page.goto('4-node/');
+  await test.step('the text stays in place when the experiment takes over the log', async () => {
+    const log = page.locator('#log');
+    const bottomOfLog = () => log.evaluate((box) => Math.round(box.getBoundingClientRect().bottom));
+    for (const [bottom, suggestions] of [
+      [560, 3],
+      [480, 1],
+    ] as const) {
+      const top = (await bottomOfLog()) - bottom;
+      await page.evaluate((top) => scrollBy({ top, behavior: 'instant' }), top);
+      await expect(log.locator('fieldset button')).toHaveCount(suggestions);
+    }
+    expect(await bottomOfLog()).toBe(480);
+  });
   await page.getByText('Answer', { exact: true }).click();
   await press(page, 'Use this answer');
   await expect(cardOf(page).getByText('Your kubelet catches up')).toBeInViewport();
