@@ -5,7 +5,7 @@ import { expect, test } from './fixtures.ts';
 
 const builtInEdits = [
   ['RBAC', "` : '')", "` : 'asked my own')", /Forbidden.*asked my own/],
-  ['Priority', 'found?.value ?? 0', 'found?.value ?? 7', /1000/],
+  ['Priority', 'priorityClass?.value ?? 0', 'priorityClass?.value ?? 7', /1000/],
   ['NodeAffinity', 'if (matchesNodeSelectorTerm(', 'if (!matchesNodeSelectorTerm(', /default\/web: a/],
   ['LimitRanger', 'export const', '// Mine.\nexport const', /cpu request for container web/],
 ] as const;

@@ -39,6 +39,13 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.expectText('html:not([data-opening]) h1');
     }
 
+    // This comes first, because it expects no saved program, and the tests share one browser profile.
+    test('step 13’s picture follows its text and its what-ifs', inSoak, async () => {
+      await open('3-handoff/filter/');
+      await reader.expectText('one-pod-close-up[data-ready]');
+      expect(await page.evaluate(readStep, 'Your nginx')).toEqual([]);
+    });
+
     test('“Stop the API server” changes the title page’s story', inSoak, async () => {
       await open('');
       await reader.press('Follow it');
@@ -54,7 +61,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await open('5-first-breath/');
       await reader.press('Make this change');
       await reader.expectText('.outcome', 'nginx is back');
-      await reader.expectText('#picture .chapter-world', 'Welcome to nginx!');
+      await reader.expectText('#log .command:last-child', 'Welcome to nginx!');
       // The trip's lines come from this browser's stack traces.
       await page.evaluate(() => document.getElementById('the-whole-trip')?.scrollIntoView(), undefined);
       for (const line of [
@@ -64,12 +71,6 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         'runtime.startContainer(',
       ])
         await reader.expectText('.pod-trip', line);
-    });
-
-    test('step 13’s picture follows its text and its what-ifs', inSoak, async () => {
-      await open('3-handoff/filter/');
-      await reader.expectText('one-pod-close-up[data-ready]');
-      expect(await page.evaluate(readStep, undefined)).toEqual([]);
     });
 
     test('the projector advances from the join slide to a step’s picture', inSoak, async () => {
