@@ -61,9 +61,8 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       cell.tabs.scrollTops.get(cell.tabs.file) ??
       (scrollFraction && box && scrollFraction * box.scrollHeight - box.clientHeight / 2);
     if (top) box?.scrollTo(0, top);
-    // A long YAML file and the files of "Your cluster" scroll in their pane, which the keyboard has to reach.
-    if (cell.source.hiddenFile || (box && box.scrollHeight > box.clientHeight))
-      box?.setAttribute('tabindex', '0');
+    // The files of "Your cluster" are longer than their pane, so the keyboard has to be able to scroll them.
+    if (cell.source.hiddenFile) box?.setAttribute('tabindex', '0');
   }, []);
 
   const showSelection = (): void =>
