@@ -105,7 +105,7 @@ export function buildChapterTasks(chapter: ClusterChapter): CatalogTask[] {
     } = taskWithId(id);
     const original = book[file] ?? '';
     const solved = applyEdits(original, edits);
-    // A further task builds on its file's warm-up, so its answer shows those lines too.
+    // Each task after the first builds on its file's warm-up, so its answer includes the warm-up's edits.
     const start = index > 0 ? applyEdits(original, chapterOfFile(file).warmUp.edits) : original;
     const following = tasks[index + 1];
     return {
