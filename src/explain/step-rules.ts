@@ -14,7 +14,7 @@ export interface StepRule {
   readonly file: string;
   /** The name of that file's copy on the other cards. */
   readonly copy: string;
-  /** The chapter's file that readers can bring to the rule's card. */
+  /** The chapter's file that does the same job. */
   readonly chapterFile?: 'admission.ts' | 'scheduler.ts';
 }
 

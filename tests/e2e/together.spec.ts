@@ -1,7 +1,8 @@
-/** Tests the checkboxes that run the reader's rules from other steps on a card, and bringing a chapter's file. */
+/** Tests the checkboxes that run the reader's rules from other steps on a card, and the chapters' files on the full cluster. */
 import { devices } from '@playwright/test';
 import { taskWithId } from '../../src/explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
+import { type RecordedLink, readFixtureRows } from '../released/recordings.ts';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { liveCloseUp } from './close-up-controls.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
@@ -69,9 +70,7 @@ test('a webhook and a score run together, with the keyboard and from a link on a
   });
 });
 
-test('the chapters’ admission.ts and scheduler.ts come along to the steps and the workbench', async ({
-  page,
-}) => {
+test('the chapters’ admission.ts and scheduler.ts run on the full cluster', async ({ page }) => {
   await page.goto('3-handoff/');
   await rewrite(cell(page, CHAPTERS_KEY), (original) =>
     taskWithId('chapter-3')
@@ -91,34 +90,12 @@ test('the chapters’ admission.ts and scheduler.ts come along to the steps and 
     expect(await readSavedKeys()).toEqual([CHAPTERS_KEY]);
   });
 
-  await test.step('step 7 runs admission.ts, and Undo restores its webhook', async () => {
-    await page.goto(`${pageOf(WEBHOOK)}#${WEBHOOK}`);
-    const card = cell(page, WEBHOOK);
-    const before = await codeOf(card);
-    await card.getByRole('button', { name: 'Bring my admission.ts' }).click();
-    await expect(outputOf(card)).toContainText(/team.*data/);
-    await expect(card.locator('.notices')).toContainText('only sees new Pods');
-    await card.locator('.notices').getByRole('button', { name: 'Undo' }).click();
-    await expect.poll(() => codeOf(card)).toBe(before);
-  });
-
-  await test.step('step 7’s warm-up adds its lines to the brought file', async () => {
-    const card = cell(page, WEBHOOK);
-    await card.getByRole('button', { name: 'Bring my admission.ts' }).click();
-    await card.getByRole('button', { name: 'Make this change' }).click();
-    await expect(card.locator('.result')).toContainText('1500m');
-    expect(await codeOf(card)).toContain('function validate');
-  });
-
-  await test.step('in step 14, both files together send nginx to node-2', async () => {
-    await page.goto(pageOf(SCORE));
-    const [card, offer] = [cell(page, SCORE), page.locator('.title-offer')];
-    await expect(offer).toBeInViewport({ ratio: 1 });
-    await offer.getByRole('button', { name: 'Bring both files' }).press('Enter');
-    await expect(offer).toContainText('Your scheduler.ts gave node-2 the most points for nginx');
-    await expect(offer).toBeFocused();
-    await expect(page.locator('#picture .close-up-caption')).toContainText('thanks to your plugin');
+  await test.step('an earlier release’s link runs both files in step 14', async () => {
+    const links = readFixtureRows<RecordedLink>('00191c5a/links.jsonl');
+    await page.goto(pageOf(SCORE) + links.find((link) => link.cell === SCORE)?.hash);
+    const card = cell(page, SCORE);
     await expect(card.getByRole('checkbox', BOX)).toBeChecked();
+    await run(card);
     await expect(outputOf(card)).toContainText('node-2 has the highest total');
   });
 

@@ -14,13 +14,10 @@ import {
 export type WrapResult =
   | {
       readonly code: string;
-      /** The start of `code`, up to the end of the reader's part. */
-      readonly head: string;
       /** The number of lines in `code` above the reader's part. */
       readonly linesAbove: number;
       /** The declarations that the reader wrote or changed, but that `code` lacks, such as `schedule`. */
       readonly leftOut: readonly string[];
-      readonly mayReadPodLabels: boolean;
     }
   /** Why the file can't be wrapped, and what to do about that. */
   | { readonly obstacle: string };
@@ -79,8 +76,6 @@ export function wrapFile(
       kept.flatMap(({ names }) => names),
     ),
     leftOut: dropped.filter((each) => !bookStatements.includes(tokensOf(each))).flatMap(({ names }) => names),
-    mayReadPodLabels:
-      localNames.has('hasLabels') || /(?<!node ?\. ?)\blabels\b/.test(kept.map(tokensOf).join()),
   };
 }
 
@@ -151,7 +146,7 @@ function surround(
   wrapper: Wrapper,
   localNames: ReadonlyMap<string, string>,
   declared: readonly string[],
-): { code: string; head: string; linesAbove: number } {
+): { code: string; linesAbove: number } {
   const taken = [...declared, ...localNames.values()];
   const freeName = (name: string): string => (taken.includes(name) ? freeName(`${name}_`) : name);
   const fillIn = (template: string): string =>
@@ -165,5 +160,5 @@ function surround(
     .map(([, value]) => value);
   const head = [...[ENGINE_IMPORT, ...values].map(fillIn), body].join('\n\n');
   const linesAbove = head.split('\n').length - body.split('\n').length;
-  return { head, linesAbove, code: [head, fillIn(wrapper.code), fillIn(SUPPLIED_TYPES)].join('\n\n') };
+  return { linesAbove, code: [head, fillIn(wrapper.code), fillIn(SUPPLIED_TYPES)].join('\n\n') };
 }

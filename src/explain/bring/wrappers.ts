@@ -8,14 +8,9 @@ export interface Wrapper {
   readonly calls: readonly string[];
   /** Goes below the reader's code. */
   readonly code: string;
-  /** Tells the reader how the step's cluster differs from the chapter's. */
-  readonly differences: string;
 }
 
 export const ENGINE_IMPORT = "import * as $engine from '#engine';";
-
-/** Step 7's switches and its warm-up add their code below this line of the webhook. */
-export const LABELS_LINE = 'metadata.labels = { ...metadata.labels };';
 
 export const WEBHOOK_NAME = 'yours.example.com';
 export const PLUGIN_NAME = 'Yours';
@@ -31,7 +26,7 @@ export const $webhook: $engine.MutatingHook = {
     const patch = $engine.patched(object, (pod) => {
       const { metadata, spec } = pod;
       // Your code expects a map of labels, even an empty one.
-      ${LABELS_LINE}
+      metadata.labels = { ...metadata.labels };
       try {
         $mutate(pod as $Pod);
         // On a real cluster, this belongs in a validating
@@ -105,14 +100,10 @@ export const wrappers = {
   'admission.ts': {
     calls: ['mutate', 'validate'],
     code: WEBHOOK,
-    differences:
-      'Unlike in chapter 2, the Pod already has defaults and the built-in plugins’ fields, such as dnsPolicy and tolerations. Your webhook only sees new Pods, so kubectl label gets past it.',
   },
   'scheduler.ts': {
     calls: ['filter', 'score'],
     code: PLUGIN,
-    differences:
-      'Here, each node has room for 110 Pods, your ranking becomes 0 to 100 points, and other plugins vote too.',
   },
 } as const satisfies Record<string, Wrapper>;
 

@@ -1,36 +1,26 @@
-/** The line "Run with your ☐ webhook (step 7)" above a card's tabs, and the offer to bring a chapter's file. */
+/** The line "Run with your ☐ webhook (step 7)" above a card's tabs. */
 import type { VNode } from 'preact';
 import { NOT_JUDGED, otherRulesOf } from '../../../../explain/step-rules.ts';
-import { mount } from '../../../base/dom/mount.ts';
-import { BringOffer, TitleOffer } from '../bring/bring-offer.tsx';
-import { Bringer } from '../bring/bringer.ts';
 import type { Cell } from '../cell.ts';
 import { tabsOf } from '../source.ts';
 import { RuleBox } from './rule-box.ts';
 import { withTicksOf } from './tick-rule.ts';
 
-/** @param showCard makes the step's picture show the card's run */
-export async function showRuleBoxes(cell: Cell, showCard: () => void): Promise<void> {
+export async function showRuleBoxes(cell: Cell): Promise<void> {
   const { source, tabs } = cell;
   const work = await cell.loadSavedDraft();
   if (!work) return;
   const boxes = otherRulesOf(source.key).map(
     (rule) => new RuleBox(cell, rule, source.otherRules?.[rule.key] ?? ''),
   );
-  const bringer = new Bringer(cell);
-  await Promise.all([...boxes, bringer].map(({ sourceDraft }) => sourceDraft.open(work)));
+  await Promise.all(boxes.map(({ sourceDraft }) => sourceDraft.open(work)));
   cell.extensions.add({
-    aboveTabs: (
-      <>
-        <BringOffer bringer={bringer} />
-        <RuleBoxes cell={cell} boxes={boxes} />
-      </>
-    ),
-    amendBookText: (text) => bringer.withLinesOf(text) ?? withTicksOf(source.key, cell.text.peek(), text),
+    aboveTabs: <RuleBoxes cell={cell} boxes={boxes} />,
+    amendBookText: (text) => withTicksOf(source.key, cell.text.peek(), text),
+    async untickRules() {
+      for (const box of boxes) if (box.isTicked.peek()) await box.toggle();
+    },
   });
-  mount(<TitleOffer cell={cell} bringer={bringer} showCard={showCard} />, (host) =>
-    document.querySelector('main > header')?.append(host),
-  );
   // Go back to the card's own rule if the open tab was a copy, and has been removed.
   cell.text.subscribe((text) => {
     const picked = tabs.picked.peek();
