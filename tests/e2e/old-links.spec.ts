@@ -5,6 +5,7 @@
 
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { readFixture } from '../released/recordings.ts';
 import { cell, outputOf, run } from './cell-card.ts';
 import { desktop, expect, firstVisit, phone, test } from './fixtures.ts';
 import { mapCaptionOf } from './run-column.ts';
@@ -49,6 +50,17 @@ test('an old permalink to a chapter restores its code, seed and position on the 
   await expect(mapCaptionOf(page)).toHaveText('nginx is bound to node-1');
   await card.getByRole('button', { name: 'Tools', exact: true }).click();
   await expect(card.getByLabel('Seed')).toHaveValue('7');
+
+  await test.step('so does a link of release b1d8e353 to step 14, with step 7’s webhook ticked', async () => {
+    const { path, hash, caption } = JSON.parse(readFixture('b1d8e353/map-link.json'));
+    await page.goto('glossary/');
+    await page.goto(path + hash);
+    const stepsCard = cell(page, 'steps/score.ts');
+    await expect(stepsCard.locator('[data-notice="link"]')).toContainText('the seed 7 and a moment');
+    await run(stepsCard);
+    await expect(mapCaptionOf(page)).toHaveText(caption);
+    await expect(page.locator('[data-notice="place"]')).toHaveCount(0);
+  });
 });
 
 test('an old link to a program in a collapsed section opens that section', async ({ page }) => {

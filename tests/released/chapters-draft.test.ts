@@ -1,6 +1,6 @@
 /**
  * Checks the draft that the five chapters share, and a link from each chapter, as earlier releases wrote them.
- * Each file has its warm-up's change, and each chapter has typed commands. 00191c5a also has the second tasks.
+ * Each file has its warm-up's change, and each chapter has typed commands. From 00191c5a on, all tasks are done.
  */
 import { openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -28,7 +28,7 @@ interface ChapterLink extends RecordedLink {
   readonly commands: readonly { readonly line: string; readonly printed: string }[];
 }
 
-const samples = ['8dcd4cb2', '00191c5a'].flatMap((release) => {
+const samples = ['8dcd4cb2', '00191c5a', 'b1d8e353'].flatMap((release) => {
   const workFile = readFixture(`${release}/chapter-work.json`);
   const text: string = JSON.parse(workFile).revisions.at(-1).text;
   const links = readFixtureRows<ChapterLink>(`${release}/chapter-links.jsonl`);

@@ -12,6 +12,7 @@ import { parseAgenda } from '../../src/workshop/agenda/parse.ts';
 import { buildSlides, type Slide } from '../../src/workshop/agenda/slides.ts';
 import { listRowWarnings } from '../../src/workshop/agenda/warnings.ts';
 import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts';
+import { slideKeysOfRow } from '../../src/workshop/presenter/position.ts';
 import { loadEditedAgendas, loadShowState, saveShowState } from '../../src/workshop/presenter/saved-state.ts';
 import { elapsedMs, secondsLeft } from '../../src/workshop/presenter/schedule.ts';
 import { Slideshow } from '../../src/workshop/presenter/show.ts';
@@ -185,6 +186,9 @@ test('a presenter of release 8dcd4cb2 resumes the agenda that was its default', 
   expect(momentOf(show)).toEqual({ kind: 'task', id: 'workbench/mutate', hintsShown: 1 });
 });
 
+const nameOf = (slide: Slide): string =>
+  'passage' in slide ? slide.passage.id : 'shown' in slide ? slide.shown.name : slide.kind;
+
 describe('five-chapters, from release 00191c5a', { tags: ['slow'] }, () => {
   const { bookAgenda, ownAgenda } = JSON.parse(readFixture('00191c5a/presenter.json'));
 
@@ -228,8 +232,6 @@ describe('five-chapters, from release 00191c5a', { tags: ['slow'] }, () => {
   test('each of an instructor’s own slideNotes is still on the slide that it was written for', async () => {
     expect(await openFile(ownAgenda.workFile)).toEqual([]);
     const { agenda } = await openShow();
-    const nameOf = (slide: Slide): string =>
-      'passage' in slide ? slide.passage.id : 'shown' in slide ? slide.shown.name : slide.kind;
     const notes = buildSlides(agenda).map((slide) => [
       `${agenda.rows[slide.row]?.key}: ${nameOf(slide)}`,
       collectNotes(agenda, slide).split('\n')[0],
@@ -291,6 +293,42 @@ describe('an agenda with a PNG and an SVG, from release 97a88263', () => {
     expect(text).toBe(saved.revisions.at(-1)?.text);
     expect(await Promise.all(files.map(async (file) => [file.name, await file.bytes()]))).toEqual(
       saved.images.map((image) => [image.name, bytesOf(image)]),
+    );
+  });
+});
+
+describe('five-chapters, from release b1d8e353', { tags: ['slow'] }, () => {
+  const { paused, positions, workFile } = JSON.parse(readFixture('b1d8e353/presenter.json'));
+
+  test('a paused presentation resumes at its function, with its clock paused', async () => {
+    Object.assign(localStorage, paused);
+    const show = await openShow();
+    expect(show.slide).toMatchObject({ chapter: { number: 4 }, shown: { name: 'cleanUp' } });
+    expect(elapsedMs(show.state, Date.now())).toBe(125922);
+  });
+
+  test('a presentation that paused on any slide resumes at that slide', async () => {
+    const saved = JSON.parse(paused[SHOW_ITEM]);
+    for (const position of positions) {
+      localStorage.setItem(SHOW_ITEM, JSON.stringify({ ...saved, ...position }));
+      const { agenda, row, slide } = await openShow();
+      expect({ row: row.key, slide: slideKeysOfRow(agenda, row.key)[slide.part] }).toEqual(position);
+    }
+  });
+
+  test('the presenter of the recorded class resumes at chapter 2’s task', async () => {
+    const { presenter, answers } = JSON.parse(readFixture('b1d8e353/class.json'));
+    Object.assign(localStorage, presenter.localStorage);
+    expect(momentOf(await openShow())).toMatchObject(answers.moment);
+  });
+
+  test('an instructor’s own note on each slide of the chapters is still on that slide', async () => {
+    expect(await openFile(workFile)).toEqual([]);
+    const { agenda } = await openShow();
+    const slides = buildSlides(agenda).filter(({ row }) => agenda.rows[row]?.kind === 'chapter');
+    expect(agenda.title).toBe('Monday’s five chapters');
+    expect(slides.map((slide) => collectNotes(agenda, slide).split('\n')[0])).toEqual(
+      slides.map((slide) => `My note for ${nameOf(slide)}.`),
     );
   });
 });

@@ -88,6 +88,8 @@ export const allReleases: readonly Release[] = [
   readRelease('97a88263', 3, { hasEmbeds: false }),
   // Covers the chapters' admission.ts in step 7, and both of the reader's files in step 14.
   readRelease('00191c5a', 3, { hasEmbeds: false }),
+  // Covers step 7's webhook, ticked in steps 9, 13 and 14, and then the chapters' files in steps 7 and 14.
+  readRelease('b1d8e353', 3, { hasEmbeds: false }),
 ];
 
 /** The title page's webhook and plugin, after a reader has edited both. */

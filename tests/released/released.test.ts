@@ -49,5 +49,6 @@ test('no release’s list of exports, pages and programs was edited or deleted',
     '97a88263.txt': 'f8cfb875799fc462',
     '8dcd4cb2.txt': 'b929f47fba13d04a',
     '00191c5a.txt': 'c019ff35832d64b8',
+    'b1d8e353.txt': '600b39deaf9ae7d9',
   });
 });

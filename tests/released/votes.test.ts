@@ -133,3 +133,17 @@ test('a class of release 00191c5a resumes chapter 4’s vote, with its results, 
   }
   expect(votes).toEqual(['The fastest node', 'All three nodes', undefined]);
 });
+
+test('a class of release b1d8e353 resumes its task, and still has the answer that only Sam was sent', {
+  tags: ['slow'],
+}, async () => {
+  const recorded = JSON.parse(readFixture('b1d8e353/class.json'));
+  vi.setSystemTime(recorded.recordedAt);
+  const book = { ...smallBook, 'class/contents.json': JSON.stringify({ ...contents, ...chaptersInClass() }) };
+  const { get } = await startRecordedClass('b1d8e353/class-10.sqlite', book);
+  for (const [path, answer] of Object.entries<object>(recorded.answers))
+    expect(await get(path), path).toMatchObject(answer);
+  const [ada, sam] = loadMembers(recorded.members);
+  expect(await get('handouts/1', sam?.token)).toEqual(recorded.handout);
+  expect(await get('handouts/1', ada?.token)).toHaveProperty('error');
+});
