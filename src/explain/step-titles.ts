@@ -1,6 +1,6 @@
 /**
- * The list of the book's steps, from which all step counts are derived. Part one comes from the engine, and
- * covers the headline run.
+ * The list of the book's steps, from which all step counts are derived. Part 2's steps come from the engine,
+ * and cover the headline run.
  */
 import { type Phase, type StepInfo, steps } from '@one-pod/simulator/trace/steps.ts';
 
@@ -15,10 +15,10 @@ export interface StepTitle {
   /** The step's chapter, as named at the end of the chapter's file name. */
   readonly phase: Phase | 'life';
   /**
-   * The part of the book. Part two covers what happens after nginx starts, and no trace event has its step
+   * The part of the book. Part 3 covers what happens after nginx starts, and no trace event has its step
    * numbers.
    */
-  readonly part: 1 | 2;
+  readonly part: 2 | 3;
   readonly place: StepPlace;
 }
 
@@ -35,7 +35,7 @@ function placeOf({ id, phase }: StepInfo): StepPlace {
   return id.endsWith('-watch-fan-out') ? 'pipes' : placeOfPhase[phase];
 }
 
-const partTwo: readonly [slug: string, title: string, place: StepPlace][] = [
+const partThree: readonly [slug: string, title: string, place: StepPlace][] = [
   ['first-request', 'The first request', 'node'],
   ['deleting', 'Deleting', 'node'],
   ['coming-back', 'Coming back', 'controllers'],
@@ -45,9 +45,9 @@ const partTwo: readonly [slug: string, title: string, place: StepPlace][] = [
 ];
 
 export const stepTitles: readonly StepTitle[] = [
-  ...steps.map((step): StepTitle => ({ ...step, part: 1, place: placeOf(step) })),
-  ...partTwo.map(([slug, title, place], index): StepTitle => {
+  ...steps.map((step): StepTitle => ({ ...step, part: 2, place: placeOf(step) })),
+  ...partThree.map(([slug, title, place], index): StepTitle => {
     const number = steps.length + index + 1;
-    return { number, id: `step-${number}-${slug}`, title, phase: 'life', part: 2, place };
+    return { number, id: `step-${number}-${slug}`, title, phase: 'life', part: 3, place };
   }),
 ];

@@ -3,12 +3,12 @@ import { assert, expect, test } from 'vitest';
 import type { ReadonlyPod } from '#engine';
 import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
 import { buildScene, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
-import { partOneSteps } from '../../src/generator/content/steps.ts';
+import { partTwoSteps } from '../../src/generator/content/steps.ts';
 import { runCell } from './run-cell.ts';
 
 const placeOf = (pod?: ReadonlyPod): unknown[] => [pod?.status.phase, pod?.spec.nodeName, pod?.status.podIP];
 
-test.each(partOneSteps())('step $number shows nginx succeeding by default', async ({ name }) => {
+test.each(partTwoSteps())('step $number shows nginx succeeding by default', async ({ name }) => {
   const run = await runCell(`steps/${name}.ts`);
   const closeUp = await loadCloseUp(name);
   assert(closeUp);

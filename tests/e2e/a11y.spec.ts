@@ -198,7 +198,7 @@ test('Tab reaches the header’s links in reading order, and each gets a focus o
     'Skip to the terminal (Alt+K)',
     site.name,
     'Back',
-    expect.stringMatching(new RegExp(`14 of ${stepPages.length}\\s*Score`)),
+    expect.stringMatching(/Step 14\s*Score/),
     'Next',
     'Search',
   ]);
@@ -225,14 +225,13 @@ test('the glossary’s header works by keyboard', async ({ page }) => {
     await page.keyboard.press('Tab');
     const link = (name: string | RegExp) => page.getByRole('banner').getByRole('link', { name });
     for (const name of [
-      'the story',
       /^1 kubectl/,
       /^2 /,
       /^3 /,
       /^4 /,
       /^5 nginx/,
-      'The prologue',
-      'The main 13',
+      'Part 2: The full cluster',
+      'The main 14',
     ]) {
       await expect(page.locator(':focus').and(link(name))).toBeVisible();
       await page.keyboard.press('Tab');

@@ -2,6 +2,7 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { bookParts } from '../../src/explain/book-parts.ts';
 import { stepTitles } from '../../src/explain/step-titles.ts';
 import { guidePath, guides } from '../../src/generator/content/guides.ts';
 import { PACK_BYTES_MAX, readPackInfo } from '../../src/generator/pack/pack.ts';
@@ -28,20 +29,32 @@ test('the next and previous links connect the pages in reading order', () => {
     return new URL(/\bhref="([^"]*)"/.exec(link)?.[1] ?? '', baseUrl + path).pathname.slice(1);
   };
   const order = [...chapterPages, ...readingOrder];
-  expect(order.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(order.slice(1));
+  expect(order.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(
+    // Part 2's first page leads to the short path, which starts at step 2.
+    order.slice(1).map((path) => (path === stepPages[0] ? stepPages[1] : path)),
+  );
   expect(order.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(order.slice(0, -1));
 });
 
-test('the “short path” links lead from the prologue through 13 steps to the epilogue', () => {
-  const steps = [7, 13, 14, 17, 19, 21, 22, 23, 24, 25, 26, 27, 28].map((number) => stepPages[number - 1]);
-  const paths = [...steps, '6-epilogue/'] as string[];
-  const way = ['0-prologue/', ...paths.map((path) => `${path}?short-path`)];
+test('the “short path” links lead from Part 2’s first page through 14 steps to Part 3', () => {
+  const numbers = [2, 3, 5, 6, 7, 10, 13, 14, 17, 18, 19, 21, 22, 23];
+  const paths = stepPages.filter((_, at) => numbers.includes(at + 1));
+  const way = ['0-prologue/', ...paths.map((path) => `${path}?short-path`), '7-life/'];
   for (const [at, path] of paths.entries()) {
     const targets = [...textOf(path).matchAll(/<a data-replaces="\w+" href="([^"]*)"/g)].map(
       ([, href = '']) => new URL(href, baseUrl + path).href.replace(baseUrl, ''),
     );
-    expect(targets, path).toEqual([way[at], way[at + 2]].filter(Boolean));
-    if (at < steps.length) expect(textOf(path), path).toContain(`Main step ${at + 1} of 13`);
+    expect(targets, path).toEqual([way[at], way[at + 2]]);
+  }
+});
+
+test('the pages only call the parts by their names', () => {
+  const others = ['book/', 'claims/', 'your-work/', 'workshop/', 'workshop/steps/', 'workshop/handout/'];
+  for (const path of [...pages, ...stepPages, ...others, ...guides.map(({ name }) => guidePath(name))]) {
+    const text = textOf(path).replace(/<(script|style)\b.*?<\/\1>|<[^>]*>/gs, ' ');
+    expect(text.match(/[Pp]rologue|Main step|\b[Pp]art (?:one|two)\b/g), path).toBeNull();
+    for (const [name, number] of text.matchAll(/Part (\d): \w+ \w+/g))
+      expect(Object.values(bookParts)[Number(number) - 1]?.name, path).toContain(name);
   }
 });
 

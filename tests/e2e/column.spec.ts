@@ -25,12 +25,12 @@ test('on a laptop, a step’s picture controls, header, output and terminal all 
 
   await test.step('the header shows the current step, and links to its neighbors and the table of contents', async () => {
     const header = page.getByRole('banner');
-    await expect(header.locator('summary')).toContainText(new RegExp(`14 of ${stepPages.length}\\s*Score`));
+    await expect(header.locator('summary')).toContainText(/Step 14\s*Score/);
     await expect(header.getByRole('link', { name: 'Back' })).toHaveAttribute('href', /\bfilter\/$/);
     await expect(header.getByRole('link', { name: 'Next' })).toHaveAttribute('href', /\bbind\/$/);
     const contents = await openContents(page);
     await expect(contents.getByRole('link', { name: /^Step \d+:/ })).toHaveCount(stepPages.length);
-    for (const name of ['Step 28: A node dies', 'Scheduler workbench', 'Extras', 'For instructors'])
+    for (const name of ['Step 11:', 'Step 29:', 'Playground', 'For instructors'])
       await expect(contents.getByRole('link', { name })).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('Escape');
     await expect(contents.getByRole('navigation')).toBeHidden();

@@ -36,7 +36,7 @@ export const pages = [
 
 export const chapterPages: readonly string[] = pages.filter((path) => /^[1-5]-/.test(path));
 
-/** The pages that Next leads through from the prologue. They don't include the five chapters' own pages. */
+/** The pages that Next leads through from Part 2's first page. They don't include the five chapters' own pages. */
 export const readingOrder: readonly string[] = pages
   .filter((path) => /^\d-/.test(path))
   .flatMap((chapter) => {

@@ -1,18 +1,19 @@
-/** A reader goes from the title page through both parts to the mysteries, and does the exercises on the way. */
+/** A reader goes from the title page through Parts 2 and 3 to the mysteries, and does the exercises on the way. */
 import { exercisesOf } from '../../src/generator/content/exercises.ts';
 import { bookSteps } from '../../src/generator/content/steps.ts';
 import { cell } from './cell-card.ts';
 import { desktop, expect, overflow, phone, readingOrder, test } from './fixtures.ts';
 import { byKeyboard, byMouse, doExercise } from './hands.ts';
 
-const NEXT = ':is(main, [data-fills-window] .bar) a[rel="next"]';
+/** The last match is the text's Next, or the header's if the text has none, as at the end of Part 2. */
+const NEXT = ':is(main, .bar) a[rel="next"]';
 
-test('the footer leads to the prologue, and every page’s Next leads to the page after it', async ({
+test('the footer leads to Part 2, and every page’s Next leads to the page after it', async ({
   page,
   baseURL,
 }) => {
   await page.goto('');
-  await page.getByRole('contentinfo').getByRole('link', { name: 'The prologue' }).click();
+  await page.getByRole('contentinfo').getByRole('link', { name: 'Part 2' }).click();
   await page.waitForURL('0-prologue/');
   const addresses = [...readingOrder, 'mysteries/'].map((path) => new URL(path, baseURL).href);
   const nextOfEach = await page.evaluate(
@@ -26,7 +27,8 @@ test('the footer leads to the prologue, and every page’s Next leads to the pag
       ),
     [addresses.slice(0, -1), NEXT] as const,
   );
-  expect(nextOfEach).toEqual(addresses.slice(1));
+  // Part 2's first page leads to the short path, which starts at step 2.
+  expect(nextOfEach).toEqual([`${addresses[2]}?short-path`, ...addresses.slice(2)]);
 });
 
 const steps = bookSteps();
@@ -49,12 +51,12 @@ for (const [index, [name, viewport, press]] of setups.entries())
     test.setTimeout(900_000);
     await page.setViewportSize(viewport);
     await page.goto('');
-    await press(page.getByRole('contentinfo').getByRole('link', { name: 'The prologue' }));
+    await press(page.getByRole('contentinfo').getByRole('link', { name: 'Part 2' }));
     await page.waitForURL('0-prologue/');
     const next = page.locator(NEXT).last();
     for (const path of readingOrder.slice(1)) {
       const number = steps.find((step) => step.path === path)?.number;
-      await press(next);
+      await press(number === 1 ? page.getByRole('main').getByRole('link', { name: /^Read all/ }) : next);
       await page.waitForURL(path);
       for (const exercise of exercises.filter(({ step }) => step === number))
         await test.step(exercise.cell, () => doExercise(cell(page, exercise.cell), press));

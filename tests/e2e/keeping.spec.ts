@@ -119,7 +119,9 @@ test('solving a third exercise is recorded, and requests persistent storage', as
     await card.getByRole('button', { name: 'Use this solution' }).click();
     await expect(card.getByText('✓ solved')).toBeVisible();
     const steps = await openContents(page);
-    await expect(steps.getByRole('link', { name: 'Step 14: Score, read, 1 exercise solved' })).toBeVisible();
+    await expect(
+      steps.getByRole('link', { name: /^Step 14: .* Score, read, 1 exercise solved$/ }),
+    ).toBeVisible();
     await page.keyboard.press('Escape');
     await card.getByRole('button', { name: 'Undo', exact: true }).click();
     await expect(card.getByText('✓ solved')).toBeVisible();

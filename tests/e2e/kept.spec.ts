@@ -241,7 +241,7 @@ test('a step that was read to its end is marked in the contents, its chapter and
     await page.clock.runFor(4_000);
     return link.getAttribute('aria-label');
   };
-  await expect.poll(reading).toBe('Step 13: Filter, read');
+  await expect.poll(reading).toMatch(/^Step 13: .* Filter, read$/);
   await page.goto('3-handoff/');
   const read = page.getByRole('main').getByRole('link', { name: /✓ read/ });
   await expect(read).toHaveAttribute('href', /\bfilter\/$/);

@@ -1,5 +1,5 @@
 /** The book without JavaScript: everything can be read, and every link works. */
-import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
+import { desktop, expect, phone, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 
 test.use({ javaScriptEnabled: false });
@@ -10,15 +10,13 @@ test('without JavaScript, a step opens from the contents, and its text, quiz and
   await page.setViewportSize(desktop);
   await page.goto('');
   await (await openContents(page)).getByRole('link', { name: 'Step 14:' }).click();
-  await page.waitForURL('3-handoff/score/');
+  await page.waitForURL('3-handoff/score/?short-path');
 
   // built-pages.spec.ts looks for these parts in every step's HTML.
   await test.step('the step shows its question, text, code and location in the cluster', async () => {
     const main = page.getByRole('main');
     await expect(main.getByRole('heading', { level: 1 })).toHaveText(/\?$/);
-    await expect(page.getByRole('banner').locator('summary')).toContainText(
-      new RegExp(`14 of ${stepPages.length}\\s*Score`),
-    );
+    await expect(page.getByRole('banner').locator('summary')).toContainText(/Step 14\s*Score/);
     expect((await main.locator('.prose').textContent())?.length).toBeGreaterThan(1000);
     await expect(main.locator('one-pod-cell').first().locator('.code:visible')).toContainText([
       'export const plugin',

@@ -87,11 +87,11 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     const steps = await openContents(page);
     await expect(steps.getByRole('link', { name: /^Step / })).toHaveCount(stepPages.length);
     await expect(steps.locator('[aria-current=page]')).toHaveText(/^4 /);
-    await expect(steps.locator('.main')).toHaveCount(13);
-    await steps.getByRole('link', { name: 'Step 14: Score' }).click();
+    await expect(steps.locator('.main')).toHaveCount(14);
+    await steps.getByRole('link', { name: 'Step 14:' }).click();
     await page.waitForURL(/3-handoff\/score\/$/);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
-    await expect(steps.locator('[aria-current=page]')).toHaveText('14 Score Why node-1?');
+    const question = await page.getByRole('heading', { level: 1 }).textContent();
+    await expect(steps.locator('[aria-current=page]')).toHaveText(`14 ${question} Score`);
   });
 
   await test.step('a phase’s overview leads to its steps', async () => {
@@ -116,17 +116,26 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     await readMenus();
     await page.goto('glossary/');
     await readMenus();
-    expect(menus[0]).toContain('The sequel');
+    expect(menus[0]).toEqual(['Playground', 'Fix my Pod', 'For instructors', 'More']);
     await expect(page.getByRole('contentinfo').getByRole('listitem')).toHaveText([
-      /story/,
-      /chapters/,
-      /prologue/,
-      /steps/,
+      'The story',
+      'Part 1: Build a small cluster',
+      'Part 2: The full cluster',
+      'Part 3: The rest of its life',
     ]);
     expect(menus).toEqual(Array(4).fill(menus[0]));
-    await (await openContents(page)).getByRole('link', { name: /^Extras/ }).click();
+    await (await openContents(page)).getByRole('link', { name: 'More', exact: true }).click();
     const extras = page.getByRole('main').getByRole('link');
     await expect(extras).toContainText(['Playground', 'Lab', 'rehearsal', 'Fix my Pod', 'mysteries']);
+    await expect(extras).toContainText([
+      /scheduler/,
+      /admission/,
+      /sequel/,
+      'Guides',
+      'Glossary',
+      'Your work',
+      /offline/,
+    ]);
   });
 });
 
@@ -148,9 +157,9 @@ for (const [viewport, details] of oneThenSoak([phone, desktop]))
     await page.setViewportSize(viewport);
     await page.goto('book/');
     await expect(page.locator('section.step')).toHaveCount(stepPages.length);
-    await expect(page.getByRole('navigation', { name: 'Chapters and steps' }).locator('li')).toHaveCount(
-      stepPages.length,
-    );
+    await expect(
+      page.getByRole('navigation', { name: 'Chapters and steps' }).locator('[data-to-step]'),
+    ).toHaveCount(stepPages.length);
     // Sections that are collapsed on a step's page are open here, for printing and searching.
     await expect(page.getByText('Two nodes already have an image')).toBeVisible();
     await expect(page.getByRole('main').locator('details:not([open])')).toHaveCount(0);

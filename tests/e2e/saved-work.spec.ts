@@ -21,8 +21,10 @@ async function expectWork(page: Page): Promise<void> {
   await expect(card.locator('.history li')).toHaveCount(2);
   await expect(cell(page, 'handoff/gather.ts').getByText('✓ solved')).toBeVisible();
   const steps = await openContents(page);
-  await expect(steps.getByRole('link', { name: 'Step 13: Filter, read' })).toBeVisible();
-  await expect(steps.getByRole('link', { name: 'Step 14: Score, read, 1 exercise solved' })).toBeVisible();
+  await expect(steps.getByRole('link', { name: /^Step 13: .* Filter, read/ })).toBeVisible();
+  await expect(
+    steps.getByRole('link', { name: /^Step 14: .* Score, read, 1 exercise solved$/ }),
+  ).toBeVisible();
 }
 
 test('work from the first release opens from the browser’s storage', async ({ page }) => {

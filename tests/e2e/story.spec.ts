@@ -2,9 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
+import { shortPath } from '../../src/generator/content/short-path.ts';
 import { recordedStory } from '../released/recordings.ts';
 import { cell } from './cell-card.ts';
 import { chapterPages, expect, findAxeViolations, holdBack, overflow, phone, test } from './fixtures.ts';
+import { openContents } from './header.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -299,10 +301,10 @@ test('the title page offers examples, links into the book, and a poster', async 
     await page.goto('#contents');
     await expect(page.locator('#contents .chapter-cards')).toBeInViewport();
     await expect(page.locator('#contents').getByRole('link')).toContainText([
-      'the story',
       ...chapters,
-      'The prologue',
+      'Part 2: The full cluster',
       'Authentication',
+      'Part 3: The rest of its life',
     ]);
   });
 
@@ -355,7 +357,7 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
   await expect(page.locator('one-pod-story .picture')).toHaveCSS('width', '820px');
 });
 
-test('each page’s main button leads from the title page through the five chapters and the prologue to step 1', async ({
+test('each page’s main button leads from the title page through Parts 1 and 2 to Part 3', async ({
   page,
 }) => {
   await page.goto('');
@@ -366,46 +368,47 @@ test('each page’s main button leads from the title page through the five chapt
     await page.waitForURL(path);
     await page.locator('main a.main-button').first().click();
   }
-  await page.waitForURL('1-client/command-line/');
+  for (const { url } of shortPath()) {
+    await page.waitForURL(url);
+    if (url !== shortPath().at(-1)?.url) await page.locator('.step-ending a[rel="next"]').click();
+  }
+  await expect(page.getByRole('heading', { name: 'The trip is complete' })).toBeVisible();
+  await page.getByRole('link', { name: 'Start Part 3' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Part 3: The rest of its life');
 });
 
 // built-pages.spec.ts follows the short path to its end.
-test('a step’s opening, counter and links follow the “short path” only for readers who chose it', async ({
-  page,
-}) => {
+test('a step’s opening and links follow the “short path” only for readers who chose it', async ({ page }) => {
   await page.goto('#short-path');
   const start = new URL('0-prologue/', page.url()).href;
-  await page.getByRole('main').getByRole('link', { name: 'The main 13' }).click();
-  await page.waitForURL(/\/mutating-admission\//);
-  const [count, onward] = [page.locator('.bar .count'), page.locator('.step-ending').getByRole('link')];
+  await page.getByRole('main').getByRole('link', { name: 'The main 14', exact: true }).click();
+  await page.waitForURL('1-client/kubeconfig/?short-path');
+  const onward = page.locator('.step-ending a[rel="next"]');
   const targetsOf = (rel: string): Promise<string[]> =>
     page
       .locator(`a[rel="${rel}"]`)
       .evaluateAll((links) => [...new Set(links.map((link) => (link as HTMLAnchorElement).href))]);
-  await expect(count).toHaveText('Main step 1 of 13');
-  await expect(page.locator('main > header')).toContainText('Step 7 · The API server');
   const skipped = page.getByRole('note').filter({ hasText: 'Skipped:' });
-  await expect(skipped.getByRole('link')).toHaveText([1, 2, 3, 4, 5, 6].map((step) => RegExp(`^${step}\\s`)));
-  const linkTo = (name: string): Locator => page.locator('.lesson').getByRole('link', { name, exact: true });
-  await expect(linkTo('step 28')).toHaveAttribute('href', /node-dies\/\?short-path$/);
+  await expect(skipped.getByRole('link')).toHaveText([/^1\s/]);
   expect(await targetsOf('prev')).toEqual([start]);
-  // The header, the ending, the exercise and the end of the page all lead to the same step.
-  expect(await targetsOf('next')).toEqual([new URL('../3-handoff/filter/?short-path', start).href]);
-  await expect(onward).toHaveText([/^Next main step/]);
-  await page.goto('2-gate/mutating-admission/');
-  await expect(count).toHaveText('7 of 29');
-  await expect(skipped).toHaveCount(0);
-  await expect(onward).toHaveText([/^Next: .* \(step 8\)/]);
-  // Released links to the short path start at step 22.
-  await page.goto('5-first-breath/pleg/?short-path');
-  await expect(count).toHaveText('Main step 7 of 13');
-  await test.step('the epilogue folds the answers of the skipped steps', async () => {
-    await page.goto('6-epilogue/?short-path');
-    const answers = page.locator('.answers').getByRole('listitem');
-    await expect(answers).toHaveCount(13);
-    await page.getByRole('checkbox', { name: 'Show the 16 steps' }).check();
-    await expect(answers).toHaveCount(29);
+
+  await test.step('a circled step in Contents, and a skipped step, keep the reader on the short path', async () => {
+    await (await openContents(page)).getByRole('link', { name: 'Step 10:' }).click();
+    await page.waitForURL('2-gate/etcd-and-raft/?short-path');
+    await expect(skipped.getByRole('link')).toHaveText([/^8\s/, /^9\s/]);
+    await skipped.getByRole('link').first().click();
+    await page.waitForURL('2-gate/defaulting-and-validation/?short-path');
+    // The header, the ending and the exercise all lead to the same step.
+    expect(await targetsOf('next')).toEqual([new URL('../2-gate/etcd-and-raft/?short-path', start).href]);
+    await expect(onward).toHaveText(/^Next: .* \(step\s10\)/);
   });
+
+  await page.goto('2-gate/etcd-and-raft/');
+  await expect(skipped).toHaveCount(0);
+  await expect(onward).toHaveText(/^Next: .* \(step 11\)/);
+  // Released links have `?short-path` on the steps of Part 3, too.
+  await page.goto('7-life/node-dies/?short-path');
+  await expect(onward).toHaveText(/^Next: .* \(step 29\)/);
 });
 
 test.describe('without JavaScript', () => {

@@ -1,7 +1,8 @@
-/** The book's outline: the prologue, the headline run's five phases, part two, the epilogue, and the course. */
+/** The book's outline: Part 2's first page, the headline run's five phases, Part 3, the epilogue, and the course. */
 
 import { getCollection } from 'astro:content';
 import { existsSync } from 'node:fs';
+import { bookParts } from '../../explain/book-parts.ts';
 import { stepTitles } from '../../explain/step-titles.ts';
 import { cacheUntilFilesChange } from '../until-files-change.ts';
 import { type ChapterQuestions, loadChapterQuestions } from './chapter-questions.ts';
@@ -40,6 +41,8 @@ export const outline = cacheUntilFilesChange(async (): Promise<Chapter[]> => {
     .map(({ id, data }) => ({
       slug: id,
       ...data,
+      title: 'opensPart' in data ? bookParts[data.opensPart].name : data.title,
+      short: 'opensPart' in data ? bookParts[data.opensPart].name : data.short,
       steps: all.filter(({ path }) => path.startsWith(`${id}/`)),
       ending: loadChapterQuestions(id),
     }))
@@ -48,7 +51,7 @@ export const outline = cacheUntilFilesChange(async (): Promise<Chapter[]> => {
 
 /** Returns the five chapters that cover the headline run. */
 export const phases = async (): Promise<Chapter[]> =>
-  (await outline()).filter(({ steps }) => steps[0]?.part === 1);
+  (await outline()).filter(({ steps }) => steps[0]?.part === 2);
 
 export function findMistakesInFile(file: string): string[] {
   const step = bookSteps().find((each) => each.file === file);

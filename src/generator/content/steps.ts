@@ -30,8 +30,8 @@ export const stepFrontmatter = z.strictObject({
   /** The text of the link to the next step. */
   next: z.string().min(1).max(100),
   /**
-   * The step's key event in the headline run, which its chapter's time range has to include. Steps in part
-   * two have none, because they come after that run.
+   * The step's key event in the headline run, which its chapter's time range has to include. Steps in
+   * Part 3 have none, because they come after that run.
    */
   moment: z
     .strictObject({
@@ -76,7 +76,7 @@ export const bookSteps = cacheUntilFilesChange((): readonly BookStep[] => {
 });
 
 /** The steps of the headline run. */
-export const partOneSteps = (): readonly BookStep[] => bookSteps().filter(({ part }) => part === 1);
+export const partTwoSteps = (): readonly BookStep[] => bookSteps().filter(({ part }) => part === 2);
 
 export const stepNumbered = (number: number): BookStep | undefined =>
   bookSteps().find((step) => step.number === number);
@@ -92,7 +92,7 @@ function readStep(
   const { data = draftFrontmatter(name, frontmatter), error } = stepFrontmatter.safeParse(frontmatter);
   const info = stepTitles[data.number - 1] ?? { ...(stepTitles.at(-1) as StepTitle), title: name };
   const mistakes = error?.issues.map(({ path, message }) => `${file}: ${path.join('.')}: ${message}`) ?? [];
-  if (info.part === 1 && !data.moment) mistakes.push(`${file}: a step of part one needs a moment`);
+  if (info.part === 2 && !data.moment) mistakes.push(`${file}: a step of Part 2 needs a moment`);
   if (mistakes.length > 0 && !allowsDrafts) throw new Error(mistakes.join('\n'));
   const chapter = chapters.find((slug) => slug.endsWith(`-${info.phase}`));
   return {

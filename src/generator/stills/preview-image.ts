@@ -21,7 +21,7 @@ import { escapeHtml } from '../html/escape-html.ts';
 
 export interface PreviewImage {
   readonly title: string;
-  /** The steps to highlight on the ruler. Empty for the prologue and the epilogue. */
+  /** The steps to highlight on the ruler. Empty for a chapter without steps, such as the epilogue. */
   readonly steps: readonly { readonly number: number }[];
   /** The chapter's number, which gives the color. */
   readonly phase?: number;

@@ -24,9 +24,9 @@ const leaveOut = (part: Element | null, isLeftOut: boolean): void =>
 /** Returns a function that applies the instructor's choice to this page, replacing any earlier choice. */
 export function createChoiceApplier(): (choice: ContentChoice) => void {
   // The five chapters come before all of these pages, so a detour neither skips one nor leads to one.
-  // The link with a query starts the short path, at a step that's listed again later.
+  // The heading's link with a query starts the short path, at a step that's listed again later.
   const pages = queryAll<HTMLAnchorElement>('.contents-menu .steps a')
-    .filter(({ search }) => !search)
+    .filter(({ search, dataset }) => !search || dataset['toStep'])
     .map(pageOf);
   const currentPage = pages.find(({ link }) => link.ariaCurrent && link.dataset['toStep']);
   const pageAt = ({ pathname }: HTMLAnchorElement): BookPage | undefined =>
@@ -40,8 +40,8 @@ export function createChoiceApplier(): (choice: ContentChoice) => void {
     const isHidden = (page: BookPage | undefined): page is BookPage =>
       page !== undefined && page.steps.length > 0 && page.steps.every((step) => hiddenSteps.includes(step));
     /**
-     * Returns a link to the nearest visible page before or after `hidden`. The prologue and epilogue are
-     * never hidden.
+     * Returns a link to the nearest visible page before or after `hidden`. Part 2's first page and the
+     * epilogue are never hidden.
      */
     const findDetour = (hidden: BookPage, isBack: boolean): { href: string; label: string } => {
       const ordered = isBack ? pages.toReversed() : pages;

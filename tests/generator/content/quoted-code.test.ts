@@ -1,5 +1,5 @@
 /**
- * Uses V8 coverage to check that the engine code that the book quotes really runs. For part one, the program
+ * Uses V8 coverage to check that the engine code that the book quotes really runs. For Part 2, the program
  * is the headline command, `kubectl run nginx`.
  */
 // @module-tag slow
@@ -11,7 +11,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { assert, expect, test } from 'vitest';
 import { loadCloseUp } from '../../../src/browser/pictures/close-ups/load-close-up.ts';
-import { type BookStep, bookSteps, partOneSteps } from '../../../src/generator/content/steps.ts';
+import { type BookStep, bookSteps, partTwoSteps } from '../../../src/generator/content/steps.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 
@@ -68,15 +68,15 @@ function findRegionsNotRun(program: string, steps: readonly BookStep[]): string[
     .sort();
 }
 
-test('`kubectl run nginx` executes the engine code that part one quotes, except for the listed regions', () => {
-  expect(partOneSteps().flatMap(regionsIn).length).toBeGreaterThan(40);
+test('`kubectl run nginx` executes the engine code that Part 2 quotes, except for the listed regions', () => {
+  expect(partTwoSteps().flatMap(regionsIn).length).toBeGreaterThan(40);
   expect(
-    findRegionsNotRun('prologue/headline.ts', partOneSteps()),
+    findRegionsNotRun('prologue/headline.ts', partTwoSteps()),
     'run these, or say above which other case they show',
   ).toEqual(Object.keys(otherCases).sort());
 });
 
-test.each(bookSteps().filter(({ part }) => part === 2))(
+test.each(bookSteps().filter(({ part }) => part === 3))(
   '$name: the step’s program executes the engine code that its text quotes',
   async (step) => {
     expect(regionsIn(step), `quote the engine in ${step.file}, with <Region>`).not.toEqual([]);

@@ -1,8 +1,10 @@
 /** Checks that the numbers in the README match the book, and that its example works as described. */
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { bookParts } from '../../../src/explain/book-parts.ts';
 import { clusterAt } from '../../../src/explain/chapters/cluster-at.ts';
 import { describeEnding, describePod } from '../../../src/explain/chapters/describe-run.ts';
+import { shortPathSteps } from '../../../src/generator/content/short-path.ts';
 import { bookSteps } from '../../../src/generator/content/steps.ts';
 
 import { runChapter, warmUpEdits } from '../../compact/run-chapter.ts';
@@ -10,15 +12,20 @@ import { runChapter, warmUpEdits } from '../../compact/run-chapter.ts';
 const readme = readFileSync('README.md', 'utf8');
 const countsOf = (pattern: RegExp): number[] =>
   [...readme.matchAll(pattern)].map(([, count]) => Number(count));
-const stepsIn = (wanted: number): number => bookSteps().filter(({ part }) => part === wanted).length;
 
 test.each([
   ['mysteries', /(\d+) (?:mysteries|broken clusters)/g, readdirSync('content/mysteries').length],
   ['steps', /(\d+) steps/g, bookSteps().length],
-  ['steps in part one', /The first (\d+)/g, stepsIn(1)],
-  ['steps in part two', /(\d+) more/g, stepsIn(2)],
+  ['main steps', /the main (\d+)/g, shortPathSteps().length],
 ])('the README has the right number of %s', (_what, pattern, count) => {
   expect([...new Set(countsOf(pattern))]).toEqual([count]);
+});
+
+test.each([2, 3] as const)('the README has the name and the steps of Part %d', (number) => {
+  const steps = bookSteps().filter(({ part }) => part === number);
+  expect(readme).toContain(
+    `**${bookParts[number].name}.** Steps ${steps[0]?.number} to ${steps.at(-1)?.number} `,
+  );
 });
 
 test('the README has the right line count for the compact control plane', () => {

@@ -1,16 +1,32 @@
 import { expect, test } from 'vitest';
-import { parseShortPath, shortPath } from '../../../src/generator/content/short-path.ts';
+import { parseShortPath, shortPath, shortPathNeighbors } from '../../../src/generator/content/short-path.ts';
 
 test('each page of the short path lists the steps that were skipped before it', () => {
   const gaps = shortPath().filter(({ skipped }) => skipped.length > 0);
-  expect(gaps.map(({ step, skipped }) => [step?.number, skipped.map(({ number }) => number)])).toEqual([
-    [7, [1, 2, 3, 4, 5, 6]],
-    [13, [8, 9, 10, 11, 12]],
+  expect(gaps.map(({ step, skipped }) => [step.number, skipped.map(({ number }) => number)])).toEqual([
+    [2, [1]],
+    [5, [4]],
+    [10, [8, 9]],
+    [13, [11, 12]],
     [17, [15, 16]],
-    [19, [18]],
     [21, [20]],
-    [undefined, [29]],
   ]);
+});
+
+test.each([
+  ['1-client/kubeconfig/', undefined, 3],
+  ['2-gate/mutating-admission/', 6, 10],
+  ['5-first-breath/status-patch/', 22, undefined],
+  // Skipped steps lead back to the short path.
+  ['1-client/command-line/', undefined, 2],
+  ['2-gate/defaulting-and-validation/', 7, 10],
+])('on the short path, %s is between the steps %s and %s', (path, before, after) => {
+  const around = shortPathNeighbors(path);
+  expect([around?.before?.step.number, around?.after?.step.number]).toEqual([before, after]);
+});
+
+test('the short path leaves the links of Part 3 alone', () => {
+  expect(shortPathNeighbors('7-life/deleting/')).toBeUndefined();
 });
 
 test('the short path sums up each gap in one or two sentences', () => {
@@ -21,8 +37,9 @@ test('the short path sums up each gap in one or two sentences', () => {
 
 test.each([
   ['{ name: scoring }', "there's no step scoring"],
+  ['{ name: rollout }', "there's no step rollout in Part 2"],
   ['{ name: score }', 'give 3-handoff/score/ a "meanwhile"'],
   ['{ name: command-line, meanwhile: Nothing. }', 'give 1-client/command-line/ a "meanwhile"'],
 ])('parseShortPath rejects the first step %s', (step, message) => {
-  expect(() => parseShortPath(`steps: [${step}]\nepilogue: { meanwhile: A lot. }`)).toThrow(message);
+  expect(() => parseShortPath(`steps: [${step}]`)).toThrow(message);
 });

@@ -6,7 +6,8 @@
 function redirectToStep(): void {
   const place = document.getElementById(location.hash.slice(1));
   const link = place?.closest('.step-list li')?.querySelector('a');
-  if (link) location.replace(link.href);
+  // Drop the `?short-path` of a circled step, because the reader didn't choose that route.
+  if (link) location.replace(link.href.replace(link.search, ''));
 }
 
 addEventListener('hashchange', redirectToStep);

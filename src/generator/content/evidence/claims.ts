@@ -137,17 +137,17 @@ async function resolvePiece(piece: Exclude<LedgerEvidence, { claim: string }>): 
         piece.holds,
         `what ${title} shows`,
       );
-      return { words: 'shown by', name: `${piece.cell}, in “${title}” at ${piece.slider}` };
+      return { words: 'shown by', name: `${describeProgram(piece)}, in “${title}” at ${piece.slider}` };
     }
     const log = piece.whatIf ? await prerenderGuess(chapter) : (await prerenderChapter(chapter)).log;
     assertContains(textOf(log), piece.holds, `what ${piece.cell} shows`);
-    return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };
+    return { words: 'shown by', name: describeProgram(piece) };
   }
   if ('cell' in piece) {
     const text = piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
     const { outputs } = await runAtBuild(join('content/cells', fileOfCell(piece.cell)), { text });
     assertContains(toSearchableText(outputs), piece.holds, `what ${piece.cell} shows`);
-    return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };
+    return { words: 'shown by', name: describeProgram(piece) };
   }
   const places = [piece.at ?? []].flat();
   if (piece.holds === undefined && places.length < 2)
@@ -180,3 +180,7 @@ function assertContains(text: string, holds: z.infer<typeof texts>, place: strin
       throw new Error(`${place} does not hold ${JSON.stringify(wanted)}`);
   }
 }
+
+/** Names a program as its card does, without its folder, such as "score.ts". */
+const describeProgram = ({ cell, whatIf }: { cell: string; whatIf?: string | undefined }): string =>
+  whatIf ? `${basename(cell)}, after “${whatIf}”` : basename(cell);

@@ -105,7 +105,7 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>>
     { startSeconds: 3, probeSeconds: 1 },
   ],
 
-  // Part two
+  // Part 3
   'first-request': [
     { web1Sleeps: true, web2Sleeps: true },
     { web2Sleeps: true, hasProbe: false },

@@ -12,7 +12,7 @@ import { readSettings, withSettings } from '../../../../src/browser/pictures/clo
 import type { Run } from '../../../../src/explain/questions/run.ts';
 import { cellsIn, withEdits } from '../../../../src/generator/content/mdx/mdx-cells.ts';
 import { retiredPrograms } from '../../../../src/generator/content/retired.ts';
-import { partOneSteps } from '../../../../src/generator/content/steps.ts';
+import { partTwoSteps } from '../../../../src/generator/content/steps.ts';
 import { whatIfsIn } from '../../../../src/generator/content/what-ifs.ts';
 import { solutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
@@ -238,7 +238,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     (name) => {
       const run = runs.get(name) as Run;
       const { scene } = draw(closeUp, run);
-      if (name === 'the headline run' && partOneSteps().some((each) => each.name === step))
+      if (name === 'the headline run' && partTwoSteps().some((each) => each.name === step))
         expect(scene.facts).toBeDefined();
       for (const subject of new Set([scene.subject, ...scene.subjects])) {
         const drawn = draw(closeUp, run, { subject });

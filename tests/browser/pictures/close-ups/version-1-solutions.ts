@@ -44,7 +44,7 @@ export const version1Solutions: Readonly<Record<string, Settings>> = {
   pleg: { trouble: 'slower', probe: 'liveness' },
   'status-patch': { startSeconds: 4, probe: true, periodSeconds: 1 },
 
-  // Part two
+  // Part 3
   'first-request': { withoutNginx: ['web-2'], hasProbe: false },
   deleting: { handler: 'sleep 10; exit 0', preStopSeconds: 25, graceSeconds: 40 },
   'coming-back': { second: 'relabel', isPaused: true },
