@@ -45,8 +45,7 @@ test('the row of affected steps previews an edit in their pictures, and updates 
   await expect(closeUp.locator('[data-outlines]')).toBeVisible();
   expect(await findAxeViolations(page, { part: '#picture' })).toEqual([]);
 
-  await test.step('the Pod’s status and the terminal match the selected step', async () => {
-    await expect(page.locator('.pod-status')).toContainText('nginx is Pending');
+  await test.step('the terminal matches the selected step', async () => {
     await expect(await kubectl(page, 'get pods')).toContainText('Pending');
   });
 
@@ -113,7 +112,6 @@ test('later steps show an earlier step’s edit until it’s dismissed or reset'
   await test.step('“Edited” lasts on a step that the row doesn’t list', async () => {
     await page.goto(pageOf('steps/runc.ts'));
     await expect(noticeOf(page)).toContainText('The picture follows your change in step 14.');
-    await expect(page.locator('.pod-status')).toContainText('on node-2');
     await expect(closeUp).toContainText('runc create starts an ordinary process.');
     await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-2');
     await page.getByRole('link', { name: 'ssh node-1 crictl ps' }).press('Enter');
@@ -147,27 +145,28 @@ test('later steps show an earlier step’s edit until it’s dismissed or reset'
   });
 });
 
-test('the verdict, the Pod’s status and the terminal agree at a card, also on the next visit', async ({
-  page,
-}) => {
+test('the verdict and the terminal agree at a card, also on the next visit', async ({ page }) => {
   const CRASHED = /CrashLoopBackOff|Error/;
   await page.goto(pageOf(WEBHOOK));
-  const [card, closeUp, status] = [cell(page, WEBHOOK), await closeUpOf(page), page.locator('.pod-status')];
-  await expect(status).toHaveText('At the end: nginx is Running on node-1');
+  const [card, closeUp, note] = [
+    cell(page, WEBHOOK),
+    await closeUpOf(page),
+    page.locator('#terminal .moment'),
+  ];
   const readOnly = 'spec.containers[0].securityContext = { readOnlyRootFilesystem: true };';
   await rewrite(card, (text) => text.replace('metadata.labels =', `${readOnly} $&`));
   await run(card);
   await kubectl(page, 'get pods');
   await expect(lastAnswer(page)).toContainText(CRASHED);
-  await expect(status).toContainText(CRASHED);
+  await expect(note).toContainText('later than the picture, 2 minutes after');
 
-  await test.step('both follow the picture once the reader moves its time', async () => {
+  await test.step('the terminal follows the picture once the reader moves its time', async () => {
     await timeSliderOf(closeUp).press('End');
-    await expect(status).toContainText('not stored yet');
+    await expect(note).toContainText('at the picture’s moment');
     await kubectl(page, 'get pods');
     await expect(lastAnswer(page)).toContainText('No resources found');
     await jumpToEnd(page);
-    await expect(status).toContainText(CRASHED);
+    await expect(note).toContainText('later than the picture');
   });
 
   for (const line of ['get pod nginx -o name', 'label pod nginx shift=late'])
@@ -178,7 +177,8 @@ test('the verdict, the Pod’s status and the terminal agree at a card, also on 
       await closeUpOf(page);
       await expect(closeUp).toContainText('Read-only file system');
       await expect(rowOf(page)).toBeVisible();
-      await expect(status).toContainText(CRASHED);
+      await kubectl(page, 'get pods');
+      await expect(lastAnswer(page)).toContainText(CRASHED);
       await expect(card).not.toContainText('Run it again');
     });
   await kubectl(page, 'get pods --show-labels');

@@ -194,21 +194,11 @@ test('commands run on the current run’s cluster, can become a program, and str
   });
 });
 
-test('the picture, the Pod’s status and the terminal show the same moment of the run', async ({ page }) => {
+test('the picture and the terminal show the same moment of the run', async ({ page }) => {
   await page.goto('3-handoff/bind/');
   const closeUp = await liveCloseUp(page);
-  const status = terminalOf(page).locator('.pod-status');
-
-  await test.step('the Pod’s status follows the current paragraph, and opens the Pod’s YAML with the new lines marked', async () => {
-    await expect(status).toHaveText('At this moment: nginx is Pending');
-    await page.locator('[data-cue="Store"]').first().dispatchEvent('click');
-    await expect(status).toContainText('Pending, assigned to node-1');
-    await status.press('Enter');
-    await expect(
-      terminalOf(page).locator('[data-new]').filter({ hasText: 'nodeName: node-1' }),
-    ).toBeVisible();
-    await expect(terminalOf(page)).toContainText('creates nginx from nginx.yaml');
-  });
+  await page.locator('[data-cue="Store"]').first().dispatchEvent('click');
+  await expect(closeUp).toContainText('The binding puts');
 
   await test.step('commands run at the picture’s moment, and don’t change the picture', async () => {
     await kubectl(page, 'wait --for=condition=Ready pod/nginx');
@@ -220,7 +210,6 @@ test('the picture, the Pod’s status and the terminal show the same moment of t
 
   await test.step('a suggested command runs at the moment that its paragraph describes', async () => {
     await page.locator('.try-command a').press('Enter');
-    await expect(status).toHaveText('At this moment: nginx is Pending');
     await expect(lastAnswer(page)).toContainText(/Pending.*(<none>\s*){4}/);
   });
 

@@ -6,7 +6,6 @@ export interface PodManifest {
   /** The Pod's `namespace/name`. If `isPrefix` is set, the name is only the Pod's `generateName`. */
   readonly pod: string;
   readonly isPrefix: boolean;
-  readonly object: unknown;
   /** The ID of the request that sent the manifest. Undefined if the entry is for kubectl building it. */
   readonly request: number | undefined;
 }
@@ -35,11 +34,8 @@ function findKubectlNamespace(run: Run, id: number): string {
 function readManifest(object: unknown, namespace: string, request?: number): PodManifest[] {
   const { name, generateName } = (object as Partial<KubeObject> | undefined)?.metadata ?? {};
   if (!name && !generateName) return [];
-  return [{ pod: `${namespace}/${name || generateName}`, isPrefix: !name, object, request }];
+  return [{ pod: `${namespace}/${name || generateName}`, isPrefix: !name, request }];
 }
-
-export const isManifestOf = (manifest: PodManifest, pod: string): boolean =>
-  manifest.isPrefix ? pod.startsWith(manifest.pod) : pod === manifest.pod;
 
 /** Chooses the Pod that a picture is about: its `subject` if that's one of `pods`, or else nginx or the first Pod. */
 export const choosePod = (pods: readonly string[], subject: string): string | undefined =>

@@ -10,7 +10,7 @@ import { bookRunName } from '../../browser/base/words/run-names.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { Controls, Frame } from '../../browser/pictures/close-ups/frame.tsx';
-import { readEndMoment, readPodMoments } from '../../browser/pictures/close-ups/pod-moments.ts';
+import { readPodMoments } from '../../browser/pictures/close-ups/pod-moments.ts';
 import { buildScene, type Scene, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
 import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { buildEmbedProgram, type EmbedVersion } from '../../browser/pictures/close-ups/share/embed-link.ts';
@@ -91,8 +91,7 @@ async function renderCloseUp(step: string, embed?: EmbedVersion): Promise<StillC
 
 function buildSceneWithMoments(closeUp: CloseUp, run: Run): Scene {
   const scene = buildScene(closeUp, run);
-  const moments = readPodMoments(closeUp, scene, run);
-  return { ...scene, moments, endMoment: readEndMoment(run, moments[0]?.pod) };
+  return { ...scene, moments: readPodMoments(closeUp, scene, run) };
 }
 
 /** Renders the controls that a step's card shows in a narrow window. */

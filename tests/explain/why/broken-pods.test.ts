@@ -177,16 +177,13 @@ function readCardSentence(run: Run): string {
 const askWhy = ({ edited: { life } }: FollowedEdit): Promise<Cause> =>
   explain([...objectsAt(life.run, life.run.events.length).values()], life.last);
 
-/** Expects `kubectl get pods` and the Pod's status at step 7's card to show the broken Pod of the verdict. */
+/** Expects `kubectl get pods` at step 7's card to show the broken Pod of the verdict. */
 async function expectTerminalToAgree(change: TextEdit, { edited: { life } }: FollowedEdit): Promise<void> {
   const card = await openCard(7, change);
   card.runs.judgedLife.value = life;
-  const before = card.status();
   const [, ready, status = '', restarts] = (await card.type('get pods --no-headers')).split(/ +/);
   expect({ ready, status }).toEqual(columnsOf(life.last as Pod, life.run.outcome.at));
   expect([ready, status, restarts]).not.toEqual(['1/1', 'Running', '0']);
-  expect(before).toContain(status === 'Running' ? 'Running, but' : status);
-  expect(card.status()).toBe(before);
 }
 
 for (const [index, [title, kind, words, broken]] of brokenPods.entries())

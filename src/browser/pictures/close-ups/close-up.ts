@@ -45,12 +45,9 @@ export interface CloseUp<Facts = unknown> {
   read(run: Run, subject: string, isEdited?: boolean, view?: string): Facts | undefined;
   /** Returns the animation's stops (keyframes), in order. The first one is the initial state. */
   stops(facts: Facts): readonly Stop[];
-  /**
-   * Finds each stop's position in the trace, so that the Pod's status and the terminal can show the same
-   * moment.
-   */
+  /** Finds each stop's position in the trace, so that the terminal can show the same moment. */
   findStopEvents?(run: Run, subject: string, facts: Facts, view?: string): StopEvents;
-  /** Whether the picture is about several Pods, so that the page shows no single Pod's status. */
+  /** Whether the picture is about several Pods, so that the terminal doesn't depend on one being stored. */
   readonly hasManyPods?: boolean;
   /** Whether the last stop shows this failure and its reason. If it doesn't, the card adds them. */
   showsFailure?(facts: Facts, failure: PodFailure): boolean;

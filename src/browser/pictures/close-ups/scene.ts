@@ -33,8 +33,6 @@ export interface Scene {
   readonly outlined?: readonly string[];
   /** Where the Pod is at each stop. Only prebuilt scenes have this, as they come without their run. */
   readonly moments?: readonly PodMoment[];
-  /** Where the Pod is at the end of a prebuilt scene's run. */
-  readonly endMoment?: PodMoment | undefined;
 }
 
 interface SceneSource {

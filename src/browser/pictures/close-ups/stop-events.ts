@@ -6,18 +6,13 @@ import type { Run } from '../../../explain/questions/run.ts';
 /** The last event that has happened at a stop. An event's ID is its position in the trace, from 1. */
 export interface StopEvent {
   readonly id: number;
-  /** Marks a stop that shows something from before or after this step of the Pod's life. */
-  readonly when?: 'Earlier' | 'Later';
 }
 
 /** The event of each stop, by the stop's name. A stop without an event stays at the previous stop's. */
 export type StopEvents = Readonly<Record<string, StopEvent | undefined>>;
 
-type StopEventTransform = (event: StopEvent | undefined) => StopEvent | undefined;
-
-export const earlier: StopEventTransform = (event) => event && { id: event.id, when: 'Earlier' };
-export const later: StopEventTransform = (event) => event && { id: event.id, when: 'Later' };
-export const justBefore: StopEventTransform = (event) => event && { id: event.id - 1 };
+export const justBefore = (event: StopEvent | undefined): StopEvent | undefined =>
+  event && { id: event.id - 1 };
 
 /** Returns the last event up to a time on the cluster's clock, in whole milliseconds. */
 export const lastEventBy = ({ events }: Run, millis: number): TraceEvent | undefined =>

@@ -1,10 +1,9 @@
 /**
  * The page's store. Input calls its actions, and views draw from its signals. RunStore has the runs, and this
- * file decides which cluster a terminal command goes to, and at which moment of its run.
+ * file sends each terminal command to its cluster, at the moment that terminal-start.ts chooses.
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Completions, Micros } from '#engine';
-import type { Run } from '../../../explain/questions/run.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
   type CommandResult,
@@ -15,10 +14,11 @@ import {
 import { type BookRun, BookRunCache } from './book-run.ts';
 import type { RunCommand } from './live-run.ts';
 import { PastClusters, type PastMoment } from './past-clusters.ts';
-import { firstError, type OutcomeMoment, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
+import { firstError, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
 import { RunStore } from './run-store.ts';
 import type { Runtimes } from './runtimes.ts';
 import type { ClusterStorage } from './saved-cluster.ts';
+import { chooseTerminalStart, type TerminalStart } from './terminal-start.ts';
 
 const NEW_CLUSTER = "import { Cluster } from '#engine';\n\nconst cluster = new Cluster();\n";
 
@@ -49,7 +49,7 @@ export class PageStore extends RunStore {
   readonly #pictureRuns = new BookRunCache();
   readonly #past: PastClusters;
   readonly #hasJumpedToEnd = signal(false);
-  readonly #isCardAtPicture = signal(false);
+  readonly #hasMovedPicture = signal(false);
   readonly #isClusterChanged = signal(false);
   /** The shell variables that were set at an earlier moment, where no cluster remembers them. */
   #pastVariables: CommandResult['env'];
@@ -63,25 +63,21 @@ export class PageStore extends RunStore {
   readonly isMapOpen = signal(false);
   /** The moment that a step's picture shows. Undefined if its run has no Pod. */
   readonly pictureMoment = signal<PictureMoment | undefined>(undefined);
-  /** Set while a step's picture shows its card's run. */
-  readonly outcomeMoment = signal<OutcomeMoment | undefined>(undefined);
-  /** Whether the Pod's status and the terminal follow the picture, as opposed to showing how the run ends up. */
-  readonly followsPicture: ReadonlySignal<boolean> = computed(() => {
-    const section = this.pictureMoment.value?.section;
-    return section === 'card'
-      ? this.#isCardAtPicture.value
-      : section === 'lesson' && !this.#hasJumpedToEnd.value;
-  });
-  /** The moment that the Pod's status describes. */
-  readonly statusMoment: ReadonlySignal<PictureMoment | undefined> = computed(
-    () => (!this.followsPicture.value && this.outcomeMoment.value) || this.pictureMoment.value,
-  );
   /** Whether commands have changed the terminal's cluster, which may still be waiting to be restored. */
   readonly isClusterChanged: ReadonlySignal<boolean> = this.#isClusterChanged;
-  /** Whether the next command answers at `pictureMoment`. */
-  readonly isAtPicture: ReadonlySignal<boolean> = computed(
-    () => this.followsPicture.value && !this.isMapOpen.value && !this.#isClusterChanged.value,
+  readonly terminalStart: ReadonlySignal<TerminalStart> = computed(() =>
+    chooseTerminalStart({
+      picture: this.pictureMoment.value,
+      isMapOpen: this.isMapOpen.value,
+      mapMoment: this.moment.value,
+      hasJumpedToEnd: this.#hasJumpedToEnd.value,
+      hasMovedPicture: this.#hasMovedPicture.value,
+      showsOriginal: this.side.value === 'without',
+      isClusterChanged: this.#isClusterChanged.value,
+    }),
   );
+  /** Whether the next command answers at `pictureMoment`. */
+  readonly isAtPicture: ReadonlySignal<boolean> = computed(() => this.terminalStart.value.at === 'picture');
   /** Whether restoring the cluster after a reload failed. The terminal reports that, and resets this flag. */
   readonly hasLostCluster = signal(false);
 
@@ -95,7 +91,7 @@ export class PageStore extends RunStore {
     this.#past = new PastClusters(runtimes.sandbox);
     const saved = storage?.read();
     this.#isClusterChanged.value = saved !== undefined && !saved.isUnchanged;
-    computed(() => this.pictureMoment.value?.section).subscribe(() => (this.#isCardAtPicture.value = false));
+    computed(() => this.pictureMoment.value?.section).subscribe(() => (this.#hasMovedPicture.value = false));
   }
 
   /** Sets where `open` gets the page's cluster. The default is an empty cluster. */
@@ -105,7 +101,7 @@ export class PageStore extends RunStore {
 
   override start(request: RunRequest): Promise<PageRun> {
     this.#forgetCluster();
-    this.#isCardAtPicture.value = false;
+    this.#hasMovedPicture.value = false;
     return super.start(request);
   }
 
@@ -140,13 +136,13 @@ export class PageStore extends RunStore {
 
   /** Makes commands answer at the end of the picture's run. */
   jumpToEnd(): void {
-    if (this.pictureMoment.peek()?.section === 'card') this.#isCardAtPicture.value = false;
+    if (this.pictureMoment.peek()?.section === 'card') this.#hasMovedPicture.value = false;
     else this.#hasJumpedToEnd.value = true;
   }
 
-  /** Makes the Pod's status and the terminal follow the picture at a card, until the reader runs or leaves it. */
+  /** Makes the terminal follow the picture at a card, until the reader runs or leaves it. */
   followPictureAtCard(): void {
-    this.#isCardAtPicture.value = true;
+    this.#hasMovedPicture.value = true;
   }
 
   /** Makes commands answer at the picture's moment again, and discards their changes. */
@@ -159,11 +155,6 @@ export class PageStore extends RunStore {
       this.shownLive.peek()?.kill();
       this.shownLive.value = undefined;
     });
-  }
-
-  /** Returns the trace behind the Pod's status. If the build drew the picture, its program runs in the background. */
-  async loadPictureRun(): Promise<Run | undefined> {
-    return this.statusMoment.peek()?.run ?? this.#runInBackground(await this.#source.firstRun());
   }
 
   #runInBackground({ program }: RunRequest): Promise<BookRun | undefined> {
@@ -196,10 +187,11 @@ export class PageStore extends RunStore {
     const request = env && typed.kind === 'kubectl' ? { ...typed, env } : typed;
     // Wait for the run that a control has started, because it moves the picture's moment.
     await this.waitForRun();
-    const picture = this.isAtPicture.peek() && this.pictureMoment.peek();
-    const result = await (picture && picture.section === 'lesson'
+    const start = this.terminalStart.peek();
+    const picture = start.at === 'picture' ? start.picture : undefined;
+    const result = await (picture?.section === 'lesson'
       ? this.#commandAtPicture(picture, request, pace)
-      : this.#commandInRun(request, pace, picture || undefined));
+      : this.#commandInRun(request, pace, picture));
     if (result.env && (env || picture || this.moment.peek())) this.#pastVariables = { ...env, ...result.env };
     this.#answer.value = result;
     return result;
@@ -248,8 +240,7 @@ export class PageStore extends RunStore {
    */
   async #runUntilVerdict(): Promise<void> {
     const live = this.shownLive.peek();
-    const isElsewhere = this.isMapOpen.peek() || this.followsPicture.peek() || this.side.peek() === 'without';
-    if (!live || isElsewhere) return;
+    if (!live || this.terminalStart.peek().at !== 'verdict') return;
     const time = await this.#source.waitForVerdict?.(live.state.peek());
     await this.waitForRun();
     if (this.shownLive.peek() !== live) return this.#runUntilVerdict();
@@ -346,8 +337,8 @@ export class PageStore extends RunStore {
 
   /** Lets the cluster's clock catch up with the reader's, unless they're looking at an earlier moment. */
   async passTime(): Promise<void> {
-    const isInPast = this.moment.peek() !== undefined || this.isAtPicture.peek();
-    if (!isInPast && !this.isPending.peek()) await this.shownLive.peek()?.catchUp();
+    const { at } = this.terminalStart.peek();
+    if (at !== 'picture' && at !== 'map' && !this.isPending.peek()) await this.shownLive.peek()?.catchUp();
   }
 
   /** Returns the tab completions for a command line. */

@@ -1,6 +1,5 @@
 /** A run as the page sees it: where it came from, how far it is, what it printed, and its trace. */
 import type { TraceEvent, UntracedWrite } from '#engine';
-import type { Run } from '../../../explain/questions/run.ts';
 import type { CellError, CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
 import type { CommandSegment, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 
@@ -96,32 +95,19 @@ export interface Moment {
   readonly words: string;
 }
 
-/** Where the Pod is at one stop of a step's picture. */
+/** Where the run and its Pod are at one stop of a step's picture. */
 export interface PodMoment {
-  /** The Pod's key, such as `default/nginx`. A picture of several Pods has no `pod`, `node` or `status`. */
-  readonly pod?: string;
-  readonly node?: string;
   /** How many events have happened. */
   readonly position: number;
-  /** A sentence such as "nginx is Pending, assigned to node-1". */
-  readonly status?: string;
+  /** Whether etcd has the Pod. Always true for a picture of several Pods. */
   readonly isStored: boolean;
-  /** A label for a moment outside the step, such as "Earlier" or "After 2 minutes". */
-  readonly when?: string;
+  readonly node?: string;
 }
 
 /** The moment that a step's picture shows right now. */
 export interface PictureMoment extends PodMoment {
-  /** The number of the step whose picture this is. */
-  readonly step: number;
   /** Where the reader is on the page. The lesson is the text above the card. */
   readonly section: 'lesson' | 'card' | 'ending';
-  /** The picture's run, unless the build drew the picture. */
-  readonly run?: Run | undefined;
-}
-
-/** How the run of a step's card ends up: at its verdict's moment, or else at the end of its program. */
-export interface OutcomeMoment extends PictureMoment {
-  /** How long after the program's end the verdict was reached. Undefined if there's no verdict. */
-  readonly minutes?: number | undefined;
+  /** How long after the program's end the verdict on the picture's run was reached, if it has one. */
+  readonly verdictMinutes?: number | undefined;
 }

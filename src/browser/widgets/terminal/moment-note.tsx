@@ -1,6 +1,7 @@
-/** The row above the terminal's input, which says at which moment of the run commands answer. */
+/** The row below the terminal's output, which says at which moment of the run commands answer. */
 import type { ComponentChildren } from 'preact';
 import type { PageStore } from '../../state/run/page-store.ts';
+import type { PageRun, PictureMoment } from '../../state/run/run.ts';
 
 interface Note {
   readonly text: string;
@@ -31,27 +32,34 @@ export function MomentNote({
   );
 }
 
-function describeMoment(store: PageStore): Note | undefined {
-  const onMap = store.moment.value;
-  if (onMap)
+export function describeMoment(store: PageStore): Note | undefined {
+  const start = store.terminalStart.value;
+  if (start.at === 'map')
     return {
-      text: `You're at ${onMap.time}: ${onMap.words}. Commands show that moment. Change something, and a new run starts from here.`,
+      text: `You're at ${start.moment.time}: ${start.moment.words}. Commands show that moment. Change something, and a new run starts from here.`,
       action: { label: 'Back to now', press: () => (store.moment.value = undefined) },
     };
-  if (store.isAtPicture.value)
+  if (start.at === 'picture')
     return {
       text: 'Commands answer at the picture’s moment.',
       action: { label: 'Jump to the end', press: () => store.jumpToEnd() },
     };
-  const section = store.isMapOpen.value ? undefined : store.pictureMoment.value?.section;
-  const minutes = store.outcomeMoment.value?.minutes;
-  const end = minutes
-    ? `${minutes} minutes after the end of the program`
-    : `at the end of the ${section === 'card' ? 'program' : 'run'}`;
+  const picture = store.pictureMoment.value;
+  if (!picture || store.isMapOpen.value) return undefined;
   const text = store.isClusterChanged.value
     ? 'Commands go to the cluster that you’ve changed.'
-    : `Commands answer ${end}.`;
-  if (section === 'lesson' || (section && store.followsPicture.value))
-    return { text, action: { label: 'Back to the picture', press: () => store.returnToPicture() } };
-  return section && { text };
+    : describeEnd(picture, store.run.value, start.at === 'verdict');
+  if (!start.canReturn) return { text };
+  return { text, action: { label: 'Back to the picture', press: () => store.returnToPicture() } };
+}
+
+function describeEnd(
+  { position, verdictMinutes }: PictureMoment,
+  run: PageRun | undefined,
+  isAtVerdict: boolean,
+): string {
+  if (isAtVerdict && verdictMinutes)
+    return `Commands answer later than the picture, ${verdictMinutes} minutes after the end of the program.`;
+  const isLater = run !== undefined && position < run.programEvents;
+  return `Commands answer ${isLater ? 'later than the picture, ' : ''}at the end of the program.`;
 }

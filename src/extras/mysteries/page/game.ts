@@ -14,7 +14,6 @@ import {
 import { noteSolved } from '../../../browser/state/saved-work/note-progress.ts';
 import { noteUsedSolution } from '../../../browser/state/saved-work/used-solutions.ts';
 import { Terminal } from '../../../browser/state/terminal/terminal.ts';
-import type { DrawerView } from '../../../browser/widgets/terminal/drawer.tsx';
 import { formatCount } from '../../../explain/wording/format-count.ts';
 import { type CommandResult, exitCodes } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
@@ -51,7 +50,7 @@ export class Game {
   /** The terminal, or undefined while no cluster is running. Each start creates a new one. */
   readonly terminal: Signal<Terminal | undefined> = signal();
   /** Whether the terminal covers the text, in a narrow window. */
-  readonly drawerView: Signal<DrawerView> = signal();
+  readonly isDrawerOpen: Signal<boolean> = signal(false);
   #hasLeft = false;
   /** Stops listening to the terminal. */
   #unsubscribe = (): void => {};
@@ -157,7 +156,7 @@ export class Game {
       for (const unsubscribe of subscriptions) unsubscribe();
     };
     this.terminal.value = terminal;
-    this.drawerView.value = 'terminal';
+    this.isDrawerOpen.value = true;
   }
 
   #closeTerminal(): void {
@@ -173,7 +172,7 @@ export class Game {
   #end(ending: NonNullable<MysteryAttempt['ending']>): void {
     this.#set({ hasJustEnded: true });
     this.#save({ ending });
-    this.drawerView.value = undefined;
+    this.isDrawerOpen.value = false;
   }
 
   #afterCommand({ exitCode, endedAt }: CommandResult): void {

@@ -80,7 +80,7 @@ function PlayView({ play, list, steps }: Props): ComponentChildren {
 function GameTerminal({ game }: { readonly game: Game }): ComponentChildren {
   const terminal = game.terminal.value;
   return (
-    <Drawer place="pane" view={game.drawerView}>
+    <Drawer place="pane" isOpen={game.isDrawerOpen}>
       {terminal ? (
         // Don't focus on a touch screen, where the keyboard would cover the symptom.
         <TerminalView

@@ -1,5 +1,5 @@
 // @module-tag slow
-/** Checks that at each stop of a step's picture, the drawing, the Pod's status and kubectl agree. */
+/** Checks that at each stop of a step's picture, the drawing and kubectl agree. */
 
 import { expect, test } from 'vitest';
 import type { Cluster, PromptAnswer } from '#engine';
@@ -8,7 +8,8 @@ import { buildScene, stopsOf } from '../../../../src/browser/pictures/close-ups/
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { parseTerminalCommand } from '../../../../src/browser/state/terminal/command-lines.ts';
 import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
-import { readPodDocument } from '../../../../src/explain/questions/pod-document.ts';
+import { choosePod, listPodManifests } from '../../../../src/explain/questions/pod-manifests.ts';
+import { podsOf } from '../../../../src/explain/questions/requests.ts';
 import { withEdits } from '../../../../src/generator/content/mdx/mdx-cells.ts';
 import { bookSteps } from '../../../../src/generator/content/steps.ts';
 import { whatIfsIn } from '../../../../src/generator/content/what-ifs.ts';
@@ -37,7 +38,9 @@ async function visitStops(step: string, settings: Settings = {}, edits: readonly
       async () => 'go on',
     ) as Promise<PromptAnswer>;
   const reached = moments.filter((_, index) => !stops[index]?.isMissed);
-  return { run, events, kubectl, drawn: draw(closeUp, run), moments: reached };
+  const pods = [...podsOf(run), ...listPodManifests(run).map((manifest) => manifest.pod)];
+  const pod = closeUp.hasManyPods ? undefined : choosePod(pods, scene.subject ?? '');
+  return { run, pod, events, kubectl, drawn: draw(closeUp, run), moments: reached };
 }
 
 const originals: Record<string, ReturnType<typeof visitStops>> = {};
@@ -52,19 +55,19 @@ const statusPatterns: Readonly<Record<string, RegExp>> = {
 };
 
 test.each(bookSteps())(
-  'the Pod’s status in the $name picture matches kubectl throughout, including in what-ifs',
+  'the $name picture matches kubectl throughout, including in what-ifs',
   async ({ name, text }) => {
     for (const settings of [undefined, ...whatIfsIn(text).map(({ set }) => set)]) {
-      const { events, moments, kubectl, drawn } = await (settings
+      const { pod, events, moments, kubectl, drawn } = await (settings
         ? visitStops(name, settings)
         : visitOriginal(name));
-      for (const { stop, pod, position, status, isStored } of moments) {
+      for (const { stop, position, node, isStored } of moments) {
         const where = `${stop} with ${JSON.stringify(settings)}`;
         expect(Object.keys(events), where).toContain(stop);
         if (!pod) continue;
-        const { stdout, stderr } = await kubectl(`get pods -n ${pod.replace('/', ' ')}`, position);
+        const { stdout, stderr } = await kubectl(`get pods -n ${pod.replace('/', ' ')} -o wide`, position);
         const printed = stdout.split(/ +/)[2];
-        if (isStored) expect(status?.split(/[ ,]/), where).toContain(printed);
+        if (isStored) expect(stdout.split(/ {2,}/)[6], where).toBe(node ?? '<none>');
         else expect(stderr, where).toContain('NotFound');
         const shown = statusPatterns[name]?.exec(drawn.at(stop).text)?.[1];
         if (shown) expect(shown, where).toBe(printed);
@@ -74,22 +77,16 @@ test.each(bookSteps())(
 );
 
 test.each([
-  ['command-line', 'Image', 'nginx is on your laptop', undefined],
-  ['etcd-and-raft', 'Copy', 'nginx is in the API server, but not stored yet', undefined],
-  ['created', 'Start', 'nginx is on your laptop', 'Earlier'],
-  ['created', 'Answer', 'nginx is Pending', undefined],
-  ['created', 'Status', 'nginx is Running on node-1', 'Later'],
-  ['bind', 'Store', 'nginx is Pending, assigned to node-1', undefined],
-  ['deleting', 'Pod', 'app is Running on node-1', undefined],
-  ['deleting', 'Wait', 'app is Terminating on node-1', undefined],
-  ['deleting', 'Remove', 'app has been deleted', undefined],
-  ['runc', 'Start', 'nginx is running, but kubectl says ContainerCreating', undefined],
-])('in %s, the stop %s says "%s"', async (step, name, status, when) => {
-  const moment = (await visitOriginal(step)).moments.find(({ stop }) => stop === name);
-  expect([moment?.status, moment?.when]).toEqual([status, when]);
-});
-
-test.each([
+  ['command-line', 'Image', 'get pods', /^$/],
+  ['etcd-and-raft', 'Copy', 'get pods', /^$/],
+  ['created', 'Start', 'get pods', /^$/],
+  ['created', 'Answer', 'get pods -o wide', / Pending .*( +<none>){4}/],
+  ['created', 'Status', 'get pods -o wide', / Running .* node-1 /],
+  ['bind', 'Store', 'get pods -o wide', / Pending .* node-1 /],
+  ['deleting', 'Pod', 'get pod app -o wide', / Running .* node-1 /],
+  ['deleting', 'Wait', 'get pod app -o wide', / Terminating .* node-1 /],
+  ['deleting', 'Remove', 'get pod app', /^$/],
+  ['runc', 'Start', 'get pods', / ContainerCreating /],
   ['first-request', 'List', 'get pods -l app=web', /^(web-\d +1\/1 +Running.*\n){3}$/],
   ['coming-back', 'Start', 'get pods', /^(.* Running .*\n){2}$/],
   ['coming-back', 'Change', 'get pods', /^.* Terminating .*\n.* Running .*\n$/],
@@ -108,28 +105,17 @@ test.each([
   expect((await kubectl(line, moment?.position)).stdout).toMatch(output);
 });
 
-test('after step 2’s warm-up, the caption and the Pod’s status both report the rejection', async () => {
+test('after step 2’s warm-up, the caption reports the rejection, and the Pod isn’t stored', async () => {
   const { moments, drawn } = await visitStops('kubeconfig', {}, suggestedEditsOf(2));
   expect(drawn.caption).toContain('which rejects the request');
-  expect(moments.at(-1)?.status).toBe('nginx was rejected');
+  expect(moments.at(-1)?.isStored).toBe(false);
 });
 
 test('after step 22’s warm-up, kubectl still says CrashLoopBackOff 20 seconds later', async () => {
   const { run, moments, kubectl } = await visitStops('pleg', {}, suggestedEditsOf(22));
-  expect(moments.at(-1)?.status).toContain('CrashLoopBackOff');
+  expect((await kubectl('get pods', moments.at(-1)?.position)).stdout).toContain('CrashLoopBackOff');
   await run.cluster?.sleep('20s');
   expect((await kubectl('get pods')).stdout).toContain('CrashLoopBackOff');
-});
-
-test('readPodDocument names the Pod’s file, and attributes nodeName to the scheduler after the binding', async () => {
-  const { run, moments } = await visitStops('bind');
-  const [, assumed, stored] = moments.map(({ pod = '', position }) => readPodDocument(run, pod, position));
-  expect(assumed?.file).toBe('nginx.yaml');
-  expect(new Set(assumed?.lines.map(({ step }) => step))).toEqual(new Set([1, 7, 8, 10]));
-  expect(stored?.lines.find(({ path }) => path === 'spec.nodeName')).toMatchObject({
-    author: { name: 'scheduler' },
-    step: 15,
-  });
 });
 
 /** What each step's text promises about the commands that it suggests, in order. */
@@ -142,7 +128,7 @@ const suggestedOutputs: Readonly<Record<string, readonly RegExp[]>> = {
 
 test.each(bookSteps().filter(({ text }) => text.includes('try-command')))(
   'the commands that $name suggests print what its text says, at their paragraph’s stop',
-  async ({ name, number, text }) => {
+  async ({ name, text }) => {
     const { moments } = await visitStops(name);
     const closeUp = await closeUpOf(name);
     const program = buildCardProgram(readCard(closeUp.program), programOf(closeUp));
@@ -152,7 +138,7 @@ test.each(bookSteps().filter(({ text }) => text.includes('try-command')))(
     for (const match of text.matchAll(/class="try-command">`(.+?)`/g)) {
       const cue = [...text.slice(0, match.index).matchAll(/<Cue stop="(.+?)"/g)].at(-1)?.[1];
       const moment = moments.find(({ stop }) => stop === cue);
-      store.pictureMoment.value = moment && { ...moment, step: number, section: 'lesson' };
+      store.pictureMoment.value = moment && { ...moment, section: 'lesson' };
       const command = parseTerminalCommand(match[1] ?? '');
       if (command.kind === 'kubectl') outputs.push((await store.command(command)).stdout);
       expect(store.isAtPicture.value).toBe(true);

@@ -32,14 +32,7 @@ function openLesson(position: number, storage?: ClusterStorage) {
   const { store } = nodeStore(storage);
   store.setClusterSource({ firstRun: () => firstRun });
   const scrollTo = (to: number): void => {
-    store.pictureMoment.value = {
-      pod: 'default/nginx',
-      position: to,
-      status: '',
-      isStored: to > at.built,
-      step: 21,
-      section: 'lesson',
-    };
+    store.pictureMoment.value = { position: to, isStored: to > at.built, section: 'lesson' };
   };
   scrollTo(position);
   const type = async (line: string): Promise<string> => {

@@ -40,7 +40,7 @@ async function showMine(
 const followWarmUp = async (step: number): Promise<FollowedEdit> =>
   (await followEdit(step, ...suggestedEditsOf(step))) as FollowedEdit;
 
-test('with node-2 as the favorite, the picture, the bar and the terminal say node-2 on steps 15 to 23', async () => {
+test('with node-2 as the favorite, the picture and the terminal say node-2 on steps 15 to 23', async () => {
   const edit = await followWarmUp(14);
   const { store } = nodeStore();
   store.setClusterSource({ firstRun: () => ({ program: edit.edited.program, trigger: 'page', title: '' }) });
@@ -50,8 +50,8 @@ test('with node-2 as the favorite, the picture, the bar and the terminal say nod
     // Step 15 also draws the nodes that don't get the Pod.
     const texts = [step === 15 ? html.split('close-up-caption')[1] : html];
     for (const moment of moments) {
-      store.pictureMoment.value = { ...moment, step, section: 'lesson' };
-      texts.push(moment.status, (await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout);
+      store.pictureMoment.value = { ...moment, section: 'lesson' };
+      texts.push(moment.node, (await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout);
     }
     expect(texts.at(-1), `step ${step}`).toContain('node-2');
     expect(new Set(texts.join().match(/node-\d/g)), `step ${step}`).toEqual(new Set(['node-2']));
@@ -65,7 +65,7 @@ test('the steps before a rejection draw the edited command, and those after it l
   for (const step of [8, 15, 23]) {
     const { html, moments } = await showMine(edit, step);
     expect(html).toContain('It stops in <a href="/step-7/">step 7</a>.');
-    expect(moments.map(({ status }) => status)).toEqual(['nginx was rejected']);
+    expect(moments.map(({ isStored }) => isStored)).toEqual([false]);
   }
 });
 

@@ -1,12 +1,12 @@
-/** Opens a step's card in Node.js, with its picture's clock, the Pod's status and the terminal. */
+/** Opens a step's card in Node.js, with its picture's clock and the terminal. */
 import { computed } from '@preact/signals';
 import { createPlayback } from '../../../../src/browser/pictures/close-ups/playback.ts';
 import type { PagePart } from '../../../../src/browser/pictures/close-ups/shown-run.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
 import { shareMoment } from '../../../../src/browser/widgets/close-up/share-moment.ts';
-import { shareOutcome } from '../../../../src/browser/widgets/close-up/share-outcome.ts';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
+import { describeMoment } from '../../../../src/browser/widgets/terminal/moment-note.tsx';
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { editCard, stepAt, type TextEdit } from '../../../explain/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
@@ -31,15 +31,11 @@ export async function openCard(step: number, ...edits: readonly TextEdit[]) {
     },
   );
   playback.finish();
-  shareMoment(store, runs, playback, step);
-  shareOutcome(store, runs);
-  await new Promise((resolve) => store.outcomeMoment.subscribe((moment) => moment && resolve(moment)));
+  shareMoment(store, runs, playback);
+  await new Promise((resolve) => store.pictureMoment.subscribe((moment) => moment && resolve(moment)));
   const type = async (line: string): Promise<string> => {
     const { stdout, stderr } = await store.command({ kind: 'kubectl', line });
     return stdout + stderr;
   };
-  /** Runs other edits of the card, as typing them would. */
-  const retype = (...others: readonly TextEdit[]): Promise<unknown> =>
-    store.start({ ...buildBookRunRequest(cell.source, editCard(step, ...others)), trigger: 'typing' });
-  return { store, runs, scrollTo, type, retype, status: () => store.statusMoment.value?.status };
+  return { store, runs, scrollTo, type, note: () => describeMoment(store)?.text };
 }

@@ -1,6 +1,6 @@
 import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { earlier, justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { justBefore, type StopEvents } from '../../stop-events.ts';
 import { type Facts, findDrawnCall, findDrawnPacket } from './facts.ts';
 
 export function findStopEvents(run: Run, pod: string, { cable, failure }: Facts): StopEvents {
@@ -11,13 +11,13 @@ export function findStopEvents(run: Run, pod: string, { cable, failure }: Facts)
   const answers = ofKind(call.events, 'cni.answered');
   const packet = findDrawnPacket(untilDeletion, call, cable);
   return {
-    Empty: earlier(justBefore(firstPlugin) ?? call.called),
+    Empty: justBefore(firstPlugin) ?? call.called,
     Plugin: firstPlugin,
     Cable: failure ? answers.at(-1) : answers[0],
     Address: answers.at(-1),
     Exit: answers.at(-1),
-    Start: later(justBefore(packet) ?? untilDeletion.events.at(-1)),
-    Send: later(packet),
-    Answer: later(packet),
+    Start: justBefore(packet) ?? untilDeletion.events.at(-1),
+    Send: packet,
+    Answer: packet,
   };
 }

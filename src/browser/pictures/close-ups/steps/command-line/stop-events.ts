@@ -1,5 +1,5 @@
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { justBefore, type StopEvents } from '../../stop-events.ts';
 import { eventsOfCommand } from '../client/commands.ts';
 
 export function findStopEvents(run: Run, command: string): StopEvents {
@@ -12,6 +12,6 @@ export function findStopEvents(run: Run, command: string): StopEvents {
     Name: built,
     Image: built,
     Flags: built,
-    Send: later(sent),
+    Send: sent,
   };
 }

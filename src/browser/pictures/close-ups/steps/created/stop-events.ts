@@ -3,7 +3,7 @@ import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts
 import { podCreationEventsOf, requestBehind } from '../../../../../explain/questions/requests.ts';
 import { aboutPod, isCreation, ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
-import { earlier, justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { justBefore, type StopEvents } from '../../stop-events.ts';
 
 export function findStopEvents(run: Run, pod: string): StopEvents {
   const untilDeletion = truncateAtDeletion(run, pod);
@@ -18,13 +18,13 @@ export function findStopEvents(run: Run, pod: string): StopEvents {
   );
   const end = untilDeletion.events.at(-1);
   return {
-    Start: earlier(justBefore(request[0])),
+    Start: justBefore(request[0]),
     Record: stored,
     Answer: request.at(-1),
     // A Pod that names its own node is bound from the start.
-    Scheduler: bound === stored ? undefined : later(bound ?? end),
-    Kubelet: later(started),
-    Status: later(end),
-    Deleted: later(run.events.at(-1)),
+    Scheduler: bound === stored ? undefined : (bound ?? end),
+    Kubelet: started,
+    Status: end,
+    Deleted: run.events.at(-1),
   };
 }

@@ -1,7 +1,7 @@
 import { podCreationEventsOf, requestBehind } from '../../../../../explain/questions/requests.ts';
 import { isCreation, ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
-import { justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { justBefore, type StopEvents } from '../../stop-events.ts';
 import type { Facts } from './facts.ts';
 import { stops } from './stops.tsx';
 
@@ -23,6 +23,6 @@ export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents 
     const events = put && firstCallAt + at > put.at ? run.events : eventsBeforePut;
     return [name, events.findLast((event) => event.at <= firstCallAt + at)];
   });
-  const end = later(run.events.at(-1));
+  const end = run.events.at(-1);
   return { ...Object.fromEntries(copies), Majority: put, Answer: response, Later: end, Lost: end };
 }

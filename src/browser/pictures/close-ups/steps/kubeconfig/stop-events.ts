@@ -1,5 +1,5 @@
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { later, type StopEvents } from '../../stop-events.ts';
+import type { StopEvents } from '../../stop-events.ts';
 import { eventsOfCommand } from '../client/commands.ts';
 import type { Facts } from './facts.ts';
 
@@ -10,7 +10,7 @@ export function findStopEvents(run: Run, command: string, { isMisled, isRejected
   // If kubectl calls the wrong cluster, or is rejected, the last stop shows what came of the command.
   const called =
     isMisled || isRejected
-      ? later(ofKind(events, 'response.received').at(-1))
+      ? ofKind(events, 'response.received').at(-1)
       : ofKind(events, 'connection.opened')[0];
   return { Files: loaded, Context: loaded, Cluster: loaded, Call: called };
 }

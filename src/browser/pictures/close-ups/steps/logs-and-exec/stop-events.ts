@@ -1,5 +1,5 @@
 import type { Run } from '../../../../../explain/questions/run.ts';
-import { justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { justBefore, type StopEvents } from '../../stop-events.ts';
 import { buildBeats, isLeadIn } from './beats.ts';
 import { type Facts, findDrawnCommands } from './facts.ts';
 
@@ -12,6 +12,6 @@ export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents 
   return {
     Pod: justBefore(commands[0]?.started),
     ...Object.fromEntries(beats),
-    Later: later(run.events.at(-1)),
+    Later: run.events.at(-1),
   };
 }

@@ -1,5 +1,5 @@
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { justBefore, type StopEvents } from '../../stop-events.ts';
 import { DISCOVERY_PATH, findDrawnCommands } from './facts.ts';
 
 export function findStopEvents(run: Run, command: string): StopEvents {
@@ -12,8 +12,8 @@ export function findStopEvents(run: Run, command: string): StopEvents {
     Discovery: discovery,
     Cache: replies.find(({ data }) => data.request === discovery?.data.request),
     Request: sent.at(-1),
-    Reply: later(replies.at(-1)),
-    Again: later(ofKind(second, 'request.sent').at(-1)),
-    Done: later(ofKind(second, 'response.received').at(-1)),
+    Reply: replies.at(-1),
+    Again: ofKind(second, 'request.sent').at(-1),
+    Done: ofKind(second, 'response.received').at(-1),
   };
 }

@@ -1,14 +1,14 @@
 import { criCallsFor } from '../../../../../explain/questions/containers.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { later, type StopEvents } from '../../stop-events.ts';
+import type { StopEvents } from '../../stop-events.ts';
 import type { Facts } from './facts.ts';
 
 export function findStopEvents(run: Run, pod: string, { sandbox, previous, error, pair }: Facts): StopEvents {
   if (pair)
     return {
-      First: later({ id: pair.starts[0] }),
-      Second: later({ id: pair.starts[1] }),
-      Result: later(run.events.at(-1)),
+      First: { id: pair.starts[0] },
+      Second: { id: pair.starts[1] },
+      Result: run.events.at(-1),
     };
   const allCalls = criCallsFor(run, pod, 'RunPodSandbox');
   if (error) return { Request: allCalls[0]?.called, Error: run.events.at(-1) };
@@ -23,13 +23,13 @@ export function findStopEvents(run: Run, pod: string, { sandbox, previous, error
     states.find(({ data }) => data.container === name && data.state === 'running'),
   );
   const exits = states.filter(({ data }) => data.state === 'exited');
-  const end = later(run.events.at(-1));
+  const end = run.events.at(-1);
   return {
     Request: call.called,
     Network: ofKind(call.events, 'cni.answered').at(-1),
     pause,
-    Join: later(starts.at(-1)),
-    Exit: later(exits.at(-1)),
+    Join: starts.at(-1),
+    Exit: exits.at(-1),
     Again: end,
     Remove: end,
   };

@@ -1,5 +1,5 @@
 import type { Run } from '../../../../../explain/questions/run.ts';
-import { earlier, lastEventBy, type StopEvents } from '../../stop-events.ts';
+import { lastEventBy, type StopEvents } from '../../stop-events.ts';
 import { groupVersionsByAuthor } from './authors.ts';
 import type { Facts } from './facts.ts';
 import { reportStops } from './stops.tsx';
@@ -9,9 +9,9 @@ export function findStopEvents(run: Run, _pod: string, facts: Facts): StopEvents
     name,
     lastEventBy(run, beats.at(-1)?.at ?? 0),
   ]);
-  const turns = groupVersionsByAuthor(facts).map(({ stop, versions }) => {
-    const event = lastEventBy(run, versions.at(-1)?.at ?? 0);
-    return [stop, stop === 'Kubelet' ? event : earlier(event)];
-  });
+  const turns = groupVersionsByAuthor(facts).map(({ stop, versions }) => [
+    stop,
+    lastEventBy(run, versions.at(-1)?.at ?? 0),
+  ]);
   return Object.fromEntries([...reports, ...turns]);
 }

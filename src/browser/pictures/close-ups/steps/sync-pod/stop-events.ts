@@ -1,7 +1,7 @@
 import { criCallsFor } from '../../../../../explain/questions/containers.ts';
 import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { justBefore, lastEventBy, later, type StopEvents } from '../../stop-events.ts';
+import { justBefore, lastEventBy, type StopEvents } from '../../stop-events.ts';
 import { type Facts, firstIncompletePhase } from './facts.ts';
 import { totalMillis } from './phases.ts';
 import { stopNames } from './stops.tsx';
@@ -12,7 +12,7 @@ export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents 
   if (!received) return { Watch: end, Pod: end };
   const phaseEnds = facts.phases.map(({ name }, index) => {
     const millis = received.at / 1000 + totalMillis(facts.phases.slice(0, index + 1));
-    return [stopNames[name], later(lastEventBy(run, millis))];
+    return [stopNames[name], lastEventBy(run, millis)];
   });
   const firstCall = criCallsFor(run, pod, 'RunPodSandbox').find(({ called }) => called.id > received.id);
   const mounted = justBefore(firstCall?.called);
@@ -23,6 +23,6 @@ export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents 
     ...Object.fromEntries(phaseEnds),
     Volumes: mounted,
     Requests: mounted,
-    ...(gap && { [stopNames[gap]]: gap === 'volumes' ? end : later(end) }),
+    ...(gap && { [stopNames[gap]]: end }),
   };
 }

@@ -1,5 +1,5 @@
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { justBefore, type StopEvents } from '../../stop-events.ts';
 import { eventsOfCommand } from '../client/commands.ts';
 import type { Facts } from './facts.ts';
 
@@ -16,6 +16,6 @@ export function findStopEvents(run: Run, command: string, { peer }: Facts): Stop
     Address: handshake,
     Signer: handshake,
     Send: peer === 'server' ? handshake : ofKind(events, 'request.sent').at(-1),
-    Relay: later(ofKind(events, 'response.received').at(-1)),
+    Relay: ofKind(events, 'response.received').at(-1),
   };
 }

@@ -1,6 +1,6 @@
 import { podCreationEventsOf } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { earlier, justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { justBefore, type StopEvents } from '../../stop-events.ts';
 import type { Facts } from './facts.ts';
 import { stopNames } from './stops.tsx';
 
@@ -9,11 +9,11 @@ export function findStopEvents(run: Run, pod: string, { writes }: Facts): StopEv
   // Several writes can share a stop, which then ends with the last of them.
   const deliveries = stopNames(writes).map((name, index) => {
     const change = changes.find(({ data }) => data.revision === writes[index]?.resourceVersion);
-    return [name, index === 0 ? change : later(change)];
+    return [name, change];
   });
   return {
-    Open: earlier(justBefore(podCreationEventsOf(run, pod)[0])),
+    Open: justBefore(podCreationEventsOf(run, pod)[0]),
     ...Object.fromEntries(deliveries),
-    Later: later(run.events.at(-1)),
+    Later: run.events.at(-1),
   };
 }

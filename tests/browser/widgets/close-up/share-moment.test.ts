@@ -1,11 +1,12 @@
 // @module-tag slow
-/** Tests which moment the Pod's status and the terminal show at a step's card. */
+/** Tests which moment the terminal shows at a step's card, and what it says about that. */
 import { expect, test } from 'vitest';
 import { followEdit, inWebhook } from '../../../explain/change/follow-edit.ts';
 import { openCard } from './open-card.ts';
 
 const READ_ONLY = inWebhook('nginx.securityContext = { readOnlyRootFilesystem: true };');
 const CRASHED = /CrashLoopBackOff|Error/;
+const AT_VERDICT = 'Commands answer later than the picture, 2 minutes after the end of the program.';
 
 async function openJudgedCard(edit = READ_ONLY): ReturnType<typeof openCard> {
   const followed = await followEdit(7, edit);
@@ -14,52 +15,42 @@ async function openJudgedCard(edit = READ_ONLY): ReturnType<typeof openCard> {
   return card;
 }
 
-test('without a verdict, the status and the terminal show the end of the program', async () => {
-  const { status, type } = await openCard(7);
-  expect(status()).toBe('nginx is Running on node-1');
+test('without a verdict, the terminal shows the end of the program, and says that it’s later', async () => {
+  const { note, type } = await openCard(7);
   expect(await type('get pods')).toMatch(/Running +0 +1s/);
+  expect(note()).toBe('Commands answer later than the picture, at the end of the program.');
 });
 
-test.each([
-  [14, ['=== favorite', '=== pod.spec.no.such'], 'nginx is Pending'],
-  [7, inWebhook('spec.no.such = 1;'), 'nginx isn’t stored, and its request has failed'],
-] as const)(
-  'on step %i, the status shows the effect of a rule that throws while it’s typed',
-  async (step, edit, expected) => {
-    const { store, status, retype } = await openCard(step);
-    const drawn = store.run.value;
-    await retype(edit);
-    expect([status(), store.run.value]).toEqual([expected, drawn]);
-    await retype();
-    expect(status()).toMatch(/running/i);
-  },
-);
+test('the terminal doesn’t claim to be later than a picture that shows the end of the program', async () => {
+  const { note, type } = await openCard(11);
+  expect(await type('get pods')).toContain('Running');
+  expect(note()).toBe('Commands answer at the end of the program.');
+});
 
-test('while the first verdict is being checked, the status describes the edited run', async () => {
-  const { runs, status, retype } = await openCard(7);
+test('the terminal names the verdict’s moment while the next run is checked, but not for the original', async () => {
+  const { store, runs, note } = await openJudgedCard();
+  expect(note()).toBe(AT_VERDICT);
   runs.judgedLife.value = 'checking';
-  await retype(['allowed: true, patch', 'allowed: false']);
-  expect(status()).toBe('nginx was rejected');
+  expect(note()).toBe(AT_VERDICT);
+  store.side.value = 'without';
+  expect(note()).toBe('Commands answer later than the picture, at the end of the program.');
 });
 
 test('a command waits for the verdict, and earlier commands keep their effects', async () => {
   const followed = await followEdit(7, READ_ONLY);
-  const { runs, status, type } = await openCard(7, READ_ONLY);
+  const { runs, type } = await openCard(7, READ_ONLY);
   await type('label pod nginx shift=late');
   runs.judgedLife.value = 'checking';
   const answer = type('get pods -l shift');
   setTimeout(() => (runs.judgedLife.value = followed?.edited.life));
   expect(await answer).toMatch(CRASHED);
-  expect(status()).toMatch(CRASHED);
-  await type('delete pod nginx');
-  expect(status()).toBe('nginx has been deleted');
 });
 
-test('the status and the terminal follow a moved picture until the reader jumps to the end or leaves', async () => {
-  const { store, scrollTo, status, type } = await openJudgedCard();
+test('the terminal follows a moved picture until the reader jumps to the end or leaves', async () => {
+  const { store, scrollTo, note, type } = await openJudgedCard();
   expect(await type('get pods')).toMatch(CRASHED);
   store.followPictureAtCard();
-  expect(status()).toContain('not stored yet');
+  expect(note()).toBe('Commands answer at the picture’s moment.');
   expect(await type('get pods')).toContain('No resources found');
   store.jumpToEnd();
   expect(await type('get pods')).toMatch(CRASHED);
@@ -67,7 +58,8 @@ test('the status and the terminal follow a moved picture until the reader jumps 
   scrollTo('#opening');
   await expect.poll(() => store.pictureMoment.value?.section).not.toBe('card');
   scrollTo('card');
-  await expect.poll(status).toMatch(CRASHED);
+  await expect.poll(note).toBe(AT_VERDICT);
+  expect(await type('get pods')).toMatch(CRASHED);
 });
 
 test('a change at a moved picture continues the card’s run from that moment', async () => {
