@@ -63,7 +63,7 @@ export class TimedStep {
     await page.keyboard.press('Shift');
     const step = new TimedStep(page, devtools);
     await step.#figure.hover();
-    // Workbenches and older builds have no such button, and always show their controls.
+    // Some earlier releases, which the bench can compare with, hide the controls behind this button.
     const showControls = page.getByRole('button', { name: 'Show controls' });
     if (await showControls.isVisible()) await showControls.click();
     await page.waitForTimeout(LOOKING_MS);

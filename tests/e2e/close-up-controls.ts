@@ -61,12 +61,6 @@ export async function enlarge(page: Page): Promise<void> {
   if (await button.isVisible()) await button.press('Enter');
 }
 
-/** Reveals all controls. Above “Try it”, a step hides those that its text hasn't used. */
-export async function showControls(closeUp: Locator): Promise<void> {
-  const button = closeUp.getByRole('button', { name: 'Show controls' });
-  if (await button.isVisible()) await button.click();
-}
-
 /** Gives a setting a value, and waits for the picture of the new run. */
 export async function setControl(
   closeUp: Locator,
@@ -76,7 +70,6 @@ export async function setControl(
 ): Promise<void> {
   const press = (button: Locator): Promise<void> =>
     device === 'mouse' ? button.click() : button.press('Space');
-  await showControls(closeUp);
   // On a phone, the controls are in the card.
   const row = (await closeUp.locator('.close-up-controls').isVisible())
     ? closeUp

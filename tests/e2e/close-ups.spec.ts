@@ -11,7 +11,6 @@ import {
   liveCloseUp,
   scrollToMiddle,
   setControl,
-  showControls,
   timeSliderOf,
 } from './close-up-controls.ts';
 import { expect, findAxeViolations, overflow, test } from './fixtures.ts';
@@ -136,7 +135,7 @@ test('the picture follows the paragraph at the top of the screen after Page Down
   }).toPass();
 
   await test.step('focusing the picture’s controls doesn’t scroll the page', async () => {
-    await showControls(await liveCloseUp(page));
+    await liveCloseUp(page);
     const places = await page
       .locator('.close-up-place :is(a, button, input, [role="slider"]):visible')
       .evaluateAll((controls) =>

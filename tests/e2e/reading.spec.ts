@@ -1,13 +1,12 @@
 import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
-import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
+import { cell, codeOf, editorOf, pageOf, rewrite, run } from './cell-card.ts';
 import {
   closeUpOf,
   goalOf,
   liveCloseUp,
   scrollToMiddle,
   setControl,
-  showControls,
   sideOf,
   timeSliderOf,
 } from './close-up-controls.ts';
@@ -75,17 +74,21 @@ test('picture controls used while reading only change the program once the reade
 test('the picture beside the text responds to reading, clicks and zooming', async ({ page }) => {
   await page.goto(pageOf(FILTER));
   const closeUp = await liveCloseUp(page);
-  const controls = closeUp.locator('[data-setting]:visible');
-  const count = await closeUp.locator('[data-setting]').count();
 
-  await test.step('a picture’s control stays hidden until a what-if button uses it', async () => {
-    const place = await timeSliderOf(closeUp).boundingBox();
-    await expect(controls).toHaveCount(0);
-    await page.getByRole('button', { name: 'Cordon node-1' }).click();
-    await expect(controls).toHaveAttribute('data-setting', 'isCordoned');
-    await closeUpOf(page);
-    await expect(controls).toHaveCount(count);
-    expect(await timeSliderOf(closeUp).boundingBox()).toEqual(place);
+  await test.step('the controls are there from the start, and keep their places if a value can’t be found', async () => {
+    const controls = closeUp.locator('[data-setting]:visible');
+    const listPlaces = (): Promise<unknown[]> =>
+      controls.evaluateAll((all: HTMLElement[]) =>
+        all.map((each) => [each.offsetLeft, each.offsetTop, each.offsetWidth]),
+      );
+    await expect(controls).toHaveCount(await closeUp.locator('[data-setting]').count());
+    const places = await listPlaces();
+    const card = cell(page, FILTER);
+    await rewrite(card, (text) => text.replace('apiVersion: v1', 'apiVersion: [v1'));
+    await run(card);
+    await expect(closeUp.locator('[data-gray]').first()).toBeVisible();
+    expect(await listPlaces()).toEqual(places);
+    await card.getByRole('button', { name: 'Reset' }).click();
   });
 
   await test.step('clicking a paragraph’s marker, but not its text, moves the picture to that stop without scrolling', async () => {
@@ -97,15 +100,6 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
     await page.getByRole('button', { name: 'Show “Taint” in the picture' }).click();
     await expect(clock).toHaveAttribute('aria-valuetext', 'Taint');
     expect(await page.evaluate(() => scrollY)).toBe(scrolled);
-  });
-
-  await test.step('“Show controls” is remembered', async () => {
-    await expect(controls).toHaveCount(0);
-    await showControls(closeUp);
-    await page.goto(pageOf(FILTER));
-    await expect(controls).toHaveCount(count);
-    await closeUp.getByRole('button', { name: 'Hide controls' }).click();
-    await expect(controls).toHaveCount(0);
   });
 
   await test.step('zooming in to 150% or 200% doesn’t make the picture smaller', async () => {
@@ -222,7 +216,6 @@ for (const [path, details] of oneThenSoak([pageOf(FILTER), 'embed/filter/v2/']))
       release();
       await expect(timeSliderOf(closeUp)).not.toHaveAttribute('aria-valuenow', '0');
 
-      await showControls(closeUp);
       const releaseAgain = await holdBack(page, /_astro\/filter\..*\.js/);
       await page.reload({ waitUntil: 'load' });
       await closeUp.getByRole('slider', { name: 'CPUs' }).press('End');

@@ -8,7 +8,6 @@ import { labKey, MYSTERY_KEY, storyKey } from '../../src/browser/state/saved-wor
 import { filesPrefix, newAttempt } from '../../src/browser/state/saved-work/mystery-attempts.ts';
 import type { Revision } from '../../src/browser/state/saved-work/revision.ts';
 import { PageFiles } from '../../src/browser/state/terminal/page-files.ts';
-import { wantsAllControls } from '../../src/browser/widgets/close-up/controls-choice.ts';
 import { progressKey } from '../../src/explain/mystery-keys.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
 import { readFixture } from './recordings.ts';
@@ -44,8 +43,7 @@ test('every saved text loads from an exported work file', async () => {
   expect(await loadSavedTexts()).toEqual(savedTexts);
 });
 
-test('every saved text loads from localStorage, as does the setting to show all controls', async () => {
+test('every saved text loads from localStorage', async () => {
   Object.assign(localStorage, recorded.localStorage);
   expect(await loadSavedTexts()).toEqual(savedTexts);
-  expect(wantsAllControls()).toBe(true);
 });

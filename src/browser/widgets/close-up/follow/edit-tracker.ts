@@ -66,7 +66,7 @@ export class EditTracker {
     const number = this.#selectedStep.value;
     if (number !== undefined)
       return [...earlier, ...later].find(({ step, lastStep }) => step <= number && number <= lastStep);
-    // If this step has nothing to draw, show where the Pod stopped, unless that would hide a control in use.
+    // If this step has nothing to draw, show where the Pod stopped, unless a control of this picture is in use.
     const isReplaced = this.#isBlank.value && this.#run.value?.trigger !== 'control';
     return isReplaced ? earlier.find(({ isFailure }) => isFailure) : undefined;
   });
@@ -98,7 +98,7 @@ export class EditTracker {
       this.#run.value =
         isEdited && run.status === 'done' && (!hasErrors(run) || hasFailedRule(run.events)) ? run : undefined;
       // Clear a selected step that's no longer affected. Otherwise, its picture could come back while the
-      // reader drags a slider, and replace that slider.
+      // reader drags a slider.
       if (!isEdited || (run.trigger === 'control' && !this.selected.peek()))
         this.#selectedStep.value = undefined;
     });

@@ -37,7 +37,6 @@ const inWebhook = (code: string): Place => ({
   // A function above `patched`, such as chapter 2's `mutate`, has no `spec` in scope.
   ...lines(code.replace(/^/gm, '      '), { after: 'metadata.labels =', below: 'patched(' }),
   file: 'webhook.ts',
-  isSample: true,
 });
 
 /**

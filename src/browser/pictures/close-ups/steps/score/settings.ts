@@ -34,8 +34,7 @@ const yourWeight: Place = {
 
 const favorite: Place = {
   file: 'plugin.ts',
-  isSample: true,
-  legacyPlace: { ...literal('node.name === '), isSample: true },
+  legacyPlace: literal('node.name === '),
   // Ignore `const favorite` if it's unused, as it is when the reader has rewritten the sample plugin.
   find: (text) =>
     searchCode(text).matches('favorite').length > 1 ? literal('const favorite = ').find(text) : undefined,
