@@ -12,7 +12,6 @@ import { type ContinuedRun, type PodLife, readPodLife } from '../../../src/expla
 import { specSamples } from './spec-samples.ts';
 
 const POD = 'default/nginx';
-const NO_DIFFERENCE = 'We saw no difference in the later steps.';
 
 /** The objects that the samples refer to. */
 const objects = [
@@ -97,16 +96,16 @@ test('labels, annotations, generated names, IDs and times aren’t differences',
   const edited = await runPod('', 2, { labels: { a: 'b' }, annotations: { c: 'd' } });
   expect(original.inside).toMatch(/ndots:5.*CapEff.*uid=0/s);
   expect(edited.inside).toBe(original.inside);
-  expect(compareLives(edited.life, original.life, 1)).toMatchObject({ later: [], notes: [NO_DIFFERENCE] });
+  expect(compareLives(edited.life, original.life, 1)).toMatchObject({ later: [], notes: [] });
 });
 
-describe('a field is never “no difference”, and lists a step if the container can tell', () => {
+describe('a field always gets a step or a note, and lists a step if the container can tell', () => {
   for (const [samples, options] of fewThenSlow(specSamples, (sample) => /sysctls|tty/.test(sample)))
     test.each(samples)('%s', options, async (sample) => {
       const original = await runPlainPod();
       const edited = await runPod(sample, seeds[specSamples.indexOf(sample)] ?? 1);
       const { later, notes } = compareLives(edited.life, original.life, 1);
-      expect(notes).not.toContain(NO_DIFFERENCE);
+      expect([...later, ...notes]).not.toEqual([]);
       if (edited.inside !== original.inside) expect(later).not.toEqual([]);
     });
 });

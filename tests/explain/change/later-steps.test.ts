@@ -287,7 +287,7 @@ test.each(Array.from({ length: 22 }, (_, index) => index + 1))(
       here: undefined,
       later: [],
       earlier: [],
-      notes: ['We saw no difference in the later steps.'],
+      notes: [],
     });
   },
 );

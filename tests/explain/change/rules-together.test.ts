@@ -97,7 +97,7 @@ test('harmless rules are called under their own names, and only listed if they c
     'score YourScore',
   ]);
   expect(row).toEqual(['7: Your webhook adds a label', 'Here: This step']);
-  expect(notes).toEqual(['We saw no difference in the later steps.']);
+  expect(notes).toEqual([]);
 });
 
 test('with all four warm-ups, the page names the rules that were never called', async () => {

@@ -52,9 +52,17 @@ test.each([
     "spec.restartPolicy = 'Never'",
     'The stored Pod’s restartPolicy changed, but we saw no effect in this run.',
   ],
-  ["metadata.annotations = { a: 'b' }; metadata.labels.c = 'd'", 'We saw no difference in the later steps.'],
 ])('an edit that affects no step gets a note: %s', async (line, note) => {
   expect(await edit(7, inWebhook(line))).toMatchObject({ row: [], notes: [note] });
+});
+
+test('a label or an annotation only gets the verdict', async () => {
+  const answer = await edit(7, inWebhook("metadata.annotations = { a: 'b' }; metadata.labels.c = 'd'"));
+  expect(answer).toMatchObject({
+    verdict: 'nginx still runs on node-1. It answers on port 80.',
+    row: [],
+    notes: [],
+  });
 });
 
 test('a Service and a made-up image get notes, and the pictures show them', async () => {
