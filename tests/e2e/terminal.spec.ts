@@ -208,6 +208,14 @@ test('the picture and the terminal show the same moment of the run', async ({ pa
     await expect(closeUp).toContainText('The binding puts');
   });
 
+  await test.step('a laptop shows NODE without scrolling, even next to a Deployment’s long Pod names', async () => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await kubectl(page, 'create deployment nginx --image nginx\nsleep 100ms\nget pods -o wide');
+    await expect(lastAnswer(page)).toContainText(/nginx-\w+-\w+ +0\/1 +ContainerCreating/);
+    await expect(lastAnswer(page).getByText('node-1').first()).toBeInViewport({ ratio: 1 });
+    await terminalOf(page).getByRole('button', { name: 'Back to the picture' }).click();
+  });
+
   await test.step('a suggested command runs at the moment that its paragraph describes', async () => {
     await page.locator('.try-command a').press('Enter');
     await expect(lastAnswer(page)).toContainText(/Pending.*(<none>\s*){4}/);
