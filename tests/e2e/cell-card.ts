@@ -82,11 +82,16 @@ export async function pasteProgram(card: Locator, text: string): Promise<void> {
   await expect.poll(async () => splitFiles(await codeOf(card))).toMatchObject({ ...splitFiles(text) });
 }
 
-/** Opens the card's Tools row and clicks one of its buttons. */
-export async function clickTool(card: Locator, tool: string): Promise<void> {
+/** Opens the card's Tools row, unless it's open. */
+export async function openTools(card: Locator): Promise<void> {
   await revealCard(card);
   const more = card.getByRole('button', { name: 'Tools', exact: true });
   if ((await more.getAttribute('aria-expanded')) !== 'true') await more.click();
+}
+
+/** Opens the card's Tools row and clicks one of its buttons. */
+export async function clickTool(card: Locator, tool: string): Promise<void> {
+  await openTools(card);
   await card.locator('[data-part="tools"]').getByRole('button', { name: tool, exact: true }).click();
 }
 
@@ -152,6 +157,10 @@ export async function rewrite(card: Locator, change: (source: string) => string)
     cell.runs.cancelRerun();
   }, text);
 }
+
+/** Lists the calls on a step's card, as typing in its rule does, but without loading an editor. */
+export const revealCalls = (card: Locator): Promise<void> =>
+  card.evaluate(({ cell }: CellElement) => cell.playback.revealCalls());
 
 /** Edits handoff/prefer-quiet-nodes.ts so that its plugin gives 100 to node-2, and 0 to other nodes. */
 export const preferNode2 = (source: string): string =>

@@ -1,6 +1,6 @@
 /** Tests the output and errors that a card shows after a run. runtime-contract.ts covers more errors. */
 import { cell, outputOf, pageOf, retype, revealCard, rewrite, run, runBy, statusOf } from './cell-card.ts';
-import { closeUpOf } from './close-up-controls.ts';
+import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
 import { expect, firstVisit, layoutShift, setRunLimit, test } from './fixtures.ts';
 import { answerOf, goToEvent, mapButton, openMap, quietNodes, resultOf, scorePage } from './run-column.ts';
 
@@ -21,7 +21,7 @@ test('a card shows its program’s output, or its error', async ({ page }) => {
     await page.keyboard.press('Shift');
     // Not 'networkidle': once the page has this frame, Playwright sometimes waits for that forever.
     await expect(page.locator('iframe[title="Where programs run"]')).toBeAttached();
-    await expect(card.locator('.calls')).toBeVisible();
+    await liveCloseUp(page);
     expect(await layoutShift(page)).toBeLessThan(0.01);
   });
 
@@ -33,6 +33,7 @@ test('a card shows its program’s output, or its error', async ({ page }) => {
     await expect(outputOf(card)).toBeVisible();
     expect(await outputOf(card).textContent()).toBe(prerendered);
     await expect(statusOf(card)).toHaveText('Ran');
+    await expect(card.locator('.calls')).toBeHidden();
     expect(scripts.filter((url) => /monaco|codemirror/i.test(url))).toEqual([]);
     expect(await placeInText()).toBe(before);
   });

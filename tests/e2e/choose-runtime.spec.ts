@@ -6,7 +6,14 @@ import { serve } from '../../src/cli/site/site-server.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
 import { expect, findAxeViolations, overflow, smallest, test, whenReady } from './fixtures.ts';
-import { chooseRuntime, closeAfterPage, menuOf, setWebContainerOrigin } from './runtime-menu.ts';
+import {
+  chooseRuntime,
+  closeAfterPage,
+  expectChoice,
+  menuOf,
+  setWebContainerOrigin,
+  toggleMenu,
+} from './runtime-menu.ts';
 
 test.use({ bypassCSP: true });
 
@@ -21,6 +28,11 @@ async function open(page: Page, site = ''): Promise<Locator> {
   return card;
 }
 
+async function clickAndReload(card: Locator, name: string): Promise<void> {
+  await Promise.all([card.page().waitForEvent('load'), card.getByRole('button', { name }).click()]);
+  await whenReady(card.page());
+}
+
 test('the runtime menu works by keyboard and fits a phone, and a booting WebContainer offers the sandbox', async ({
   page,
 }) => {
@@ -28,13 +40,13 @@ test('the runtime menu works by keyboard and fits a phone, and a booting WebCont
   await setWebContainerOrigin(page, silent.origin);
   await page.setViewportSize(smallest);
   const card = await open(page);
-  await expect(menuOf(card)).toHaveText('Runs in: Automatic');
+  await expectChoice(card, 'Automatic');
   await menuOf(card).press('Enter');
   const choices = card.getByRole('group', { name: 'Where programs run' });
   await expect(choices).toContainText('real Node.js, with npm and HTTP servers');
   await expect(choices).toBeInViewport({ ratio: 1 });
   expect(await overflow(page)).toBe(0);
-  expect(await findAxeViolations(page, { part: '.go' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: '.tools' })).toEqual([]);
   await page.keyboard.press('Tab');
   await expect(choices.getByRole('button', { pressed: true })).toBeFocused();
   await page.keyboard.press('Escape');
@@ -46,7 +58,7 @@ test('the runtime menu works by keyboard and fits a phone, and a booting WebCont
   await card.locator('.go').getByRole('button', { name: 'Use a Web Worker' }).click();
   await expect(outputOf(card)).toHaveText('the browser');
   await expect(noticeOf(card)).toBeHidden();
-  await expect(menuOf(card)).toHaveText('Runs in: Web Worker');
+  await expectChoice(card, 'Web Worker');
   await silent.close();
 });
 
@@ -61,7 +73,7 @@ test('the chosen runtime survives a page load, and a WebContainer’s internal e
 
   card = await open(page);
   await run(card);
-  await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+  await expectChoice(card, 'WebContainer');
   standIn.fail('The kernel is gone');
   await expect(noticeOf(card)).toContainText('StackBlitz says: “The kernel is gone.”');
   await card.getByRole('button', { name: 'Restart the WebContainer' }).click();
@@ -96,8 +108,8 @@ test('if StackBlitz can’t be reached, the card says so, and the program still 
   );
   await expect(noticeOf(card)).toContainText('Your program runs in a Web Worker instead.');
   await expect(outputOf(card)).toHaveText('the browser');
-  await expect(menuOf(card)).toHaveText('Runs in: Web Worker');
-  await expect(menuOf(await open(page))).toHaveText('Runs in: Web Worker');
+  await expectChoice(card, 'Web Worker');
+  await expectChoice(await open(page), 'Web Worker');
 });
 
 test.describe('on a host that can’t send the cross-origin isolation headers', () => {
@@ -121,18 +133,17 @@ test.describe('on a host that can’t send the cross-origin isolation headers', 
     await context.route(`${host.url}1-client/`, () => {});
     const stalled = context.waitForEvent('request', (request) => request.url() === `${host.url}1-client/`);
     const card = await open(page, host.url);
-    await menuOf(card).click();
+    await toggleMenu(card);
     await stalled;
     await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
-    await card.getByRole('button', { name: 'Add the headers with a service worker' }).click();
-    await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
-    await whenReady(page);
+    await clickAndReload(card, 'Add the headers with a service worker');
+    await expectChoice(card, 'WebContainer');
     await expect(card).toContainText('typeof process');
     await run(card);
     await expect(outputOf(card)).toHaveText('Node.js');
-    await menuOf(card).click();
-    await card.getByRole('button', { name: 'Remove the service worker' }).click();
-    await expect(menuOf(card)).toHaveText('Runs in: Web Worker');
+    await toggleMenu(card);
+    await clickAndReload(card, 'Remove the service worker');
+    await expectChoice(card, 'Web Worker');
     expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
     await closeAfterPage(page, host, standIn);
   });

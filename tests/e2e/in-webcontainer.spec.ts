@@ -12,11 +12,29 @@ import { unpackParts } from '../../src/cli/site/unpack-parts.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
-import { cell, codeOf, openEditor, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
+import {
+  cell,
+  codeOf,
+  openEditor,
+  openTools,
+  outputOf,
+  pageOf,
+  revealCalls,
+  rewrite,
+  run,
+  runBy,
+  statusOf,
+} from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, holdBack, readThrough, test, waitForPrefetches } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
-import { chooseRuntime, closeAfterPage, menuOf, setWebContainerOrigin } from './runtime-menu.ts';
+import {
+  chooseRuntime,
+  closeAfterPage,
+  expectChoice,
+  setWebContainerOrigin,
+  toggleMenu,
+} from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
 import { unpackForServer } from './unpacked-workshop.ts';
 
@@ -50,14 +68,23 @@ async function open(page: Page, file = SCORE, url = site.url): Promise<Locator> 
 }
 
 async function expectMenuText(card: Locator, text: string): Promise<void> {
-  await menuOf(card).click();
+  await toggleMenu(card);
   await expect(card.getByRole('group', { name: 'Where programs run' })).toContainText(text);
-  await menuOf(card).click();
+  await toggleMenu(card);
+}
+
+/** Checks where the last run happened. The card only mentions a WebContainer. */
+async function expectRanIn(card: Locator, place: 'Web Worker' | 'WebContainer'): Promise<void> {
+  const isContainer = place === 'WebContainer';
+  await expect(card.locator('.ran-in')).toHaveText(isContainer ? ['Ran in a WebContainer'] : []);
+  expect(await card.evaluate(({ cell }: CellElement) => cell.runs.ranIn.value)).toBe(
+    isContainer ? 'webcontainer' : 'sandbox',
+  );
 }
 
 async function expectRunIn(card: Locator, place: 'Web Worker' | 'WebContainer'): Promise<void> {
   await run(card);
-  await expect(menuOf(card)).toHaveText(`Ran in a ${place}`);
+  await expectRanIn(card, place);
   await expect(statusOf(card)).toHaveText(/^Ran(?: with your change)?$/);
   await expect(card.locator('.notice:not([data-notice="link"]), .error')).toHaveCount(0);
 }
@@ -130,7 +157,7 @@ test('step 14: Run switches to the WebContainer, but typing, linked code and fai
   });
   expect(inThePast.stdout).toBe('node/node-1 cordoned\n');
   await card.evaluate(({ cell }: CellElement) => cell.run({ trigger: 'typing' }));
-  await expect(menuOf(card)).toHaveText('Ran in a Web Worker');
+  await expectRanIn(card, 'Web Worker');
 
   await rewrite(
     card,
@@ -176,10 +203,12 @@ test('step 7: Run switches to the WebContainer, and the terminal’s cluster sur
   await test.step('a score from another tab can be ticked, and runs in the WebContainer too', async () => {
     const other = await open(await page.context().newPage());
     await rewrite(other, favorNode2);
+    await openTools(card);
     await card.getByRole('checkbox', { name: 'score (step 14)' }).check();
     await other.page().close();
     await expect(outputOf(card)).toContainText('node-2 runs');
     await expectRunIn(card, 'WebContainer');
+    await revealCalls(card);
     await expect(card.locator('.calls')).toContainText('YourScore: node-2 → 100');
   });
   await kubectl(page, 'label pod nginx shift=late');
@@ -350,7 +379,7 @@ test('a manually chosen WebContainer without worker threads runs a step’s YAML
   const card = await open(page, 'steps/runc.ts');
   await rewrite(card, (text) => text.replace('image: nginx', 'image: redis'));
   await runBy(card, () => chooseRuntime(card, 'WebContainer'));
-  await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+  await expectChoice(card, 'WebContainer');
   await expect(page.locator('.close-up-stage')).toContainText('redis');
   await expect(card).not.toContainText('Comparing with');
   const inNode = await answerOf(card);

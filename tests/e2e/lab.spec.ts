@@ -162,7 +162,7 @@ test.describe('on a host that cannot set headers', () => {
     await card.getByRole('button', { name: 'Use a WebContainer' }).click();
     await run(card);
     await expect(card.locator('[data-notice="runtime"]')).toContainText(
-      'You can add them in the “Runs in” menu.',
+      'You can add them in Tools, under “Runs in”.',
     );
     await expect(statusOf(card)).toHaveText('Ran');
   });

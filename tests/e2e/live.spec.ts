@@ -2,7 +2,7 @@
 
 import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
-import { cell, editorOf, outputOf, rewrite, run } from './cell-card.ts';
+import { cell, editorOf, outputOf, revealCalls, rewrite, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf, goalOf, scrollToMiddle, setControl, timeSliderOf } from './close-up-controls.ts';
 import { holdBackCompiler } from './editors.ts';
@@ -96,6 +96,7 @@ test('the picture and its controls follow the reader’s plugin', async ({ page 
   });
 
   await test.step('the current call is highlighted in the card and in the picture', async () => {
+    await revealCalls(card);
     await timeSliderOf(closeUp).press('ArrowLeft');
     await expect(card.locator('.calls [aria-current]')).toHaveText('node-3 → 100');
     await expect(closeUp.locator('[data-call]')).toHaveText('node-3 → 100');

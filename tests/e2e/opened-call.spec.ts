@@ -1,6 +1,6 @@
 /** Tests the panel that shows one call of a plugin or a hook, on a step and on a workbench. */
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
-import { cell, outputOf, rewrite, run } from './cell-card.ts';
+import { cell, outputOf, revealCalls, rewrite, run } from './cell-card.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
 import { scorePage } from './run-column.ts';
@@ -19,6 +19,7 @@ test('a step’s call panel shows the arguments, updates after an edit, and show
   const card = cell(page, 'steps/score.ts');
   const call = page.getByRole('region', { name: 'Opened call' });
   await card.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
+  await revealCalls(card);
   await card.getByRole('button', { name: 'node-2 → 0' }).click();
   await call.getByRole('treeitem', { name: /^allocatable/ }).press('ArrowRight');
   await page.keyboard.press('ArrowDown');

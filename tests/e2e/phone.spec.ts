@@ -9,7 +9,6 @@ import { cell, clickTool, codeOf, editorOf, openEditor, run, runBy, statusOf } f
 import { closeUpOf, liveCloseUp, sideOf } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { scorePage } from './run-column.ts';
-import { menuOf } from './runtime-menu.ts';
 import { terminalOf } from './terminal.ts';
 import { openWorkbench } from './workbench.ts';
 
@@ -184,11 +183,13 @@ for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', scorePa
       await expect(closeUp).toBeInViewport({ ratio: 0.99 });
       await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
 
-      await test.step('“Ran with your change” and “in a Web Worker” share a line', async () => {
+      await test.step('the buttons and the status fit in one row', async () => {
         await run(card);
         await expect(statusOf(card)).toHaveText('Ran with your change');
-        const [status, menu] = await Promise.all([statusOf(card).boundingBox(), menuOf(card).boundingBox()]);
-        expect(status?.y).toBeGreaterThanOrEqual(menu?.y ?? Number.NaN);
+        const [row, button] = await Promise.all(
+          ['.go', '.run'].map((part) => card.locator(part).boundingBox()),
+        );
+        expect(row?.height).toBeLessThan(2 * (button?.height ?? 0));
       });
 
       await test.step('a card’s “Copy link” writes to the clipboard during the click, as Safari requires', async () => {

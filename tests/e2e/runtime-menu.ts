@@ -1,5 +1,7 @@
 /** Helpers for a card's "Runs in" menu, and for the local stand-in for StackBlitz's WebContainer service. */
 import type { Locator, Page } from '@playwright/test';
+import { openTools } from './cell-card.ts';
+import { expect } from './fixtures.ts';
 
 /**
  * Makes the page load WebContainers from `origin`. The test also needs `bypassCSP`, because the page's
@@ -8,10 +10,23 @@ import type { Locator, Page } from '@playwright/test';
 export const setWebContainerOrigin = (page: Page, origin: string) =>
   page.addInitScript((url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }), origin);
 
-export const menuOf = (card: Locator): Locator => card.getByRole('button', { name: /^(?:Runs|Ran) in/ });
+export const menuOf = (card: Locator): Locator => card.getByRole('button', { name: /^Runs in/ });
+
+export async function toggleMenu(card: Locator): Promise<void> {
+  await openTools(card);
+  await menuOf(card).click();
+}
+
+export async function expectChoice(
+  card: Locator,
+  choice: 'Automatic' | 'Web Worker' | 'WebContainer',
+): Promise<void> {
+  await openTools(card);
+  await expect(menuOf(card)).toHaveText(`Runs in: ${choice}`);
+}
 
 export async function chooseRuntime(card: Locator, runtime: 'Web Worker' | 'WebContainer'): Promise<void> {
-  await menuOf(card).click();
+  await toggleMenu(card);
   await card.getByRole('group', { name: 'Where programs run' }).getByText(runtime, { exact: true }).click();
 }
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { type Middleware, serve } from '../../src/cli/site/site-server.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
-import { cell, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
+import { cell, openEditor, openTools, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { createCopyTests } from './copy-journey.ts';
 import { asPublicHost, collectErrors, expect, readThrough, waitForPrefetches } from './fixtures.ts';
@@ -72,6 +72,7 @@ test('offline, a step opens without its trailing slash, and can be run and edite
     await card.getByRole('button', { name: 'Make this change' }).click();
     await expect(outputOf(card)).toContainText('node-2 has the highest total');
     await page.goto(site + pageOf('steps/mutating-admission.ts'));
+    await openTools(cell(page, 'steps/mutating-admission.ts'));
     await page.getByRole('checkbox', { name: 'score (step 14)' }).check();
     await expect(outputOf(cell(page, 'steps/mutating-admission.ts'))).toContainText('node-2 runs');
   });

@@ -21,7 +21,7 @@ import { cell, clickTool, codeOf, outputOf, programOf, rewrite, run, runBy, stat
 import { openResults } from './class-view.ts';
 import { expect, findAxeViolations, phone, setRunLimit, test } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
-import { chooseRuntime, closeAfterPage, menuOf, setWebContainerOrigin } from './runtime-menu.ts';
+import { chooseRuntime, closeAfterPage, expectChoice, setWebContainerOrigin } from './runtime-menu.ts';
 
 const [SCHEDULER, MACHINE] = ['8-small/scheduler/', '8-small/your-machine/'];
 const answer = (key: string, which = 'other-solution'): string =>
@@ -345,13 +345,13 @@ test.describe('in a WebContainer', () => {
         await page.goto(SCHEDULER);
         const card = cell(page, 'small/kubelet.ts');
         await runBy(card, () => chooseRuntime(card, 'WebContainer'));
-        await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+        await expectChoice(card, 'WebContainer');
         await expect(card.locator('.result .tray').first()).toHaveText('node-1nginx Running');
         await test.step('a chapter’s cell runs there too', async () => {
           await page.goto('5-first-breath/');
           const inChapter = cell(page, 'chapters/report.ts');
           await run(inChapter);
-          await expect(menuOf(inChapter)).toHaveText('Runs in: WebContainer');
+          await expectChoice(inChapter, 'WebContainer');
           await expect(inChapter.locator('.result')).toContainText(/nginx +Running +1/);
         });
         await closeAfterPage(page, standIn);

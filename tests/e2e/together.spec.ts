@@ -2,9 +2,9 @@
 import { devices } from '@playwright/test';
 import { taskWithId } from '../../src/explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
-import { type RecordedLink, readFixtureRows } from '../released/recordings.ts';
-import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
-import { liveCloseUp } from './close-up-controls.ts';
+import { readFixture, recordedProgram } from '../released/recordings.ts';
+import { cell, clickTool, codeOf, openTools, outputOf, pageOf, retype, rewrite, run } from './cell-card.ts';
+import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
 
@@ -25,11 +25,13 @@ test('a webhook and a score run together, with the keyboard and from a link on a
   const box = card.getByRole('checkbox', BOX);
 
   await test.step('the warm-up leaves the box ticked, and only counts once it’s unticked', async () => {
+    await liveCloseUp(page);
+    await expect(box).toBeHidden();
+    await openTools(card);
     await expect(card.locator('.rule-boxes label')).toHaveText([BOX.name]);
     await box.press('Space');
     await card.getByRole('button', { name: 'Make this change' }).press('Enter');
     await expect(outputOf(card)).toContainText('node-2 has the highest total');
-    await expect(card).toContainText('aren’t judged while a box is ticked');
     await expect(card.locator('.task-bar')).not.toContainText('done');
     await box.press('Space');
     await expect(card.locator('.task-bar')).toContainText('1 of 2 tasks done');
@@ -46,11 +48,23 @@ test('a webhook and a score run together, with the keyboard and from a link on a
     await expect(box).toBeChecked();
   });
 
-  await test.step('a link waits for Run in a new browser, and scores on the webhook’s label', async () => {
-    await rewrite(card, (text) =>
-      text.replace('node.name === favorite', 'node.labels.disk === pod.metadata.labels?.disk'),
-    );
+  await test.step('a plugin that reads the webhook’s label gets that webhook with one press', async () => {
     await box.press('Space');
+    await page.reload();
+    await expect(card.locator('.calls')).toBeHidden();
+    await retype(card, (text) =>
+      text.replace('node.name === favorite', "node.labels.disk === (pod.metadata.labels?.disk ?? '')"),
+    );
+    await expect(card.locator('.calls')).toContainText('node-2 → 0');
+    await expect(outputOf(card)).toContainText('reads the label disk, which the Pod doesn’t have here');
+    await card.getByRole('button', { name: 'Run with your webhook' }).press('Enter');
+    await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
+    await expect(box).toBeChecked();
+    await expect(outputOf(card)).toContainText('node-2 has the highest total');
+    await expect(outputOf(card)).not.toContainText('reads the label');
+  });
+
+  await test.step('a link waits for Run in a new browser, and scores on the webhook’s label', async () => {
     await clickTool(card, 'Copy link');
     const phone = await openPage(browser, devices['Pixel 7']);
     await phone.goto(await card.getByRole('textbox', { name: /^Link to/ }).inputValue());
@@ -59,14 +73,28 @@ test('a webhook and a score run together, with the keyboard and from a link on a
     expect(await codeOf(linked)).toBe(await codeOf(card));
     await expect(outputOf(linked)).not.toContainText('node-2');
     await liveCloseUp(phone);
-    await expect(linked.locator('.calls')).toBeHidden();
     await run(linked);
-    await expect(linked.locator('.calls')).toBeVisible();
     await expect(outputOf(linked)).toContainText('node-2 has the highest total');
     await linked.getByRole('checkbox', BOX).tap();
     await expect(linked.getByRole('tab')).toHaveText(['plugin.ts', 'score.ts']);
     await expect(outputOf(linked)).not.toContainText('node-2');
     await phone.context().close();
+  });
+
+  await test.step('after the label changes in step 7, the result says that it’s old, and offers the update', async () => {
+    await page.locator('.lesson').getByRole('link', { name: 'webhook in step 7' }).click();
+    await page.waitForURL(/mutating-admission/);
+    await rewrite(cell(page, WEBHOOK), (text) => text.replace("team: 'web'", "disk: 'hdd'"));
+    await run(cell(page, WEBHOOK));
+    await page.goto(`${pageOf(SCORE)}#${SCORE}`);
+    const headline = (await closeUpOf(page)).locator('.close-up-name');
+    await expect(card.locator('.result')).toContainText('This result is from an older copy of your webhook.');
+    await expect(headline).toContainText('an older copy of your webhook');
+    await card.getByRole('button', { name: 'Update from step 7' }).press('Enter');
+    await expect(outputOf(card)).not.toContainText('node-2');
+    await expect(card.locator('.result')).not.toContainText('older copy');
+    await expect(headline).toContainText('node-1');
+    expect(await codeOf(card)).toContain("disk: 'hdd'");
   });
 });
 
@@ -90,10 +118,11 @@ test('the chapters’ admission.ts and scheduler.ts run on the full cluster', as
     expect(await readSavedKeys()).toEqual([CHAPTERS_KEY]);
   });
 
-  await test.step('an earlier release’s link runs both files in step 14', async () => {
-    const links = readFixtureRows<RecordedLink>('00191c5a/links.jsonl');
-    await page.goto(pageOf(SCORE) + links.find((link) => link.cell === SCORE)?.hash);
+  await test.step('step 14 runs an earlier release’s program that has both files', async () => {
+    await page.goto(pageOf(SCORE));
+    await liveCloseUp(page);
     const card = cell(page, SCORE);
+    await rewrite(card, () => recordedProgram(SCORE, { workFile: readFixture('00191c5a/work.json') }));
     await expect(card.getByRole('checkbox', BOX)).toBeChecked();
     await run(card);
     await expect(outputOf(card)).toContainText('node-2 has the highest total');

@@ -14,7 +14,7 @@ import { collectErrors, expect, onePageOfEachKind, stepPages } from './fixtures.
 import { type PageOptions, test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { resultOf } from './run-column.ts';
-import { menuOf } from './runtime-menu.ts';
+import { toggleMenu } from './runtime-menu.ts';
 import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 
 // Run all tests in one worker, so that they share the zip, the network and the browser.
@@ -101,7 +101,7 @@ test('over plain HTTP, WebContainers are disabled, but editing, links and saving
   await page.goto(pageOf('steps/score.ts'));
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
   const card = cell(page, 'steps/score.ts');
-  await menuOf(card).click();
+  await toggleMenu(card);
   await expect(card.getByText('only allows this on HTTPS and on localhost')).toBeVisible();
   await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
   await pasteProgram(card, edit);

@@ -53,6 +53,7 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const failedRun = calledRun.value?.calls && calledRun.value;
   const calls = failedRun?.calls ?? cell.playback.calls.value;
   const isOld = (failedRun?.code ?? cell.playback.callsCode.value) !== cell.text.value;
+  if (isStepProgram(cell.source) && !cell.playback.areCallsRevealed.value) return null;
   // Code that waits for Run, such as a link's, hasn't made any calls yet.
   if (calls.length === 0 || (isOld && cell.origin.value.waitsForRun)) return null;
   const groups = groupIdenticalCalls(calls);

@@ -123,6 +123,7 @@ export class Cell {
     const text = withFile(this.text.peek(), this.tabs.open.peek(), content);
     this.#edit(this.extensions.get('amendEdit')?.(text) ?? text, 'typed');
     this.runs.followsPress = false;
+    if (this.tabs.isRuleOpen) this.playback.revealCalls();
     void this.loadSavedDraft();
   }
 

@@ -145,12 +145,16 @@ class Dock {
   }
 
   get #parts(): HTMLElement[] {
-    return [this.#buttons, ...this.card.querySelectorAll<HTMLElement>('.go ~ .type-problem'), this.#result];
+    return [
+      this.#buttons,
+      ...this.card.querySelectorAll<HTMLElement>('.go ~ :is(.rule-boxes, .type-problem)'),
+      this.#result,
+    ];
   }
 
-  /** The open Tools row, panel or runtime menu, if any. These may be too tall to dock. */
+  /** The open Tools row or panel, if any. These may be too tall to dock. */
   get #openPanel(): Element | null {
-    return this.card.querySelector('.tools, .panel, .runtime-choices');
+    return this.card.querySelector('.tools, .panel');
   }
 
   /**

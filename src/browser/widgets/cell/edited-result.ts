@@ -26,6 +26,7 @@ export { showFailedCall } from './failed-calls.ts';
 export { explainMistakes } from './mistakes.ts';
 export { saveSolved } from './save-solved.ts';
 export { findSuggestedLine } from './suggested-line.ts';
+export { findMissingLabel } from './together/missing-label.ts';
 
 /**
  * Changed lines aren't highlighted in output longer than this, because drawing them would slow down typing.

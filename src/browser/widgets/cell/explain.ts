@@ -87,6 +87,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const hasCluster = shown?.id === id;
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
   const hasError = outputs.some(({ kind }) => kind === 'error');
+  if (hasError) cell.playback.revealCalls();
   if (hasCluster || !hasError) {
     cell.playback.setCalls(readCalls(run), code);
     cell.playback.setCalledRun({ id, code, isCutShort: run.status === 'stopped' || !!longerMsOf(run) });
@@ -94,6 +95,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   cell.runs.addFacts(id, {
     ...mistakes,
     ...(!hasError && edited?.markOutput(cell, run)),
+    missingLabel: edited?.findMissingLabel(cell.source.key, code, run.events),
     authored: edited?.findAuthoredSentence(cell, run),
     comparison: isCompared ? 'pending' : undefined,
   });

@@ -6,7 +6,7 @@ import type { VNode } from 'preact';
 export interface CardStatus {
   readonly text: string;
   readonly tone: 'running' | 'done' | 'solved' | 'failed';
-  /** Whether the runtime's name can be appended, as in "Ran with your change" + "in the sandbox". */
+  /** Whether the runtime's name can be appended, as in "Ran with your change" + "in a WebContainer". */
   readonly leadsToRuntime?: boolean;
 }
 
@@ -53,10 +53,7 @@ export class Notices {
   }
 }
 
-/**
- * Draws a card's notices, except for `runtime`, which appears next to the "Runs in" menu
- * (node/runtime-menu.tsx).
- */
+/** Draws a card's notices, except for `runtime`, which appears below the Run button. */
 export function NoticeList({ notices }: { readonly notices: Notices }): VNode {
   return (
     <div class="notices" data-part="notices" aria-live="polite" aria-atomic="true">

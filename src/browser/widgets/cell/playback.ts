@@ -24,6 +24,7 @@ export class CardPlayback {
   readonly #calls = signal<readonly ReaderCall[]>([]);
   readonly #callsCode = signal('');
   readonly #calledRun = signal<CalledRun | undefined>(undefined);
+  readonly #areCallsRevealed = signal(false);
   readonly #showsCall = signal(false);
   readonly #openedCall = signal<RecordedCall | undefined>(undefined);
   readonly #drawnDay = signal<number | undefined>(undefined);
@@ -37,6 +38,8 @@ export class CardPlayback {
   readonly callsCode: ReadonlySignal<string> = this.#callsCode;
   /** The run that made the calls, or undefined while they come from the build-time run. */
   readonly calledRun: ReadonlySignal<CalledRun | undefined> = this.#calledRun;
+  /** Whether the reader has met an error or typed in a rule's file. Until then, a step's card lists no calls. */
+  readonly areCallsRevealed: ReadonlySignal<boolean> = this.#areCallsRevealed;
   /** Whether the call panel is open. */
   readonly showsCall: ReadonlySignal<boolean> = this.#showsCall;
   readonly openedCall: ReadonlySignal<RecordedCall | undefined> = this.#openedCall;
@@ -53,6 +56,10 @@ export class CardPlayback {
   setCalls(calls: readonly ReaderCall[], code = this.#callsCode.peek()): void {
     this.#calls.value = calls;
     this.#callsCode.value = code;
+  }
+
+  revealCalls(): void {
+    this.#areCallsRevealed.value = true;
   }
 
   setCalledRun(run: CalledRun): void {

@@ -11,6 +11,7 @@ import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
 import type { Cell } from './cell.ts';
 import { cursorIn } from './cursor.ts';
 import { editedResult } from './explain.ts';
+import { OfferButton } from './offer-button.tsx';
 import type { CardResultData } from './runs.ts';
 import { fileNameOf, firstFileOf, isStepProgram } from './source.ts';
 import { useLazyModule } from './use-lazy-module.ts';
@@ -40,7 +41,9 @@ export function ResultView({
   const outputs = showsOriginal ? originalRun.outputs : result.outputs;
   const sentence = showsOriginal ? feedback.without : feedback.sentence;
   const isOld = cell.text.value !== result.code || cell.runs.didNotStart.value;
-  const isLasting = useDelayedFlag(isOld || cell.runs.running.value !== undefined);
+  const outdated = isOld ? undefined : cell.extensions.get('findOutdatedCopy')?.();
+  const looksOld = isOld || !!outdated || cell.runs.running.value !== undefined;
+  const isLasting = useDelayedFlag(looksOld);
   const waits = cell.origin.value.waitsForRun || cell.runs.didNotStart.value;
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.playback.ending.value;
   const isFinal = !isOld && !cell.runs.running.value && !feedback.isPending;
@@ -107,11 +110,13 @@ export function ResultView({
   return (
     <section
       ref={element}
-      class={`result ${isOld || cell.runs.running.value ? 'old' : ''}`}
+      class={`result ${looksOld ? 'old' : ''}`}
       data-lasting={isLasting || undefined}
       aria-label={`Output of ${fileNameOf(firstFileOf(cell.source, result.code))}`}
     >
-      <p class="stale" aria-live="polite" aria-atomic="true">
+      <p class="stale offer" aria-live="polite" aria-atomic="true">
+        {outdated && <span>This result is from {outdated.description}.</span>}
+        {outdated?.update && <OfferButton {...outdated.update} />}
         {isOld &&
           waits &&
           !cell.runs.running.value &&
@@ -119,6 +124,7 @@ export function ResultView({
             ? 'From an earlier run.'
             : 'From before your last change. Run it again.')}
         {!isOld &&
+          !outdated &&
           result.run === undefined &&
           !cell.runs.running.value &&
           `From your last visit.${cell.source.driver || cell.store.run.value?.cell?.code === result.code ? '' : ' Run it again to see it in the picture.'}`}
@@ -164,6 +170,7 @@ export function ResultView({
           </p>
         ))}
       <div class="output" data-part="output">
+        {!showsOriginal && cell.extensions.get('resultHint')}
         {!hasError && advice}
         {lines || outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}
         {hasError && advice}

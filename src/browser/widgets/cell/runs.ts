@@ -14,6 +14,8 @@ import type { Extensions } from './extensions.ts';
 interface ResultFacts extends FeedbackFacts {
   /** A line diff between the outputs of a step's edited program and the original. */
   readonly lines?: readonly MarkedLine[] | undefined;
+  /** A label that the card's plugin reads, but that no Pod has. */
+  readonly missingLabel?: string | undefined;
   /** Mistakes in the YAML files that didn't stop the program. */
   readonly problems?: readonly FileProblem[] | undefined;
 }

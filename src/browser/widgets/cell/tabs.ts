@@ -69,6 +69,12 @@ export class Tabs {
     return !Object.keys(splitFiles(this.#text.value).others).every(isYaml);
   }
 
+  /** Whether the open file is a plugin, a hook or a policy. If the card has no such file, any file counts. */
+  get isRuleOpen(): boolean {
+    const holdsRule = (name: string): boolean => isRule(name) || name === 'policy.yaml';
+    return holdsRule(this.file) || !Object.keys(splitFiles(this.#text.value).others).some(holdsRule);
+  }
+
   /** Opens a file's tab. Pass undefined for the first file. */
   pick(name: string | undefined): void {
     this.#picked.value = name;

@@ -7,6 +7,7 @@ import { FROM_LINK, OWN } from '../../../../src/browser/state/saved-work/origin.
 import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { offersUndo, resetActionOf, undo } from '../../../../src/browser/widgets/cell/reset.ts';
+import { findMissingLabel } from '../../../../src/browser/widgets/cell/together/missing-label.ts';
 import { RuleBox } from '../../../../src/browser/widgets/cell/together/rule-box.ts';
 import {
   isSameRule,
@@ -126,6 +127,25 @@ test('a ticked webhook joins the program’s own admission options', () => {
   expect(untickAll(score.key, tick(score, text, webhook))).toBe(text);
 });
 
+test.each([
+  [score, 'pod.metadata.labels?.team', 'team'],
+  [score, "pod.metadata.labels?.['example.com/tier']", 'example.com/tier'],
+  [score, '(() => { const { team } = pod.metadata.labels ?? {}; return team; })()', 'team'],
+  [score, '(() => { const { labels = {} } = pod.metadata; return labels.team; })()', 'team'],
+  [score, 'pod.metadata.labels?.run', undefined],
+  [score, 'pod.metadata.name + node.labels.disk', undefined],
+  [score, '// pod.metadata.labels?.team', undefined],
+  [filter, 'pod.metadata.labels?.run', 'run'],
+])('findMissingLabel %#: a plugin that reads $1 misses the label $2', async (card, read, label) => {
+  const text = book(card).replace('(pod, node, state) {', `$&\n${read};`);
+  expect(findMissingLabel(card.key, text, (await runText(text)).events)).toBe(label);
+});
+
+test('findMissingLabel finds nothing once a ticked webhook adds the label', async () => {
+  const text = tick(score, book(score).replace('node.name', 'pod.metadata.labels?.team'), webhook);
+  expect(findMissingLabel(score.key, text, (await runText(text)).events)).toBeUndefined();
+});
+
 describe('the webhook’s checkbox on step 14', () => {
   const ofTeam = (team: string): string => book(webhook).replace("'web'", `'${team}'`);
   afterEach(() => void vi.unstubAllGlobals());
@@ -194,6 +214,38 @@ describe('the webhook’s checkbox on step 14', () => {
     await box.toggle();
     const teams = cell.draft.history.value.map(({ text }) => /team: '(\w+)'/.exec(text)?.[1]);
     expect(teams).toEqual(['db', 'copy', 'shop', undefined]);
+  });
+
+  test('offers an update when the original goes back to the book’s text', async () => {
+    const { cell, box } = await open();
+    await box.toggle();
+    box.sourceDraft.write(book(webhook), 'reset');
+    expect(box.isOutdated).toBe(true);
+    await box.update();
+    expect([box.isOutdated, cell.text.value]).toEqual([false, tick(score, book(score), webhook)]);
+  });
+
+  test('the book’s webhook doesn’t outdate a link’s', async () => {
+    const { cell, box } = await open({ text: book(webhook), reason: 'reset' });
+    cell.draft.show(tick(score, book(score), webhook, ofTeam('theirs')), FROM_LINK);
+    expect([box.isTicked.value, box.isOutdated]).toEqual([true, false]);
+  });
+
+  test('knows the labels that the webhook’s code names', async () => {
+    const { box } = await open({ text: book(webhook).replace('team:', "'example.com/tier':") });
+    const names = ['example.com/tier', 'team', 'tie', 'goes'];
+    expect(names.filter((name) => box.mentions(name))).toEqual(['example.com/tier']);
+  });
+
+  test('lists the calls once the reader has typed in the plugin, but not after a tick or an edit elsewhere', async () => {
+    const { cell, box } = await open();
+    await box.toggle();
+    cell.tabs.pick(undefined);
+    cell.applyTypedText(`// Mine.\n${cell.tabs.openText.value}`);
+    expect(cell.playback.areCallsRevealed.value).toBe(false);
+    cell.tabs.pick('plugin.ts');
+    cell.applyTypedText(`// Mine.\n${cell.tabs.openText.value}`);
+    expect(cell.playback.areCallsRevealed.value).toBe(true);
   });
 
   test('brings back what was typed into the copy, even without the original, until a reset', async () => {

@@ -96,7 +96,7 @@ async function waitForChosenContainer(cell: Cell, runSignal: AbortSignal): Promi
 }
 
 const withSuggestedFix = (failure: string): string =>
-  failure === missingHeaders ? `${failure} You can add them in the “Runs in” menu.` : failure;
+  failure === missingHeaders ? `${failure} You can add them in Tools, under “Runs in”.` : failure;
 
 /** The packages that each card's last Run in the container has imported. */
 const packagesByCard = new WeakMap<Cell, readonly string[]>();
@@ -121,7 +121,7 @@ async function prepareForNodeImports(
   const missing = isContainerRunning() ? undefined : await findUnavailableReason();
   if (missing) return inSandbox(missing);
   if (canSimulate(imports) && runtimes.kind.peek() === 'sandbox')
-    return inSandbox('For real Node.js, choose WebContainer under “Runs in”.');
+    return inSandbox('For real Node.js, choose WebContainer in Tools, under “Runs in”.');
   if (!isPressed && (mustAsk || !isReadyFor(cell, imports)))
     return inSandbox('Press Run to use a WebContainer.');
   if (mustAsk) {

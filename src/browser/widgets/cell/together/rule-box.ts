@@ -34,6 +34,11 @@ export class RuleBox {
     return isEdited ? readRuleFiles(text, file) : undefined;
   });
 
+  /** The files that a tick or an update copies: the reader's, or else the book's. */
+  readonly #current = computed(
+    (): Files => this.#edited.value ?? readRuleFiles(this.#original, this.rule.file),
+  );
+
   /** The card's last text with a copy that has changes of its own, which ticking brings back until a reset. */
   readonly #textWithEditedCopy = computed((): string | undefined => {
     const history = this.#cell.draft.history.value;
@@ -67,19 +72,29 @@ export class RuleBox {
 
   /** Why the box is disabled, if it is. */
   get obstacle(): string | undefined {
-    const text = this.#textWith(this.isTicked.value ? undefined : (this.#edited.value ?? {}));
+    const text = this.#textWith(this.isTicked.value ? undefined : this.#current.value);
     return typeof text === 'string' ? undefined : text.message;
   }
 
   /** Whether the rule on its own card differs from the copy as it was ticked. Later edits to the copy don't count. */
   get isOutdated(): boolean {
-    if (!this.isTicked.value || !this.#edited.value || this.#hasSameRule(this.#cell.text.value)) return false;
+    if (!this.isTicked.value || this.#hasSameRule(this.#cell.text.value)) return false;
+    // Going back to the book's rule is a change too, but that rule doesn't outdate someone else's.
+    const wasReset = this.#cell.origin.value.kind === 'own' && this.sourceDraft.history.value.length > 0;
+    if (!this.#edited.value && !wasReset) return false;
     const history = this.#cell.draft.history.value;
     const copied = history.findLast(({ text, reason }, at) => {
       const before = this.#copyIn(history[at - 1]?.text ?? '');
       return !(this.rule.copy in before) || (reason !== 'typed' && !isSameRule(before, this.#copyIn(text)));
     });
     return this.#cell.origin.value.kind === 'link' || !this.#hasSameRule(copied?.text ?? '');
+  }
+
+  /** Whether the rule's code has this name, such as a label's, outside of its comments. */
+  mentions(name: string): boolean {
+    const wordsOf = (text: string): string => ` ${text.match(/\w+/g)?.join(' ')} `;
+    const code = Object.values(this.#current.value).join('\n');
+    return wordsOf(code.replace(/\/\/.*/g, '')).includes(wordsOf(name));
   }
 
   toggle(): Promise<void> {
@@ -89,11 +104,11 @@ export class RuleBox {
     const earlier = this.#textWithEditedCopy.peek();
     return earlier
       ? this.#write(this.#copyIn(earlier), 'typed', this.#cell.draft.originOf(earlier))
-      : this.#write(this.#edited.peek() ?? {}, 'typed', this.sourceDraft.origin.peek());
+      : this.#write(this.#current.peek(), 'typed', this.sourceDraft.origin.peek());
   }
 
   update(): Promise<void> {
-    return this.#write(this.#edited.peek() ?? {}, 'restored', this.sourceDraft.origin.peek());
+    return this.#write(this.#current.peek(), 'restored', this.sourceDraft.origin.peek());
   }
 
   #copyIn(text: string): Files {
@@ -101,7 +116,7 @@ export class RuleBox {
   }
 
   #hasSameRule(text: string): boolean {
-    return isSameRule(this.#copyIn(text), this.#edited.value ?? {});
+    return isSameRule(this.#copyIn(text), this.#current.value);
   }
 
   /** Returns the card's text with this copy of the rule, or with the rule unticked. */

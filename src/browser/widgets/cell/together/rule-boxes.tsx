@@ -1,10 +1,17 @@
-/** The line "Run with your ☐ webhook (step 7)" above a card's tabs. */
+/** The line "Run with your ☐ webhook (step 7)" in a card's Tools, and the result's notes on those rules. */
 import type { VNode } from 'preact';
-import { NOT_JUDGED, otherRulesOf } from '../../../../explain/step-rules.ts';
+import { otherRulesOf } from '../../../../explain/step-rules.ts';
 import type { Cell } from '../cell.ts';
+import type { OutdatedCopy } from '../extensions.ts';
+import { OfferButton } from '../offer-button.tsx';
 import { tabsOf } from '../source.ts';
 import { RuleBox } from './rule-box.ts';
 import { withTicksOf } from './tick-rule.ts';
+
+interface Props {
+  readonly cell: Cell;
+  readonly boxes: readonly RuleBox[];
+}
 
 export async function showRuleBoxes(cell: Cell): Promise<void> {
   const { source, tabs } = cell;
@@ -15,7 +22,9 @@ export async function showRuleBoxes(cell: Cell): Promise<void> {
   );
   await Promise.all(boxes.map(({ sourceDraft }) => sourceDraft.open(work)));
   cell.extensions.add({
-    aboveTabs: <RuleBoxes cell={cell} boxes={boxes} />,
+    ruleBoxes: (isToolsOpen) => <RuleBoxes cell={cell} boxes={boxes} isToolsOpen={isToolsOpen} />,
+    findOutdatedCopy: () => findOutdatedCopy({ cell, boxes }),
+    resultHint: <LabelHint cell={cell} boxes={boxes} />,
     amendBookText: (text) => withTicksOf(source.key, cell.text.peek(), text),
     async untickRules() {
       for (const box of boxes) if (box.isTicked.peek()) await box.toggle();
@@ -28,24 +37,67 @@ export async function showRuleBoxes(cell: Cell): Promise<void> {
   });
 }
 
-function RuleBoxes({
-  cell,
-  boxes,
-}: {
-  readonly cell: Cell;
-  readonly boxes: readonly RuleBox[];
-}): VNode | null {
-  const listed = boxes.filter(({ isListed }) => isListed);
-  if (listed.length === 0 || cell.origin.value.kind === 'submission') return null;
-  const ticked = listed.filter(({ isTicked }) => isTicked.value);
+function findOutdatedCopy({ cell, boxes }: Props): OutdatedCopy | undefined {
+  const { kind } = cell.origin.value;
+  const box = boxes.find(({ isOutdated }) => isOutdated);
+  if (!box || kind === 'submission') return undefined;
+  const { rule } = box;
+  return {
+    description: kind === 'link' ? `the link’s ${rule.kind}` : `an older copy of your ${rule.kind}`,
+    update: box.obstacle ? undefined : { label: `Update from step ${rule.step}`, press: () => box.update() },
+  };
+}
+
+/** Says which label the plugin misses, and offers the webhook if that may add it. */
+function LabelHint({ cell, boxes }: Props): VNode | null {
+  const label = cell.runs.result.value?.missingLabel;
+  const box = boxes.find(({ rule }) => rule.kind === 'webhook');
+  if (!label || !box || box.isOutdated || cell.origin.value.kind === 'submission') return null;
+  const isOffered = !box.isTicked.value && !box.obstacle && box.mentions(label);
+  const webhook = box.isTicked.value ? <code>{box.rule.copy}</code> : `your webhook in step ${box.rule.step}`;
+  return (
+    <p class="advice offer">
+      <span>
+        Your plugin reads the label <code>{label}</code>, which the Pod doesn’t have here.{' '}
+        {isOffered ? (
+          `Your webhook from step ${box.rule.step} can add it.`
+        ) : (
+          <>You can add it with {webhook}.</>
+        )}
+      </span>
+      {isOffered && <OfferButton label="Run with your webhook" press={() => box.toggle()} />}
+    </p>
+  );
+}
+
+/** Draws the checkboxes while Tools is open, or while one of them is ticked. */
+function RuleBoxes({ cell, boxes, isToolsOpen }: Props & { readonly isToolsOpen: boolean }): VNode | null {
+  const shown = boxes.filter((box) => (isToolsOpen ? box.isListed : box.isTicked.value));
+  if (shown.length === 0 || cell.origin.value.kind === 'submission') return null;
+  const toggle = (box: RuleBox, input: HTMLElement): void => {
+    void box.toggle();
+    // Move the focus away from a checkbox that's about to disappear.
+    if (!isToolsOpen || !box.isListed) input.closest('.card')?.querySelector<HTMLElement>('.run')?.focus();
+  };
   return (
     <fieldset class="rule-boxes">
       <legend>Run with your</legend>
-      {listed.map((box) => (
-        <Checkbox key={box.rule.kind} box={box} />
+      {shown.map((box) => (
+        <label key={box.rule.kind}>
+          <input
+            type="checkbox"
+            checked={box.isTicked.value}
+            disabled={box.obstacle !== undefined}
+            onChange={({ currentTarget }) => toggle(box, currentTarget)}
+          />
+          {box.rule.kind} (step {box.rule.step}) {box.obstacle}
+        </label>
       ))}
       <p aria-live="polite" aria-atomic="true">
-        {ticked.length > 0 && [...ticked.flatMap(describeLeftBehind), NOT_JUDGED].join(' ')}
+        {shown
+          .filter(({ isTicked }) => isTicked.value)
+          .flatMap(describeLeftBehind)
+          .join(' ')}
       </p>
     </fieldset>
   );
@@ -56,35 +108,4 @@ function describeLeftBehind({ rule, filesLeftBehind }: RuleBox): string[] {
   return files
     ? [`Only the ${rule.kind} is copied. Your changes to ${files} stay in step ${rule.step}.`]
     : [];
-}
-
-function Checkbox({ box }: { readonly box: RuleBox }): VNode {
-  const { obstacle, rule } = box;
-  // Both handlers move the focus away from a control that's about to disappear.
-  const toggle = (input: HTMLElement): void => {
-    void box.toggle();
-    if (!box.isListed) input.closest('.card')?.querySelector<HTMLElement>('[role="tab"]')?.focus();
-  };
-  const update = (button: HTMLElement): void => {
-    button.parentElement?.querySelector('input')?.focus();
-    void box.update();
-  };
-  return (
-    <div>
-      <label>
-        <input
-          type="checkbox"
-          checked={box.isTicked.value}
-          disabled={obstacle !== undefined}
-          onChange={({ currentTarget }) => toggle(currentTarget)}
-        />
-        {rule.kind} (step {rule.step}){obstacle && ` ${obstacle}`}
-      </label>
-      {!obstacle && box.isOutdated && (
-        <button type="button" onClick={({ currentTarget }) => update(currentTarget)}>
-          Update from step {rule.step}
-        </button>
-      )}
-    </div>
-  );
 }
