@@ -91,7 +91,7 @@ waived:
     - If only one node is left
   direction:
     - In chapter 3
-    - Your plugin can then score on a label
+    - Read one, such as
     - Open the formula behind Room
     - Try your plugin on 30 busy days
     - Remove --v=10
