@@ -12,3 +12,9 @@ export const bookParts: Readonly<Record<1 | 2 | 3, BookPart>> = {
   2: { name: 'Part 2: The full cluster', path: '0-prologue/' },
   3: { name: 'Part 3: The rest of its life', path: '7-life/' },
 };
+
+/** Returns the searches that should find a part's first page, such as "Part 2. The full cluster". */
+export const searchesForPart = (slug: string | undefined): string | undefined =>
+  Object.values(bookParts)
+    .find(({ path }) => path === `${slug}/`)
+    ?.name.replace(': ', '. ');

@@ -14,19 +14,15 @@ test('each page of the short path lists the steps that were skipped before it', 
 });
 
 test.each([
-  ['1-client/kubeconfig/', undefined, 3],
-  ['2-gate/mutating-admission/', 6, 10],
-  ['5-first-breath/status-patch/', 22, undefined],
+  [2, undefined, 3],
+  [7, 6, 10],
+  [23, 22, undefined],
   // Skipped steps lead back to the short path.
-  ['1-client/command-line/', undefined, 2],
-  ['2-gate/defaulting-and-validation/', 7, 10],
-])('on the short path, %s is between the steps %s and %s', (path, before, after) => {
-  const around = shortPathNeighbors(path);
-  expect([around?.before?.step.number, around?.after?.step.number]).toEqual([before, after]);
-});
-
-test('the short path leaves the links of Part 3 alone', () => {
-  expect(shortPathNeighbors('7-life/deleting/')).toBeUndefined();
+  [1, undefined, 2],
+  [8, 7, 10],
+])('on the short path, step %d is between the steps %s and %s', (number, before, after) => {
+  const around = shortPathNeighbors(number);
+  expect([around.before?.step.number, around.after?.step.number]).toEqual([before, after]);
 });
 
 test('the short path sums up each gap in one or two sentences', () => {
