@@ -2,7 +2,7 @@
 
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
-import { cell, outputOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
+import { cell, outputOf, revealCard, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { asReader, expect, firstVisit, test, waitForPrefetches } from './fixtures.ts';
 import { quietNodes, scorePage } from './run-column.ts';
 import { kubectl, lastAnswer, lineOf } from './terminal.ts';
@@ -123,6 +123,7 @@ test.describe('as a reader', () => {
 
     await test.step('an editor that can’t be loaded says so, and its exercise still runs', async () => {
       const exercise = cell(page, 'handoff/gather.ts');
+      await revealCard(exercise);
       await exercise.locator('.card .code textarea').press('Enter');
       await expect(exercise.locator('[data-notice="load"]')).toContainText("Couldn't load the editor.");
       await runByKey(exercise);

@@ -1,6 +1,6 @@
 /** Tests the protections against losing work to a closed page, a changed port or evicted storage. */
 import { serve } from '../../src/cli/site/site-server.ts';
-import { cell, pageOf, pasteProgram, programOf } from './cell-card.ts';
+import { cell, pageOf, pasteProgram, programOf, revealCard } from './cell-card.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 import { saveWorkAsFile } from './hands.ts';
 import { openContents } from './header.ts';
@@ -115,6 +115,7 @@ test('solving a third exercise is recorded, and requests persistent storage', as
   const card = cell(page, 'handoff/gather.ts');
 
   await test.step('the exercise is marked in the table of contents, and stays solved after Undo', async () => {
+    await revealCard(card);
     await card.getByText('Solution', { exact: true }).click();
     await card.getByRole('button', { name: 'Use this solution' }).click();
     await expect(card.getByText('✓ solved')).toBeVisible();

@@ -233,7 +233,7 @@ test('a step that was read to its end is marked in the contents, its chapter and
 }) => {
   await page.clock.install();
   await page.goto('3-handoff/filter/');
-  await page.locator('main > .pager').scrollIntoViewIfNeeded();
+  await page.locator('main > .mend').scrollIntoViewIfNeeded();
   await page.mouse.move(20, 20);
   await page.mouse.move(40, 40); // The page ignores the first move, which a resting pointer also causes.
   const link = page.getByRole('banner').locator('[aria-current]');

@@ -26,6 +26,7 @@ test('without JavaScript, a step opens from the contents, and its text, quiz and
   });
 
   await test.step('a true-or-false question shows its explanation once it’s answered', async () => {
+    await page.getByRole('heading', { name: 'True or false?' }).click();
     const question = page.getByRole('group', { name: 'True or false?' }).first();
     await expect(question).toContainText('more CPU than it requested');
     await expect(question.getByText('The plugin counts what Pods request')).toBeHidden();
@@ -37,6 +38,7 @@ test('without JavaScript, a step opens from the contents, and its text, quiz and
   });
 
   await test.step('an exercise’s hints are revealed one at a time', async () => {
+    await page.getByRole('link', { name: /^Or do an exercise first/ }).click();
     const exercise = page.locator('.exercise', { has: page.locator('[data-file="handoff/gather.ts"]') });
     await expect(exercise.getByText('Hint 2 of 3')).toBeHidden();
     await exercise.getByText('Hint 1 of 3').click();

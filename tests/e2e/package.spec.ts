@@ -145,18 +145,19 @@ test('with the installed package, an instructor can add a mystery, hide steps an
   await expect(instructor.getByTitle(/opened the solution$/)).toHaveText(['S']);
 
   await ada.goto(pageOf('handoff/gather.ts'));
-  await expect(ada.locator('.pager [rel="next"]')).toHaveText(/^Next: Three questions/);
+  await expect(ada.locator('.step-ending [rel="next"]')).toHaveText(/^Next: Three questions/);
   await ada.locator('.contents-menu > summary').click();
   await expect(ada.locator('.bar [data-to-step="14"]')).toBeVisible();
   await expect(ada.locator('.bar [data-to-step="15"]')).toBeHidden();
   await expect(ada.locator('.bar [rel="next"]')).not.toHaveAttribute('href', /\/bind\/$/);
   await ada.keyboard.press('Escape');
+  await ada.getByRole('link', { name: /^Or do an exercise first/ }).click();
   await cell(ada, 'handoff/gather.ts').locator('.solution > summary').click();
   await expect(instructor.getByTitle('Ada: Keep them together, opened the solution')).toHaveText('S');
   expect(await findAxeViolations(instructor)).toEqual([]);
 
   await instructor.getByRole('checkbox', { name: /^15\. / }).check();
-  await expect(ada.locator('.pager [rel="next"]')).toHaveText(/\(step 15\)/);
+  await expect(ada.locator('.step-ending [rel="next"]')).toHaveText(/\(step 15\)/);
   await ada.locator('.contents-menu > summary').click();
   await expect(ada.locator('.bar [data-to-step="15"]')).toBeVisible();
   expect(errors).toEqual([[], []]);

@@ -1,14 +1,21 @@
 import { expect, test } from 'vitest';
+import { withOldAnchors } from '../../../src/generator/content/retired.ts';
 import { splitStepHtml } from '../../../src/generator/html/step-parts.ts';
 
 const lesson = '<h2 id="try-it">Try it</h2><div class="step-ending">Answer</div>';
-const rest = '<h2 id="your-turn">Your turn</h2><h2 id="more">More</h2>';
+const question = '<h2 id="true-or-false">True or false?</h2><p>False.</p>';
+const rest =
+  '<h2 id="your-turn">Your turn: <code>ls</code></h2><p>Go.</p><h2 id="more">More</h2><p>Deeper</p>';
+const exercise = { id: 'your-turn', title: 'Your turn: <code>ls</code>', body: '<p>Go.</p>' };
 
-test.each(['', '<h2 id="true-or-false">True or false?</h2><p>False.</p>'])(
-  'splitStepHtml splits after the step’s ending and before its exercise: %s',
-  (between) => expect(splitStepHtml(lesson + between + rest)).toEqual({ lesson, between, rest }),
+test.each([
+  ['', [exercise]],
+  [question, [{ id: 'true-or-false', title: 'True or false?', body: '<p>False.</p>' }, exercise]],
+])('splitStepHtml folds the sections between the step’s ending and More: %s', (between, folds) =>
+  expect(splitStepHtml(lesson + between + rest)).toEqual({ lesson, folds, more: '<p>Deeper</p>' }),
 );
 
-test('splitStepHtml treats all of a step without an ending as the lesson', () => {
-  expect(splitStepHtml(rest)).toEqual({ lesson: rest, between: '', rest: '' });
+test('an old anchor goes into the fold that it leads to', () => {
+  const { folds } = splitStepHtml(withOldAnchors(lesson + question + rest, [['old', 'your-turn']]));
+  expect(folds.map(({ body }) => body.includes('id="old"'))).toEqual([false, true]);
 });

@@ -22,14 +22,14 @@ function watchReading(text: HTMLElement, step: number): void {
     // Check again once enough time has passed, in case the reader stays at the end and then closes the page.
     setTimeout(saveIfRead, SKIMMED_MS);
   });
-  for (const part of text.querySelectorAll('.step-ending, .pager')) end.observe(part);
+  for (const part of text.querySelectorAll('.step-ending, .mend')) end.observe(part);
   document.addEventListener('visibilitychange', noteVisibility);
   noteVisibility();
 
   const noteWork = ({ target }: Event): void => {
     const isIn = (selector: string): boolean => Boolean((target as Element).closest?.(selector));
-    // People also use the header's Next to browse, so it only counts once they've reached the step's end or a
-    // goal.
+    // People also use the header's Next to browse, so it only counts once they've reached the step's end or done
+    // a task.
     if (isIn('[rel="next"], .trip-complete .main-button') && (hasEnded || isIn('main, .earned'))) {
       noteRead(step);
       noteLatest(step + 1);
