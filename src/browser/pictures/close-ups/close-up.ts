@@ -75,6 +75,8 @@ export interface CloseUp<Facts = unknown> {
    * use the drawing.
    */
   panel?(facts: Facts): ((time: number) => ComponentChildren) | undefined;
+  /** Whether a run has the result that the card's suggested change asks for, however the reader wrote it. */
+  isWarmUpDone?(facts: Facts): boolean;
   /** The reader's challenges. The first is about the question in the step's title, and the next is harder. */
   readonly goals: readonly Goal<Facts>[];
 }

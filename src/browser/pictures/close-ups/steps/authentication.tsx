@@ -68,6 +68,8 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ certificate, user }) =>
+    !!user && user.name === certificate?.commonName && user.name !== 'kubernetes-admin',
   goals: [
     {
       text: 'Log in without a valid certificate.',

@@ -46,6 +46,8 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ asked: { user, verb, resource } }) =>
+    user === 'jane' && verb === 'delete' && resource === 'pods',
   goals: [
     {
       text: 'Jane’s role doesn’t cover Secrets. Get the Secret into a Pod of hers anyway.',

@@ -59,6 +59,10 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ attempts }) =>
+    attempts.some(
+      ({ node, storedNode, isNodeMissing }) => !!storedNode && storedNode !== node && !isNodeMissing,
+    ),
   goals: [
     {
       text: 'Create both Pods with 1.2 CPUs, and make redis end up with the room that nginx reserved.',

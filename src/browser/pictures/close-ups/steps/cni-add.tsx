@@ -46,6 +46,8 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ packet, running }) =>
+    packet?.port === 80 && packet.outcome === 'refused' && running.length > 0,
   goals: [
     {
       text: 'Make a Pod that has an address, although its container isn’t running.',

@@ -9,7 +9,7 @@ import { findStopEvents } from './command-line/stop-events.ts';
 import { stops } from './command-line/stops.tsx';
 
 const countNginx = ({ lines }: Facts): number => lines.filter(({ text }) => text.includes('nginx')).length;
-const hasRunLabel = ({ lines }: Facts): boolean => lines.some(({ path }) => path === 'metadata.labels.run');
+const hasRunLabel = ({ lines }: Facts): boolean => lines.some(({ text }) => text.trim() === 'run: nginx');
 const isCalledNginx = ({ words }: Facts): boolean =>
   words.some(({ role, text }) => role === 'name' && text === 'nginx');
 
@@ -39,6 +39,7 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ lines, isSent }) => isSent && lines.some(({ path }) => path.includes('.env.')),
   goals: [
     {
       text: 'Make kubectl leave out the label “run: nginx”, without renaming the Pod.',

@@ -18,7 +18,10 @@ const argsOptions: readonly ControlOption[] = [
   [['echo', 'hello'], 'echo hello'],
 ];
 
-const saysHello = ({ result }: Facts): boolean => result[0] === 'echo' && result.join(' ') === 'echo hello';
+/** Whether this is the container's whole command line. The program may have a path, as in `/bin/echo`. */
+const runs = ({ result: [path = '', ...rest] }: Facts, program: string, argument: string): boolean =>
+  path.split('/').at(-1) === program && rest.join(' ') === argument;
+const saysHello = (facts: Facts): boolean => runs(facts, 'echo', 'hello');
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/create-container.ts',
@@ -52,6 +55,7 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: (facts) => runs(facts, 'nginx', '-v'),
   goals: [
     {
       text: 'Make the container’s whole command line “echo hello”.',

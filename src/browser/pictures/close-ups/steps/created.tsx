@@ -41,6 +41,8 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ stored, isKubeletStopped, startedAt }) =>
+    !!stored && isKubeletStopped && startedAt === undefined,
   goals: [
     {
       text: 'Make kubectl say “created” for a Pod that never gets a node.',

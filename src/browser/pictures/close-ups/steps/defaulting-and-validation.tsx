@@ -33,6 +33,9 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ lines, mistakes }) =>
+    mistakes?.length === 0 &&
+    lines.some(({ field, origin }) => field === 'spec.terminationGracePeriodSeconds' && origin === 'sent'),
   goals: [
     {
       text: 'Give nginx a limit of two CPUs, but reserve only half a CPU.',

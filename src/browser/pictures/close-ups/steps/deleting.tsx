@@ -48,6 +48,7 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ stop, exit, killedAt }) => stop?.effect === 'handled' && !!exit && killedAt === undefined,
   goals: [
     {
       text: 'Give the script a handler, and make it end with SIGKILL anyway.',

@@ -41,6 +41,7 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ members }) => members.some(({ name, isStopped }) => name === 'etcd-1' && isStopped),
   goals: [
     {
       text: 'Make kubectl hang for a few seconds, and then succeed.',

@@ -23,6 +23,10 @@ const requests: readonly ControlOption[] = [
 const passes = (node: string, { lanes }: Facts): boolean =>
   lanes.some(({ name, result }) => name === node && result === 'passes');
 const isOnlyNode3 = (facts: Facts): boolean => passes('node-3', facts) && countNodes(facts, 'passes') === 1;
+/** Whether a node was ruled out for its disk label, by a nodeSelector or an affinity. */
+const asksForDisk = ({ selects, lanes }: Facts): boolean =>
+  selects.includes('disk') ||
+  lanes.some(({ stoppedBy, traits }) => stoppedBy === 'NodeAffinity' && /ssd|hdd/.test(traits.labels ?? ''));
 
 const onePod: CloseUp<Facts> = {
   program: 'steps/filter.ts',
@@ -44,14 +48,15 @@ const onePod: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ ruledOut }) => ruledOut?.join() === 'node-3',
   goals: [
     {
       text: 'Rule out every node but node-3, without asking for a disk.',
-      isMet: (facts) => !facts.day && isOnlyNode3(facts) && facts.selects === '',
+      isMet: (facts) => !facts.day && isOnlyNode3(facts) && !asksForDisk(facts),
       finding: 'Only node-3 passes every filter, so it gets nginx without any scoring.',
       hint(facts) {
         if (facts.day || facts.unscheduled) return undefined;
-        if (facts.selects !== '') return 'Set the disk to “any”, and look for other obstacles.';
+        if (asksForDisk(facts)) return 'Set the disk to “any”, and look for other obstacles.';
         if (!passes('node-3', facts)) return 'Now node-3 is out, too.';
         if (!passes('node-2', facts)) return 'node-1 has plenty of room. What else keeps Pods away?';
         return passes('node-1', facts) ? undefined : 'node-2 still passes. How much room does it have?';

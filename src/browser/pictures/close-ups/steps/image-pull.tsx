@@ -20,6 +20,9 @@ const cachedImages: readonly ControlOption[] = [
   [['nginx:stable'], 'nginx:stable'],
 ];
 
+const isNginx = (name: Facts['name']): boolean =>
+  name.some(({ role, text }) => role === 'name' && text === 'nginx');
+
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/image-pull.ts',
   settings,
@@ -48,10 +51,14 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ name }) =>
+    name.some(({ role, author }) => role === 'folder' && author === 'you') &&
+    name.some(({ role, author }) => role === 'server' && author === 'containerd'),
   goals: [
     {
       text: 'Make the node download nginx from a registry other than Docker Hub.',
-      isMet: ({ server, requests, error }) => !/(^|\.)docker\.io$/.test(server) && requests > 0 && !error,
+      isMet: ({ name, server, requests, error }) =>
+        isNginx(name) && !/(^|\.)docker\.io$/.test(server) && requests > 0 && !error,
       finding: 'The name’s first part picks the server.',
       hint: ({ name }) =>
         name.some(({ role, author }) => role !== 'name' && author === 'you')
@@ -61,7 +68,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Start nginx without the node sending a single request to a registry.',
       needsWorkingPods: true,
-      isMet: ({ requests, error }) => requests === 0 && !error,
+      isMet: ({ name, requests, error }) => isNginx(name) && requests === 0 && !error,
       finding: ({ policy }) => `With ${policy}, the node’s copy is enough.`,
       hint({ requests, policy, error }) {
         if (error) return undefined;

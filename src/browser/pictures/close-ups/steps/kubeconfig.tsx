@@ -57,6 +57,7 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ namespace = 'default' }) => namespace !== 'default',
   goals: [
     {
       text: 'Make kubectl call production, without renaming anything.',

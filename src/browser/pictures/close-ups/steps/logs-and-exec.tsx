@@ -36,6 +36,11 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ trips }) =>
+    trips.some(
+      ({ verb, failure, program, printed }) =>
+        verb === 'exec' && !failure && program !== 'curl' && printed !== '',
+    ),
   goals: [
     {
       text: 'Make kubectl logs fail, although the kubelet takes the call.',

@@ -12,6 +12,10 @@ import { stops } from './mutating-admission/stops.tsx';
 
 const optsOut = ({ text }: { text: string }): boolean => text.includes('automountServiceAccountToken: false');
 const podOptsOut = ({ lines }: Facts): boolean => lines.some((line) => line.added === 0 && optsOut(line));
+const hasSuggestedLimits = ({ limitMillis, rejection, invalid }: Facts): boolean =>
+  (rejection ?? invalid) === undefined &&
+  limitMillis['cpu'] === 1500 &&
+  limitMillis['memory'] === 64 * 2 ** 20 * 1000;
 const hadToken = ({ lines }: Facts): boolean => lines.some(({ tokenOf }) => tokenOf);
 
 /** The base of the close-up, which follows one Pod. `closeUp` adds a table of requests to it. */
@@ -47,6 +51,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
       <Switch setting="automount" label="automount" />
     </>
   ),
+  isWarmUpDone: (facts) => !facts.table && hasSuggestedLimits(facts),
   goals: [
     {
       text: 'Get a Pod without a token, but leave automount on.',

@@ -44,6 +44,7 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ lives }) => lives.some(({ exit }) => exit?.code === 0 && !exit.wasStopped),
   goals: [
     {
       text: 'Let the container finish and stay stopped, without restartPolicy: Never.',

@@ -52,6 +52,7 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ calls }) => calls.some(({ line, hasFailed }) => / apply /.test(line) && !hasFailed),
   goals: [
     {
       text: 'Make both commands send just one request.',

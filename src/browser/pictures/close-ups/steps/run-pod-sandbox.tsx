@@ -39,6 +39,8 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ sandbox }) =>
+    sandbox.namespaces.some(({ type, owner }) => type === 'pid' && owner === 'pod'),
   goals: [
     {
       text: 'Make containerd build a second sandbox, without deleting the Pod.',

@@ -72,6 +72,7 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ memoryLimitBytes }) => memoryLimitBytes === 64 * 2 ** 20,
   goals: [
     {
       text: 'Mistype nginx in a way that runc doesn’t notice, so that the container starts and then fails.',
@@ -85,7 +86,8 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Make runc create fail with a command that’s spelled correctly.',
       isMet: ({ failure, program }) =>
-        failure !== undefined && (failure.stage !== 'search' || realPrograms.includes(program)),
+        failure !== undefined &&
+        (failure.stage !== 'search' || realPrograms.includes(program.replace(/.*\//, ''))),
       finding: ({ failure }) =>
         failure?.stage === 'search'
           ? 'runc only searches the container’s $PATH.'

@@ -51,6 +51,7 @@ const onePod: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ winner, effect }) => winner === 'node-2' && effect?.kind === 'decided',
   goals: [
     {
       text: 'Make node-3 win, despite its soft taint.',

@@ -47,6 +47,9 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ readyAt, probes, visits }) =>
+    readyAt === undefined &&
+    probes.some((probe) => !probe.works && visits.some(({ works, at }) => works && at < probe.at)),
   goals: [
     {
       text: 'Make nginx load slowly, and keep the Pod from being Ready until nginx can answer.',

@@ -16,6 +16,9 @@ const volumeKinds: readonly ControlOption[] = [
 
 export const GOAL_MILLIS = 700;
 
+/** A pull that takes this long isn't nginx's, which needs a third of a second. */
+const LARGE_IMAGE_MILLIS = 1000;
+
 export const isFast = (facts: Facts): boolean =>
   facts.isHeard && !firstIncompletePhase(facts) && totalMillis(facts.phases) < GOAL_MILLIS;
 
@@ -45,11 +48,14 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ phases }) =>
+    phases.some(({ name, millis, isOpen }) => name === 'image' && !isOpen && millis > LARGE_IMAGE_MILLIS),
   goals: [
     {
       text: `Start nginx in less than ${GOAL_MILLIS} ms, on a node that has to download the image.`,
       needsWorkingPods: true,
-      isMet: (facts) => isFast(facts) && facts.hasDownloaded,
+      isMet: (facts) =>
+        isFast(facts) && facts.hasDownloaded && facts.images.some((image) => image.includes('nginx')),
       finding: ({ mountedAfter }) =>
         mountedAfter === undefined
           ? 'With no volume to mount, the kubelet doesn’t wait.'

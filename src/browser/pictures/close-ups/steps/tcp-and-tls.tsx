@@ -48,6 +48,7 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ failed }) => failed === 'address',
   goals: [
     {
       text: 'Get an impostor past all three checks.',
@@ -58,7 +59,8 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Let an impostor read your Pod, without the Pod being created.',
-      isMet: ({ peer, failed, status = 0 }) => peer !== 'server' && !failed && status >= 400,
+      isMet: ({ peer, hasPod, failed, status = 0 }) =>
+        peer !== 'server' && hasPod && !failed && status >= 400,
       finding: ({ peer }) =>
         peer === 'forger' ? 'A forger can’t sign as you.' : 'The impostor read a request that failed.',
       hint,

@@ -47,6 +47,11 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
       <Switch setting="readsInit" label="second rule" />
     </>
   ),
+  isWarmUpDone: (facts) =>
+    !facts.table &&
+    facts.pod === 'nginx' &&
+    facts.gates.some(({ kind, outcome }) => kind === 'policy' && outcome === 'rejected') &&
+    !facts.rejection?.includes('No privileged containers'),
   goals: [
     {
       text: 'Send the Pod named risky. Make your policy reject it, and still allow nginx.',

@@ -43,6 +43,11 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
+  isWarmUpDone: ({ watchers }) =>
+    watchers.some(
+      ({ selector = '', deliveries }) =>
+        /nodeName==?node-\d/.test(selector) && !deliveries.some(({ type }) => type),
+    ),
   goals: [
     {
       text: 'Make your watch get DELETED for a Pod that still exists.',

@@ -31,6 +31,8 @@ export interface Facts {
   readonly fileCount: number;
   readonly context: string;
   readonly hasContextFlag: boolean;
+  /** The namespace in the command's last request, if it names one. */
+  readonly namespace: string | undefined;
   readonly cluster: string;
   /** The host of the API server that kubectl calls. Empty if no file has the context. */
   readonly host: string;
@@ -75,6 +77,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   const files = all.map((file, index) => summarizeFile(file, all.slice(0, index), loaded, hasContextFlag));
   const intendedCluster = files.find(({ context }) => context?.use === 'used')?.cluster;
   const host = hostOf(loaded.server);
+  const requests = ofKind(command.events, 'request.sent');
   const hasFailed = ofKind(command.events, 'command.finished').some(({ data }) => data.exitCode !== 0);
   return {
     line: command.line,
@@ -84,10 +87,11 @@ export function read(run: Run, subject: string): Facts | undefined {
     fileCount: files.length,
     context: loaded.context,
     hasContextFlag,
+    namespace: /\/namespaces\/([^/?]+)/.exec(requests.at(-1)?.data.path ?? '')?.[1],
     cluster: loaded.cluster,
     host,
     hasWritten:
-      ofKind(command.events, 'request.sent').some(({ data }) => data.method !== 'GET') &&
+      requests.some(({ data }) => data.method !== 'GET') &&
       ofKind(command.events, 'command.finished')[0]?.data.exitCode === 0,
     isMisled:
       intendedCluster?.use === 'ignored' &&

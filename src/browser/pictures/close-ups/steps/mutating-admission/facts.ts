@@ -3,6 +3,7 @@
  * which lines of the Pod's YAML each one wrote.
  */
 
+import { isQuantity, quantityMillis } from '@one-pod/simulator/api/quantities.ts';
 import {
   isBuiltInPlugin,
   MUTATING_WEBHOOKS,
@@ -46,6 +47,8 @@ export interface Facts {
   readonly lines: readonly TrackedLine[];
   readonly sender: 'kubectl' | 'a controller';
   readonly containers: readonly { readonly name: string; readonly hasToken: boolean }[];
+  /** The first container's limits, in thousandths of a CPU or a byte. */
+  readonly limitMillis: Readonly<Record<string, number>>;
   /** The error message, if mutating admission rejected the Pod. */
   readonly rejection?: string;
   /** Why validation rejected the Pod after this step, such as for two containers with one name. */
@@ -129,6 +132,11 @@ export function read(run: Run, pod: string): Facts | undefined {
     hasSecondRound: calls.some(({ id, kind }) => id > secondRound && kind !== 'admission.passed'),
     lines: buildLineHistory(versions, stopOf),
     sender: versions[0]?.author.role === 'controller' ? 'a controller' : 'kubectl',
+    limitMillis: Object.fromEntries(
+      Object.entries(containers[0]?.resources?.limits ?? {})
+        .filter(([, amount]) => isQuantity(`${amount}`))
+        .map(([resource, amount]) => [resource, quantityMillis(`${amount}`)]),
+    ),
     containers: containers.map(({ name, volumeMounts = [] }) => ({
       name,
       hasToken: volumeMounts.some((mount) => {
