@@ -55,6 +55,15 @@ export async function expectFullyVisible(closeUp: Locator): Promise<void> {
 /** The goal that the step's card shows. */
 export const goalOf = (page: Page): Locator => page.locator('.tasks .close-up-goal');
 
+/** Presses "Another task" until the step's card shows the goal with this number. */
+export async function openGoal(page: Page, number = 1): Promise<void> {
+  await expect(async () => {
+    const task = await page.locator('.tasks').getAttribute('data-task');
+    if (!task?.endsWith(`/${number}`)) await page.getByRole('button', { name: 'Another task' }).click();
+    expect(task).toMatch(new RegExp(`/${number}$`));
+  }).toPass({ intervals: [50] });
+}
+
 /** On a phone, enlarges the pinned picture to reveal its controls, time slider and menu. */
 export async function enlarge(page: Page): Promise<void> {
   const button = page.getByRole('button', { name: 'Enlarge the picture', expanded: false });

@@ -9,6 +9,7 @@ import {
   goalOf,
   type InputDevice,
   liveCloseUp,
+  openGoal,
   scrollToMiddle,
   setControl,
   timeSliderOf,
@@ -30,6 +31,7 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
       await page.goto(path);
       const closeUp = await closeUpOf(page);
       const [card, goal] = [cell(page, `steps/${name}.ts`), goalOf(page)];
+      await openGoal(page);
       const reachBy = async (hand: InputDevice): Promise<void> => {
         for (const [setting, value] of Object.entries(solution))
           await setControl(closeUp, setting, value, hand);
@@ -50,7 +52,7 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
 
       if (typeof edit === 'function')
         await test.step('the second goal is reached by writing code', async () => {
-          await page.getByRole('button', { name: 'Next: Goal 2' }).click();
+          await openGoal(page, 2);
           await expect(goal).not.toContainText('Done');
           const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
           await rewrite(card, (text) => edit(text, settings));

@@ -8,7 +8,7 @@ import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { type BookStep, bookSteps } from '../../src/generator/content/steps.ts';
 import { solutions } from '../../src/generator/content/workshop/goal-solutions.ts';
-import { cell, editorOf, outputOf, run, runBy } from './cell-card.ts';
+import { cell, editorOf, outputOf, run } from './cell-card.ts';
 import {
   closeUpOf,
   enlarge,
@@ -19,6 +19,7 @@ import {
 } from './close-up-controls.ts';
 import { countRounds, runCell } from './downloaded.ts';
 import { expect, firstVisit, overflow, phone, test } from './fixtures.ts';
+import { expectTaskOnOneScreen } from './one-screen.ts';
 import { readStep } from './read-step.ts';
 import { answerOf } from './run-column.ts';
 import { atEachWidth, laptop, readLines } from './screen.ts';
@@ -62,7 +63,10 @@ for (const step of bookSteps()) {
       await scrollToTop(page);
       await expectFullyVisible(await liveCloseUp(page));
     });
-    if (!isEdited) return;
+    const expectOneScreen = (): Promise<void> =>
+      test.step('at 1366 × 768, the task, its lines, Run and the verdict share a screen, before and after solving it', () =>
+        expectTaskOnOneScreen(page, step));
+    if (!isEdited) return expectOneScreen();
     await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
 
     if (isSoak) await atEachWidth(page, () => readLines(page));
@@ -76,8 +80,10 @@ for (const step of bookSteps()) {
     if (isThorough)
       await test.step('“Edit the code” opens the editor, and Run keeps the picture', () =>
         expectEditor(page, step));
+    const controls = await (await closeUpOf(page)).locator('[data-setting]').count();
+    await expectOneScreen();
     await test.step('after the suggested change, the controls, the whole picture and the answer are on the screen', () =>
-      expectAnswerInView(page, step));
+      expectAnswerInView(page, step, controls));
     if (!isThorough) return;
     await test.step('a terminal command’s output is on the screen', () => expectCommandInView(page));
     if (step.name in solutions)
@@ -132,16 +138,15 @@ async function expectEditor(page: Page, { name }: BookStep): Promise<void> {
   await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
 }
 
-async function expectAnswerInView(page: Page, { name }: BookStep): Promise<void> {
-  const closeUp = await closeUpOf(page);
+async function expectAnswerInView(page: Page, { name }: BookStep, controls: number): Promise<void> {
+  await page.setViewportSize(laptop);
+  const closeUp = await liveCloseUp(page);
   const card = cell(page, `steps/${name}.ts`);
-  const controls = await closeUp.locator('[data-setting]').count();
-  await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
+  await run(card);
   await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
   await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
   await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
   await expect(card.getByRole('button', { name: 'Make this change' })).toBeHidden();
-  await expect(card.locator('.task-bar')).toContainText('Warm-up, done');
   await expect(answerOf(page)).toContainText('With your change');
   await expect(answerOf(page)).toBeInViewport({ ratio: 0.99 });
   await expect(outputOf(card)).toBeInViewport();

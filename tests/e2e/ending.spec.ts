@@ -1,6 +1,6 @@
 /** Tests the endings of steps and chapters, and how the reader's progress is saved. */
 import { readFile } from 'node:fs/promises';
-import { closeUpOf, goalOf, setControl } from './close-up-controls.ts';
+import { closeUpOf, goalOf, openGoal, setControl } from './close-up-controls.ts';
 import { expect, findAxeViolations, overflow, phone, test } from './fixtures.ts';
 
 const score = '3-handoff/score/';
@@ -14,6 +14,19 @@ test('Next marks a step as read, even if the database never loaded', async ({ pa
   const next = page.locator('.step-ending').getByRole('link', { name: /^Next: / });
   await next.scrollIntoViewIfNeeded();
   await page.waitForFunction(() => localStorage.getItem('one-pod.kept'));
+  await test.step('the link below the ending opens the exercise, even after the reader has closed it', async () => {
+    const link = page.getByRole('link', {
+      name: /^Or do an exercise first: Keep them together \(5\sminutes\)/,
+    });
+    const [title, exercise] = [page.getByRole('heading', { name: /^Your turn/ }), page.locator('#gather')];
+    for (const _ of ['first', 'again']) {
+      await expect(exercise).toBeHidden();
+      await link.press('Enter');
+      await expect(exercise).toBeInViewport();
+      await expect(title).toBeInViewport({ ratio: 1 });
+      await title.click();
+    }
+  });
   await next.click();
   await expect(page).toHaveURL(/bind\/$/);
   await page.unrouteAll();
@@ -31,6 +44,7 @@ test('reached goals and quiz answers are saved, removed by “Delete all”, and
 }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
+  await openGoal(page);
   await setControl(closeUp, 'favorite', 'node-3', 'mouse');
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
   await expect(goalOf(page)).toContainText('Done:');
@@ -38,7 +52,7 @@ test('reached goals and quiz answers are saved, removed by “Delete all”, and
   await expect(goalOf(page)).toContainText('Goal reached earlier:');
   await page.reload();
   await closeUpOf(page);
-  await page.getByRole('button', { name: 'Next: Goal 1' }).click();
+  await openGoal(page);
   await expect(goalOf(page)).toContainText('Goal reached earlier:');
 
   await page.goto(questions);

@@ -160,7 +160,7 @@ test('a what-if’s answer is hidden until the reader scrolls to it, and then st
   });
 });
 
-test('a step’s task list keeps the reader’s code between tasks, and their progress after a reload', async ({
+test('a step’s card keeps the reader’s code between tasks, and their progress after a reload', async ({
   page,
 }) => {
   await page.goto(pageOf(FILTER));
@@ -169,30 +169,42 @@ test('a step’s task list keeps the reader’s code between tasks, and their pr
   const place = await controls.boundingBox();
   await expect(goalOf(page)).toHaveCount(0);
   await card.getByRole('button', { name: 'Make this change' }).click();
-  await expect(tasks).toContainText('Warm-up, done');
+  await expect(tasks).toContainText('✓ Done:');
   await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
   expect(await controls.boundingBox()).toEqual(place);
   const changed = await codeOf(card);
-  await tasks.getByRole('button', { name: 'Next: Goal 1' }).click();
+  const [another, reset] = [
+    tasks.getByRole('button', { name: 'Another task' }),
+    tasks.getByRole('button', { name: 'Reset the code' }),
+  ];
+  await expect(reset).toBeHidden();
+  await another.press('Enter');
+  await expect(another).toBeFocused();
   await expect(card.getByText('Change something:')).toBeHidden();
-  await expect(tasks).toContainText('One of your changes may be in this goal’s way.');
+  await expect(reset).toBeVisible();
   expect(await codeOf(card)).toBe(changed);
   expect(await findAxeViolations(page, { part: '.tasks' })).toEqual([]);
 
   for (const [button, text] of [
     ['Reset', original],
     ['Undo reset', changed],
-    ['Reset', original],
+    ['Reset the code', original],
   ] as const) {
     await card.getByRole('button', { name: button, exact: true }).click();
     await expect.poll(() => codeOf(card)).toBe(text);
   }
+  await expect(another).toBeFocused();
   await setControl(closeUp, 'isCordoned', true, 'mouse');
   await setControl(closeUp, 'cpu', '1500m', 'mouse');
   await expect(goalOf(page)).toContainText('Done');
   await page.reload();
   await closeUpOf(page);
-  await expect(tasks).toContainText('2 of 2 tasks done');
+  // The saved code meets the goal, but only the open task is shown as done.
+  await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
+  await expect(tasks).toContainText('✓ Done earlier:');
+  await expect(goalOf(page)).toHaveCount(0);
+  await another.click();
+  await expect(goalOf(page)).toContainText('Done:');
 });
 
 for (const [path, details] of oneThenSoak([pageOf(FILTER), 'embed/filter/v2/']))

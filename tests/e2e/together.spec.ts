@@ -32,10 +32,12 @@ test('a webhook and a score run together, with the keyboard and from a link on a
     await box.press('Space');
     await card.getByRole('button', { name: 'Make this change' }).press('Enter');
     await expect(outputOf(card)).toContainText('node-2 has the highest total');
-    await expect(card.locator('.task-bar')).not.toContainText('done');
-    await box.press('Space');
-    await expect(card.locator('.task-bar')).toContainText('1 of 2 tasks done');
-    await expect(box).toBeFocused();
+    await expect(card.locator('.tasks')).toContainText('This task is paused');
+    await expect(card.locator('.tasks')).not.toContainText('Done');
+    await card.getByRole('button', { name: 'Untick it' }).press('Enter');
+    await expect(card.locator('.tasks')).toContainText('✓ Done:');
+    await expect(card.getByRole('button', { name: 'Another task' })).toBeFocused();
+    await expect(box).not.toBeChecked();
   });
 
   await test.step('the old result doesn’t come back after Reset and a reload, but the code can', async () => {

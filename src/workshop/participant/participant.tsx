@@ -4,7 +4,7 @@
  */
 import { whileOpening } from '../../browser/base/dom/opening.ts';
 import './participant.css';
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import { mount } from '../../browser/base/dom/mount.ts';
 import { pageProgress } from '../../browser/state/saved-work/progress.ts';
 import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
@@ -45,12 +45,13 @@ export async function mountClassWidgets(): Promise<void> {
   membership.start();
   const buttons = signal<readonly ParticipantProps[]>([]);
   const seat = followRoom(membership, buttons);
+  const classTask = computed(() => (seat.value?.moment.kind === 'task' ? seat.value.moment.id : undefined));
   const cards = await findClassCards();
   buttons.value = cards.map(({ cell }) => {
     const ownRun = trackCardRun(cell);
     const practice = cell.source.key === CONTEST_CELL ? showPracticeBills(cell, ownRun) : undefined;
     const props = { cell, ownRun, practice, membership, seat };
-    cell.extensions.add({ classButtons: <ParticipantButtons {...props} /> });
+    cell.extensions.add({ classButtons: <ParticipantButtons {...props} />, classTask });
     return props;
   });
   addEventListener('hashchange', () => whileOpening(openLinkedHandout(cards)));

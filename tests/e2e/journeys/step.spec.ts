@@ -3,7 +3,7 @@ import { bookSteps } from '../../../src/generator/content/steps.ts';
 import { solutions } from '../../../src/generator/content/workshop/goal-solutions.ts';
 import { cell } from '../cell-card.ts';
 import { chooseEditor } from '../choose-editor.ts';
-import { closeUpOf, goalOf, setControl } from '../close-up-controls.ts';
+import { closeUpOf, goalOf, openGoal, setControl } from '../close-up-controls.ts';
 import { asReader, expect, test } from '../fixtures.ts';
 import { byMouse, doExercise } from '../hands.ts';
 
@@ -15,6 +15,7 @@ test('a reader can reach a step’s goal and solve its exercise, which “Your w
   await chooseEditor(page, 'codemirror');
   await page.goto('3-handoff/bind/');
   const closeUp = await closeUpOf(page);
+  await openGoal(page);
   for (const [name, value] of Object.entries(solutions['bind']?.[0] ?? {}))
     await setControl(closeUp, name, value, 'mouse');
   await expect(goalOf(page)).toContainText('Done');

@@ -21,6 +21,8 @@ interface Props {
  * The most YAML lines to draw, because a whole cluster export would take seconds. The editor shows all lines.
  */
 const YAML_LINES_MAX = 1_000;
+/** How many lines of YAML a step's card shows on a small laptop. */
+const YAML_LINES_IN_VIEW = 16;
 const MODIFIERS = /^(?:Tab|Shift|Control|Alt|Meta|Escape|CapsLock)$/;
 
 export function PrintedCode({ cell, colors }: Props): VNode {
@@ -61,8 +63,9 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       cell.tabs.scrollTops.get(cell.tabs.file) ??
       (scrollFraction && box && scrollFraction * box.scrollHeight - box.clientHeight / 2);
     if (top) box?.scrollTo(0, top);
-    // The files of "Your cluster" are longer than their pane, so the keyboard has to be able to scroll them.
-    if (cell.source.hiddenFile) box?.setAttribute('tabindex', '0');
+    // The keyboard has to be able to scroll such a file, and the long files of "Your cluster".
+    if (cell.source.hiddenFile || (at > 0 && lines.length > YAML_LINES_IN_VIEW))
+      box?.setAttribute('tabindex', '0');
   }, []);
 
   const showSelection = (): void =>

@@ -4,6 +4,7 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { chooseFeedback } from '../../../explain/change/run-feedback.ts';
 import { isRule, splitFiles } from '../../../runtime/card-text.ts';
 import { useAnnouncement, useRepairAnnouncement } from '../../base/dom/announce.ts';
+import { narrow } from '../../base/dom/narrow.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { Output } from '../../pictures/output/output.tsx';
@@ -189,13 +190,15 @@ function isOnScreen(result: HTMLElement): boolean {
   return tops.some((top) => top >= 0 && top < innerHeight);
 }
 
-/** Scrolls the result into view. If it doesn't fit, shows its error, or else its start and the cursor. */
+/** Scrolls the result into view. If it doesn't fit, shows its error, or else its start, the cursor and the task. */
 function bringIntoView(result: HTMLElement, cell: Cell): void {
   const start = result.querySelector('.sentence');
-  const failedCall = result.closest('one-pod-cell')?.querySelector('.call-result[data-failed]');
+  const card = result.closest('one-pod-cell');
+  const failedCall = card?.querySelector('.call-result[data-failed]');
   const error = failedCall ?? result.querySelector('.error[role="alert"]');
   for (const part of [
     result,
+    narrow.matches ? undefined : card?.querySelector('.tasks'),
     findCursorNear(result),
     runButtonOf(result),
     start,

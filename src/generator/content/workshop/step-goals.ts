@@ -1,7 +1,7 @@
 /** Each step's goals with their answers, for the class view and the solutions page. */
 import { basename } from 'node:path';
-import { loadCloseUp, loadCloseUpOf } from '../../../browser/pictures/close-ups/load-close-up.ts';
-import { type Settings, withSettings } from '../../../browser/pictures/close-ups/settings.ts';
+import { loadCloseUpOf } from '../../../browser/pictures/close-ups/load-close-up.ts';
+import { withSettings } from '../../../browser/pictures/close-ups/settings.ts';
 import { goalKey } from '../../../explain/progress-keys.ts';
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { isRule, isYaml, programOfText } from '../../../runtime/card-text.ts';
@@ -57,14 +57,5 @@ async function goalsIn(
         return buildAnswerFile(file, shown, before[file]);
       });
     return { key: goalKey(step, number ?? index + 1), program, text, idea, changes, solved };
-  });
-}
-
-/** For each goal of a step's lesson, the settings that reach it, or null if it takes code. */
-export async function lessonAnswersOf(step: string): Promise<(Settings | null)[]> {
-  const goals = (await loadCloseUp(step))?.goals ?? [];
-  return goals.map((_, index) => {
-    const solution = solutions[step]?.[index];
-    return typeof solution === 'object' ? solution : null;
   });
 }

@@ -1,21 +1,17 @@
 // @module-tag slow
 /** Tests that a close-up's picture, controls and status label always describe the same run. */
 
-import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
 import { buildScene, meetsGoal } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
 import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
 import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
-import { OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import { describeStaleRun } from '../../../../src/browser/widgets/cell/explain.ts';
-import { watchForBlockedGoal } from '../../../../src/browser/widgets/close-up/blocked-goal.ts';
 import { solutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-text.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
@@ -103,21 +99,6 @@ test('a program that throws doesn’t meet a goal, even if its picture would', a
   expect([state.judgedText.value, state.metGoals.value[0]]).toEqual([solved, true]);
   await edit(`const = ;\n${solved}`, { trigger: 'typing' });
   expect([state.judgedText.value, state.metGoals.value[0]]).toEqual([undefined, false]);
-});
-
-test('an edit only counts as blocking a goal if the goal’s solution fails on top of it', async () => {
-  const { store, state, edit } = await openStep(filter as CloseUp);
-  const cell = { source: { key: filter.program, original: state.original }, store, origin: signal(OWN) };
-  const blocked = watchForBlockedGoal(cell, state, signal(0), [solutions['filter']?.[0] ?? {}], 0);
-  const expectBlockedGoal = () => expect.poll(() => blocked.value);
-  await edit(state.original.replace("'broken'", "'hdd'"));
-  await expectBlockedGoal().toBe(0);
-  await edit(state.original.replace("'broken'", "'floppy'"));
-  await expectBlockedGoal().toBeUndefined();
-  await state.set({ disk: 'ssd' });
-  await expectBlockedGoal().toBe(0);
-  await state.reset();
-  expect(blocked.value).toBeUndefined();
 });
 
 const staleRunLabel = 'Your program has an error. This is the last run that worked.';

@@ -1,0 +1,56 @@
+/** Checks that a reader with a small laptop can do a step's warm-up without scrolling. */
+import type { Locator, Page } from '@playwright/test';
+import { changedLines } from '../../src/browser/widgets/cell/source.ts';
+import { cellsIn, withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
+import type { BookStep } from '../../src/generator/content/steps.ts';
+import { cell, codeOf, runBy } from './cell-card.ts';
+import { closeUpOf } from './close-up-controls.ts';
+import { expect } from './fixtures.ts';
+import { answerOf } from './run-column.ts';
+
+/** Lists the parts and lines of code that are missing, scrolled away or covered. */
+const findUnseen = (
+  card: Locator,
+  selectors: readonly string[],
+  lines: readonly string[],
+): Promise<string[]> =>
+  card.evaluate(
+    (element, [selectors, lines]) => {
+      const isSeen = (part: Element | null): boolean => {
+        const { left = 0, top = 0, bottom = 0 } = part?.getBoundingClientRect() ?? {};
+        return [top + 2, bottom - 2].every((y) => part?.contains(document.elementFromPoint(left + 30, y)));
+      };
+      const seenLines = [...element.querySelectorAll('.code .line, .cm-line')]
+        .filter(isSeen)
+        .map(({ textContent }) => textContent.trim());
+      return [
+        ...selectors.filter((selector) => !isSeen(element.querySelector(selector))),
+        ...lines.filter((line) => !seenLines.includes(line.trim())),
+      ];
+    },
+    [selectors, lines] as const,
+  );
+
+export async function expectTaskOnOneScreen(page: Page, { name, text }: BookStep): Promise<void> {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const [key, closeUp] = [`steps/${name}.ts`, await closeUpOf(page)];
+  const card = cell(page, key);
+  const { edits = [] } = cellsIn(text).find(({ file }) => file === key) ?? {};
+  const original = await codeOf(card);
+  const [before, after] = [original.split('\n'), withEdits(key, original, edits).split('\n')];
+  const first = after.findIndex((line, at) => line !== before[at]);
+  // The lines that are replaced, and the line above the change.
+  const replaced = changedLines(after.join('\n'), original).map((number) => before[number - 1] ?? '');
+  const place = [before[first - 1] ?? '', ...replaced].filter((line) => line.trim());
+  const added = changedLines(original, after.join('\n')).map((number) => after[number - 1] ?? '');
+
+  await card.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
+  await expect.poll(() => findUnseen(card, ['.tasks', '.run'], place)).toEqual([]);
+  await expect(closeUp.locator('.close-up-caption')).toBeInViewport({ ratio: 0.99 });
+
+  await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
+  await expect(card.locator('.tasks')).toContainText('✓ Done:');
+  await expect(answerOf(page)).toContainText('With your change');
+  await expect.poll(() => findUnseen(card, ['.tasks', '.run', '.result .sentence'], added)).toEqual([]);
+  await expect(closeUp).toBeInViewport({ ratio: 0.99 });
+}
