@@ -39,9 +39,9 @@ export async function expectTaskOnOneScreen(page: Page, { name, text }: BookStep
   const original = await codeOf(card);
   const [before, after] = [original.split('\n'), withEdits(key, original, edits).split('\n')];
   const first = after.findIndex((line, at) => line !== before[at]);
-  // The lines that are replaced, and the line above the change.
   const replaced = changedLines(after.join('\n'), original).map((number) => before[number - 1] ?? '');
-  const place = [before[first - 1] ?? '', ...replaced].filter((line) => line.trim());
+  // If the change only adds lines, the reader has to see the line above them.
+  const place = replaced.length > 0 ? replaced : before.slice(first - 1, first);
   const added = changedLines(original, after.join('\n')).map((number) => after[number - 1] ?? '');
 
   await card.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
