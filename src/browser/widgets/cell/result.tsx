@@ -61,10 +61,15 @@ export function ResultView({
     result.outputs.some(({ kind }) => kind === 'error') || !!result.problems?.length,
     isFinal && cell.status.value?.tone !== 'failed',
   );
-  const advice = feedback.advice && !showsOriginal && (
-    <p class="advice">
-      {feedback.advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
-    </p>
+  const advice = !showsOriginal && (
+    <>
+      {cell.extensions.get('resultHint')}
+      {feedback.advice && (
+        <p class="advice">
+          {feedback.advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+        </p>
+      )}
+    </>
   );
 
   const edited = editedResult.value;
@@ -171,7 +176,6 @@ export function ResultView({
           </p>
         ))}
       <div class="output" data-part="output">
-        {!showsOriginal && cell.extensions.get('resultHint')}
         {!hasError && advice}
         {lines || outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}
         {hasError && advice}
