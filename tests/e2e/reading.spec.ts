@@ -84,7 +84,9 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
     await expect(controls).toHaveCount(await closeUp.locator('[data-setting]').count());
     const places = await listPlaces();
     const card = cell(page, FILTER);
-    await rewrite(card, (text) => text.replace('apiVersion: v1', 'apiVersion: [v1'));
+    await rewrite(card, (text) =>
+      text.replace('apply -f', 'create -f').replace('spec:\n', 'spec:\n  nodeSelector: { disk: nvme }\n'),
+    );
     await run(card);
     await expect(closeUp.locator('[data-gray]').first()).toBeVisible();
     expect(await listPlaces()).toEqual(places);

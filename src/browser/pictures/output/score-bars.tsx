@@ -2,7 +2,7 @@
 import { Fragment, type VNode } from 'preact';
 import { Folded, LINES_SHOWN, restClass } from './folded.tsx';
 import { colorOf } from './plugin-colors.ts';
-import type { Scores } from './scores.ts';
+import type { ScoredNode, Scores } from './scores.ts';
 import { TABLE_ROWS_MAX, Table, withoutZeros } from './table.tsx';
 import type { TableData } from './table-rows.tsx';
 
@@ -39,6 +39,10 @@ export function ScoreBars({ scores, table }: { readonly scores: Scores; readonly
   );
 }
 
+/** The length of one point. Negative points shrink all of a node's segments, so that its bar is as long as its total. */
+const unitOf = (total: number, points: ScoredNode['points']): number =>
+  Math.max(0, total) / [...points.values()].reduce((sum, each) => sum + Math.abs(each), 0);
+
 function Bars({ nodes, plugins }: Pick<Scores, 'nodes' | 'plugins'>): VNode {
   const most = Math.max(1, nodes[0]?.total ?? 0);
   return (
@@ -69,11 +73,11 @@ function Bars({ nodes, plugins }: Pick<Scores, 'nodes' | 'plugins'>): VNode {
                 {plugins.map((plugin) => {
                   const score = points.get(plugin.name);
                   if (!score) return null;
-                  const share = Number((score / most).toFixed(4));
+                  const share = Number(((Math.abs(score) * unitOf(total, points)) / most).toFixed(4));
                   return (
                     <span
                       key={plugin.name}
-                      class={colorOf(plugin)}
+                      class={score < 0 ? 'loss' : colorOf(plugin)}
                       style={`--share:${share}`}
                       title={plugin.name}
                     >

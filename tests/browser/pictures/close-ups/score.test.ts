@@ -1,5 +1,9 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
+import { buildBricks, sumOf } from '../../../../src/browser/pictures/close-ups/steps/score/bricks.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
+import { ScoreBars } from '../../../../src/browser/pictures/output/score-bars.tsx';
 import { draw, play, runWith } from './play.ts';
 
 test('by default, node-1 wins by 3 points because it has more free resources', async () => {
@@ -16,6 +20,49 @@ test('by default, node-1 wins by 3 points because it has more free resources', a
     /2 CPUs 95% CPU left 99% memory left .* 1 CPU 90% CPU left 98% memory left/,
   );
   expect(caption).toBe('node-1 wins by 3 points, because more of its CPU and memory stay free.');
+});
+
+test.each([
+  [-1, [297, 394, 96]],
+  [-5, [-103, 394, 96]],
+  [0, [497, 394, 96]],
+  [0.5, [447, 394, 96]],
+  [2.5, [647, 394, 96]],
+  [1_000_000, [100_000_397, 394, 96]],
+])(
+  'with a weight of %d, the bricks and the drawn totals agree with the table',
+  async (yourWeight, totals) => {
+    const { facts, table, html, at } = await play(closeUp, { favorite: 'node-1', yourWeight });
+    expect(table.slice(1).map((row) => Number(row.split(' | ')[1]))).toEqual(totals);
+    const bricks = facts.nodes.map((node) => buildBricks(node, facts, 0.39, Number.POSITIVE_INFINITY));
+    expect(bricks.map((stack) => sumOf(stack.map(({ points }) => points)))).toEqual(totals);
+    for (const total of totals) expect(html).toContain(`>${total}</text>`);
+    expect(html + at(0).html).not.toMatch(/NaN|height="-/);
+  },
+);
+
+test('negative points get a brick, and the stack is only as tall as its total', async () => {
+  const { facts, at } = await play(closeUp, { favorite: 'node-1', yourWeight: -1 });
+  const [stack = []] = facts.nodes.map((node) => buildBricks(node, facts, 1, Number.POSITIVE_INFINITY));
+  expect(stack.map(({ label }) => label)).toEqual(['+100', '+100', '+100', '+97', '-1 × 100']);
+  expect(sumOf(stack.map(({ height }) => height))).toBeCloseTo(297);
+  expect(at(3).caption).toContain('node-1 100 points, which its negative weight turns into a penalty');
+});
+
+test('with negative points, a node’s bar in the output is as long as its total', () => {
+  const plugins = ['Room', 'Yours'].map((name) => ({ name, note: '', isReaders: false }));
+  const nodes = [0, -100].map((yours) => ({
+    label: `${yours}`,
+    won: yours === 0,
+    total: 400 + yours,
+    points: new Map([
+      ['Room', 400],
+      ['Yours', yours],
+    ]),
+  }));
+  const scores = { nodes, plugins, silent: [], ruledOut: [] };
+  const html = renderToString(h(ScoreBars, { scores, table: { columns: [], rows: [] } }));
+  expect(html.match(/(?<=--share:)[-\d.]+/g)).toEqual(['1', '0.6', '0.15']);
 });
 
 test('the caption names every node in a tie', async () => {

@@ -26,8 +26,9 @@ export function buildScoreStacks(cast: Cast, { share }: Instant): ScoreStack[] {
   return nodes.map((node, index) => {
     const bricks: ScoreStack['bricks'][number][] = [];
     let below = 0;
+    // A negative weight makes the total less than the other points, so the stack ends at the total.
     for (const { points, isReaders } of node.points)
-      for (let left = points; left > 0; left -= perBrick) {
+      for (let left = Math.min(points, (node.total ?? 0) - below); left > 0; left -= perBrick) {
         const size = Math.min(perBrick, left);
         const start = (0.8 * below) / best;
         bricks.push({

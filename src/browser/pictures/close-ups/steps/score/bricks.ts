@@ -2,7 +2,7 @@
 import { arrival, between, eased } from '../../../clock/motion.ts';
 import type { Facts, ScoredNode } from './facts.ts';
 
-/** The most bricks per plugin and node. A plugin with a higher weight gets a single combined brick. */
+/** The most bricks per plugin and node. A plugin with any other weight gets a single combined brick. */
 const MAX_BRICKS = 4;
 const MIN_HEIGHT = 17;
 /** Bricks that would be thinner than this are combined. Slightly thicker ones grow to `MIN_HEIGHT` instead. */
@@ -11,6 +11,7 @@ const COMBINE_BELOW = 15;
 interface Brick {
   readonly plugin: number;
   readonly label: string;
+  /** Negative if the plugin's weight is. */
   readonly points: number;
   readonly bottom: number;
   readonly height: number;
@@ -31,13 +32,17 @@ export function buildBricks(
   time: number,
 ): Brick[] {
   const place = nodes.indexOf(node);
+  const weighted = plugins.map(({ weight }, plugin) => weight * (node.points[plugin] ?? 0));
+  // Negative points shrink all of the node's bricks, so that the stack is only as tall as its total.
+  const unit = (scale * Math.max(0, sumOf(weighted))) / sumOf(weighted.map(Math.abs));
   const bricks = plugins.flatMap(({ weight, isReaders }, plugin) => {
     // Animate the bricks of the reader's plugin node by node, as the plugin is called.
     const turn = arrival(time, plugin + 1);
     const share = isReaders ? between(turn * nodes.length, place, place + 1) : turn;
     const each = node.points[plugin] ?? 0;
     if (each === 0) return [];
-    const count = weight > MAX_BRICKS || each * scale < COMBINE_BELOW ? 1 : weight;
+    const canSplit = Number.isInteger(weight) && weight > 0 && weight <= MAX_BRICKS;
+    const count = canSplit && each * unit >= COMBINE_BELOW ? weight : 1;
     return Array.from({ length: count }, (_, index) => {
       const start = (0.5 * index) / count;
       return {
@@ -48,7 +53,7 @@ export function buildBricks(
       };
     });
   });
-  const heights = enforceMinHeight(bricks.map(({ points }) => points * scale));
+  const heights = enforceMinHeight(bricks.map(({ points }) => Math.abs(points) * unit));
   return bricks.map((brick, at) => ({
     ...brick,
     bottom: sumOf(heights.slice(0, at)),
@@ -61,7 +66,9 @@ export function buildBricks(
  */
 export function buildPlaceholderBricks(node: ScoredNode, facts: Facts, height: number): Brick[] {
   const { plugins, nodes } = facts;
-  const points = plugins.map((_, plugin) => (nodes.some((each) => each.points[plugin]) ? 100 : 0));
+  const points = plugins.map(({ weight }, plugin) =>
+    weight > 0 && nodes.some((each) => each.points[plugin]) ? 100 : 0,
+  );
   const total = sumOf(plugins.map(({ weight }, plugin) => weight * (points[plugin] ?? 0)));
   return buildBricks({ ...node, points }, facts, height / total, 0);
 }

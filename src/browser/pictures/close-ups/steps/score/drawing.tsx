@@ -7,7 +7,7 @@ import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Box, CallPill, ErrorBox, PassOrFail, Station, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot, slot } from '../../kit/place.tsx';
-import { LINE_HEIGHT, Text, widthOf } from '../../kit/text.tsx';
+import { LINE_HEIGHT, TEXT_SIZE, Text, widthOf } from '../../kit/text.tsx';
 import { hasBookName } from '../scheduling/plugin-names.ts';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
 import { buildBricks, buildPlaceholderBricks, sumOf } from './bricks.ts';
@@ -26,6 +26,9 @@ const POINTS_THAT_FIT = 500;
 const OUTLINE_HEIGHT = 156;
 /** The color of text on a brick. Its contrast is over 5:1 on the darkest brick, in both color schemes. */
 const BRICK_TEXT_COLOR = '#020a09';
+
+/** A brick with negative points is hollow. */
+const LOSS_STYLE = { fill: 'var(--card)', stroke: 'var(--accent)', isDashed: true } as const;
 
 const fillOf = (plugin: number): string => (plugin % 2 ? 'var(--body-top)' : 'var(--body-front)');
 
@@ -66,9 +69,11 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const won = progress('Winner');
   const best = nodes.findIndex(({ name }) => name === winner);
   const stacks = nodes.map((node) => buildBricks(node, facts, scale, time));
+  // A long total leaves no room next to it, so the Pod lands on top of it.
+  const hasLongTotal = nodes.some(({ total }) => `${total}`.length > 4);
   const peak: Spot = [
     nodeX(Math.max(0, best)),
-    FLOOR - sumOf(stacks[best]?.map(({ height }) => height) ?? []),
+    FLOOR - sumOf(stacks[best]?.map(({ height }) => height) ?? []) - (hasLongTotal ? 26 : 0),
   ];
   const tower: Spot = [left / 2, HEIGHT - 46];
   const roof: Spot = [tower[0], tower[1] - 66 * TOWER_SCALE];
@@ -102,7 +107,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       {nodes.map((node, index) => {
         const bricks = stacks[index] ?? [];
         const landed = bricks.filter(({ flown }) => flown === 1);
-        const makesWay = index === best ? eased(won, 0.5, 0.9) : 0;
+        const makesWay = index === best && !hasLongTotal ? eased(won, 0.5, 0.9) : 0;
         return (
           <g key={node.name} data-node={node.name}>
             <At spot={[nodeX(index), FLOOR + 23]}>
@@ -126,7 +131,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             <At spot={[nodeX(index), FLOOR]} opacity={1 - eased(time, 0.2, 0.6)}>
               <UpcomingStack node={node} facts={facts} width={brickWidth} />
             </At>
-            {bricks.map(({ plugin, label, bottom, height, flown }) => (
+            {bricks.map(({ plugin, label, points, bottom, height, flown }) => (
               <At
                 key={bottom}
                 spot={pointOnArc(pluginAt(plugin), [nodeX(index), FLOOR - bottom - height / 2], flown)}
@@ -136,9 +141,18 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                   data-tone={plugins[plugin]?.isReaders ? 'reader' : 'scheduler'}
                   data-plugin={plugins[plugin]?.name}
                 >
-                  <Box width={brickWidth} height={height - 1.5} radius={4} fill={fillOf(plugin)} />
+                  <Box
+                    width={brickWidth}
+                    height={height - 1.5}
+                    radius={4}
+                    {...(points < 0 ? LOSS_STYLE : { fill: fillOf(plugin) })}
+                  />
 
-                  <Text color={BRICK_TEXT_COLOR} width={brickWidth} lines={height > 2 * LINE_HEIGHT ? 2 : 1}>
+                  <Text
+                    color={points < 0 ? 'var(--ink)' : BRICK_TEXT_COLOR}
+                    width={brickWidth}
+                    lines={height > 2 * LINE_HEIGHT ? 2 : 1}
+                  >
                     {formatBrickLabel(label, reasonOf(plugins[plugin], node), brickWidth, height)}
                   </Text>
                 </g>
@@ -149,7 +163,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 x={nodeX(index) - 20 * makesWay}
                 y={FLOOR - sumOf(landed.map(({ height }) => height)) - 14}
                 color="var(--ink)"
-                size={20}
+                size={hasLongTotal ? TEXT_SIZE : 20}
                 isBold
               >
                 {`${sumOf(landed.map(({ points }) => points))}`}
@@ -184,7 +198,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         </At>
       )}
       <At
-        spot={pointOnArc(roof, [peak[0] + 22, peak[1]], eased(won, 0.3, 0.95), 50)}
+        spot={pointOnArc(roof, [peak[0] + (hasLongTotal ? 0 : 22), peak[1]], eased(won, 0.3, 0.95), 50)}
         scale={mix(1, 0.8, won)}
       >
         <PodCopy />

@@ -64,12 +64,15 @@ function describePluginScores(
   // Don't use `builtInPlugins` with a custom scheduler configuration, which can reverse what a plugin
   // rewards. For example, MostAllocated makes NodeResourcesFit prefer full nodes.
   const rewards = isReaders || isConfigured ? undefined : builtInPlugins[name]?.[1];
-  if (rewards) return `rewards ${rewards}`;
+  if (rewards) return `${weight < 0 ? 'has a negative weight, so it penalizes' : 'rewards'} ${rewards}`;
   const most = Math.max(...nodes.map(({ points }) => points[at] ?? 0));
   const [best, ...others] = nodes.filter(({ points }) => points[at] === most);
   if (others.length === nodes.length - 1)
     return `gives each ${moreNodes > 0 ? 'of these nodes' : 'node'} ${formatCount(most, 'point')}`;
-  const times = weight > 1 ? `, which count ${weight} times` : '';
+  const times =
+    weight === 1
+      ? ''
+      : `, which ${weight < 0 ? 'its negative weight turns into a penalty' : `count ${weight} times`}`;
   return `gives ${others.length > 0 ? `${others.length + 1} ${moreNodes > 0 ? 'of these ' : ''}nodes` : best?.name} ${formatCount(most, 'point')}${times}`;
 }
 
