@@ -112,6 +112,8 @@ test('later steps show an earlier step’s edit until it’s dismissed or reset'
   await test.step('“Edited” lasts on a step that the row doesn’t list', async () => {
     await page.goto(pageOf('steps/runc.ts'));
     await expect(noticeOf(page)).toContainText('The picture follows your change in step 14.');
+    await expect(closeUp.locator('.close-up-name')).toContainText('Your change in step 14');
+    await expect(closeUp.locator('.close-up-controls')).toHaveAttribute('data-elsewhere');
     await expect(closeUp).toContainText('runc create starts an ordinary process.');
     await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-2');
     await page.getByRole('link', { name: 'ssh node-1 crictl ps' }).press('Enter');

@@ -105,6 +105,7 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
   });
 
   await test.step('zooming in to 150% or 200% doesn’t make the picture smaller', async () => {
+    await page.goto(pageOf(FILTER));
     const drawing = (await closeUpOf(page)).locator('.close-up-stage > svg');
     const letterSize = (): Promise<number> =>
       drawing.evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a ?? 0);
