@@ -292,7 +292,7 @@ test.describe('on a phone', () => {
 
       await page.evaluate(() => scrollBy(0, -100));
       await expect(page.getByRole('banner')).toBeInViewport();
-      await scrollToMiddle(page.locator('details.more').first());
+      await scrollToMiddle(page.locator('#how-we-know'));
       await expect(drawing).not.toBeInViewport();
     });
 
