@@ -45,6 +45,24 @@ describe('the animation of a run', () => {
     expect(film.stops.map((_, stop) => timeAt(film, positionAt(film, stop)))).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
+  test('names the Pods of a run that has two, including one that’s refused', async () => {
+    const cluster = new Cluster();
+    await cluster.kubectl('run nginx --image nginx');
+    await cluster.sleep('5s');
+    expect(buildFilm(cluster.trace).namesPods).toBe(false);
+    await cluster.kubectl(`run redis --image redis --overrides '{"spec": {"priorityClassName": "none"}}'`);
+    const film = buildFilm(cluster.trace);
+    expect(film.stops.map(({ name }) => name)).toEqual([
+      'Start',
+      'nginx: stored',
+      'nginx: bound',
+      'nginx: ready',
+      'redis: refused',
+    ]);
+    expect(captionsOf(film)[1]).toBe('The scheduler places nginx.');
+    expect(frameAt(film, 4).labels.map(({ text }) => text)).toContain('nginx');
+  });
+
   test('distinguishes a rollout’s old and new Pods, and never moves a Pod', async () => {
     const film = await filmAfter((cluster) => cluster.kubectl('rollout restart deployment web'), '20s');
     const pods = film.stops.map((_, stop) => podsAt(film, stop));

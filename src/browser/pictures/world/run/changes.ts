@@ -2,7 +2,7 @@
 
 import type { KubeObject, Pod, TraceEvent } from '#engine';
 import { conditionOf, failureReasonOf, isPod, stateOf } from '../../../../explain/questions/pod-state.ts';
-import { causesOf, type Run } from '../../../../explain/questions/run.ts';
+import { causesOf, ofKind, type Run } from '../../../../explain/questions/run.ts';
 
 export interface ClusterChange {
   /** The event's position in the trace, counting from 1. */
@@ -22,6 +22,8 @@ export interface ClusterChange {
   readonly name: string;
   /** The text that replaces `#` for a single object, such as "a Pod". */
   readonly object: string;
+  /** The name of the Pod that the change is about. */
+  readonly podName?: string | undefined;
   readonly sends: 'document' | 'slip' | 'request' | 'nothing';
   readonly isBad?: boolean;
   /** The HTTP status, if the API server refused the write. */
@@ -139,6 +141,7 @@ export function readChange(
           kind,
           key: event.data.key,
           object: before ? name : name.replace(/^the/, /^[AEIO]/.test(kind) ? 'an' : 'a'),
+          podName: kind === 'Pod' ? metadata.name : undefined,
           node,
           sends: before ? 'slip' : 'document',
         }
@@ -150,6 +153,9 @@ export function readChange(
       const { by, method, path } = findSender(run, event);
       if (method === 'GET' || !by) return undefined;
       const isEviction = /\/eviction\b/.test(path) && status === 429;
+      const sent = ofKind([...causesOf(run, event)], 'object.decoded')[0]?.data.object as
+        | KubeObject
+        | undefined;
       const does = isEviction ? 'can’t evict #: the budget says no' : `is refused: ${reason ?? status}`;
       return {
         ...when,
@@ -157,6 +163,7 @@ export function readChange(
         kind: 'Pod',
         key: path,
         object: 'a Pod',
+        podName: isPod(sent) ? sent.metadata?.name : undefined,
         does,
         name: 'Refused',
         sends: 'slip',

@@ -4,7 +4,7 @@
  */
 
 import type { KubeObject } from '#engine';
-import type { Run } from '../../../../explain/questions/run.ts';
+import { nameOf, type Run } from '../../../../explain/questions/run.ts';
 import type { Stop } from '../../clock/clock.ts';
 import { between, clamp, mix } from '../../clock/motion.ts';
 import { buildWorldLayout, type WorldLayout } from '../layout.ts';
@@ -33,6 +33,8 @@ export interface Film {
   readonly commands: readonly { readonly position: number; readonly line: string }[];
   /** The letter that marks each workload's Pods, by the workload's uid. Empty if all Pods have one owner. */
   readonly letters: ReadonlyMap<string, string>;
+  /** Whether the captions, the stops and the picture call each Pod by its name. */
+  readonly namesPods: boolean;
 }
 
 const MAX_STOPS = 32;
@@ -43,6 +45,8 @@ const APART_MICROS = 700_000;
 /** The film's target length. A longer film speeds up to fit, but at most to double speed. */
 const TARGET_SECONDS = 30;
 const STOP_SECONDS = 2.4;
+const MAX_NAMED_PODS = 3;
+const MAX_NAME_LENGTH = 6;
 
 /** Builds a run's film. `from` is the trace position to start at, such as where the last command began. */
 export function buildFilm(run: Run, from = 0): Film {
@@ -62,10 +66,20 @@ export function buildFilm(run: Run, from = 0): Film {
       censuses.push(buildCensus({ ...stored, faults: new Set(stored.faults) }));
   });
 
+  const pods = censuses.flatMap((census) => census.pods);
+  const names = new Set([
+    ...pods.map(({ id }) => nameOf(id)),
+    ...changes.flatMap(({ podName }) => podName ?? []),
+  ]);
+  // A single Pod needs no name, and the timeline only has room for a few short ones.
+  const namesPods =
+    names.size > 1 &&
+    names.size <= MAX_NAMED_PODS &&
+    [...names].every(({ length }) => length <= MAX_NAME_LENGTH);
   const seconds = clamp(TARGET_SECONDS / batches.length, STOP_SECONDS / 2, STOP_SECONDS);
   let places = new Map<string, number>();
   const stops = censuses.map((census, index): FilmStop => {
-    const batch = batches[index] ?? [];
+    const batch = batches[index]?.map((change) => (namesPods ? withPodName(change) : change)) ?? [];
     places = assignPlaces(census.pods, places, censuses[index - 1]?.pods ?? []);
     const position = positions[index] ?? 0;
     const caption = index ? `${describeChanges(batch).join(' ').trim()}.` : '';
@@ -81,11 +95,11 @@ export function buildFilm(run: Run, from = 0): Film {
       places,
     };
   });
-  const pods = censuses.flatMap((census) => census.pods);
   const nodes = new Map(censuses.flatMap((census) => census.nodes).map((node) => [node.name, node]));
   const owners = [...new Set(pods.map(({ owner }) => owner))];
   return {
     stops,
+    namesPods,
     layout: buildWorldLayout(
       [...nodes.values()].map(({ name, isControlPlane }) => ({
         name,
@@ -110,6 +124,17 @@ export function buildFilm(run: Run, from = 0): Film {
             .map((uid, index) => [uid, String.fromCharCode(65 + (index % 26))])
         : [],
     ),
+  };
+}
+
+/** Turns "a Pod" into "nginx", and the stop "Bound" into "nginx: bound". */
+function withPodName(change: ClusterChange): ClusterChange {
+  const { podName, name } = change;
+  if (!podName) return change;
+  return {
+    ...change,
+    object: podName,
+    name: `${podName}: ${name === 'Pod' ? 'stored' : name.toLowerCase()}`,
   };
 }
 

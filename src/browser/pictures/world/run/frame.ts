@@ -16,7 +16,7 @@ import { wayThrough } from '../way.ts';
 import type { Census } from './census.ts';
 import type { ClusterChange } from './changes.ts';
 import type { Film, FilmStop } from './film.ts';
-import { buildRunLabels } from './labels.ts';
+import { buildPodLabels, buildRunLabels } from './labels.ts';
 import { MAX_WAITING, stationOf, waitingAt, watcherOf } from './places.ts';
 
 /** The fraction of the transition between two stops at which the writes reach etcd. */
@@ -85,7 +85,9 @@ export function frameAt(film: Film, time: number): RunFrame {
   const drawn = after.changes.filter((_, each) => (after.changes.length - 1 - each) % step === 0);
   for (const [order, change] of drawn.entries())
     drawChange(state, film.layout, change, share, drawn.length > 1 ? order / (drawn.length - 1) : 1);
-  return { state, census, now, labels: buildRunLabels(film.layout, after.changes, census, waiting) };
+  const labels = buildRunLabels(film.layout, after.changes, census, waiting);
+  if (film.namesPods) labels.unshift(...buildPodLabels(film.layout, state));
+  return { state, census, now, labels };
 }
 
 function drawNodes(state: WorldState, film: Film, before: FilmStop, after: FilmStop, share: number): void {
