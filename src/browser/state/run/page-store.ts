@@ -17,7 +17,7 @@ import { PastClusters, type PastMoment } from './past-clusters.ts';
 import { firstError, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
 import { RunStore } from './run-store.ts';
 import type { Runtimes } from './runtimes.ts';
-import type { ClusterStorage } from './saved-cluster.ts';
+import type { ClusterStorage, SavedCluster } from './saved-cluster.ts';
 import { chooseTerminalStart, type TerminalStart } from './terminal-start.ts';
 
 const NEW_CLUSTER = "import { Cluster } from '#engine';\n\nconst cluster = new Cluster();\n";
@@ -30,6 +30,8 @@ export interface ClusterSource {
    * Whether `open` should replace this run with `firstRun`, because the picture now shows a different run.
    */
   isOutdated?(run: PageRun): boolean;
+  /** Whether `open` may restore this cluster from before a reload. By default, it may. */
+  canRestore?(saved: SavedCluster): Promise<boolean>;
   /** Resolves to the cluster's time that the verdict on this run describes, or to undefined if it gets none. */
   waitForVerdict?(run: PageRun): Promise<Micros | undefined>;
 }
@@ -162,8 +164,10 @@ export class PageStore extends RunStore {
   }
 
   async #openFirstRun(): Promise<void> {
+    let started = this.runsStarted;
     const saved = this.moment.peek() ? undefined : this.#storage?.read();
-    if (saved) {
+    if (saved && this.#source.canRestore && !(await this.#source.canRestore(saved))) this.#forgetCluster();
+    else if (saved && started === this.runsStarted) {
       const { stretches, clusters, programEvents, leftAt, ...request } = saved;
       const { id, status } = await this.launch(
         { ...request, trigger: 'terminal' },
@@ -175,8 +179,8 @@ export class PageStore extends RunStore {
       if (status === 'done') return;
       this.#forgetCluster();
       this.hasLostCluster.value = true;
+      started = this.runsStarted;
     }
-    const started = this.runsStarted;
     const request = await this.#source.firstRun();
     if (started === this.runsStarted) await this.launch(request, {}, !this.shownLive.peek());
   }

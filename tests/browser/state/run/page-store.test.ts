@@ -107,6 +107,14 @@ test('a cluster comes back after a reload, but doesn’t follow the reader to an
   expect(reloaded.started[0]?.rewound?.stretches[0]?.commands).toMatchObject([{ line: 'get pods -o name' }]);
 });
 
+test('a saved cluster that the page’s source declines gives way to its first run', async () => {
+  const { program } = request(creating('ann'));
+  const saved: SavedCluster = { program, title: '', clusters: 1, programEvents: 0, stretches: [], leftAt: 0 };
+  const { store } = nodeStore({ read: () => saved, write() {} });
+  store.setClusterSource({ firstRun: () => request(creating('bob')), canRestore: async () => false });
+  expect([await pods(store), store.hasLostCluster.value]).toEqual(['pod/bob\n', false]);
+});
+
 test('a saved cluster that can’t be restored is replaced, and hasLostCluster is set', async () => {
   const program = programOf("throw new Error('an older book');");
   const saved: SavedCluster = { program, title: '', clusters: 1, programEvents: 0, stretches: [], leftAt: 0 };
