@@ -5,6 +5,11 @@ claims:
   engines:
     - { claim: prologue/held }
     - { cell: cluster/report.ts, holds: [stores nginx, nginx → node-1, 'Welcome to nginx!'] }
+  other-pods:
+    - { cell: steps/first-request.ts, holds: web-1 }
+    - { cell: steps/deleting.ts, holds: app }
+    - { cell: steps/coming-back.ts, holds: web- }
+    - { cell: steps/node-dies.ts, holds: web- }
   rings:
     - { recording: story/claims.json, at: about, holds: Evidence }
 waived:
@@ -14,4 +19,5 @@ waived:
   direction:
     - Each step starts with a question
     - If you skipped the five chapters
+    - Try kubectl get pods
     - One day, a Pod of yours

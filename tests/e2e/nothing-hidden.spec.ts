@@ -94,10 +94,12 @@ test('the Playground’s text and output are readable at each width', async ({ p
   });
 });
 
-test('the prologue is readable at each width, before and after a run', { tag: '@soak' }, async ({ page }) => {
+test('Part 2’s first page is readable at each width, before and after a run', { tag: '@soak' }, async ({
+  page,
+}) => {
   await page.goto('0-prologue/');
   await atEachWidth(page, () => readLines(page));
-  await run(page.locator('main one-pod-cell:visible').first());
+  await run(page.locator('main one-pod-cell'));
   // A paragraph below the pointer shows its daggers, which sit on top of periods.
   await page.mouse.move(0, 0);
   await atEachWidth(page, () => readLines(page));

@@ -7,6 +7,7 @@ import { cell, clickTool, codeOf, openTools, outputOf, pageOf, retype, rewrite, 
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
+import { kubectl } from './terminal.ts';
 
 const [WEBHOOK, SCORE] = ['steps/mutating-admission.ts', 'steps/score.ts'];
 const BOX = { name: 'webhook (step 7)' };
@@ -108,15 +109,21 @@ test('the chapters’ admission.ts and scheduler.ts run on the full cluster', as
       .replace("team: 'web'", "team: 'data'"),
   );
 
-  await test.step('the prologue runs a copy of both, and saves nothing', async () => {
+  await test.step('Part 2’s answer, map and terminal agree, and nothing is saved', async () => {
     const readSavedKeys = () => page.evaluate(() => JSON.parse(localStorage['one-pod.kept']).texts);
     await page.goto('0-prologue/');
-    const result = page.getByRole('region', { name: 'Result' });
-    await expect(result).toContainText('nginx and redis run on node-2.');
-    await expect(result).toContainText('Your admission.ts labeled nginx team=data.');
-    await page.getByRole('button', { name: 'redis' }).click();
-    await expect(result).toContainText('Your scheduler.ts gave node-2 the most points for redis');
-    await expect(page.locator('#picture .close-up-caption')).toContainText('node-2');
+    await expect(page.getByRole('region', { name: 'Result' }).getByRole('paragraph')).toHaveText([
+      'Yes, your files get their way here, too. nginx and redis run on node-2.',
+      /^Your admission.ts gave nginx team=data,/,
+    ]);
+    await expect(await kubectl(page, 'kubectl get pods -o wide')).toContainText(
+      /nginx.*node-2.*redis.*node-2/s,
+    );
+    await expect(page.locator('#run-map [data-node="node-2"] [data-pod]')).toHaveCount(2);
+    await expect(page.getByRole('slider', { name: 'Time' })).toHaveAttribute(
+      'aria-valuetext',
+      'redis: ready',
+    );
     expect(await readSavedKeys()).toEqual([CHAPTERS_KEY]);
   });
 

@@ -1,68 +1,109 @@
-/** Reads what a wrapped admission.ts and scheduler.ts did to a Pod on the detailed engine. */
-import type { KubeObject, Pod, TraceEvent } from '#engine';
-import { failureReasonOf, isReady } from '../questions/pod-state.ts';
-import { podCreationEventsOf, podsOf } from '../questions/requests.ts';
-import { nameOf, ofKind, type Run } from '../questions/run.ts';
-import { decidingCycleOf, type SchedulingCycle } from '../questions/scheduling.ts';
-import { writesOf } from '../questions/versions.ts';
+/** Reads what became of each Pod on the compact cluster and on the detailed engine. */
+import type { Pod, TraceEvent } from '#engine';
+import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
+import { clusterAt } from '../chapters/cluster-at.ts';
+import { conditionOf, failureReasonOf, type PodState, stateOf } from '../questions/pod-state.ts';
+import { type PodCreate, podCreates } from '../questions/requests.ts';
+import { nameOf, ofKind, ofRequest, type Run } from '../questions/run.ts';
+import { decidingCycleOf } from '../questions/scheduling.ts';
+import { objectsOf, writesOf } from '../questions/versions.ts';
 import { PLUGIN_NAME, WEBHOOK_NAME } from './wrappers.ts';
 
-export interface NodeScore {
-  readonly node: string;
-  /** What the reader's `score` returned, rounded to a whole number. */
-  readonly returned: number;
-  /** What that adds to the node's total: 0 to 100 points, times the plugin's weight. */
-  readonly points: number;
-  /** How many points the node misses because of its taints. */
-  readonly taintCost: number;
-}
-
-export interface Placement {
-  /** The nodes that the reader's `filter` ruled out. */
-  readonly ruledOut: readonly string[];
-  /** The nodes that passed all filters, with the reader's favorite first. Empty unless there are several. */
-  readonly scores: readonly NodeScore[];
-  readonly weight: number;
+/** A path such as `spec.containers[0].image`, and its value. A removed field has no value. */
+export interface PodField {
+  readonly path: string;
+  readonly value?: unknown;
 }
 
 export interface PodOutcome {
-  readonly name: string;
-  /** Why the Pod wasn't stored. If `validate` didn't reject it, the API server did, as for an invalid label. */
-  readonly rejection?: { readonly isByReader: boolean; readonly message: string } | undefined;
-  /** The labels that `mutate` set, such as `team=web`. */
-  readonly labels: readonly string[];
-  /** The other fields that `mutate` changed, such as `spec.containers[0].image`. */
-  readonly fields: readonly string[];
-  /** Undefined if the scheduler's filters never saw the Pod. */
-  readonly placement?: Placement | undefined;
-  readonly node?: string | undefined;
-  readonly isReady: boolean;
-  /** Why the Pod's containers fail, such as `ErrImagePull`. */
-  readonly failure?: string | undefined;
+  /** Why the Pod wasn't stored. If admission.ts didn't reject it, the API server did, as for an invalid label. */
+  readonly rejection: { readonly isByReader: boolean; readonly message: string } | undefined;
+  /** What `mutate` changed. */
+  readonly changes: readonly PodField[];
+  /** All fields of the Pod as it was first stored. */
+  readonly fields: readonly PodField[];
+  readonly node: string | undefined;
 }
 
-/** Returns the outcome of each Pod that a run tried to create, in order. */
-export const readPodOutcomes = (run: Run): PodOutcome[] => podsOf(run).map((pod) => readOutcome(run, pod));
+export interface FullOutcome extends PodOutcome {
+  /** The nodes that a filter ruled out, and the plugin that did. */
+  readonly refused: readonly { readonly node: string; readonly plugin: string }[];
+  /** The nodes that got the most points from the reader's `score`. Empty unless several nodes fit. */
+  readonly favorites: readonly string[];
+  /** The nodes that lost points for a taint. */
+  readonly tainted: readonly string[];
+  /** The scheduler's message, if the Pod has no node. */
+  readonly pendingMessage: string | undefined;
+  readonly state: PodState | undefined;
+  /** Why the Pod's containers fail, such as `ErrImagePull`. */
+  readonly failure: string | undefined;
+  readonly isNodeMissing: boolean;
+}
 
-function readOutcome(run: Run, pod: string): PodOutcome {
-  const request = podCreationEventsOf(run, pod);
-  const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
-  const mutation = ofKind(request, 'admission.mutated').find(({ data }) => data.hook === WEBHOOK_NAME)?.data;
-  const [before = {}, after = {}] = [mutation?.before, mutation?.object].map(
-    (object) => (object as KubeObject | undefined)?.metadata?.labels,
+export interface ComparedPod {
+  readonly name: string;
+  readonly compact: PodOutcome;
+  readonly full: FullOutcome;
+}
+
+/** Pairs the Pods by their commands' order, because `mutate` can rename them. */
+export const readComparedPods = (log: ChapterLog, run: Run): ComparedPod[] =>
+  podCreates(run).map((create, at) => ({
+    name: nameOf(create.pod),
+    compact: readCompactOutcome(log, at),
+    full: readFullOutcome(run, create),
+  }));
+
+function listFields({ path, value }: PodField): PodField[] {
+  if (typeof value !== 'object' || value === null) return [{ path, value }];
+  return Object.entries(value).flatMap(([key, inner]) =>
+    listFields({
+      path: Array.isArray(value) ? `${path}[${key}]` : path ? `${path}.${key}` : key,
+      value: inner,
+    }),
   );
-  const cycle = decidingCycleOf(run, pod);
+}
+
+function readCompactOutcome(log: ChapterLog, command: number): PodOutcome {
+  const events = log.commands[command]?.rows.flatMap(({ event }) => event ?? []) ?? [];
+  const stored = events.find((event) => event.type === 'stored')?.object;
+  const rejected = events.find((event) => event.type === 'rejected');
   return {
-    name: nameOf(pod),
-    rejection: stored ? undefined : readRejection(request),
-    labels: Object.entries(after).flatMap(([key, value]) => (before[key] === value ? [] : `${key}=${value}`)),
-    fields: (mutation?.patch ?? [])
-      .filter(({ op, path }) => op === 'remove' || !path.startsWith('/metadata/labels'))
-      .map(({ path }) => formatPath(path)),
-    placement: cycle?.filtered && readPlacement(cycle),
-    node: stored?.spec.nodeName,
-    isReady: isReady(stored),
+    rejection: stored
+      ? undefined
+      : { isByReader: rejected?.at !== 'server', message: rejected?.message ?? '' },
+    changes: events.find((event) => event.type === 'mutated')?.changes.flatMap(listFields) ?? [],
+    fields: listFields({ path: '', value: stored ?? {} }),
+    node: stored && clusterAt(log).pods.get(stored.metadata.name)?.spec?.nodeName,
+  };
+}
+
+function readFullOutcome(run: Run, { pod, request }: PodCreate): FullOutcome {
+  const events = ofRequest(run, request);
+  const rejection = readRejection(events);
+  const versions = rejection ? [] : writesOf(run, pod).map(({ data }) => data.value as Pod);
+  const stored = versions.at(-1);
+  const node = stored?.spec.nodeName;
+  // Read the patch as the webhook returned it. The API server rewrites some values, such as `1.5` to `1500m`.
+  const patch = ofKind(events, 'admission.mutated').find(({ data }) => data.hook === WEBHOOK_NAME)?.data
+    .returned;
+  const { filtered, scored } = (stored && decidingCycleOf(run, pod)) ?? {};
+  const listNodesWith = (name: string, points: (all: readonly number[]) => number): string[] => {
+    const all = scored?.data.plugins.find(({ plugin }) => plugin === name)?.normalized ?? [];
+    return scored?.data.nodes.filter((_, at) => all[at] === points(all)).sort() ?? [];
+  };
+  return {
+    rejection,
+    changes: (patch ?? []).flatMap((change) => listFields({ ...change, path: formatPath(change.path) })),
+    fields: listFields({ path: '', value: versions[0] ?? {} }),
+    node,
+    refused: filtered?.data.refused ?? [],
+    favorites: listNodesWith(PLUGIN_NAME, (all) => Math.max(...all)),
+    tainted: listNodesWith('TaintToleration', () => 0),
+    pendingMessage: conditionOf(stored, 'PodScheduled')?.message,
+    state: stored && stateOf(stored),
     failure: stored && failureReasonOf(stored),
+    isNodeMissing: !objectsOf(run, 'Node').some(({ metadata }) => metadata.name === node),
   };
 }
 
@@ -75,32 +116,13 @@ const formatPath = (path: string): string =>
     .replaceAll('~1', '/');
 
 function readRejection(request: readonly TraceEvent[]): PodOutcome['rejection'] {
+  const response = ofKind(request, 'response.sent')[0]?.data;
+  if (response && response.status < 400) return undefined;
   const denial = ofKind(request, 'admission.validated').find(
     ({ data }) => data.hook === WEBHOOK_NAME && !data.allowed,
   );
-  const message = denial ? denial.data.reason : ofKind(request, 'response.sent')[0]?.data.message;
-  return { isByReader: denial !== undefined, message: message ?? '' };
-}
-
-function readPlacement({ filtered, scored }: SchedulingCycle): Placement {
-  const [yours, taint] = [PLUGIN_NAME, 'TaintToleration'].map((name) =>
-    scored?.data.plugins.find(({ plugin }) => plugin === name),
-  );
-  const weight = yours?.weight ?? 0;
-  const scores = (scored?.data.nodes ?? []).map((node, at) => ({
-    node,
-    returned: yours?.raw[at] ?? 0,
-    points: weight * (yours?.normalized[at] ?? 0),
-    taintCost: taint ? taint.weight * (100 - (taint.normalized[at] ?? 0)) : 0,
-  }));
   return {
-    ruledOut: (filtered?.data.refused ?? [])
-      .flatMap(({ plugin, node }) => (plugin === PLUGIN_NAME ? node : []))
-      .sort(),
-    scores: scores.sort((a, b) => b.points - a.points || a.node.localeCompare(b.node)),
-    weight,
+    isByReader: denial !== undefined,
+    message: (denial ? denial.data.reason : response?.message) ?? '',
   };
 }
-
-/** Whether the reader's `score` ranked some node above another. */
-export const hasFavorite = ({ scores }: Placement): boolean => scores[0]?.points !== scores.at(-1)?.points;

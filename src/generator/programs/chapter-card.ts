@@ -9,6 +9,7 @@ import {
   clusterChapters,
   commandsFileOf,
   experimentOfFile,
+  lastChapter,
 } from '../../explain/chapters/chapters.ts';
 import type { Edit } from '../../explain/chapters/definitions/definition.ts';
 import { applyEdits, filesIn, withFiles } from '../../explain/chapters/files.ts';
@@ -59,6 +60,12 @@ export function readChapterCard(chapter: ClusterChapter): CellSource {
       ...commandsFiles.filter((name) => name !== hiddenFile),
     ],
   };
+}
+
+/** Returns the program that runs all five of the book's files. */
+export function readLastChapterProgram(): Program {
+  const source = readChapterCard(lastChapter);
+  return buildCardProgram(source, source.original);
 }
 
 /** Runs the book's files, without the chapter's own file and with it. */

@@ -1,12 +1,8 @@
 /** What captions and drawings call the reader's scheduler plugins. */
 import { TICKED_PLUGIN_NAMES } from '../../../../../explain/step-rules.ts';
 
-/** Replaces “Yours” in the prologue's picture, if the book's scheduler.ts ran. */
-export const BOOK_PLUGIN_NAME = 'Book’s';
-
 /** Whether the book chose a plugin's name. A plugin from another step is renamed, so that names stay unique. */
 export const hasBookName = (plugin: string): boolean =>
   ['Yours', TICKED_PLUGIN_NAMES.filter, TICKED_PLUGIN_NAMES.score].includes(plugin);
 
-export const longNameOf = (plugin: string): string =>
-  plugin === BOOK_PLUGIN_NAME ? 'The book’s plugin' : hasBookName(plugin) ? 'Your plugin' : plugin;
+export const longNameOf = (plugin: string): string => (hasBookName(plugin) ? 'Your plugin' : plugin);

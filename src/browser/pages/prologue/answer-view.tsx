@@ -1,0 +1,43 @@
+/** Shows whether the chapters' two files get their way on the full cluster. */
+import type { VNode } from 'preact';
+import type { AnswerSentence, ClusterAnswer } from '../../../explain/bring/answer.ts';
+import { chapterOfFile } from '../../../explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../../explain/chapters/key.ts';
+import { stepPaths } from '../../../explain/why/steps.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
+
+interface AnswerViewProps {
+  readonly answer: ClusterAnswer;
+  /** The address of the title page. */
+  readonly root: string;
+  /** Shows a Run button, for files that wait for the reader's consent. */
+  readonly run?: (() => void) | undefined;
+}
+
+export function AnswerView({ answer, root, run }: AnswerViewProps): VNode {
+  const renderLink = ({ step, file }: AnswerSentence): VNode | undefined => {
+    if (step) return <a href={root + stepPaths[step]}>See step {step}.</a>;
+    const chapter = file && chapterOfFile(file);
+    return chapter && <a href={`${root}${chapter.slug}/#${CHAPTERS_KEY}`}>Open chapter {chapter.number}.</a>;
+  };
+  return (
+    <div>
+      {answer.sentences.map((sentence, at) => (
+        <p key={sentence.text}>
+          {at === 0 && (
+            <b>
+              <TextWithCode of={`${answer.verdict} `} />
+            </b>
+          )}
+          <TextWithCode of={sentence.text} /> {renderLink(sentence)}{' '}
+          {sentence.quote && <samp>“{sentence.quote}”</samp>}
+        </p>
+      ))}
+      {run && (
+        <button type="button" class="plain-button" onClick={run}>
+          Run
+        </button>
+      )}
+    </div>
+  );
+}

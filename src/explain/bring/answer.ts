@@ -1,0 +1,148 @@
+/** Answers chapter 5's question: do the reader's files still get their way on the full cluster? */
+import { groupBy } from '../why/group-by.ts';
+import { capitalized, code, formatList } from '../words.ts';
+import type { ClusterComparison } from './compare-clusters.ts';
+import { compareAdmission, compareNodes, type Difference, describeMutation } from './difference.ts';
+import type { ComparedPod, FullOutcome } from './pod-outcome.ts';
+import { type BringableFile, PLUGIN_NAME } from './wrappers.ts';
+
+export interface AnswerSentence extends Difference {
+  /** The file whose chapter the sentence links to. */
+  readonly file?: BringableFile;
+}
+
+export interface ClusterAnswer {
+  readonly verdict: string;
+  /** The first sentence continues the verdict's line. */
+  readonly sentences: readonly AnswerSentence[];
+}
+
+/** The reasons why the reader's files haven't run. */
+const EXCUSES = {
+  waiting: 'Your files have code from a link, a handout or a file, so they wait until you press Run.',
+  isolated: 'In a book that’s opened from a file, this browser can’t read your files on this page.',
+  failed: 'Couldn’t run your files. Check your connection and reload.',
+};
+export type Excuse = keyof typeof EXCUSES;
+
+const UNDECIDED = 'We can’t tell yet.';
+
+/** Returns the answer that stands in for the reader's, given the comparison of the book's files. */
+export const buildExcuse = (excuse: Excuse, book: ClusterComparison): ClusterAnswer => ({
+  verdict: UNDECIDED,
+  sentences: [{ text: EXCUSES[excuse] }, { text: `With the book’s files, ${describeFates(book.pods)}` }],
+});
+
+export function buildAnswer(comparison: ClusterComparison, book: ClusterComparison): ClusterAnswer {
+  const { used, broken, leftOut, otherFiles, pods } = comparison;
+  const inAdmission = pods.map(compareAdmission).find(Boolean);
+  const difference = inAdmission ?? pods.map((pod) => compareNodes(pod, leftOut)).find(Boolean);
+  const news = describeAdmission(pods, book.pods);
+  // Don't repeat what the difference has already said about `schedule`.
+  const behind = [...leftOut, ...otherFiles].map(code).filter((name) => !difference?.text.includes(name));
+  const sentences: (AnswerSentence | false)[] = [
+    ...broken.map(({ file, problem, worksInChapters }) => ({
+      text: `Your ${code(file)} ${worksInChapters ? 'works in the chapters, but not here' : 'has an error'}, so the book’s ran instead.`,
+      quote: problem,
+      file,
+    })),
+    { text: describeFates(pods) },
+    difference ?? explainAgreement(comparison, news || describeAdmission(pods, []) || 'changed nothing'),
+    difference !== inAdmission && news !== '' && { text: `Your \`admission.ts\` ${news}.` },
+    ...describeFailures(pods),
+    behind.length > 0 && {
+      text: `Your changes to ${formatList(behind)} don’t come along, because this cluster has its own code for that.`,
+    },
+    used.length + broken.length === 0 && {
+      text: 'You haven’t edited these two files. Once you do, your versions run here.',
+      file: 'admission.ts',
+    },
+  ];
+  return {
+    verdict: chooseVerdict(comparison, difference !== undefined),
+    sentences: sentences.filter((each) => each !== false),
+  };
+}
+
+function chooseVerdict({ used, broken }: ClusterComparison, differs: boolean): string {
+  if (differs || broken.some(({ worksInChapters }) => worksInChapters)) return 'Not quite.';
+  if (broken.length > 0) return UNDECIDED;
+  if (used.length === 1) return `Yes, your ${code(used[0])} gets its way here, too.`;
+  return `Yes, ${used.length > 0 ? 'your' : 'the book’s'} files get their way here, too.`;
+}
+
+const formatNames = (pods: readonly ComparedPod[]): string => formatList(pods.map(({ name }) => name));
+
+/** Says how the Pods end up, as in "nginx runs on node-1, and redis is rejected." */
+function describeFates(pods: readonly ComparedPod[]): string {
+  const describe = ({ rejection, node, state }: FullOutcome, isPlural = false): string => {
+    if (rejection) return `${isPlural ? 'are' : 'is'} rejected`;
+    if (!node) return `${isPlural ? 'stay' : 'stays'} Pending`;
+    return state === 'ready'
+      ? `${isPlural ? 'run' : 'runs'} on ${node}`
+      : `${isPlural ? 'go' : 'goes'} to ${node}`;
+  };
+  const groups = [...groupBy(pods, ({ full }) => describe(full)).values()];
+  return `${groups.map((group) => `${formatNames(group)} ${describe(group[0].full, group.length > 1)}`).join(', and ')}.`;
+}
+
+/** Says what admission.ts did, apart from the changes that the `known` Pods got too: "gave redis `tier=gold`". */
+function describeAdmission(pods: readonly ComparedPod[], known: readonly ComparedPod[]): string {
+  const describe = (pod: ComparedPod, names: string): string => {
+    if (pod.full.rejection?.isByReader) return `rejected ${names}`;
+    const old = known[pods.indexOf(pod)]?.full.changes ?? [];
+    // The engine doesn't trace a change that it can't decode.
+    const changes = (pod.full.rejection ? pod.compact : pod.full).changes.filter(
+      ({ path, value }) => !old.some((each) => each.path === path && each.value === value),
+    );
+    return changes.length > 0 ? describeMutation(names, changes) : '';
+  };
+  const groups = [...groupBy(pods, (pod) => describe(pod, '')).values()];
+  return groups
+    .map((group) => describe(group[0], formatNames(group)))
+    .filter(Boolean)
+    .join(' and ');
+}
+
+/** Says in one sentence what the two files did. */
+function explainAgreement({ used, pods }: ClusterComparison, admission: string): AnswerSentence {
+  const nameFile = (file: BringableFile): string =>
+    `${used.includes(file) ? 'your' : 'the book’s'} ${code(file)}`;
+  const namesOf = (test: (pod: FullOutcome) => boolean): string =>
+    formatNames(pods.filter(({ full }) => test(full)));
+  const isFiltered = ({ refused }: FullOutcome): boolean =>
+    refused.some(({ plugin }) => plugin !== PLUGIN_NAME);
+  const invalid = namesOf(({ rejection }) => rejection?.isByReader === false);
+  const pinned = namesOf(({ fields }) => fields.some(({ path }) => path === 'spec.nodeName'));
+  const ruledOut = namesOf((pod) => !pod.node && pod.refused.length > 0 && !isFiltered(pod));
+  const lucky = namesOf((pod) =>
+    pod.favorites.length > 0 ? pod.favorites.join() !== pod.node : isFiltered(pod),
+  );
+  const placed = namesOf(({ node }) => node !== undefined);
+  // Only mention the most remarkable of these.
+  const rest = [
+    invalid && `, and the API server refused ${invalid}`,
+    pinned && `, so ${pinned} skipped the scheduler`,
+    ruledOut && `, and ${nameFile('scheduler.ts')} ruled out every node for ${ruledOut}`,
+    lucky && `, and the scheduler’s own plugins happened to decide the same for ${lucky}`,
+    placed && `, and ${nameFile('scheduler.ts')} chose where to put ${placed}`,
+  ].find(Boolean);
+  return {
+    text: capitalized(`${nameFile('admission.ts')} ${admission}${rest ?? ''}.`),
+    quote: pods.find(({ full }) => full.rejection)?.full.rejection?.message,
+  };
+}
+
+/** Returns one sentence for each reason why Pods that have a node aren't ready. */
+function describeFailures(pods: readonly ComparedPod[]): AnswerSentence[] {
+  const stuck = pods.filter(({ full }) => full.node && full.state !== 'ready');
+  const groups = groupBy(stuck, ({ full: { node, state, failure = '', isNodeMissing } }) => {
+    if (isNodeMissing) return `can’t start, because there’s no ${node}`;
+    // These two don't quote the status, which alternates, as between ErrImagePull and ImagePullBackOff.
+    if (failure.includes('Image')) return 'can’t start, because the kubelet can’t get the image';
+    if (/^(Error|CrashLoopBackOff)$/.test(failure)) return 'can’t stay up, because a container keeps exiting';
+    if (failure) return `can’t start, and the kubelet reports ${code(failure)}`;
+    return state === 'starting' ? 'didn’t start during this run' : 'started, but didn’t end up ready';
+  });
+  return [...groups].map(([problem, group]) => ({ text: `${formatNames(group)} ${problem}.` }));
+}
