@@ -2,7 +2,7 @@
  * Finds and describes the fields that differ between two stored objects, ignoring those that vary in every
  * run.
  */
-import { indexByMergeKey } from './list-items.ts';
+import { keyedEntries } from './compare-objects.ts';
 import type { SentencePart } from './sentence.ts';
 
 export interface FieldChange {
@@ -43,7 +43,7 @@ function findListChanges(
   if (before.length <= 1 && after.length <= 1) return findFieldChanges(before[0], after[0], `${path}[0]`);
   const index = (list: readonly unknown[]): Map<string, unknown> =>
     new Map(
-      [...indexByMergeKey(path.split('.').at(-1) ?? '', list)].map(([key, item]) => [
+      [...keyedEntries(list, path.split('.').at(-1))].map(([key, item]) => [
         key.replace(/(?<=^kube-api-access-)\w{5}/, '…'),
         item,
       ]),

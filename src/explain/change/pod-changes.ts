@@ -1,9 +1,8 @@
 /** What a webhook changed in an object, as a person would say it: "added the container log". */
 
-import { deepEqual } from '@one-pod/simulator/api/object.ts';
 import type { TraceEvent } from '#engine';
 import { ofKind } from '../questions/run.ts';
-import { indexByMergeKey } from './list-items.ts';
+import { compareObjects, type Difference, keyedEntries } from './compare-objects.ts';
 
 export interface PodChange {
   readonly verb: 'added' | 'removed' | 'dropped' | 'stopped dropping' | 'set' | 'changed';
@@ -53,7 +52,7 @@ const groups = ['', 'metadata', 'spec', 'template', 'resources', 'securityContex
 /** Lists the mutations in these events. The same change in two containers is listed once. */
 export function changesIn(events: readonly TraceEvent[]): PodChange[] {
   const changes = ofKind(events, 'admission.mutated').flatMap(({ data }): PodChange[] => {
-    const differences = compare(data.before, data.object);
+    const differences = findChanges(data.before, data.object);
     return differences.length > 0
       ? differences
       : [{ verb: 'changed', noun: '', name: data.patch[0]?.path ?? '', path: [] }];
@@ -63,7 +62,9 @@ export function changesIn(events: readonly TraceEvent[]): PodChange[] {
 
 /** Lists the mutations in these events that are still in `stored`, the object's final version. */
 export function findLastingChanges(events: readonly TraceEvent[], stored: unknown): PodChange[] {
-  const remaining = ofKind(events, 'admission.mutated').flatMap(({ data }) => compare(data.before, stored));
+  const remaining = ofKind(events, 'admission.mutated').flatMap(({ data }) =>
+    findChanges(data.before, stored),
+  );
   return changesIn(events).filter(
     ({ verb, noun, name }) =>
       verb === 'changed' || remaining.some((each) => each.noun === noun && each.name === name),
@@ -72,7 +73,7 @@ export function findLastingChanges(events: readonly TraceEvent[], stored: unknow
 
 /** Returns a copy of `after` without some changes. If several containers got one, all of them lose it. */
 export function undoChanges(changes: readonly PodChange[], before: unknown, after: unknown): unknown {
-  const paths = compare(before, after)
+  const paths = findChanges(before, after)
     .filter((each) => changes.map(describeChange).includes(describeChange(each)))
     .map(({ path }) => path);
   return restorePaths(before, after, paths);
@@ -81,10 +82,10 @@ export function undoChanges(changes: readonly PodChange[], before: unknown, afte
 /** Restores all paths in one pass, because removing a list's item renames any others with its merge key. */
 function restorePaths(before: unknown, after: unknown, paths: PodChange['path'][], field = ''): unknown {
   if (paths.some((path) => path.length === 0)) return before;
-  const entries = entriesOf(field, after);
+  const entries = keyedEntries(after, field);
   for (const key of new Set(paths.flatMap((path) => path.slice(0, 1)))) {
     const subpaths = paths.filter(([first]) => first === key).map((path) => path.slice(1));
-    const value = restorePaths(entriesOf(field, before).get(key), entries.get(key), subpaths, key);
+    const value = restorePaths(keyedEntries(before, field).get(key), entries.get(key), subpaths, key);
     if (value === undefined) entries.delete(key);
     else entries.set(key, value);
   }
@@ -92,17 +93,22 @@ function restorePaths(before: unknown, after: unknown, paths: PodChange['path'][
   return Array.isArray(after ?? before) ? [...entries.values()] : Object.fromEntries(entries);
 }
 
-function compare(before: unknown, after: unknown, parents: readonly string[] = [], field = ''): PodChange[] {
-  const [old, now] = [entriesOf(field, before), entriesOf(field, after)];
+const findChanges = (before: unknown, after: unknown): PodChange[] =>
+  nameDifferences(compareObjects(before, after));
+
+/** Chooses the level at which a person would name each difference, such as a whole variable or one limit. */
+function nameDifferences(
+  differences: readonly Difference[],
+  parents: readonly string[] = [],
+  field = '',
+): PodChange[] {
   const noun = nouns.get(field) ?? '';
-  return [...new Set([...now.keys(), ...old.keys()])].flatMap((key): PodChange[] => {
-    const [from, to, name] = [old.get(key), now.get(key), key.trimEnd()];
-    const path = [...parents, key];
-    if (name === 'managedFields' || deepEqual(from, to)) return [];
+  return differences.flatMap(({ key, before: from, after: to, inner }): PodChange[] => {
+    const [name, path] = [key.trimEnd(), [...parents, key]];
     if (field === 'securityContext' && name === 'capabilities')
       return compareCapabilities(from ?? {}, to ?? {}, path);
-    if (!noun && (nouns.has(name) || groups.includes(name))) return compare(from, to, path, name);
-    if (from && to && /^(?:initC|c)ontainers$/.test(field)) return compare(from, to, path);
+    if (!noun && (nouns.has(name) || groups.includes(name))) return nameDifferences(inner, path, name);
+    if (from && to && /^(?:initC|c)ontainers$/.test(field)) return nameDifferences(inner, path);
     // A mount is matched by its path, but called by its volume's shorter name.
     const subject = {
       noun,
@@ -148,20 +154,13 @@ function compareCapabilities(
   return changes.length > 0 ? changes : [{ verb: 'changed', noun: '', name: 'capabilities', path }];
 }
 
-function entriesOf(field: string, value: unknown): Map<string, unknown> {
-  if (!Array.isArray(value)) return new Map(Object.entries(value ?? {}));
-  return typeof value[0] === 'string'
-    ? new Map(value.map((item) => [item, item]))
-    : indexByMergeKey(field, value);
-}
-
 /** Describes a change, such as "added the label team=web" or "set image to redis". */
 export const describeChange = (change: PodChange): string =>
   `${change.verb} ${change.noun && 'the '}${describeSubject(change)}`;
 
 /** Names what changed, such as "label team=web". */
 export function describeSubject({ verb, noun, name, value }: PodChange): string {
-  // A toleration without a key is named after its operator (see list-items.ts).
+  // A toleration without a key is named after its operator (see compare-objects.ts).
   if (noun === 'toleration' && name === 'Exists') return 'wildcard toleration';
   return `${noun && `${noun} `}${name}${value === undefined ? '' : `${verb === 'set' ? ' to ' : '='}${value}`}`;
 }

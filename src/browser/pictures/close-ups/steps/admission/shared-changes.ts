@@ -5,11 +5,16 @@
 import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
 import { deepEqual, isJsonObject } from '@one-pod/simulator/api/object.ts';
 import { isSubset } from '../../../../../explain/admission/is-subset.ts';
+import {
+  compareObjects,
+  type Difference,
+  keyedEntries,
+} from '../../../../../explain/change/compare-objects.ts';
 import { templateOf } from '../../../../../explain/manifest/workloads.ts';
 import { type Admission, mutationsOf, storedObjectOf } from '../../../../../explain/questions/admission.ts';
 import { authorOf } from '../../../../../explain/questions/rule-verdicts.ts';
 import { groupByKey } from './groups.ts';
-import { keyedEntries, type MarkedLine } from './marked-lines.ts';
+import type { MarkedLine } from './marked-lines.ts';
 
 export interface SharedChange {
   readonly titles: readonly string[];
@@ -82,7 +87,7 @@ export function findSharedChanges(requests: ReadonlyMap<string, Admission>): Sha
 }
 
 const diffObjects = (before: unknown, after: unknown): Edit[] =>
-  splitEdit({ path: [], marks: [], before, after });
+  splitEdit({ path: [], marks: [], before, after }, compareObjects(before, after));
 
 const isSameField = (a: Edit, b: Edit): boolean =>
   a.container === b.container && a.item === b.item && deepEqual(a.path, b.path);
@@ -116,24 +121,21 @@ export function findUndoneFields(admission: Admission): string[] {
   });
 }
 
-function splitEdit(edit: Edit): Edit[] {
-  const { path, marks, container, before, after } = edit;
-  if (path.at(-1) === 'managedFields' || deepEqual(before, after)) return [];
-  const versions = [before, after].filter((value) => value !== undefined);
+/** Splits an edit into one for each changed value or list item. `differences` are those inside the edit. */
+function splitEdit(edit: Edit, differences: readonly Difference[]): Edit[] {
+  const { path, marks, container } = edit;
+  const versions = [edit.before, edit.after].filter((value) => value !== undefined);
   const isList = versions.every(Array.isArray);
-  if (!isList && !versions.every(isJsonObject)) return [edit];
-  const old = keyedEntries(before);
-  const now = keyedEntries(after);
-  const inner = [...new Set([...old.keys(), ...now.keys()])].flatMap((key): Edit[] => {
-    const values = { before: old.get(key), after: now.get(key) };
-    const mark = old.has(key) ? (now.has(key) ? undefined : 'removed') : 'added';
-    if (!isList) return splitEdit({ ...values, container, path: [...path, key], marks: [...marks, mark] });
-    if (old.has(key) && now.has(key) && /^(?:initC|c)ontainers$/.test(`${path.at(-1)}`))
-      return splitEdit({ ...values, container: key, path: [], marks: [] });
-    return deepEqual(values.before, values.after) ? [] : [{ ...values, container, path, marks, item: key }];
+  // If no item of a list differs, the list was only reordered, so report it as a whole.
+  if (isList ? differences.length === 0 : !versions.every(isJsonObject)) return [edit];
+  return differences.flatMap(({ key, inner, ...values }): Edit[] => {
+    const mark = values.before === undefined ? 'added' : values.after === undefined ? 'removed' : undefined;
+    if (!isList)
+      return splitEdit({ ...values, container, path: [...path, key], marks: [...marks, mark] }, inner);
+    if (!mark && /^(?:initC|c)ontainers$/.test(`${path.at(-1)}`))
+      return splitEdit({ ...values, container: key, path: [], marks: [] }, inner);
+    return [{ ...values, container, path, marks, item: key }];
   });
-  // If no item differs, the list was only reordered, so report it as a whole.
-  return isList && inner.length === 0 ? [edit] : inner;
 }
 
 /** Marks each key of the path as added or removed, if that's true for most of the edits. */
