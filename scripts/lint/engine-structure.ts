@@ -65,6 +65,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
       'workbench/export',
     ],
   ],
+  // Asks a Pod's nginx for its page, from the Pod's node.
+  'workbench/requests': ['sim', 'linux', 'containerd'],
   // Puts the components together.
   cluster: [
     ...base,

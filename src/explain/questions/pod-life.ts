@@ -1,10 +1,10 @@
 /** Reads what happened to one Pod, from the request that created it until the end of the run. */
 
 import type { CriRequest } from '@one-pod/simulator/api/types/cri-v1.ts';
+import type { Reply } from '@one-pod/simulator/workbench/requests/request-pod.ts';
 import type { OciSpec, Pod, TraceEvent } from '#engine';
 import type { Observations } from '../admission/startup/observe.ts';
 import type { TimedOutcome } from '../admission/startup/outcome.ts';
-import type { Reply } from '../admission/startup/request-pod.ts';
 import type { StartFailure } from '../admission/startup/start-failure.ts';
 import { type CriCall, criCallsFor, pullsOf, specOf } from './containers.ts';
 import { createNameShortener } from './generated-names.ts';

@@ -1,8 +1,9 @@
 /** Lets a program's cluster run on after the program has ended. This is the entry of continue.js. */
-import { type Cluster, display, type Pod } from '#engine';
+import type { Simulation } from '@one-pod/simulator/sim/simulation.ts';
+import { requestPod } from '@one-pod/simulator/workbench/requests/request-pod.ts';
+import { type Cluster, display, host, type Pod } from '#engine';
 import { observe, type ProgramUsage } from './observe.ts';
 import { judgeStartup, type TimedOutcome, WATCH_MINUTES } from './outcome.ts';
-import { requestPod } from './request-pod.ts';
 
 /** How long to continue: until it's clear whether a Pod such as `default/nginx` works, or a fixed time. */
 export type ContinueUntil =
@@ -20,7 +21,10 @@ export async function showOutcome(
   const observed = observe(cluster, usage, 'pod' in until ? until.pod : undefined);
   // The page drops all later events, so that no picture shows our request.
   const eventCount = cluster.trace.events.length;
-  const replies = 'pod' in until && until.endsWithRequest ? await requestPod(cluster, until.pod) : [];
+  const replies =
+    'pod' in until && until.endsWithRequest
+      ? await requestPod(host.simulation as Simulation, until.pod, cluster.pod(until.pod)?.spec.nodeName)
+      : [];
   show({ outcome, observed, replies, eventCount });
 }
 

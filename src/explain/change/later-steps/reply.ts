@@ -1,6 +1,6 @@
 /** Describes how nginx replied to the request that ends an edited run (see request-pod.ts). */
 import type { Service } from '@one-pod/simulator/api/generated/core-v1.ts';
-import type { Reply } from '../../admission/startup/request-pod.ts';
+import type { Reply } from '@one-pod/simulator/workbench/requests/request-pod.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
 import { isReady } from '../../questions/pod-state.ts';
 import { objectsOf } from '../../questions/versions.ts';

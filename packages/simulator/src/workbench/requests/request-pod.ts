@@ -1,15 +1,17 @@
-/** Finds out whether nginx works, by sending it an HTTP request from its node. A ready Pod may not answer. */
+/**
+ * Finds out whether nginx works, by sending it an HTTP request from its node. The Pod's status can't tell,
+ * because a Pod without a readiness probe counts as ready even if nothing listens on its port.
+ */
 
-import { originalOf } from '@one-pod/simulator/internal/containerd/images/registry.ts';
-import { logFileOf } from '@one-pod/simulator/internal/containerd/tasks/container-log.ts';
-import { runProgram } from '@one-pod/simulator/internal/containerd/tasks/container-processes.ts';
-import { connectInside } from '@one-pod/simulator/internal/containerd/tasks/exec.ts';
-import { type Node, podKey, runtimes, type Task } from '@one-pod/simulator/internal/containerd/tasks/task.ts';
-import { ANY_PORT, ConnectionError } from '@one-pod/simulator/internal/linux/network.ts';
-import { waitUntil } from '@one-pod/simulator/internal/linux/open-requests.ts';
-import type { ProcessGroup } from '@one-pod/simulator/internal/linux/process.ts';
-import type { Simulation } from '@one-pod/simulator/sim/simulation.ts';
-import { type Cluster, host } from '#engine';
+import { originalOf } from '../../containerd/images/registry.ts';
+import { logFileOf } from '../../containerd/tasks/container-log.ts';
+import { runProgram } from '../../containerd/tasks/container-processes.ts';
+import { connectInside } from '../../containerd/tasks/exec.ts';
+import { type Node, podKey, runtimes, type Task } from '../../containerd/tasks/task.ts';
+import { ANY_PORT, ConnectionError } from '../../linux/network.ts';
+import { waitUntil } from '../../linux/open-requests.ts';
+import type { ProcessGroup } from '../../linux/process.ts';
+import type { Simulation } from '../../sim/simulation.ts';
 
 type RequestResult =
   | {
@@ -32,12 +34,12 @@ const TIMEOUT_SECONDS = 5;
 const isSuccess = (result: RequestResult): boolean => result.kind === 'answered' && result.status < 400;
 
 /**
- * Requests `/` from each running container of a Pod that has the official nginx image. The engine doesn't
- * know other images well enough to judge them. This advances the cluster's clock, and adds to its trace.
+ * Requests `/` from each running container of a Pod, such as `default/nginx`. Skips containers without the
+ * official nginx image, because the simulator doesn't know which ports other images should answer on. The
+ * requests advance the simulation's clock, and add to its trace.
  */
-export async function requestPod(cluster: Cluster, pod: string): Promise<Reply[]> {
-  const sim = host.simulation as Simulation;
-  const node = runtimes(sim).get(`containerd/${cluster.pod(pod)?.spec.nodeName}`);
+export async function requestPod(sim: Simulation, pod: string, nodeName = ''): Promise<Reply[]> {
+  const node = runtimes(sim).get(`containerd/${nodeName}`);
   if (!node || sim.outages.has(node.name)) return [];
   const tasks = [...node.tasks.values()].filter(
     ({ sandbox, state, image }) =>
@@ -58,12 +60,15 @@ export async function requestPod(cluster: Cluster, pod: string): Promise<Reply[]
   return replies;
 }
 
-/** Tries the container's ports until one works. Returns undefined if it runs some other kind of server. */
+/**
+ * Requests each of the container's open ports until one answers. Returns undefined if the container's command
+ * has started a server that doesn't speak HTTP.
+ */
 async function requestContainer(node: Node, task: Task): Promise<RequestResult | undefined> {
   const group = runProgram(node, task);
-  // The engine defers a container's program until `runProgram` asks for it, so wait for it to open its ports.
+  // To save time, the simulator only starts a container's program in `runProgram`. Let it open its ports.
   await node.sim.settled();
-  // A container can see other containers' ports, and sometimes their processes.
+  // A Pod's containers share their ports, and may share their processes. Only keep this container's own.
   const processes = [...group.processes.values()].filter((each) => each.group.cgroup === group.cgroup);
   const ports = [...group.network.ports.entries()].filter(([, { hostPid }]) =>
     processes.some((each) => each.hostPid === hostPid),
