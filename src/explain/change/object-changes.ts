@@ -41,13 +41,11 @@ function findListChanges(
   path: string,
 ): readonly FieldChange[] {
   if (before.length <= 1 && after.length <= 1) return findFieldChanges(before[0], after[0], `${path}[0]`);
+  // Compare scalars by position, so that a changed argument reads as `args[1] is 200 instead of 100`.
+  const entriesOf = (list: readonly unknown[]): [string, unknown][] =>
+    list.some(isObjectOrArray) ? [...keyedEntries(list, path.split('.').at(-1))] : Object.entries(list);
   const index = (list: readonly unknown[]): Map<string, unknown> =>
-    new Map(
-      [...keyedEntries(list, path.split('.').at(-1))].map(([key, item]) => [
-        key.replace(/(?<=^kube-api-access-)\w{5}/, '…'),
-        item,
-      ]),
-    );
+    new Map(entriesOf(list).map(([key, item]) => [key.replace(/(?<=^kube-api-access-)\w{5}/, '…'), item]));
   const [old, now] = [index(before), index(after)];
   const changes = [...new Set([...now.keys(), ...old.keys()])].flatMap((key) =>
     findFieldChanges(old.get(key), now.get(key), `${path}[${key.trimEnd()}]`),
