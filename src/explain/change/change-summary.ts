@@ -6,9 +6,10 @@
 import { formatClusterTime } from '../../runtime/format-time.ts';
 import { formatCount, spellCount } from '../wording/format-count.ts';
 import { describeEtcdKey } from '../wording/kind-names.ts';
+import { formatList } from '../words.ts';
 import { describeNewFailure } from './failed-command.ts';
 import { describeKiller } from './failure-sentence.ts';
-import { describeMovedPods, formatList, type MovedPod } from './moved-pods.ts';
+import { describeMovedPods, type MovedPod } from './moved-pods.ts';
 import { describeFieldChange, type FieldChange, findFieldChanges, importanceOf } from './object-changes.ts';
 import {
   describeChangedLineCount,

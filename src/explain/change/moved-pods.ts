@@ -1,17 +1,12 @@
 /** Describes the Pods that two runs schedule on different nodes. */
 import { formatCount, spellCount } from '../wording/format-count.ts';
+import { formatList } from '../words.ts';
 import type { PodFacts } from './run-facts.ts';
 import type { SentencePart } from './sentence.ts';
 
 export interface MovedPod {
   readonly pod: PodFacts;
   readonly other: PodFacts;
-}
-
-/** Joins names into a list: "a", "a and b", or "a, b, and c". */
-export function formatList(names: readonly string[]): string {
-  if (names.length < 3) return names.join(' and ');
-  return `${names.slice(0, -1).join(', ')}, and ${names.at(-1)}`;
 }
 
 export function describeMovedPods(

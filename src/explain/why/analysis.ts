@@ -1,13 +1,13 @@
 /** "Why is my Pod pending?" for one cluster: which Pods are waiting, and the answer for each. */
 import { objectKey } from '@one-pod/simulator/api/object.ts';
 import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import { groupBy } from '../group-by.ts';
 import { conditionOf } from '../questions/pod-state.ts';
 import type { PodAnswer } from './answer.ts';
 import { explainDeletingPod } from './being-deleted.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import { DryRun } from './dry-run.ts';
 import { explainFromEvents, showsNode } from './from-events.ts';
-import { groupBy } from './group-by.ts';
 import { explainScheduledPod } from './on-node.ts';
 import { controllerOf, hasFinished } from './pods.ts';
 import { explainUnscheduledPod } from './without-node.ts';
@@ -47,7 +47,7 @@ export class Analysis {
     const pods = all
       .filter((pod) => isWaiting(pod) || (isPicked(pod) && hasProblem(pod)))
       .sort((a, b) => Number(isWaiting(b)) - Number(isWaiting(a)) || rankOf(a) - rankOf(b));
-    return [...groupBy(pods, groupKeyOf).values()].map((group) => toListedPod(group[0], group.length - 1));
+    return groupBy(pods, groupKeyOf).map((group) => toListedPod(group[0], group.length - 1));
   }
 
   /** All Pods with this text in `namespace/name`. Those that are waiting come first. */

@@ -26,10 +26,10 @@ import { Status } from '@one-pod/simulator/plugin-api/scheduling/status.ts';
 import { Simulation } from '@one-pod/simulator/sim/simulation.ts';
 import { Trace } from '@one-pod/simulator/trace/trace.ts';
 import { exportKinds } from '@one-pod/simulator/workbench/export/fields.ts';
+import { groupBy } from '../group-by.ts';
 import type { ClusterChange } from './answer.ts';
 import type { ClusterExport, ExportedObject } from './cluster-export.ts';
 import { defaultProfile } from './configuration.ts';
-import { groupBy } from './group-by.ts';
 import { hasFinished, priorityOf, schedulerNameOf } from './pods.ts';
 
 /** The result of PreFilter and Filter. */
@@ -66,7 +66,10 @@ export class DryRun {
     for (const node of cluster.list('nodes')) this.#cache.addNode(node);
     for (const pod of pods) if (pod.spec.nodeName) this.#cache.addPod(pod);
     const waiting = pods.filter(({ spec }) => !spec.nodeName);
-    this.#nominated = groupBy(waiting, ({ status }) => status?.nominatedNodeName ?? '');
+    const nominatedNodeOf = ({ status }: ReadonlyPod): string => status?.nominatedNodeName ?? '';
+    this.#nominated = new Map(
+      groupBy(waiting, nominatedNodeOf).map((pods) => [nominatedNodeOf(pods[0]), pods]),
+    );
   }
 
   get nodes(): readonly NodeInfo[] {

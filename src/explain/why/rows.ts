@@ -3,6 +3,7 @@ import type { PodAffinityTerm } from '@one-pod/simulator/api/generated/core-v1.t
 import type { DeepReadonly } from '@one-pod/simulator/api/object.ts';
 import { selectorText } from '@one-pod/simulator/api/selector-text.ts';
 import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import { groupBy } from '../group-by.ts';
 import { count } from '../words.ts';
 import type { NodeReasonRow } from './answer.ts';
 import { describeNextObjection, describeNodeDetail, describeObjection } from './causes/node-text.ts';
@@ -10,7 +11,6 @@ import type { NodeDetail, NodeObjection, PodGroup } from './causes/unscheduled.t
 import { claimsOf, nodeRequirementsOf } from './claims.ts';
 import type { DryRun, SchedulingAttempt } from './dry-run.ts';
 import { conjugateForCount, formatRequirement, formatTaint } from './format.ts';
-import { groupBy } from './group-by.ts';
 import {
   CORDON_TAINT,
   insufficientResources,
@@ -162,9 +162,9 @@ export function buildReasonRows(
       };
     })
     .sort((a, b) => a.missing - b.missing || byName(a.name, b.name));
-  const groups = [...groupBy(nodes, ({ reasons }) => reasons.join()).values()]
+  const groups = groupBy(nodes, ({ reasons }) => reasons)
     .flatMap((sameReason) => {
-      const variants = [...groupBy(sameReason, ({ objection }) => JSON.stringify(objection)).values()];
+      const variants = groupBy(sameReason, ({ objection }) => objection);
       const [{ reasons }] = sameReason;
       return variants.length > VARIANTS_MAX
         ? [{ group: sameReason, reasons, objection: objectionIn(reasons), isShared: true }]

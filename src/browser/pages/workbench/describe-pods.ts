@@ -5,9 +5,9 @@
 
 import { qosClass } from '@one-pod/simulator/api/qos-class.ts';
 import type { Pod } from '#engine';
+import { groupBy } from '../../../explain/group-by.ts';
 import { spellCount } from '../../../explain/wording/format-count.ts';
 import { capitalized, code, count, formatList } from '../../../explain/words.ts';
-import { groupByKey } from '../../pictures/close-ups/steps/admission/groups.ts';
 import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
 import {
   countUnchecked,
@@ -23,7 +23,7 @@ export function describePodProblems(table: TrialTable, startups: Startups): stri
   const results = [...startups.results.values()];
   const pods = (amount: number, noun = 'Pod'): string =>
     `${countUnchecked(table, startups) > 0 ? 'at least ' : ''}${count(amount, noun)}`;
-  const failures = groupByKey(
+  const failures = groupBy(
     results.filter((each) => each.kind === 'fails'),
     ({ symptom = '' }) => symptom,
   ).sort((a, b) => b.length - a.length);
@@ -54,7 +54,7 @@ function describeLostOwners({ rows }: TrialTable): string {
       ...new Set(losses.map(({ kind }) => (kind === 'Service' ? kind : 'controller'))),
     ])
     .filter(({ length }) => length > 0);
-  const clauses = groupByKey(lost, (owners) => owners).map(
+  const clauses = groupBy(lost, (owners) => owners).map(
     ({ length, 0: owners }) =>
       `${count(length, 'Pod')} ${length === 1 ? 'loses its' : 'lose their'} ${formatList(owners)}`,
   );
@@ -99,7 +99,7 @@ function describeTransitions({ rows }: TrialTable, property: string, read: (pod:
   const changes = rows
     .flatMap(({ pod }) => (pod ? [[read(pod.before), read(pod.after)]] : []))
     .filter(([before, after]) => before !== after);
-  return groupByKey(changes, (values) => values).map(
+  return groupBy(changes, (values) => values).map(
     ({ length, 0: [before, after] }) =>
       `The ${property} of ${count(length, 'Pod')} changes from ${before} to ${after}.`,
   );

@@ -6,11 +6,11 @@ import type { Labels } from '@one-pod/simulator/api/selectors.ts';
 import type { NodeAffinityArgs } from '@one-pod/simulator/internal/scheduler/plugins/node-affinity.ts';
 import { podRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import { groupBy } from '../../group-by.ts';
 import { code, formatList, formatNamed } from '../../words.ts';
 import type { Suggestion } from '../answer.ts';
 import { claimsOf, nodeRequirementsOf } from '../claims.ts';
 import type { DryRun } from '../dry-run.ts';
-import { groupBy } from '../group-by.ts';
 import { type RefusalKind, refusalOf } from '../messages/refusals.ts';
 import { selectorRequirements, unmetRequirements } from '../obstacle.ts';
 import {
@@ -128,13 +128,14 @@ function topologyChoices(
   const best = run.nodes
     .toSorted((a, b) => brokenRules(a.name) - brokenRules(b.name))
     .map(({ labels }) => placeIn(labels));
-  const distinct = [...groupBy(best, (place) => JSON.stringify(place)).values()].map(([place]) => place);
+  const distinct = groupBy(best, (place) => place).map(([place]) => place);
   return [...distinct.slice(0, PLACES_MAX), placeIn({})];
 }
 
 function satisfyRequirements(requirements: readonly Requirement[], place: Labels): Labels {
   const labels = { ...place };
-  for (const [key, forKey] of groupBy(requirements, (requirement) => requirement.key)) {
+  for (const forKey of groupBy(requirements, (requirement) => requirement.key)) {
+    const [{ key }] = forKey;
     if (unmetRequirements(forKey, { name: NEW, labels }).length === 0) continue;
     const choices = forKey.flatMap(({ operator, values = [] }) => {
       if (operator === 'Gt' || operator === 'Lt')

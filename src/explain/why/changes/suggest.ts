@@ -3,11 +3,11 @@
  * fixes for what's in the way, and runs the scheduler on each result. Fixes are only combined if no small one is enough.
  */
 import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import { groupBy } from '../../group-by.ts';
 import { capitalized } from '../../words.ts';
 import type { ClusterChange, Suggestion } from '../answer.ts';
 import type { DryRun } from '../dry-run.ts';
 import { podNames, someNode } from '../format.ts';
-import { groupBy } from '../group-by.ts';
 import { type RefusalKind, refusalOf } from '../messages/refusals.ts';
 import { type Obstacle, untoleratedTaints } from '../obstacle.ts';
 import { amountIn, missingShare, shortagesOf } from '../resources.ts';
@@ -124,12 +124,10 @@ function closestNodes(
       kind: [reasons, taints, isTooSmall, isFreeing].join(),
     };
   });
-  return [
-    ...groupBy(
-      nodes.sort((a, b) => a.missing - b.missing),
-      ({ kind }) => kind,
-    ).values(),
-  ]
+  return groupBy(
+    nodes.sort((a, b) => a.missing - b.missing),
+    ({ kind }) => kind,
+  )
     .flatMap((alike) =>
       alike.slice(0, ALIKE_NODES_MAX).map((node, place) => ({ ...node, rank: place + node.reasons.length })),
     )

@@ -2,9 +2,9 @@
 
 import { indentOf } from '@one-pod/simulator/workbench/export/kubectl-yaml.ts';
 import { plainLine } from '@one-pod/simulator/workbench/export/pasted-text.ts';
+import { groupBy } from '../../group-by.ts';
 import type { ClusterExport } from '../cluster-export.ts';
 import { showsNode } from '../from-events.ts';
-import { groupBy } from '../group-by.ts';
 import { assignmentIn } from '../messages/events.ts';
 import { UNNAMED } from '../pods.ts';
 import { Description } from './description.ts';
@@ -92,7 +92,7 @@ function isWholePod(pod: Description, events: readonly EventRow[]): boolean {
  */
 function addPartialPods(description: Description, rows: readonly EventRow[], cluster: ClusterExport): void {
   const ofPods = rows.filter(({ kind = 'pod' }) => kind.toLowerCase() === 'pod');
-  const groups = [...groupBy(ofPods, ({ namespace, name }) => `${namespace}/${name}`).values()];
+  const groups = groupBy(ofPods, ({ namespace, name }) => [namespace, name]);
   const isPod = description.has('Name') && (description.has('Node') || description.has('Containers'));
   for (const events of groups.length === 0 && isPod ? [[]] : groups) {
     if (!isPod && !events.some(isAboutPlacement)) continue;

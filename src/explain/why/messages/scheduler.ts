@@ -1,8 +1,8 @@
 /** Finds and parses the messages that the reader's real scheduler wrote about a Pod. */
 import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
+import { groupBy } from '../../group-by.ts';
 import { conditionOf } from '../../questions/pod-state.ts';
 import type { ClusterExport } from '../cluster-export.ts';
-import { groupBy } from '../group-by.ts';
 import { progressOf, refusalOf } from './refusals.ts';
 
 interface Reported {
@@ -82,11 +82,10 @@ export const messagesAgree = (ours: string, theirs: string): boolean =>
 function normalizeMessage(message: string): string {
   const rows = parseMessage(message)?.rows;
   if (!rows?.length) return message;
-  const groups = groupBy(rows, ({ reasons: [reason = ''] }) =>
-    ['resources', 'claim', 'other'].includes(refusalOf(reason)) ? reason : refusalOf(reason),
-  );
-  return [...groups]
-    .map(([reason, same]) => `${reason} ${same.reduce((sum, row) => sum + row.count, 0)}`)
+  const keyOf = ({ reasons: [reason = ''] }: (typeof rows)[number]): string =>
+    ['resources', 'claim', 'other'].includes(refusalOf(reason)) ? reason : refusalOf(reason);
+  return groupBy(rows, keyOf)
+    .map((same) => `${keyOf(same[0])} ${same.reduce((sum, row) => sum + row.count, 0)}`)
     .sort()
     .join();
 }

@@ -1,6 +1,6 @@
 /** A report as Markdown, which also reads well in a terminal. */
 
-import { groupBy } from '../../../explain/why/group-by.ts';
+import { groupBy } from '../../../explain/group-by.ts';
 import { stepPaths } from '../../../explain/why/steps.ts';
 import { code, count } from '../../../explain/words.ts';
 import {
@@ -71,7 +71,7 @@ function formatFindings(workloads: readonly WorkloadReport[], options: TextOptio
     .filter(({ finding }) => finding.rank !== 'quiet')
     .sort((a, b) => urgencyOf(a.finding) - urgencyOf(b.finding));
   const byRule = groupBy(sightings, ({ finding }) => ruleOf(finding));
-  const sections = [...byRule.values()].flatMap((same) => formatRule(same[0], same, options));
+  const sections = byRule.flatMap((same) => formatRule(same[0], same, options));
   return sections.length > 0 ? ['## What we found', ...sections] : [];
 }
 

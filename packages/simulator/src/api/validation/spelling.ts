@@ -1,15 +1,21 @@
 /** Finds the word that someone meant to type. */
 
-/** How many letters have to be inserted, removed or replaced to turn one word into the other (Levenshtein distance). */
-export function editDistance(from: string, to: string): number {
+/**
+ * How many letters have to be inserted, removed or replaced to turn one word into the other. With the default
+ * `swapCost`, swapping two adjacent letters counts as two replacements (Levenshtein distance), as in kubectl.
+ */
+export function editDistance(from: string, to: string, swapCost = 2): number {
+  let earlier: number[] = [];
   let row = Array.from({ length: to.length + 1 }, (_, column) => column);
   for (let i = 1; i <= from.length; i++) {
     const next = [i];
     for (let j = 1; j <= to.length; j++) {
       const replaced = (row[j - 1] as number) + (from[i - 1] === to[j - 1] ? 0 : 1);
-      next.push(Math.min((row[j] as number) + 1, (next[j - 1] as number) + 1, replaced));
+      const isSwap = from[i - 1] === to[j - 2] && from[i - 2] === to[j - 1];
+      const swapped = isSwap ? (earlier[j - 2] as number) + swapCost : replaced;
+      next.push(Math.min((row[j] as number) + 1, (next[j - 1] as number) + 1, replaced, swapped));
     }
-    row = next;
+    [earlier, row] = [row, next];
   }
   return row[to.length] as number;
 }

@@ -58,7 +58,7 @@ export interface AppProblem {
 
 export function describeImprovement(problem: AppProblem, comparison: Comparison): string {
   const { names, days } = findAffectedApps(problem, 'better', comparison);
-  const apps = formatList(names, NAMES_MAX) || `more ${problem.thing}s`;
+  const apps = formatList(names, 'and', NAMES_MAX) || `more ${problem.thing}s`;
   return `${problem.relief(apps)}${days.some(Boolean) ? ' more often' : ''}`;
 }
 
@@ -73,13 +73,11 @@ export function describeWorsening(problem: AppProblem, sides: DailyValues, compa
       ? `${range} ${thing}s ${many}`
       : `one ${thing} ${range === '1' ? '' : 'often '}${one}`;
   }
+  const list = formatList(names, 'and', names.length);
   const verb = names.length > 1 ? many : one;
-  if (!isNew)
-    return thing === 'Pod'
-      ? `more ${formatList(names)} Pods ${many}`
-      : `${formatList(names)} ${verb} more often`;
+  if (!isNew) return thing === 'Pod' ? `more ${list} Pods ${many}` : `${list} ${verb} more often`;
   const often = days.every((count) => count === comparison.days.length) ? '' : 'often ';
-  return `${formatList(names)} ${often}${verb}`;
+  return `${list} ${often}${verb}`;
 }
 
 interface AffectedApps {

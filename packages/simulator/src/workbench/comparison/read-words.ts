@@ -37,7 +37,7 @@ function describeAbsentFields({ absent = [] }: Comparison): string[] {
       .filter((read) => read.kind === kind)
       .map(describeField);
     if (names.length === 0) return [];
-    return `${formatList([...new Set(names)], NAMES_MAX)}, which no ${kind === 'Node' ? 'node' : kind} has`;
+    return `${formatList([...new Set(names)], 'and', NAMES_MAX)}, which no ${kind === 'Node' ? 'node' : kind} has`;
   });
   return clauses.length > 0 ? [`Your plugin read ${clauses.join(', and ')}.`] : [];
 }

@@ -11,7 +11,7 @@ export const shortFieldOf = ({ path }: UntestedField): string =>
   path.replace(/.*\./, '').replace(/^image$/, 'images');
 
 const namesOf = (fields: readonly UntestedField[], nameOf: (field: UntestedField) => string): string =>
-  formatList([...new Set(fields.map(nameOf))], NAMES_MAX);
+  formatList([...new Set(fields.map(nameOf))], 'and', NAMES_MAX);
 
 /** Completes "… couldn't be tested, because", such as "the paste removed annotations". */
 export function describeMissingFields(fields: readonly UntestedField[]): string {

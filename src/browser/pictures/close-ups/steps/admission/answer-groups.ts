@@ -1,6 +1,7 @@
 /** Groups the rows of the admission table that got the same result for the same reason. */
 import type { SelectorLoss } from '../../../../../explain/admission/selector-losses.ts';
 import type { StartupResult } from '../../../../../explain/admission/startup/check.ts';
+import { groupBy } from '../../../../../explain/group-by.ts';
 import {
   type AdmissionResult,
   API_SERVER,
@@ -8,7 +9,6 @@ import {
   isNotable,
   isRefusal,
 } from '../../../../../explain/questions/rule-verdicts.ts';
-import { groupByKey } from './groups.ts';
 import type { ObjectRow, RowAnswer } from './rows.ts';
 
 export interface AnswerGroup {
@@ -45,8 +45,8 @@ export function groupRowsByAnswer(
   results: ReadonlyMap<string, StartupResult>,
 ): AnswerGroup[] {
   const singles = rows.map((row) => createSingleRowGroup(row, results));
-  const equal = groupByKey(singles, (group) => keyOf(group, [])).map(mergeGroups);
-  const groups = groupByKey(equal, (group) => keyOf(group, group.rows[0]?.names ?? []))
+  const equal = groupBy(singles, (group) => keyOf(group, [])).map(mergeGroups);
+  const groups = groupBy(equal, (group) => keyOf(group, group.rows[0]?.names ?? []))
     .map((similar) => ({ ...mergeGroups(similar), isExample: similar.length > 1 }))
     .sort((a, b) => urgencyOf(b) - urgencyOf(a));
   const isOwner = (row: ObjectRow): boolean => isRefusal(row) && row.ending === 'accepted';

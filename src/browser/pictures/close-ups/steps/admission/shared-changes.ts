@@ -10,10 +10,10 @@ import {
   type Difference,
   keyedEntries,
 } from '../../../../../explain/change/compare-objects.ts';
+import { groupBy } from '../../../../../explain/group-by.ts';
 import { templateOf } from '../../../../../explain/manifest/workloads.ts';
 import { type Admission, mutationsOf, storedObjectOf } from '../../../../../explain/questions/admission.ts';
 import { authorOf } from '../../../../../explain/questions/rule-verdicts.ts';
-import { groupByKey } from './groups.ts';
 import type { MarkedLine } from './marked-lines.ts';
 
 export interface SharedChange {
@@ -55,7 +55,7 @@ export function findSharedChanges(requests: ReadonlyMap<string, Admission>): Sha
       .filter(({ isAccepted }) => isAccepted)
       .flatMap((request) => findStoredEdits(request, title)),
   );
-  const fields = groupByKey(edits, ({ by, path, item, container, after }) => [
+  const fields = groupBy(edits, ({ by, path, item, container, after }) => [
     by,
     path,
     item,
@@ -63,7 +63,7 @@ export function findSharedChanges(requests: ReadonlyMap<string, Admission>): Sha
     after === undefined,
   ]);
   const changes = fields.flatMap((field) => {
-    const values = groupByKey(field, ({ after }) => after);
+    const values = groupBy(field, ({ after }) => after);
     const isExample = values.length > VALUES_MAX;
     return (isExample ? [field] : values).map((same) => {
       const [first] = same;
@@ -81,7 +81,7 @@ export function findSharedChanges(requests: ReadonlyMap<string, Admission>): Sha
       };
     });
   });
-  return groupByKey(changes, ({ about }) => about)
+  return groupBy(changes, ({ about }) => about)
     .map((same) => ({ ...same[0].about, lines: formatDiff(same.map(({ edit }) => edit)) }))
     .sort((a, b) => b.titles.length - a.titles.length);
 }
@@ -100,7 +100,7 @@ function findStoredEdits(admission: Admission, title: string): ObjectEdit[] {
       (edit): ObjectEdit => ({ ...edit, title, by: authorOf(mutation), object: mutation.before }),
     ),
   );
-  return groupByKey(edits, ({ by }) => by).flatMap(([{ by, object }]) =>
+  return groupBy(edits, ({ by }) => by).flatMap(([{ by, object }]) =>
     diffObjects(object, stored).flatMap((net) => {
       const last = edits.findLast((edit) => isSameField(edit, net));
       if (last?.by !== by) return [];
@@ -148,7 +148,7 @@ const majorityMarks = (edits: readonly [Edit, ...Edit[]]): Edit['marks'] =>
 
 function containersWith(edits: readonly ObjectEdit[]): SharedChange['containers'] {
   const covers = (list: 'containers' | 'initContainers'): boolean[] =>
-    groupByKey(edits, ({ title }) => title).flatMap((objectEdits) =>
+    groupBy(edits, ({ title }) => title).flatMap((objectEdits) =>
       [...keyedEntries(templateOf(Object(objectEdits[0].object))?.spec?.[list]).keys()].map((name) =>
         objectEdits.some(({ container }) => container === name),
       ),
@@ -175,7 +175,7 @@ function formatDiff(edits: readonly Edit[], depth = 0): MarkedLine[] {
       .trimEnd()
       .split('\n')
       .map((text) => ({ text: indent + text, mark }));
-  return groupByKey(edits, ({ path }) => path[depth]).flatMap((same) => {
+  return groupBy(edits, ({ path }) => path[depth]).flatMap((same) => {
     const key = `${same[0].path[depth]}`;
     const deeper = same.filter(({ path }) => path.length > depth + 1);
     const lines = same

@@ -4,6 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
+import { groupBy } from '../../../../../explain/group-by.ts';
 import { BUSY_DAY } from '../../close-up.ts';
 import { PickContext } from '../../kit/openable.tsx';
 import { Note } from './answer.tsx';
@@ -13,7 +14,6 @@ import { ChangeList } from './change-list.tsx';
 import { describeBroadRules, describeCoverage } from './coverage-messages.ts';
 import { useFold } from './fold.tsx';
 import { GroupCard } from './group-card.tsx';
-import { groupByKey } from './groups.ts';
 import type { TrialTable } from './rows.ts';
 import { SendControls } from './send-controls.tsx';
 import { StartupsContext } from './startups.ts';
@@ -50,7 +50,7 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
       <ChangeList table={table} />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys come from the buttons in it */}
       <div class="request-groups" onKeyDown={(event) => moveFocus(event, () => pick?.(BUSY_DAY))}>
-        {groupByKey(groupRowsByAnswer(rows, results), kindOf).map((groups) => (
+        {groupBy(groupRowsByAnswer(rows, results), kindOf).map((groups) => (
           <Groups key={kindOf(groups[0])} groups={groups} table={table} />
         ))}
       </div>

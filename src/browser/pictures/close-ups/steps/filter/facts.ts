@@ -1,5 +1,7 @@
 /** Reads the scheduler's Filter plugins from a trace, in order, and which one ruled out each node. */
+
 import type { Node, Pod } from '#engine';
+import { groupBy } from '../../../../../explain/group-by.ts';
 import { isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf, type SchedulingCycle } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
@@ -196,16 +198,6 @@ function buildLane(nodes: Group<FilterOutcome & { name: string; traits: NodeTrai
 }
 
 type Group<Item> = [Item, ...Item[]];
-
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Group<Item>[] {
-  const groups = new Map<string, Group<Item>>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group) group.push(item);
-    else groups.set(keyOf(item), [item]);
-  }
-  return [...groups.values()];
-}
 
 export const countNodes = ({ lanes }: Facts, result?: FilterLane['result']): number =>
   lanes.reduce((sum, lane) => sum + (!result || lane.result === result ? lane.count : 0), 0);

@@ -1,5 +1,5 @@
 /** Groups the items whose keys are equal as JSON, in the order of each group's first item. */
-export function groupByKey<T>(items: readonly T[], keyOf: (item: T) => unknown): [T, ...T[]][] {
+export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => unknown): [T, ...T[]][] {
   const groups = new Map<string, [T, ...T[]]>();
   for (const item of items) {
     const key = JSON.stringify(keyOf(item));
