@@ -15,7 +15,7 @@ const CREATED = '2026-11-23T21:23:06Z';
 
 /**
  * The control-plane node, which has a taint that keeps ordinary Pods away.
- * Source: `setup.nodes` in golden/story/nginx.json.
+ * Source: `setup.nodes` in recordings/story/nginx.json.
  */
 const controlPlane: NodeOptions = {
   name: 'control-plane',
@@ -28,7 +28,7 @@ const controlPlane: NodeOptions = {
   taints: [{ effect: 'NoSchedule', key: 'node-role.kubernetes.io/control-plane' }],
 };
 
-/** The default nodes, which match the real cluster that we recorded in golden/story/nginx.json. */
+/** The default nodes, which match the real cluster that we recorded in recordings/story/nginx.json. */
 const recordedNodes: readonly NodeOptions[] = [
   controlPlane,
   {

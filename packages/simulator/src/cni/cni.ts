@@ -1,7 +1,7 @@
 /**
  * Step 18, CNI ADD: sets up a Pod's network. The node's configured plugins run one after another, and each
  * gets the previous plugin's result. The loopback plugin isn't part of that chain, and runs in parallel.
- * Source: containerd/go-cni 1.1, containernetworking/cni libcni; a real node's recording (golden/story/nginx.json).
+ * Source: containerd/go-cni 1.1, containernetworking/cni libcni; a real node's recording (recordings/story/nginx.json).
  */
 import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';

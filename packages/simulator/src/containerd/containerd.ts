@@ -1,7 +1,7 @@
 /**
  * containerd manages one node's images, containers and sandboxes (the environment that a Pod's containers share).
  * Each stage of starting a Pod has its own file, such as run-pod-sandbox.ts.
- * Source: containerd 2.1, internal/cri/server; recordings of a real node (golden/story/{nginx,timings}.json).
+ * Source: containerd 2.1, internal/cri/server; recordings of a real node (recordings/story/{nginx,timings}.json).
  */
 
 import { formatReference } from '../api/image-reference.ts';

@@ -1,6 +1,6 @@
 /**
  * Step 19, PullImage: resolves an image's tag to a digest, then downloads and unpacks the missing layers.
- * Source: containerd 2.1, core/transfer/local/pull.go, and a real pull recorded in golden/story/nginx.json.
+ * Source: containerd 2.1, core/transfer/local/pull.go, and a real pull recorded in recordings/story/nginx.json.
  */
 
 import { formatReference, type ImageReference, parseReference } from '../api/image-reference.ts';
@@ -13,7 +13,7 @@ import { answerHead, digestMismatchError, type Puller } from './images/registry-
 
 /** How many layers are downloaded in parallel. This is containerd's `max_concurrent_downloads` setting. */
 const CONCURRENT_DOWNLOADS = 3;
-/** These delays and speeds make a pull take about as long as a real one (golden/story/timings.json). */
+/** These delays and speeds make a pull take about as long as a real one (recordings/story/timings.json). */
 const RESOLVE_MICROS = millis(14);
 const CACHED_MICROS_MIN = millis(11);
 const CACHED_SPREAD_MICROS = millis(20);

@@ -1,7 +1,7 @@
 /**
  * Step 17, RunPodSandbox: creates the Linux namespaces that a Pod's containers share. containerd creates the
  * network namespace, and CNI connects it. Then runc starts `pause`, a process that keeps the namespaces alive.
- * Source: containerd 2.1, internal/cri/server/sandbox_run.go; a recording of a real node (golden/story/nginx.json).
+ * Source: containerd 2.1, internal/cri/server/sandbox_run.go; a recording of a real node (recordings/story/nginx.json).
  */
 
 import { deepFreeze } from '../api/object.ts';

@@ -27,7 +27,7 @@ import {
 } from './key-value-store.ts';
 import type { Request, ResponseTo } from './requests.ts';
 
-/** How long a write takes to reach the disk. Derived from a recorded POST (golden/story/timings.json). */
+/** How long a write takes to reach the disk. Derived from a recorded POST (recordings/story/timings.json). */
 const COMMIT_MICROS = millis(3);
 /** How long an up-to-date (linearizable) read takes when etcd has a single member. */
 const READ_MICROS = micros(400);

@@ -18,7 +18,7 @@ import { buildServiceRules, type ProxyNode, type ServiceRule } from './rules.ts'
 const MIN_SYNC_PERIOD = seconds(1);
 /**
  * How long iptables-save and iptables-restore take. This is the fastest sync that we recorded from a real
- * kube-proxy (golden/life), on a busy machine.
+ * kube-proxy (recordings/life), on a busy machine.
  */
 const RESTORE_MICROS = millis(26);
 

@@ -18,7 +18,7 @@ import type { CommandResult } from './terminal/terminal.ts';
 
 export type { CommandResult } from './terminal/terminal.ts';
 
-/** How long kubectl takes to start and to exit. Source: the medians in golden/story/timings.json. */
+/** How long kubectl takes to start and to exit. Source: the medians in recordings/story/timings.json. */
 const START_MICROS = millis(66);
 const EXIT_MICROS = millis(22);
 

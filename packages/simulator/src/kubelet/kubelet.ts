@@ -1,7 +1,7 @@
 /**
  * The kubelet of one node. It watches for the node's Pods, and starts a worker to keep each Pod running.
  * Source: pkg/kubelet/kubelet.go (`syncLoop`), pkg/kubelet/config, 1.36.4.
- * The order of the kubelet's actions comes from a recording of a real cluster (golden/story/nginx.json).
+ * The order of the kubelet's actions comes from a recording of a real cluster (recordings/story/nginx.json).
  */
 import { ApiClient } from '../api/client/client.ts';
 import { Informer } from '../api/client/informer.ts';

@@ -14,7 +14,7 @@ import { Mutex } from './mutex.ts';
 import type { RuntimeStatus } from './status/status.ts';
 
 const RELIST_MICROS = seconds(1);
-/** The delay before the first poll ("relist") of the runtime, as recorded in golden/story/nginx.json. */
+/** The delay before the first poll ("relist") of the runtime, as recorded in recordings/story/nginx.json. */
 const RELIST_PHASE_MICROS = millis(578);
 
 const UID = 'io.kubernetes.pod.uid';

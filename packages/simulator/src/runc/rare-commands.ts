@@ -2,7 +2,7 @@
 import { type Micros, millis } from '../sim/time.ts';
 import { exitCodes, type Runc } from './runc.ts';
 
-/** How long each command takes. Source: golden/story/nginx.json, minus the overhead of recording. */
+/** How long each command takes. Source: recordings/story/nginx.json, minus the overhead of recording. */
 const KILL_MICROS = millis(5);
 const DELETE_MICROS = millis(9);
 const EXEC_MICROS = millis(34);

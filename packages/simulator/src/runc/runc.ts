@@ -2,7 +2,7 @@
  * Step 21, runc: turns a config.json and a root filesystem into a running container. `runc create` sets
  * everything up, and leaves an init process waiting on a named pipe (a FIFO). `runc start` opens the pipe's
  * other end, and the init process then replaces itself with the container's command.
- * Source: opencontainers/runc 1.3.6, and a recording of it in golden/story/runc.json.
+ * Source: opencontainers/runc 1.3.6, and a recording of it in recordings/story/runc.json.
  */
 import { Channel } from '../sim/channel.ts';
 import type { Simulation } from '../sim/simulation.ts';
@@ -18,7 +18,7 @@ import {
   startedCalls,
 } from './system-calls.ts';
 
-/** How long each command takes. Source: a real run (golden/story/nginx.json), minus measurement overhead. */
+/** How long each command takes. Source: a real run (recordings/story/nginx.json), minus measurement overhead. */
 const CREATE_MICROS = millis(44);
 const START_MICROS = millis(6);
 

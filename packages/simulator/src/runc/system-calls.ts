@@ -1,7 +1,7 @@
 /**
  * Derives the main system calls of `runc create` and `runc start` from config.json. Repeated calls, such as
  * bind mounts, are folded into one line with an ellipsis. File descriptor numbers are left out.
- * Source: golden/story/runc.json. That recording used cgroup v1, so the calls here are adapted to cgroup v2.
+ * Source: recordings/story/runc.json. That recording used cgroup v1, so the calls here are adapted to cgroup v2.
  */
 
 import { everyCapability } from '../linux/credentials.ts';

@@ -16,7 +16,7 @@ import { chooseNode } from './score.ts';
 
 /**
  * How long a simulated scheduling cycle takes. The cycle is one part of the 2.9 ms that we recorded between
- * creating a Pod and binding it (golden/story/timings.json).
+ * creating a Pod and binding it (recordings/story/timings.json).
  */
 const SCHEDULING_CYCLE_MICROS = millis(2);
 

@@ -11,7 +11,7 @@ import type { Emit, Trace } from '../trace/trace.ts';
 import { type ConnectionLog, type DialOptions, withConnectionLog } from './capture/connection-log.ts';
 import { type RequestHandler, transportOf } from './http-round-trip.ts';
 
-/** How long the TCP dial and the TLS handshake take. Source: `kubectl -v=9` in golden/story/nginx.json. */
+/** How long the TCP dial and the TLS handshake take. Source: `kubectl -v=9` in recordings/story/nginx.json. */
 export const DIAL_MICROS: Micros = micros(300);
 export const TLS_HANDSHAKE_MICROS: Micros = millis(4);
 

@@ -71,7 +71,7 @@ test.each([
     { spec: { tolerations: [{ key: 'b' }] } },
   ],
   [
-    'finalizers merge as a set, those of the patch first (golden/api, patch-strategic-finalizers)',
+    'finalizers merge as a set, those of the patch first (recordings/api, patch-strategic-finalizers)',
     { metadata: { finalizers: ['a'] } },
     { metadata: { finalizers: ['b'] } },
     { metadata: { finalizers: ['b', 'a'] } },

@@ -1,4 +1,4 @@
-/** The expected errors are from a real API server: golden/api, topic reads, label-bad-* and field-bad-*. */
+/** The expected errors are from a real API server: recordings/api, topic reads, label-bad-* and field-bad-*. */
 import { expect, test } from 'vitest';
 import { parseLabelSelector } from '../../src/api/parse-label-selector.ts';
 import { parseFieldSelector } from '../../src/api/selectors.ts';

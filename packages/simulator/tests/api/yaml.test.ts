@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { toYaml } from '../../src/api/encoding/yaml.ts';
 
 describe('toYaml', () => {
-  test('prints a Pod as real kubectl does (golden/kubectl run-dryrun: dry-client-yaml-full)', () => {
+  test('prints a Pod as real kubectl does (recordings/kubectl run-dryrun: dry-client-yaml-full)', () => {
     const pod = {
       kind: 'Pod',
       apiVersion: 'v1',

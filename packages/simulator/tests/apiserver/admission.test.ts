@@ -1,4 +1,4 @@
-/** Tests admission plugins and hooks. Expected values are from golden/api/{admission,auth,webhooks}.json. */
+/** Tests admission plugins and hooks. Expected values are from recordings/api/{admission,auth,webhooks}.json. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {

@@ -1,6 +1,6 @@
 /**
- * Tests authentication and authorization against the recordings golden/story/nginx.json and
- * golden/api/auth.json.
+ * Tests authentication and authorization against the recordings recordings/story/nginx.json and
+ * recordings/api/auth.json.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -296,7 +296,7 @@ test('an administrator who impersonates a user only has that user’s permission
   });
 });
 
-test('the mode of impersonation that worked last is tried first (golden/api, impersonate-node)', async () => {
+test('the mode of impersonation that worked last is tried first (recordings/api, impersonate-node)', async () => {
   const { sim, send } = testServer();
   const asNode = { headers: { 'impersonate-user': 'system:node:node-7' } };
   const asMaster = { headers: { 'impersonate-user': 'eve', 'impersonate-group': 'system:masters' } };

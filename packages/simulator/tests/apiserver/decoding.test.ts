@@ -1,4 +1,4 @@
-/** Checks that request bodies are decoded as in Go. The expected errors are from golden/api/decoding.json. */
+/** Checks that request bodies are decoded as in Go. The expected errors are from recordings/api/decoding.json. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeAs } from '../../src/api/go-json/go-decoder.ts';

@@ -1,4 +1,4 @@
-/** Tests a Pod's default values. The expected ones are from golden/api/pod-create-valid.json. */
+/** Tests a Pod's default values. The expected ones are from recordings/api/pod-create-valid.json. */
 import { describe, expect, test } from 'vitest';
 import { addQuantities, canonicalQuantity, quantityError } from '../../src/api/canonical-quantities.ts';
 import type { Container, Pod, Volume } from '../../src/api/generated/core-v1.ts';

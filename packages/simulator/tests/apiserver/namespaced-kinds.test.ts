@@ -1,6 +1,6 @@
 /**
  * Tests defaults and validation of Secrets, LimitRanges, ResourceQuotas and workloads. The expected messages
- * are from golden/api/objects.json.
+ * are from recordings/api/objects.json.
  */
 import { expect, test } from 'vitest';
 import type { ApiResponse } from '../../src/api/client/client.ts';

@@ -1,4 +1,4 @@
-/** Tests what the recording golden/api/pod-security.json doesn't cover: versions, exemptions and warnings. */
+/** Tests what the recording recordings/api/pod-security.json doesn't cover: versions, exemptions and warnings. */
 import { expect, test } from 'vitest';
 import { createAdmissionChain } from '../../src/apiserver/admission/chain.ts';
 import { podSecurity } from '../../src/apiserver/admission/plugins/pod-security.ts';

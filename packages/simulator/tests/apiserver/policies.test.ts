@@ -1,4 +1,4 @@
-/** Tests admission policies, in the cases that the recording golden/api/policies.json doesn't cover. */
+/** Tests admission policies, in the cases that the recording recordings/api/policies.json doesn't cover. */
 import { describe, expect, test } from 'vitest';
 import { createAdmissionChain } from '../../src/apiserver/admission/chain.ts';
 import { admissionRecordOf } from '../../src/apiserver/admission/record.ts';

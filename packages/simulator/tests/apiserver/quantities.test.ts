@@ -1,5 +1,5 @@
 /**
- * Tests the canonical form of quantities. The table has the responses of Kubernetes 1.36.4 (golden/api).
+ * Tests the canonical form of quantities. The table has the responses of Kubernetes 1.36.4 (recordings/api).
  * quantities-of-go.json has Go's results for random strings (k8s.io/apimachinery v0.36.4, `UnmarshalJSON` and
  * `RoundUp`).
  */

@@ -1,4 +1,4 @@
-/** Tests Pod validation. The expected errors are from golden/api/pod-create-invalid.json and writes.json. */
+/** Tests Pod validation. The expected errors are from recordings/api/pod-create-invalid.json and writes.json. */
 import { expect, test } from 'vitest';
 import type { Pod } from '../../src/api/generated/core-v1.ts';
 import { draftOf } from '../../src/apiserver/decoding/shape.ts';

@@ -43,7 +43,7 @@ test('with fewer than 100 changes, a watch can start from the first', () =>
     expect(await watchedFrom(server, start)).toHaveLength(99);
   }));
 
-test('after many slow changes only the last hundred can be watched (golden/api, watch-rv-1)', () =>
+test('after many slow changes only the last hundred can be watched (recordings/api, watch-rv-1)', () =>
   inServer(async (server) => {
     const start = server.etcd.revision;
     const last = await createConfigMaps(server, 300, 1_000);

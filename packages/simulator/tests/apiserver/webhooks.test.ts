@@ -1,4 +1,4 @@
-/** Tests webhook configurations, in the cases that the recording golden/api/webhooks.json doesn't cover. */
+/** Tests webhook configurations, in the cases that the recording recordings/api/webhooks.json doesn't cover. */
 import { expect, test } from 'vitest';
 import { type AdmissionOptions, createAdmissionChain } from '../../src/apiserver/admission/chain.ts';
 import type { AdmissionReview } from '../../src/apiserver/admission/webhook-server.ts';

@@ -1,4 +1,4 @@
-/** Compares CNI ADD with golden/story/nginx.json: the plugins' order, environment, input and results. */
+/** Compares CNI ADD with recordings/story/nginx.json: the plugins' order, environment, input and results. */
 import { expect, test } from 'vitest';
 import { Cni } from '../../src/cni/cni.ts';
 import { removeNetwork } from '../../src/cni/remove.ts';

@@ -1,5 +1,5 @@
 /**
- * Compares containers' OCI config.json with the recording golden/story/runc.json, except for the
+ * Compares containers' OCI config.json with the recording recordings/story/runc.json, except for the
  * machine-specific values that its `artefacts` field lists.
  */
 import { expect, test } from 'vitest';

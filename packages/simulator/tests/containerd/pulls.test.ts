@@ -1,6 +1,6 @@
 /**
  * Tests `cluster.pulls`, which lists the requests to the registry. The expected requests are from nginx.json,
- * nginx-cached.json and image-not-found.json in golden/story.
+ * nginx-cached.json and image-not-found.json in recordings/story.
  */
 import { expect, test } from 'vitest';
 import { Cluster, type RegistryRequest } from '../../src/index.ts';

@@ -1,4 +1,4 @@
-/** Tests how a securityContext becomes runc's config.json. See "hardened" in golden/story/runc.json. */
+/** Tests how a securityContext becomes runc's config.json. See "hardened" in recordings/story/runc.json. */
 import { expect, test } from 'vitest';
 import { Cluster, type OciSpec, type SecurityContext } from '../../src/index.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Tests what happens to a node that stops sending heartbeats, and to its Pods. The expected times and writes
- * are from golden/story/scenarios/kubelet-down*.json.
+ * are from recordings/story/scenarios/kubelet-down*.json.
  */
 import { expect, test } from 'vitest';
 import { Cluster, type Node } from '#engine';

@@ -105,7 +105,7 @@ describe('kubectl run', () => {
     });
   });
 
-  test('sends the Pod recorded as run-headline-warm in golden/kubectl, and prints "created"', async () => {
+  test('sends the Pod recorded as run-headline-warm in recordings/kubectl, and prints "created"', async () => {
     const server = new FakeServer({ [`POST ${pods}`]: echo });
     const result = await server.run('kubectl run nginx --image nginx');
     expect(result).toEqual({ stdout: 'pod/nginx created\n', stderr: '', exitCode: 0 });
@@ -145,7 +145,7 @@ describe('kubectl run', () => {
     });
   });
 
-  // The expected errors are recorded in golden/kubectl (groups run, run-flags, run-names and run-dryrun).
+  // The expected errors are recorded in recordings/kubectl (groups run, run-flags, run-names and run-dryrun).
   test.each<[line: string, stderr: string]>([
     ['run nginx', 'error: required flag(s) "image" not set\n'],
     ['run nginx --image', "error: flag needs an argument: --image\nSee 'kubectl run --help' for usage.\n"],

@@ -1,5 +1,5 @@
 /**
- * Tests container probes. The expected times and messages are from golden/story/scenarios/readiness.json and
+ * Tests container probes. The expected times and messages are from recordings/story/scenarios/readiness.json and
  * the liveness example in the Kubernetes docs.
  */
 import { expect, test } from 'vitest';

@@ -12,7 +12,7 @@ export function nodesToFind(percentage: number, nodeCount: number): number {
 
 /**
  * Returns the index that Go's heap.Init leaves at the root, which is how the scheduler breaks ties. Sifts
- * down from the middle, and only swaps for a strictly higher total. See golden/scheduler/README.md.
+ * down from the middle, and only swaps for a strictly higher total. See recordings/scheduler/README.md.
  */
 export function referenceHeapRoot(totals: readonly number[]): number {
   const order = totals.map((_, index) => index);

@@ -1,6 +1,6 @@
 /**
  * The image registry that a cluster's nodes pull from. `image-names.ts` decides which images exist.
- * Like the Docker Hub mirror that we recorded (golden/story/nginx.json), this registry needs no token.
+ * Like the Docker Hub mirror that we recorded (recordings/story/nginx.json), this registry needs no token.
  * Docker Hub itself requires one.
  *
  * An image's index, manifest and config are short versions of the real OCI documents. Each digest is the

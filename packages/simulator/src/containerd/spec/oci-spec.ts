@@ -2,7 +2,7 @@
  * Builds the config.json that runc gets for a container, or for a sandbox's pause process.
  * `security-context.ts` and `sandbox-spec.ts` then apply the Pod's security settings.
  * Source: containerd 2.1, internal/cri/server/{podsandbox/sandbox_run_linux,container_create_linux}.go;
- * a recording of a real node (golden/story/nginx.json).
+ * a recording of a real node (recordings/story/nginx.json).
  */
 
 import type { DeepReadonly } from '../../api/object.ts';

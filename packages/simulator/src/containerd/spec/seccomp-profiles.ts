@@ -1,4 +1,4 @@
-/** The seccomp profiles that a Pod can ask for. Source: containerd 2.1, contrib/seccomp; golden/story/runc.json. */
+/** The seccomp profiles that a Pod can ask for. Source: containerd 2.1, contrib/seccomp; recordings/story/runc.json. */
 import { CriError } from '../../api/types/cri-v1.ts';
 import type { SeccompProfile, SeccompRule } from '../../linux/credentials.ts';
 import { errnoOf } from '../../linux/errno.ts';

@@ -1,7 +1,7 @@
 /**
  * Applies a container's security context to its config.json.
  * Source: containerd 2.1, internal/cri/opts/spec_opts.go (`WithCapabilities`), internal/cri/server/container_create.go;
- * a recording of a real container with restricted privileges (golden/story/runc.json).
+ * a recording of a real container with restricted privileges (recordings/story/runc.json).
  */
 
 import type { DeepReadonly } from '../../api/object.ts';

@@ -1,6 +1,6 @@
 /**
  * Stops a kubelet, and starts a new one that finds out what's running on its node.
- * Source: pkg/kubelet/kubelet.go (`Run`), 1.36.4; order and times as in golden/story/scenarios/kubelet-down.json.
+ * Source: pkg/kubelet/kubelet.go (`Run`), 1.36.4; order and times as in recordings/story/scenarios/kubelet-down.json.
  */
 
 import { kubeletServers } from '../../api/client/pod-streams.ts';

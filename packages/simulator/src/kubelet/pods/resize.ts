@@ -1,7 +1,7 @@
 /**
  * Resizes a Pod's containers while they run. The spec asks for new resources, the kubelet grants them if the node has room,
  * and the runtime applies them.
- * Source: pkg/kubelet/allocation, kuberuntime_manager.go (`doPodResizeAction`), 1.36.4; golden/story/scenarios/resize.json.
+ * Source: pkg/kubelet/allocation, kuberuntime_manager.go (`doPodResizeAction`), 1.36.4; recordings/story/scenarios/resize.json.
  */
 
 import type { Container, PodCondition, PodStatus } from '../../api/generated/core-v1.ts';

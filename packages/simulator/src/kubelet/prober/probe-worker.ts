@@ -1,6 +1,6 @@
 /**
  * Runs one of a container's three probes periodically. A result only counts once it reaches the probe's threshold.
- * Source: pkg/kubelet/prober/worker.go, 1.36.4; times as in golden/story/scenarios/readiness.json.
+ * Source: pkg/kubelet/prober/worker.go, 1.36.4; times as in recordings/story/scenarios/readiness.json.
  */
 
 import type { ContainerStatus, PodStatus, Probe } from '../../api/generated/core-v1.ts';

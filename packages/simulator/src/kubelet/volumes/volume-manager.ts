@@ -2,7 +2,7 @@
  * Mounts a Pod's volumes before its containers start. A real kubelet mounts volumes in a background loop.
  * The simulation has no such loop, and sleeps for as long as the loop would take.
  * For a service account volume, this file also requests the token from the API server.
- * Source: pkg/kubelet/volumemanager, pkg/volume/projected, 1.36.4; times from golden/story/timings.json.
+ * Source: pkg/kubelet/volumemanager, pkg/volume/projected, 1.36.4; times from recordings/story/timings.json.
  */
 
 import type { ServiceAccountTokenProjection, Volume } from '../../api/generated/core-v1.ts';
@@ -15,7 +15,7 @@ import { retryMount } from './mount-retries.ts';
 
 /**
  * How long a new volume waits for the next pass of the kubelet's mount loop (the reconciler). Source:
- * golden/story/timings.json, measured on a real cluster.
+ * recordings/story/timings.json, measured on a real cluster.
  */
 const RECONCILE_MICROS = millis(236);
 const MOUNT_MICROS = millis(5);

@@ -1,7 +1,7 @@
 /**
  * Tests protobuf encoding against objects-in-bytes.json. There, `marshalled` has an object of each kind as
  * serialized by Go (k8s.io/apimachinery v0.36.4), and `stored` has values that a real 1.36.4 API server wrote
- * to etcd (golden/api, topic etcd).
+ * to etcd (recordings/api, topic etcd).
  */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
