@@ -15,7 +15,7 @@ export interface ContentIndex {
   readonly cells: ReadonlyMap<string, PlacedCell>;
   /** The IDs of all claims, such as `score/fourteen`. */
   readonly claims: ReadonlySet<string>;
-  /** Maps the ID of each `<Belief>` or `<TrueOrFalse>` to the URL where it first appears. */
+  /** Maps the ID of each `<TrueOrFalse>` to the URL where it first appears. */
   readonly beliefs: ReadonlyMap<string, string>;
 }
 
@@ -30,7 +30,7 @@ export const contentIndex = cacheUntilFilesChange((): ContentIndex => {
     for (const { name: section, title, path, text } of sectionsOf({ slug, title: slug, steps })) {
       for (const cell of cellsInDraft(section, text)) cells.set(cell.file, { ...cell, section: title, path });
       for (const [, id] of text.matchAll(/<Claim id="([^"]+)"/g)) claims.add(`${section}/${id}`);
-      for (const [, id = ''] of text.matchAll(/<(?:Belief|TrueOrFalse) id="([^"]+)"/g))
+      for (const [, id = ''] of text.matchAll(/<TrueOrFalse id="([^"]+)"/g))
         if (!beliefs.has(id)) beliefs.set(id, `${path}#${id}`);
     }
   }

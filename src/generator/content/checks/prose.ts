@@ -42,7 +42,7 @@ interface WalkContext {
 }
 
 /** Components whose text has evidence of its own. */
-const componentsWithEvidence = ['Belief', 'Managed', 'TrueOrFalse'];
+const componentsWithEvidence = ['Managed', 'TrueOrFalse'];
 const task = /^(?:Your turn|Exercise)\b/;
 
 /**

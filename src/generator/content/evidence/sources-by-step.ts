@@ -2,7 +2,6 @@
 
 import { type UpstreamProject, upstreamUrl } from '../links.ts';
 import type { SectionLedger } from './claims.ts';
-import { claimOf, resolveUpstreamSource } from './ledger.ts';
 
 export interface CitedSource {
   readonly href: string;
@@ -25,13 +24,8 @@ export function findCitedSources(text: string, { claims }: Pick<SectionLedger, '
   const claimed = Object.values(claims)
     .flat()
     .flatMap((each) => ('source' in each ? [source(each.project, each.source, [each.function])] : []));
-  const believed = [...text.matchAll(/<Belief id="([^"]+)"/g)]
-    .flatMap(([, id = '']) => claimOf(id).evidence)
-    .flatMap((each) =>
-      'source' in each ? [{ ...resolveUpstreamSource(each.source), functions: [each.function] }] : [],
-    );
   const files = new Map<string, CitedSource>();
-  for (const { href, path, functions } of [...linked, ...claimed, ...believed]) {
+  for (const { href, path, functions } of [...linked, ...claimed]) {
     const known = files.get(href)?.functions ?? [];
     const shown = path.replace(/^staging\/src\/k8s\.io\//, '');
     files.set(href, { href, path: shown, functions: [...new Set([...known, ...functions])] });

@@ -20,10 +20,10 @@ A letter has two parts. <Claim id="one">It goes out on stream 1.</Claim> \`kubec
 
 <Part kind="beliefs">
 
-<Belief id="c09">
+<TrueOrFalse id="c09">
 
 Three of four.
-</Belief>
+</TrueOrFalse>
 
 See [step 14](../3-handoff/#score), then go on.
 </Part>
@@ -69,7 +69,6 @@ test('every claim in the recorded ledger is cited in the book', () => {
     .join('\n');
   const { claims, leftOut } = recordedLedger();
   const isCited = ({ id }: { readonly id: string }): boolean =>
-    new RegExp(`<(?:Belief|TrueOrFalse) id="${id}"`).test(book) ||
-    new RegExp(`ledger: ${id}\\b`).test(ledgers);
+    book.includes(`<TrueOrFalse id="${id}"`) || new RegExp(`ledger: ${id}\\b`).test(ledgers);
   expect([...claims, ...leftOut].filter((each) => !isCited(each)).map(({ id }) => id)).toEqual([]);
 });
