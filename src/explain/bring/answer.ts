@@ -1,5 +1,5 @@
 /** Answers chapter 5's question: do the reader's files still get their way on the full cluster? */
-import { groupBy } from '../why/group-by.ts';
+import { groupBy } from '../group-by.ts';
 import { capitalized, code, formatList } from '../words.ts';
 import type { ClusterComparison } from './compare-clusters.ts';
 import { compareAdmission, compareNodes, type Difference, describeMutation } from './difference.ts';
@@ -82,7 +82,7 @@ function describeFates(pods: readonly ComparedPod[]): string {
       ? `${isPlural ? 'run' : 'runs'} on ${node}`
       : `${isPlural ? 'go' : 'goes'} to ${node}`;
   };
-  const groups = [...groupBy(pods, ({ full }) => describe(full)).values()];
+  const groups = groupBy(pods, ({ full }) => describe(full));
   return `${groups.map((group) => `${formatNames(group)} ${describe(group[0].full, group.length > 1)}`).join(', and ')}.`;
 }
 
@@ -97,8 +97,7 @@ function describeAdmission(pods: readonly ComparedPod[], known: readonly Compare
     );
     return changes.length > 0 ? describeMutation(names, changes) : '';
   };
-  const groups = [...groupBy(pods, (pod) => describe(pod, '')).values()];
-  return groups
+  return groupBy(pods, (pod) => describe(pod, ''))
     .map((group) => describe(group[0], formatNames(group)))
     .filter(Boolean)
     .join(' and ');
@@ -136,13 +135,16 @@ function explainAgreement({ used, pods }: ClusterComparison, admission: string):
 /** Returns one sentence for each reason why Pods that have a node aren't ready. */
 function describeFailures(pods: readonly ComparedPod[]): AnswerSentence[] {
   const stuck = pods.filter(({ full }) => full.node && full.state !== 'ready');
-  const groups = groupBy(stuck, ({ full: { node, state, failure = '', isNodeMissing } }) => {
-    if (isNodeMissing) return `can’t start, because there’s no ${node}`;
-    // These two don't quote the status, which alternates, as between ErrImagePull and ImagePullBackOff.
-    if (failure.includes('Image')) return 'can’t start, because the kubelet can’t get the image';
-    if (/^(Error|CrashLoopBackOff)$/.test(failure)) return 'can’t stay up, because a container keeps exiting';
-    if (failure) return `can’t start, and the kubelet reports ${code(failure)}`;
-    return state === 'starting' ? 'didn’t start during this run' : 'started, but didn’t end up ready';
-  });
-  return [...groups].map(([problem, group]) => ({ text: `${formatNames(group)} ${problem}.` }));
+  return groupBy(stuck, describeFailure).map((group) => ({
+    text: `${formatNames(group)} ${describeFailure(group[0])}.`,
+  }));
+}
+
+function describeFailure({ full: { node, state, failure = '', isNodeMissing } }: ComparedPod): string {
+  if (isNodeMissing) return `can’t start, because there’s no ${node}`;
+  // These two don't quote the status, which alternates, as between ErrImagePull and ImagePullBackOff.
+  if (failure.includes('Image')) return 'can’t start, because the kubelet can’t get the image';
+  if (/^(Error|CrashLoopBackOff)$/.test(failure)) return 'can’t stay up, because a container keeps exiting';
+  if (failure) return `can’t start, and the kubelet reports ${code(failure)}`;
+  return state === 'starting' ? 'didn’t start during this run' : 'started, but didn’t end up ready';
 }
