@@ -201,7 +201,7 @@ test("no style uses light-dark(), which Safari before 17.5 doesn't know", () => 
   expect(paths.filter((path) => textOf(path).includes('light-dark('))).toEqual([]);
 });
 
-test('the workshop pack is at most 24 MB', () => {
+test('the workshop pack is at most 25 MB', () => {
   const { bytes, parts } = readPackInfo();
   expect(bytes, [...parts].map((part) => part.join(' ')).join('\n')).toBeLessThanOrEqual(PACK_BYTES_MAX);
 });

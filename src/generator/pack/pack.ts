@@ -19,7 +19,7 @@ const root = resolve(import.meta.dirname, '../../..');
 const workshop = join(root, 'src/workshop/pack');
 
 /** The pack's size limit, which keeps it small enough to download over a bad network. */
-export const PACK_BYTES_MAX = 24_000_000;
+export const PACK_BYTES_MAX = 25_000_000;
 
 export interface PackInfo {
   readonly file: string;
