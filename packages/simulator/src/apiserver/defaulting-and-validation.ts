@@ -110,7 +110,7 @@ export async function createObject(
   if (dryRun && resourceVersion) admitted.metadata.resourceVersion = resourceVersion;
   const warn = (text: string) => context.warnings.push(text);
   resource.prepareForCreate?.(admitted, rfc3339(server.sim.now), warn, defaulted);
-  resource.allocate?.(admitted, server);
+  resource.allocate?.(admitted, server, undefined, dryRun);
   resource.canonicalize?.(admitted);
 
   // Validate every field, and collect the warnings.

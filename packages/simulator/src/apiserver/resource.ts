@@ -121,7 +121,7 @@ export interface Resource<T extends KubeObject = KubeObject>
   /** Removes the defaults that `asRead` adds, to get the new object as a real etcd holds it. */
   asCreated?(object: DeepReadonly<T>): T;
   /** Allocates unique values, such as a Service's IP address. Throws a StatusError if one is taken. */
-  allocate?(draft: T, server: Server, old?: DeepReadonly<T>): void;
+  allocate?(draft: T, server: Server, old?: DeepReadonly<T>, dryRun?: boolean): void;
   /** Validates a new object. Errors in the metadata come first. */
   validate?(object: DeepReadonly<T>): readonly ReasonCause[];
   /** Returns the warnings for a create or an update. */

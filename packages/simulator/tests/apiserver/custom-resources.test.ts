@@ -397,6 +397,25 @@ test('a CRD whose names are already in use isn’t established', () =>
     });
   }));
 
+test('while a CRD is being deleted, its objects can be updated but not created', () =>
+  withCrd(async ({ sim, send }) => {
+    const held = {
+      ...cronTab({ cronSpec: '*' }),
+      metadata: { name: 'my', finalizers: ['example.com/hold'] },
+    };
+    await send('POST', cronTabs, held);
+    await send('DELETE', `${definitions}/crontabs.stable.example.com`);
+    await sim.sleep('1s');
+    expect((await send('POST', cronTabs, held)).body).toMatchObject({
+      code: 403,
+      message:
+        'crontabs.stable.example.com "my" is forbidden: create not allowed while custom resource definition is terminating',
+    });
+    expect((await send('PATCH', `${cronTabs}/my`, { metadata: { finalizers: null } }, merge)).status).toBe(
+      200,
+    );
+  }));
+
 test('deleting a CRD deletes its objects', () =>
   withCrd(async ({ sim, send, etcd }) => {
     await send('POST', cronTabs, cronTab({ cronSpec: '*' }));

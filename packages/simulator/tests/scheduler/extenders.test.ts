@@ -125,6 +125,8 @@ test.each([
   ['an error', broken, 'code 500'],
   ['a score that is no whole number', favor('b', 2.5), 'each score has to be a whole number'],
   ['no list', () => ({}), 'has to answer with a list'],
+  ['a score in quotes', () => [{ Host: 'b', Score: '10' }], 'HostPriority.Score of type int64'],
+  ['no Host', () => [{ name: 'b', score: 10 }], 'ignores a score without a Host'],
 ])('an extender’s scores are ignored after %s, and the error is reported', async (_what, answer, message) => {
   const { readerError } = host;
   const errors: unknown[] = [];
@@ -139,6 +141,55 @@ test.each([
   } finally {
     host.readerError = readerError;
   }
+});
+
+/** Answers with this text, which needn't be JSON. */
+const answerWith = (text: string) => (_asked: ReceivedRequest, response: ServerResponse) =>
+  void response.end(text);
+
+const cannotUnmarshal = (what: string, where: string, type: string): string =>
+  `json: cannot unmarshal ${what} into Go ${where ? `struct field ${where}` : 'value'} of type ${type}`;
+
+// The messages are those of a real kube-scheduler.
+test.each([
+  ['filterVerb', '["c"]', cannotUnmarshal('array', '', 'v1.ExtenderFilterResult')],
+  [
+    'filterVerb',
+    '{"nodenames":"c"}',
+    cannotUnmarshal('string', 'ExtenderFilterResult.NodeNames', '[]string'),
+  ],
+  ['filterVerb', '{"Nodes":["c"]}', cannotUnmarshal('array', 'ExtenderFilterResult.Nodes', 'v1.NodeList')],
+  ['filterVerb', '{"Nodes":{"items":["c"]}}', cannotUnmarshal('string', 'NodeList.Nodes.items', 'v1.Node')],
+  [
+    'filterVerb',
+    '{"FailedNodes":[]}',
+    cannotUnmarshal('array', 'ExtenderFilterResult.FailedNodes', 'v1.FailedNodesMap'),
+  ],
+  ['filterVerb', '{"Error":', 'unexpected EOF'],
+  ['bindVerb', '', 'EOF'],
+  ['bindVerb', 'ok', "invalid character 'o' looking for beginning of value"],
+  ['bindVerb', '[]', cannotUnmarshal('array', '', 'v1.ExtenderBindingResult')],
+  ['bindVerb', '{"Error":false}', cannotUnmarshal('bool', 'ExtenderBindingResult.Error', 'string')],
+])('a %s that answers with `%s` causes a SchedulerError', async (verb, text, message) => {
+  await withServer(answerWith(text), async (urlPrefix) => {
+    const cluster = clusterWith({ urlPrefix, [verb]: 'verb', nodeCacheCapable: true });
+    await schedule(cluster);
+    expect(cluster.pod('nginx')?.status?.conditions).toMatchObject([{ reason: 'SchedulerError', message }]);
+  });
+});
+
+test.each([
+  ['{"NodeNames":["c"],"Error":null} and more', 'c'],
+  ['{"nodes":{"Items":[{"Metadata":{"Name":"c"}}]}}', 'c'],
+  ['{"NodeNames":[],"Nodes":{"items":[{"metadata":{"name":"c"}}]}}', 'Unschedulable'],
+  ['null', 'Unschedulable'],
+])('a filterVerb that answers with `%s` is understood', async (text, outcome) => {
+  await withServer(answerWith(text), async (urlPrefix) => {
+    const cluster = clusterWith({ urlPrefix, filterVerb: 'filter', nodeCacheCapable: true });
+    await schedule(cluster);
+    const { spec, status } = cluster.pod('nginx') ?? {};
+    expect(spec?.nodeName ?? status?.conditions?.[0]?.reason).toBe(outcome);
+  });
 });
 
 test('the scheduler waits httpTimeout for an extender that doesn’t answer', async () => {
@@ -255,6 +306,11 @@ test.each([
   [{}, 'preemption: no candidate node for preemption'],
   [{ a: { Pods: [] } }, 'expected at least one victim pod on node "a"'],
   [{ a: { Pods: [{ UID: 'x' }] } }, 'claims to preempt pod (UID: &{x}) on node: a'],
+  [
+    [],
+    cannotUnmarshal('array', 'ExtenderPreemptionResult.NodeNameToMetaVictims', 'map[string]*v1.MetaVictims'),
+  ],
+  [{ a: { Pods: ['x'] } }, cannotUnmarshal('string', 'MetaVictims.NodeNameToMetaVictims.Pods', 'v1.MetaPod')],
 ])('nothing is preempted if a preemptVerb answers with %j', async (NodeNameToMetaVictims, message) => {
   await withServer(
     () => ({ NodeNameToMetaVictims }),

@@ -21,9 +21,12 @@ export interface Decoded {
 const STRICT_ERRORS_MAX = 100;
 const INT64_ROUNDED = 0x8000_0000_0000_0000;
 
-/** Decodes a value as the given Go type. Throws a DecodeError if the value doesn't fit the type. */
-export function decodeAs(type: GoType, value: unknown): Decoded {
-  const decoder = new Decoder();
+/**
+ * Decodes a value as the given Go type. Throws a DecodeError if the value doesn't fit the type.
+ * With `ignoresCase`, `nodenames` also sets the field `NodeNames`, as in Go's own encoding/json.
+ */
+export function decodeAs(type: GoType, value: unknown, { ignoresCase = false } = {}): Decoded {
+  const decoder = new Decoder(ignoresCase);
   const decoded = decoder.value(value, type) ?? zeroOf(type);
   if (decoder.error) throw decoder.error;
   return { value: decoded, strictErrors: [...decoder.strictErrors] };
@@ -37,6 +40,11 @@ class Decoder {
   #struct = '';
   readonly #fields: GoField[] = [];
   #path = '';
+  readonly #ignoresCase: boolean;
+
+  constructor(ignoresCase: boolean) {
+    this.#ignoresCase = ignoresCase;
+  }
 
   /** Decodes one value. For null, it returns undefined, because Go treats null like a missing field. */
   value(value: unknown, type: GoType): unknown {
@@ -105,7 +113,8 @@ class Decoder {
     const struct = this.#struct;
     const out: Record<string, unknown> = {};
     const seen = new Set<string>();
-    for (const [key, item] of entriesOf(object)) {
+    for (const [written, item] of entriesOf(object)) {
+      const key = this.#ignoresCase ? findKeyIgnoringCase(fields, written) : written;
       const field = fields.get(key);
       this.#path = joinPath(path, key);
       if (!field) {
@@ -166,6 +175,9 @@ class Decoder {
     return new DecodeError(`json: cannot unmarshal ${what} into Go ${where} of type ${type}`);
   }
 }
+
+const findKeyIgnoringCase = (fields: GoStruct['fields'], written: string): string =>
+  [...fields.keys()].find((key) => key.toLowerCase() === written.toLowerCase()) ?? written;
 
 const joinPath = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
 

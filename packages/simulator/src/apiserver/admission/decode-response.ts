@@ -4,24 +4,15 @@
  */
 
 import { DecodeError, decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts';
-import { type GoField, type GoType, goType } from '../../api/go-types/go-types.ts';
+import { goStruct } from '../../api/go-types/go-struct.ts';
+import { goType } from '../../api/go-types/go-types.ts';
 import { isJsonObject } from '../../api/object.ts';
 import type { PatchOperation } from '../../api/patch/json-patch.ts';
 import type { ReviewResponse } from './hooks.ts';
 import { CallFailed } from './webhook.ts';
 
-/** Describes a Go struct that isn't in the generated tables, with only the details that `decodeAs` reads. */
-function struct(name: string, types: Readonly<Record<string, GoType>>): GoType {
-  const fields = new Map<string, GoField>();
-  for (const [key, type] of Object.entries(types)) {
-    const field: Partial<GoField> = { name: key, type, embedded: [] };
-    fields.set(key, field as GoField);
-  }
-  return { kind: 'struct', name, fields, atomic: false };
-}
-
-const REVIEW = struct('v1.AdmissionReview', {
-  response: struct('v1.AdmissionResponse', {
+const REVIEW = goStruct('v1.AdmissionReview', {
+  response: goStruct('v1.AdmissionResponse', {
     allowed: goType('bool'),
     status: goType('meta.Status'),
     auditAnnotations: goType('map[string]string'),

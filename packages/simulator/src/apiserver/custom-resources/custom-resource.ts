@@ -10,9 +10,11 @@ import type {
 import { groupVersion } from '../../api/group-version.ts';
 import { type DeepReadonly, deepCopy, deepFreeze, type KubeObject } from '../../api/object.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
+import { forbidden } from '../../api/status.ts';
 import { perObject } from '../per-object.ts';
 import type { Resource, SelectableFields, Subresource, UpdateStrategy } from '../resource.ts';
 import { scaleSubresource } from '../resources/workloads/scaling.ts';
+import { isConditionTrue } from './conditions.ts';
 import { decodeCustom } from './decode.ts';
 import { setAt, valuesAt } from './field-path.ts';
 import { customType } from './go-type.ts';
@@ -60,6 +62,12 @@ export function buildCustomResource(
       prune(draft, schema);
       applySchemaDefaults(draft, schema);
     },
+    ...(isConditionTrue(definition, 'Terminating') && {
+      confirm: async (_, { metadata }, old) => {
+        const why = 'create not allowed while custom resource definition is terminating';
+        if (!old) throw forbidden(names, metadata.name ?? '', why);
+      },
+    }),
     prepareForCreate: (draft) => {
       draft.metadata.generation = 1;
       if (hasStatus) setStatus(draft, undefined);

@@ -152,7 +152,7 @@ export class Storage {
     const { namespace = '', name = '' } = object.metadata;
     const key = storageKey(resource, namespace, name);
     if (options.dryRun) {
-      if ((await this.#etcd.range({ key })).kvs[0]) throw alreadyExists(resource, name);
+      if ((await this.#etcd.range({ key })).kvs[0]) throw this.#nameTaken(resource, object);
       return object;
     }
     const lease = resource.ttlSeconds === undefined ? undefined : await this.#leaseFor(resource.ttlSeconds);
@@ -161,9 +161,22 @@ export class Storage {
       compare: [{ key, target: 'mod', result: '=', value: 0 }],
       success: [{ type: 'put', key, value: deepFreeze(object), ...(lease && { lease }) }],
     });
-    if (!answer.succeeded) throw alreadyExists(resource, name);
+    if (!answer.succeeded) throw this.#nameTaken(resource, object);
     // endregion
     return this.#decode({ value: object, modRevision: answer.revision });
+  }
+
+  /** The error for a new object whose name is taken. It says so if the stored object is being deleted. */
+  #nameTaken(resource: StoredResource, { metadata }: KubeObject): StatusError {
+    const { namespace = '', name = '', generateName } = metadata;
+    const { message, status } = alreadyExists(resource, name);
+    const stored = this.#etcd.peek(storageKey(resource, namespace, name));
+    const prefix =
+      stored && this.#decode(stored).metadata.deletionTimestamp ? 'object is being deleted: ' : '';
+    // The real server blames `generateName` even if the client has chosen the name, too.
+    const suffix = generateName ? ', the server was not able to generate a unique name for the object' : '';
+    const details = { ...status.details, ...(generateName && { retryAfterSeconds: 1 }) };
+    return new StatusError(409, 'AlreadyExists', prefix + message + suffix, details);
   }
 
   /**

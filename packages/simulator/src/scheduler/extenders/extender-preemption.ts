@@ -7,18 +7,7 @@ import type { PreemptionCandidate } from '../../plugin-api/scheduling/framework.
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { STEP } from '../../sim/step.ts';
 import type { Snapshot } from '../cache/snapshot.ts';
-import {
-  type ExtenderCaller,
-  ExtenderError,
-  type HttpExtender,
-  pickFieldsIgnoringCase,
-  withoutTypeMeta,
-} from './http-extender.ts';
-
-interface MetaVictims {
-  readonly Pods?: unknown;
-  readonly NumPDBViolations?: number;
-}
+import { type ExtenderCaller, ExtenderError, type HttpExtender, withoutTypeMeta } from './http-extender.ts';
 
 /**
  * Returns the preemption candidates that the extender accepts. Throws an ExtenderError if the call fails, or
@@ -31,7 +20,7 @@ export async function processPreemption(
   snapshot: Snapshot,
   caller: ExtenderCaller,
 ): Promise<PreemptionCandidate[]> {
-  const { preemptVerb = '', nodeCacheCapable, ignorable, urlPrefix } = extender.config;
+  const { nodeCacheCapable, ignorable, urlPrefix } = extender.config;
   const byNode = (show: (victim: ReadonlyPod) => object): object =>
     Object.fromEntries(
       candidates.map(({ node, victims, budgetViolations }) => [
@@ -44,26 +33,18 @@ export async function processPreemption(
     NodeNameToVictims: nodeCacheCapable ? null : byNode(withoutTypeMeta),
     NodeNameToMetaVictims: nodeCacheCapable ? byNode(({ metadata }) => ({ UID: metadata.uid })) : null,
   };
-  const answer = await extender.send(preemptVerb, STEP.filter, pod, args, caller);
-  const { NodeNameToMetaVictims } = pickFieldsIgnoringCase<{ NodeNameToMetaVictims?: object }>(answer, [
-    'NodeNameToMetaVictims',
-  ]);
-  return Object.entries(NodeNameToMetaVictims ?? {}).flatMap(([node, chosen]) => {
+  const { NodeNameToMetaVictims = {} } = await extender.send('preemptVerb', STEP.filter, pod, args, caller);
+  return Object.entries(NodeNameToMetaVictims).flatMap(([node, { Pods = [], NumPDBViolations = 0 }]) => {
     const pods = snapshot.get(node)?.pods;
     if (!pods) throw new ExtenderError(`nodeinfo not found for node name ${goQuote(node)}`);
-    const { Pods, NumPDBViolations } = pickFieldsIgnoringCase<MetaVictims>(chosen ?? {}, [
-      'Pods',
-      'NumPDBViolations',
-    ]);
-    const victims = (Array.isArray(Pods) ? Pods : []).map((each) => {
-      const { UID = '' } = pickFieldsIgnoringCase<{ UID?: string }>(each ?? {}, ['UID']);
+    const victims = Pods.map(({ UID = '' }) => {
       const victim = pods.find(({ metadata }) => metadata.uid === UID);
       if (victim) return victim;
       throw new ExtenderError(
         `extender: ${urlPrefix} claims to preempt pod (UID: &{${UID}}) on node: ${node}, but the pod is not found on that node`,
       );
     });
-    if (victims.length > 0) return [{ node, victims, budgetViolations: NumPDBViolations ?? 0 }];
+    if (victims.length > 0) return [{ node, victims, budgetViolations: NumPDBViolations }];
     if (ignorable) return [];
     throw new ExtenderError(`expected at least one victim pod on node ${goQuote(node)}`);
   });

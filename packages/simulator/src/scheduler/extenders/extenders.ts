@@ -5,6 +5,7 @@
  * and scheduler.go (`buildExtenders`), 1.36.4.
  */
 import { goQuote } from '../../api/encoding/go-quote.ts';
+import { DecodeError } from '../../api/go-json/decode-error.ts';
 import type { Diagnosis, PreemptionCandidate } from '../../plugin-api/scheduling/framework.ts';
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
@@ -15,8 +16,8 @@ import type { SchedulerCache } from '../cache/cache.ts';
 import type { CompleteConfiguration, Extender } from '../configuration/scheduler-configuration.ts';
 import type { ScoreTable } from '../framework/score-table.ts';
 import { processPreemption } from './extender-preemption.ts';
-import type { ExtenderFilterResult, HostPriorityList } from './extender-v1.ts';
-import { type ExtenderCaller, ExtenderError, HttpExtender, pickFieldsIgnoringCase } from './http-extender.ts';
+import type { ExtenderFilterResult } from './extender-v1.ts';
+import { type ExtenderCaller, ExtenderError, HttpExtender } from './http-extender.ts';
 
 /** The pseudo-plugin name that goes into `unschedulablePlugins` when any extender rejects a node. */
 const EXTENDERS = 'Extender';
@@ -24,7 +25,8 @@ const EXTENDERS = 'Extender';
 /** Scales an extender's scores (0 to 10) to the range of a plugin's (0 to 100). */
 const SCALE = 10;
 
-const filterFields = ['Nodes', 'NodeNames', 'FailedNodes', 'FailedAndUnresolvableNodes', 'Error'] as const;
+const SCORES_ADVICE =
+  'The extender has to answer with a list such as [{ "Host": "node-1", "Score": 10 }], and each score has to be a whole number.';
 
 export class Extenders {
   /** The extenders, with the `ignorable` ones last. */
@@ -78,8 +80,7 @@ export class Extenders {
       if (remaining.length === 0) break;
       if (!filterVerb || !extender.isInterested(pod)) continue;
       try {
-        const answer = await extender.ask(filterVerb, pod, remaining, caller);
-        const result = pickFieldsIgnoringCase<ExtenderFilterResult>(answer, filterFields);
+        const result = await extender.ask('filterVerb', pod, remaining, caller);
         if (result.Error) throw new ExtenderError(result.Error);
         const next = acceptedNodes(result, remaining, extender.config);
         const { nodes } = diagnosis.nodeToStatus;
@@ -111,7 +112,7 @@ export class Extenders {
       const { prioritizeVerb, weight = 1, urlPrefix } = extender.config;
       if (!extender.isInterested(pod)) continue;
       const raw = prioritizeVerb
-        ? await fetchScores(extender, prioritizeVerb, pod, nodes, caller)
+        ? await fetchScores(extender, pod, nodes, caller)
         : new Map(nodes.map(({ name }) => [name, 0]));
       for (const name of raw.keys()) scored.add(name);
       if (!prioritizeVerb || raw.size === 0) continue;
@@ -154,12 +155,11 @@ export class Extenders {
   ): Promise<{ plugin: string; status?: Status } | undefined> {
     const extender = this.#all.find((each) => each.config.bindVerb && each.isInterested(pod));
     if (!extender) return undefined;
-    const { bindVerb = '', urlPrefix: plugin, ignorable } = extender.config;
+    const { urlPrefix: plugin, ignorable } = extender.config;
     const { name, namespace, uid } = pod.metadata;
     const args = { PodName: name, PodNamespace: namespace, PodUID: uid, Node: node };
     try {
-      const answer = await extender.send(bindVerb, STEP.bind, pod, args, caller);
-      const result = pickFieldsIgnoringCase<{ Error?: string }>(answer, ['Error']);
+      const result = await extender.send('bindVerb', STEP.bind, pod, args, caller);
       if (result.Error) throw new ExtenderError(result.Error);
       return { plugin };
     } catch (error) {
@@ -176,7 +176,7 @@ function acceptedNodes(
 ): NodeInfo[] {
   const { nodeCacheCapable, urlPrefix } = config;
   const nodeNames = nodeCacheCapable && result.NodeNames;
-  const names = nodeNames || (result.Nodes?.items ?? []).map(({ metadata }) => metadata.name ?? '');
+  const names = nodeNames || (result.Nodes?.items ?? []).map(({ metadata }) => metadata?.name ?? '');
   const byName = new Map(asked.map((node) => [node.name, node]));
   return names.map((name) => {
     const node = byName.get(name);
@@ -190,28 +190,22 @@ function acceptedNodes(
 /** Asks an extender for its scores, by node name. If a node is listed twice, its scores are added. */
 async function fetchScores(
   extender: HttpExtender,
-  verb: string,
   pod: ReadonlyPod,
   nodes: readonly NodeInfo[],
   caller: ExtenderCaller,
 ): Promise<Map<string, number>> {
-  const { urlPrefix } = extender.config;
   const points = new Map<string, number>();
+  // Show mistakes to the reader. The real scheduler is silent, or only logs them at high verbosity.
+  const report = (message: string): void => host.readerError(extender.config.urlPrefix, new Error(message));
   try {
-    const answer = await extender.ask(verb, pod, nodes, caller);
-    const list = (Array.isArray(answer) ? answer : [{}]).map((each) =>
-      pickFieldsIgnoringCase<HostPriorityList[number]>(each ?? {}, ['Host', 'Score']),
-    );
-    if (!list.every(({ Host, Score = 0 }) => typeof Host === 'string' && Number.isInteger(Score)))
-      throw new ExtenderError(
-        `${urlPrefix}/${verb} has to answer with a list such as [{ "Host": "node-1", "Score": 10 }], and each score has to be a whole number`,
-      );
-    for (const { Host, Score = 0 } of list) points.set(Host, (points.get(Host) ?? 0) + Score);
+    const list = (await extender.ask('prioritizeVerb', pod, nodes, caller)) ?? [];
+    for (const { Host, Score = 0 } of list) if (Host) points.set(Host, (points.get(Host) ?? 0) + Score);
+    if (list.some(({ Host }) => !Host))
+      report(`The scheduler ignores a score without a Host. ${SCORES_ADVICE}`);
   } catch (error) {
     if (!(error instanceof ExtenderError)) throw error;
-    // Show the error to the reader. The real scheduler only logs it at high verbosity.
-    const message = `The scheduler goes on without this extender's scores: ${error.message}`;
-    host.readerError(urlPrefix, new Error(message));
+    const advice = error.cause instanceof DecodeError ? `. ${SCORES_ADVICE}` : '';
+    report(`The scheduler goes on without this extender's scores: ${error.message}${advice}`);
   }
   return points;
 }

@@ -3,6 +3,7 @@
  * Source: pkg/scheduler/extender.go, 1.36.4.
  */
 import { callLocalServer, describeCallFailure, readBody } from '../../api/client/local-server.ts';
+import { DecodeError } from '../../api/go-json/decode-error.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../api/object.ts';
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
@@ -12,6 +13,7 @@ import { micros, millis, seconds } from '../../sim/time.ts';
 import type { Emit } from '../../trace/trace.ts';
 import { durationNanos } from '../configuration/duration.ts';
 import type { Extender } from '../configuration/scheduler-configuration.ts';
+import { type Answers, decodeAnswer, type Verb } from './decode-answer.ts';
 
 const TIMEOUT_SECONDS_DEFAULT = 5;
 /** The assumed time for a request to a server on the same machine. */
@@ -30,15 +32,6 @@ export class ExtenderError extends Error {
 /** Removes `kind` and `apiVersion`, which the real scheduler's copies of objects don't have. */
 export const withoutTypeMeta = ({ kind: _, apiVersion: __, ...others }: DeepReadonly<KubeObject>): object =>
   others;
-
-/** Picks these fields from an object. As in Go's JSON decoder, upper and lower case don't matter. */
-export function pickFieldsIgnoringCase<T extends object>(
-  object: object,
-  names: readonly (keyof T & string)[],
-): T {
-  const byName = new Map(Object.entries(object).map(([name, value]) => [name.toLowerCase(), value]));
-  return Object.fromEntries(names.map((name) => [name, byName.get(name.toLowerCase())])) as T;
-}
 
 export class HttpExtender {
   readonly config: Extender;
@@ -62,8 +55,13 @@ export class HttpExtender {
   }
 
   /** Asks the extender to filter or score these nodes. */
-  ask(verb: string, pod: ReadonlyPod, nodes: readonly NodeInfo[], caller: ExtenderCaller): Promise<object> {
-    const { nodeCacheCapable, filterVerb } = this.config;
+  ask<V extends 'filterVerb' | 'prioritizeVerb'>(
+    verb: V,
+    pod: ReadonlyPod,
+    nodes: readonly NodeInfo[],
+    caller: ExtenderCaller,
+  ): Promise<Answers[V]> {
+    const { nodeCacheCapable } = this.config;
     const args = {
       Pod: withoutTypeMeta(pod),
       Nodes: nodeCacheCapable
@@ -71,20 +69,20 @@ export class HttpExtender {
         : { metadata: {}, items: nodes.map(({ node }) => withoutTypeMeta(node)) },
       NodeNames: nodeCacheCapable ? nodes.map(({ name }) => name) : null,
     };
-    return this.send(verb, verb === filterVerb ? STEP.filter : STEP.score, pod, args, caller);
+    return this.send(verb, verb === 'filterVerb' ? STEP.filter : STEP.score, pod, args, caller);
   }
 
   /** Sends one request. Throws an ExtenderError with the real scheduler's message if it fails. */
-  async send(
-    verb: string,
+  async send<V extends Verb>(
+    verb: V,
     step: Step,
     pod: ReadonlyPod,
     args: object,
     caller: ExtenderCaller,
-  ): Promise<object> {
+  ): Promise<Answers[V]> {
     const { sim, emit } = caller;
-    const { urlPrefix, httpTimeout, enableHTTPS, tlsConfig = {} } = this.config;
-    const url = `${urlPrefix.replace(/\/+$/, '')}/${verb}`;
+    const { urlPrefix, [verb]: path, httpTimeout, enableHTTPS, tlsConfig = {} } = this.config;
+    const url = `${urlPrefix.replace(/\/+$/, '')}/${path}`;
     const nanos = durationNanos(httpTimeout ?? '0');
     const timeoutSeconds = nanos === 0 ? TIMEOUT_SECONDS_DEFAULT : nanos / 1_000_000_000;
     // With enableHTTPS and no CA, kube-scheduler accepts any certificate.
@@ -104,9 +102,11 @@ export class HttpExtender {
       throw new ExtenderError(`Post "${url}": ${describeCallFailure(url, answer) ?? late}`);
     }
     const { status } = answer;
-    if (status !== 200) throw new ExtenderError(`failed ${verb} with extender at URL ${url}, code ${status}`);
-    if (typeof body !== 'object' || body === null)
-      throw new ExtenderError(`${url} didn't answer with a JSON object or list`);
-    return body;
+    if (status !== 200) throw new ExtenderError(`failed ${path} with extender at URL ${url}, code ${status}`);
+    try {
+      return decodeAnswer(verb, answer.body);
+    } catch (error) {
+      throw error instanceof DecodeError ? new ExtenderError(error.message, { cause: error }) : error;
+    }
   }
 }

@@ -32,6 +32,7 @@ export function allocateService(
   draft: Service,
   context: AllocationContext,
   before?: DeepReadonly<Service>,
+  dryRun = false,
 ): void {
   const { spec, metadata } = draft;
   if (!spec) return;
@@ -45,15 +46,19 @@ export function allocateService(
       throw invalid({ group: '', kind: 'Service' }, metadata.name ?? '', errors.causes);
   };
   if (spec.type !== 'ExternalName') {
+    // A new Service also competes with an existing one of the same name.
     const others = (context.list('', 'services') as readonly DeepReadonly<Service>[]).filter(
-      (other) => other.metadata.name !== metadata.name || other.metadata.namespace !== metadata.namespace,
+      (other) =>
+        !before || other.metadata.name !== metadata.name || other.metadata.namespace !== metadata.namespace,
     );
     defaultPolicy(spec, old);
     check((errors) => validateClusterIps(spec, old, errors));
     check((errors) => completeFamilies(spec, errors));
     check((errors) => chooseFamilies(spec, errors));
     // Only allocate a cluster IP once. Validation rejects an update that changes it.
-    if (!old?.clusterIP) check((errors) => allocateAddress(spec, others, context.random, errors));
+    // A dry run doesn't check whether the IP is free.
+    if (!old?.clusterIP)
+      check((errors) => allocateAddress(spec, dryRun ? [] : others, context.random, errors));
     if (!old && spec.clusterIP !== 'None') check((errors) => checkIpAddressParent(draft, errors));
     if (spec.type !== 'ClusterIP')
       check((errors) => allocatePorts(spec, old, others, context.random, errors));
