@@ -13,6 +13,7 @@ import { filesNextTo } from '@one-pod/simulator/internal/workstation/program-fil
 import { type Cluster, type ClusterOptions, host } from '#engine';
 import { cellErrorFrom, type ShiftedFile } from '../runtime/errors/errors.ts';
 import { FROZEN_HINT, isFrozenWrite } from '../runtime/errors/frozen-write.ts';
+import { normalizeLineEndings } from '../runtime/line-endings.ts';
 import { readSource } from '../runtime/link/link.ts';
 import { type LinkedModule, originalPosition } from '../runtime/link/linked-module.ts';
 import { UserError } from './user-error.ts';
@@ -117,7 +118,7 @@ function registerModuleHooks(): void {
       // A wrapper is TypeScript, even around a .js file.
       const module = wrapped
         ? readSource(wrapped.code, 'wrapper.ts')
-        : readSource(fileText(readFileSync(path)), relative('.', path));
+        : readSource(normalizeLineEndings(fileText(readFileSync(path))), relative('.', path));
       if (!wrapped) modules.set(url, module);
       return { format: 'module', source: module.js, shortCircuit: true };
     },

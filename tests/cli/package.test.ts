@@ -179,7 +179,7 @@ test.each([
   ['trace b.ts', "There's no file b.ts", 1, ''],
   ['trace a.ts', 'a.ts:1:7: SyntaxError', 1, 'const = 1;'],
   ['webhook a.ts', 'a promise that never settles', 1, 'await new Promise(() => {});'],
-  ['webhook a.ts', 'a.ts has no hook', 1, ''],
+  ['webhook a.ts', 'a.ts has no hook', 1, 'export {};'],
   ['webhook a.ts', 'a lowercase name with three parts', 1, hook.replace('a.example.com', 'Mine')],
   ['webhook a.ts --host 0.0.0.0', 'Add it with --url', 2, hook],
   [

@@ -39,6 +39,11 @@ describe.each([
     ['  probe: { httpGet: { path: /, port: 80 } },', 'A / without quotes'],
     ["  probe: { path: '/, port: 80 },", "no closing '"],
     ['  probe: `/,', 'no closing `'],
+    ['  path: ‘/’,', 'a curly quote'],
+    ['  path: “/”,', 'a curly quote'],
+    ['  port: \u200b80,', 'an invisible character'],
+    ['  \u001b[31mport: 80,', 'an invisible character'],
+    ['```', 'a code fence'],
     ['  probe: { httpGet: { port: 80 },', 'This { is never closed.'],
     ['  probe: {\n    port: 80,', 'This { is never closed.'],
     ['  ports: [80, 443,', 'This [ is never closed.'],
@@ -66,6 +71,15 @@ describe.each([
       message: expect.stringContaining('looks like YAML'),
     });
     expect(errorOf(convert(`const a = \`\n${manifest}\`;`))).toBeUndefined();
+  });
+
+  test('a code fence is an error even if the file parses, unless the fence is in a comment', () => {
+    const fenced = '```ts\nconst a = 1;\n```';
+    expect(errorOf(convert(fenced))).toMatchObject({
+      line: 1,
+      message: expect.stringContaining('code fence'),
+    });
+    expect(errorOf(convert(`/*\n${fenced}\n*/`))).toBeUndefined();
   });
 
   test('the error for a pasted webhook configuration suggests copying its `rules`', () => {

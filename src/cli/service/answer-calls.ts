@@ -2,7 +2,7 @@
 import { Console } from 'node:console';
 import { parentPort, workerData } from 'node:worker_threads';
 import { host } from '#engine';
-import { describeError, type ProgramRun, runProgram } from '../program.ts';
+import { describeError, mainModule, type ProgramRun, runProgram } from '../program.ts';
 import { UserError } from '../user-error.ts';
 import { runChapterFile, type ServedKind } from './chapter-file.ts';
 import { log } from './log.ts';
@@ -41,6 +41,8 @@ async function runQuietly(file: string, kind: ServedKind): Promise<ProgramRun> {
   host.output = () => {};
   host.readerError = (name, error) => void errors.set(name, error);
   const asWritten = await runProgram(file);
+  if (mainModule()?.source.trim() === '')
+    throw new UserError(`${file} is empty. Save your code in it first.`);
   const program = (await runChapterFile(file, asWritten, kind)) ?? asWritten;
   Object.assign(host, { output, readerError });
   for (const [name, error] of errors)

@@ -1,4 +1,5 @@
 /** Turns a chapter's admission.ts or scheduler.ts into a self-contained webhook or plugin. */
+import { normalizeLineEndings } from '../../runtime/line-endings.ts';
 import { relativeImports } from '../../runtime/scan-code.ts';
 import { searchCode } from '../code/search-code.ts';
 import { type Statement, splitStatements } from '../code/statements.ts';
@@ -33,9 +34,12 @@ export function wrapFile(
   keepsLines = false,
 ): WrapResult {
   const wrapper: Wrapper = wrappers[file];
-  if ((searchCode(code).parents.at(-1) ?? -1) >= 0)
-    return { obstacle: 'One of its brackets is never closed. Fix that first.' };
-  const statements = splitStatements(code.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n'));
+  const source = normalizeLineEndings(code.replace(/^\uFEFF/, ''));
+  // An unclosed string hides the rest of its line, so it's the likelier cause of what seems to be missing.
+  const refuse = (obstacle: string): WrapResult => ({ obstacle: describeUnclosedString(source) ?? obstacle });
+  if ((searchCode(source).parents.at(-1) ?? -1) >= 0)
+    return refuse('One of its brackets is never closed. Fix that first.');
+  const statements = splitStatements(source);
   const imports = statements.filter(({ isImport, text }) => isImport && relativeImports(text).length > 0);
   const own = statements.filter((each) => !imports.includes(each));
   const { localNames, missing } = readImports(imports, wrapper);
@@ -47,14 +51,14 @@ export function wrapFile(
     return local;
   });
   const absent = calls.find((name) => !own.some(({ names }) => names.includes(name)));
-  if (absent) return { obstacle: `It doesn’t define a function called ${absent}. Add one first.` };
+  if (absent) return refuse(`It doesn’t define a function called ${absent}. Add one first.`);
 
   const dependents = findDependents(own, missing);
-  for (const [{ names }, source] of dependents)
+  for (const [{ names }, needed] of dependents)
     if (names.length === 0 || names.some((name) => calls.includes(name)))
-      return {
-        obstacle: `It needs ${source}, which only the chapters have. Define what it needs in the same file.`,
-      };
+      return refuse(
+        `It needs ${needed}, which only the chapters have. Define what it needs in the same file.`,
+      );
   const dropped = own.filter(
     (each) => dependents.has(each) || (file === 'scheduler.ts' && each.names.includes('schedule')),
   );
@@ -77,6 +81,21 @@ export function wrapFile(
     ),
     leftOut: dropped.filter((each) => !bookStatements.includes(tokensOf(each))).flatMap(({ names }) => names),
   };
+}
+
+/** Matches a closed string, or a closed regular expression with its flags. */
+const CLOSED_LITERAL = /^(.)(?:[^\\]|\\.)*\1[a-z]*$/s;
+
+function describeUnclosedString(code: string): string | undefined {
+  // Without its first quote, a path such as '/pods' starts a regular expression.
+  const token = searchCode(code).tokens.find(
+    ({ text }) => /^(?:\/.*)?['"`]/.test(text) && !CLOSED_LITERAL.test(text),
+  );
+  if (!token) return undefined;
+  // Backticks pair up across lines, so the one that's left over may be far from the mistake.
+  if (token.text.startsWith('`')) return 'One of its strings has no closing backtick. Fix that first.';
+  const line = code.slice(0, token.from).split('\n').length;
+  return `A string on line ${line} is missing a quote. Fix that first.`;
 }
 
 /** Returns a statement's code without its comments, and with one space between its tokens. */

@@ -1,4 +1,5 @@
 /** Decodes a YAML file that was saved as UTF-8 or UTF-16, with any style of line endings. */
+import { normalizeLineEndings } from '../../runtime/line-endings.ts';
 import { type FileFormat, nameWithArticle } from './file-format.ts';
 
 /**
@@ -20,10 +21,10 @@ export function decodeTextFile(
     error: `This file is too large. ${nameWithArticle(format)} can have ${format.sizeMax}.`,
   };
   if (input.length > maxInputBytes(format)) return tooLarge;
-  const text = decodeBytes(input)
-    ?.replace(/^\uFEFF/, '')
-    .replace(/\r\n?/g, '\n');
-  if (text === undefined || text.includes('\0')) return { error: 'This file isn’t text. Save it as UTF-8.' };
+  const decoded = decodeBytes(input);
+  if (decoded === undefined || decoded.includes('\0'))
+    return { error: 'This file isn’t text. Save it as UTF-8.' };
+  const text = normalizeLineEndings(decoded.replace(/^\uFEFF/, ''));
   return new TextEncoder().encode(text).length > format.bytesMax ? tooLarge : text;
 }
 

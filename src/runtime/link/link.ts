@@ -15,6 +15,7 @@ import { type ImportStatement, type ParseError, readModule } from './module-synt
 import {
   causeOfSyntaxError,
   findBadLiteral,
+  findCodeFence,
   findPastedManifest,
   findUnsupportedSyntax,
   withoutParametersAt,
@@ -96,6 +97,8 @@ function readSourceCached(source: string, file: string): LinkedModule {
 
 /** Strips a file's types and finds its imports. Throws a CellException for a syntax error. */
 export function readSource(source: string, file: string): LinkedModule {
+  const fence = findCodeFence(source);
+  if (fence) throw new CellException({ name: 'SyntaxError', file, ...fence });
   const isTypeScript = !file.endsWith('.js');
   const js = isTypeScript ? stripTypes(source, file) : source;
   if (isTypeScript) refuseNamespaces(source, js, file);

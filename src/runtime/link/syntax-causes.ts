@@ -76,6 +76,18 @@ export function findPastedManifest(js: string): SyntaxMistake | undefined {
   return word && (webhookConfigurationIn(js) ?? yamlAt(word.line, word.column));
 }
 
+/** Finds a Markdown code fence. A pair of them can even parse, as a tagged template. */
+export function findCodeFence(source: string): SyntaxMistake | undefined {
+  const code = source.replace(/\/\*[\s\S]*?(?:\*\/|$)/g, (comment) => comment.replace(/./g, ' '));
+  // Tildes only count on the first line, because a template string can have them.
+  const at = code
+    .split('\n')
+    .findIndex((text, index) => /^\s*```/.test(text) || (index === 0 && text.startsWith('~~~')));
+  if (at < 0) return undefined;
+  const hint = 'Delete the fences, and any text outside them.';
+  return { line: at + 1, column: 1, message: 'This line is a code fence from Markdown.', hint };
+}
+
 /** Returns the tokens up to the first malformed one, such as an unclosed string, and that token's error. */
 function tokenize(source: string): { tokens: PositionedToken[]; error?: ParseError } {
   const js = source
@@ -110,7 +122,16 @@ const QUOTE_PATHS = "If it's a path, put it in quotes: `'/'`.";
 /** A number with a unit but no quotes, such as `128Mi`, `500m` or `30s`. */
 const QUANTITY = /(?<![\w$.])\d+(?:\.\d+)?(?:[KMGTPE]i?B?|ms|[kmsh])\b/g;
 
-/** Finds an unclosed string or regular expression, or a quantity without quotes, up to `lastLine`. */
+/** Characters that come along when code is copied from a document, a terminal or a web page. */
+const STRAY_CHARACTERS: readonly (readonly [pattern: RegExp, message: string])[] = [
+  [/[‘’‚“”„]/, 'This is a curly quote. Replace all of them with straight quotes.'],
+  [
+    /[\p{Cc}\p{Cf}]/u,
+    'There’s an invisible character here, such as a terminal’s color code. Retype the line.',
+  ],
+];
+
+/** Finds an unclosed string or regular expression, a stray character, or a bare quantity, up to `lastLine`. */
 export function findBadLiteral(source: string, lastLine: number): SyntaxMistake | undefined {
   const { error } = tokenize(source);
   if (!error || error.loc.line > lastLine) return undefined;
@@ -120,6 +141,10 @@ export function findBadLiteral(source: string, lastLine: number): SyntaxMistake 
     return { line, column, message: SLASH, hint: QUOTE_PATHS };
   if (error.message.startsWith('Unterminated string'))
     return { line, column: column + 1, message: `This string has no closing ${text[column]} on its line.` };
+  const stray =
+    error.message.startsWith('Unexpected character') &&
+    STRAY_CHARACTERS.find(([pattern]) => pattern.test(text.charAt(column)));
+  if (stray) return { line, column: column + 1, message: stray[1] };
   const match = [...text.matchAll(QUANTITY)].find(
     ({ 0: { length }, index }) => index <= column && column < index + length,
   );

@@ -131,6 +131,10 @@ const bind = (api: Client, pod: Pod, node: Node) => api.bind(pod, node);`;
     ['a function called score', book.replaceAll('score', 'rank')],
     ['exports weight', scheduler('weight', 'export const weight = 0.5;')],
     ['never closed', scheduler('(1')],
+    ['line 1 is missing a quote', `const isSsd = (disk) => ['ssd].includes(disk);\n${book}`],
+    ['line 2 is missing a quote', `\nconsole.log("it's);\n${book}`],
+    ['is missing a quote', book.replace("'/pods?", '/pods?')],
+    ['no closing backtick', `console.log(\`(a);\n${book}`],
   ])('says why it can’t wrap a file: %s', (reason, code) => {
     expect(wrapFile('scheduler.ts', code, book)).toEqual({ obstacle: expect.stringContaining(reason) });
   });

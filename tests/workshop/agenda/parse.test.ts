@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { decodeTextFile } from '../../../src/explain/yaml-file/file-text.ts';
+import { agendaFormat } from '../../../src/workshop/agenda/format.ts';
 import { type ParsedAgenda, parseAgenda } from '../../../src/workshop/agenda/parse.ts';
 import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
 import { listRowWarnings } from '../../../src/workshop/agenda/warnings.ts';
@@ -198,6 +200,14 @@ test('an agenda is limited to 200 rows and 100 kB', () => {
     '1: This file is too large. An agenda can have 100 kB.',
   ]);
 });
+
+test.each(['\r', '\r\n', '\r\r\n'])(
+  'folded text with the line ending %j gets no extra line breaks',
+  (ending) => {
+    const text = 'title: >\n  One\n  line\n\n  Two\n';
+    expect(decodeTextFile(text.replaceAll('\n', ending), agendaFormat)).toBe(text);
+  },
+);
 
 test('a BOM, CRLF, UTF-16 and empty documents are accepted, but an empty or Latin-1 file isn’t', () => {
   const windows = `\uFEFF${SMALL_AGENDA.replaceAll('\n', '\r\n')}`;
