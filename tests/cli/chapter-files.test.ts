@@ -1,6 +1,7 @@
 // @module-tag slow
 /** Tests `one-pod webhook` and `one-pod extender` with the files that readers write in chapters 2 and 3. */
 import { expect, onTestFinished, test } from 'vitest';
+import { realClusterInstructions } from '../../src/explain/bring/real-cluster.ts';
 import { applyEdits } from '../../src/explain/chapters/files.ts';
 import { warmUpEdits } from '../compact/run-chapter.ts';
 import { type Files, objectsIn, readCellFile, runOnePod, startService } from './running-service.ts';
@@ -77,6 +78,31 @@ const isKnown = (pod: Pod): boolean => pod.metadata.labels.team.length > 0;`;
     .toContain(`scheduler.ts:${positionOf(code, 'length >')}:`);
 });
 
+test.each(['\r', '\r\r\n'])('a chapter’s file can have the line ending %j', async (ending) => {
+  const files = { 'a.ts': admission.replaceAll('\n', ending) };
+  const { stdout } = await runOnePod('webhook a.ts --image mine', files);
+  expect(objectsIn(stdout).find(({ kind }) => kind === 'ConfigMap').data).toEqual({ '0-a.ts': admission });
+});
+
+test('the README’s cleanup names every object in the manifests, and reads no file', async () => {
+  const commands = realClusterInstructions('one-pod.tgz').flatMap((each) => each.commands);
+  const deletes = commands.filter((command) => command.includes(' delete '));
+  expect(deletes.join()).not.toContain('.yaml');
+  const servers = commands.flatMap((command) => /one-pod (.* MY_IP.*) >/.exec(command)?.[1] ?? []);
+  expect(servers).toHaveLength(2);
+  for (const line of servers) {
+    const files = { 'admission.ts': admission, 'scheduler.ts': scheduler };
+    const { printed } = await start(line.replace('MY_IP', '127.0.0.1'), files);
+    // The other objects go away with their namespace.
+    for (const { kind, metadata } of objectsIn(printed).filter(
+      (each) => each.metadata.namespace !== 'one-pod-yours',
+    ))
+      expect(deletes.map((command) => command.split(' '))).toContainEqual(
+        expect.arrayContaining([kind.toLowerCase(), metadata.name]),
+      );
+  }
+});
+
 test('--image stores a chapter’s file as it is, without the chapter’s other files', async () => {
   const files = { 'admission.ts': admission, 'status.ts': 'export class Status {}' };
   const { stdout } = await runOnePod('webhook admission.ts --image mine', files);
@@ -98,6 +124,9 @@ test.each([
   ['TEAMS from ./run.ts', `import { TEAMS } from './run.ts';\n${admission.replace("'data'", 'TEAMS[0]')}`],
   ['a.ts:2:11: SyntaxError', `\nconst a = ;\n${admission}`],
   ['a.ts:2:1: ReferenceError', `\nmissing();\n${admission}`],
+  ['a.ts:1:1: SyntaxError: This line is a code fence', `\`\`\`ts\n${admission}\`\`\`\n`],
+  ['is a curly quote', admission.replace(/'(.*?)'/g, '‘$1’')],
+  ['a.ts is empty', '\uFEFF\r\n'],
   ['Cannot find module', `${admission}\nexport const webhook = {};`],
 ])('the webhook says why it can’t serve a file: %s', async (message, code) => {
   expect((await runOnePod('webhook a.ts', { 'a.ts': code })).stderr).toContain(message);

@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import dns from 'node:dns';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { connect as connectHttp2 } from 'node:http2';
@@ -14,9 +15,10 @@ import {
   LOOPBACK_NAMES,
   loadOrCreateAuthority,
 } from '@one-pod/simulator/internal/node/certificates.ts';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type RequestError, readBody } from '../../src/cli/server/body.ts';
 import { type Handler, type ListenOptions, listen } from '../../src/cli/server/listen.ts';
+import { runService, type Service } from '../../src/cli/service/service.ts';
 
 const authority = await createAuthority();
 const tls = await issueServerCertificate(authority, LOOPBACK_NAMES);
@@ -46,6 +48,25 @@ const closed = (socket: Socket) =>
 test('a server listens on loopback, and needs TLS for any other address', async () => {
   expect((await start({})).server.address()).toMatchObject({ address: '127.0.0.1' });
   await expect(start({ host: '0.0.0.0' })).rejects.toThrow('needs TLS');
+});
+
+test('a webhook whose --host only the cluster can resolve suggests --url', async () => {
+  const failure = Object.assign(new Error('not found'), { code: 'ENOTFOUND', syscall: 'getaddrinfo' });
+  const lookup = vi.spyOn(dns, 'lookup').mockImplementation((...args: unknown[]) => {
+    process.nextTick(args.at(-1) as (error: Error) => void, failure);
+  });
+  onTestFinished(() => lookup.mockRestore());
+  const service: Service = {
+    name: 'webhook',
+    address: { host: 'laptop.invalid', port: 9443, url: undefined, tls: { ca, keyPair: async () => tls } },
+    routes: new Map(),
+    bodyBytesMax: 0,
+    isReady: async () => true,
+    failed: new Promise(() => {}),
+    instructions: () => '',
+  };
+  await expect(runService(service)).rejects.toThrow('--host 0.0.0.0 --url https://laptop.invalid:9443');
+  expect(lookup).toHaveBeenCalledOnce();
 });
 
 test('a port that is taken gets a clear error', async () => {

@@ -12,7 +12,7 @@ import { type Route, type RouteResponse, runService } from '../service/service.t
 import { buildSchedulerConfiguration, describeLimitations, PORT, TIMEOUT_SECONDS } from './configuration.ts';
 import type { Credentials } from './connection.ts';
 import { ensureSingleKubeconfig } from './kubeconfig.ts';
-import { buildSchedulerManifests, SCHEDULER_IMAGE } from './manifests.ts';
+import { buildSchedulerManifests, checkSchedulerImage, SCHEDULER_IMAGE } from './manifests.ts';
 import type { PluginCall, PluginOptions, PluginProgram, VerbCall } from './thread.ts';
 
 export const help = `Usage: one-pod extender FILE [OPTIONS] > config.yaml
@@ -58,6 +58,7 @@ export async function run(args: string[]): Promise<void> {
     },
   });
   const { image, 'scheduler-image': schedulerImage } = values;
+  checkSchedulerImage(schedulerImage);
   const file = requireOneFile(positionals);
   const installation = parseInstallation(file, values);
   const credentials = image ? undefined : findCredentials(values.kubeconfig);

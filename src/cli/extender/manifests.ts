@@ -2,6 +2,7 @@
  * The manifests that run a second kube-scheduler in the cluster. That also works on managed clusters, where you can't
  * configure the default one.
  */
+import { imageReference } from '@one-pod/simulator/api/image-reference.ts';
 import { KUBERNETES_VERSION } from '@one-pod/simulator/api/kubernetes-version.ts';
 import {
   buildDeployment,
@@ -12,10 +13,26 @@ import {
   securityContext,
   toYaml,
 } from '../service/manifests.ts';
+import { UsageError } from '../user-error.ts';
 import { buildSchedulerConfiguration, type Endpoint, PORT } from './configuration.ts';
 import type { PluginProgram } from './thread.ts';
 
-export const SCHEDULER_IMAGE: string = `registry.k8s.io/kube-scheduler:v${KUBERNETES_VERSION}`;
+const OFFICIAL_IMAGE = 'registry.k8s.io/kube-scheduler';
+export const SCHEDULER_IMAGE: string = `${OFFICIAL_IMAGE}:v${KUBERNETES_VERSION}`;
+
+/** Throws a UsageError for an image that no node could pull, such as one whose tag is `v1.31.5+k3s1`. */
+export function checkSchedulerImage(image: string): void {
+  const [name, tag = ''] = image.split(/[:@]/);
+  // The official image only has tags for Kubernetes' own releases, and none for a vendor's `v1.31.5-eks-1`.
+  if (name === OFFICIAL_IMAGE && !/^(?:v\d+\.\d+\.\d+(?:-(?:alpha|beta|rc)\.\d+)?|sha256)$/.test(tag)) {
+    const version = /\d+\.\d+\.\d+/.exec(tag)?.[0] ?? KUBERNETES_VERSION;
+    throw new UsageError(
+      `There's no image ${image}. Use the plain version, as in ${OFFICIAL_IMAGE}:v${version}.`,
+    );
+  }
+  if (!imageReference.test(image))
+    throw new UsageError(`--scheduler-image must look like ${SCHEDULER_IMAGE}, not "${image}".`);
+}
 
 const SIDECAR: Endpoint = { url: `http://127.0.0.1:${PORT}`, watches: true };
 
@@ -53,7 +70,8 @@ export function buildSchedulerManifests(
     },
     ...(sidecar ? [sidecar.configMap] : []),
   ];
-  const probe = (path: string) => ({ httpGet: { scheme: 'HTTPS', port: 10259, path }, timeoutSeconds: 15 });
+  // kube-scheduler only has /livez and /readyz from 1.31 on, and the image may be older.
+  const probe = { httpGet: { scheme: 'HTTPS', port: 10259, path: '/healthz' }, timeoutSeconds: 15 };
   const pod = {
     serviceAccountName: name,
     ...(sidecar && { initContainers: [sidecar.container] }),
@@ -62,8 +80,8 @@ export function buildSchedulerManifests(
         name: 'kube-scheduler',
         image: schedulerImage,
         command: ['kube-scheduler', '--config=/config/config.yaml'],
-        readinessProbe: probe('/readyz'),
-        livenessProbe: { ...probe('/livez'), failureThreshold: 8 },
+        readinessProbe: probe,
+        livenessProbe: { ...probe, failureThreshold: 8 },
         resources,
         securityContext,
         volumeMounts: [{ name: 'config', mountPath: '/config', readOnly: true }],

@@ -41,6 +41,8 @@ export type ServerLimits = Readonly<typeof defaultLimits>;
 export interface ListenOptions {
   /** The address to listen on. The default is 127.0.0.1. */
   readonly host?: string | undefined;
+  /** What to tell the user if `host` isn't one of this computer's addresses. */
+  readonly hostAdvice?: string;
   /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   /** With TLS, the server speaks HTTP/2 as well as HTTP/1.1. */
@@ -76,7 +78,7 @@ export const waitForInterrupt = (): Promise<void> =>
  * Starts a server. Rejects with a UserError if the port is in use, or if a non-loopback address has no TLS.
  */
 export async function listen(options: ListenOptions, handler: Handler): Promise<Listener> {
-  const { host = '127.0.0.1', tls, onError = console.error } = options;
+  const { host = '127.0.0.1', tls, hostAdvice, onError = console.error } = options;
   if (!tls && !isLoopback(host))
     throw new UserError(`Other machines can reach ${host}, so the server needs TLS to listen there.`);
   const limits = { ...defaultLimits, ...options.limits };
@@ -103,10 +105,11 @@ export async function listen(options: ListenOptions, handler: Handler): Promise<
   });
   await once(server.listen({ port: options.port, host, backlog: 4096 }), 'listening').catch(
     (error: NodeJS.ErrnoException) => {
+      const isUnknownHost = error.syscall === 'getaddrinfo' || error.code === 'EADDRNOTAVAIL';
       throw new UserError(
         error.code === 'EADDRINUSE'
           ? `Port ${options.port} is already in use. Stop the program that uses it, or choose another port with --port.`
-          : `Couldn't listen on ${host}: ${error.message}`,
+          : `Couldn't listen on ${host}: ${error.message}${isUnknownHost && hostAdvice ? `\n${hostAdvice}` : ''}`,
       );
     },
   );

@@ -1,4 +1,5 @@
 /** What a webhook and an extender have in common: JSON over POST, health checks, metrics, and a log entry per request. */
+import { isIPv6 } from 'node:net';
 import type { Server } from 'node:tls';
 import { Counter, collectDefaultMetrics, Histogram, Registry } from 'prom-client';
 import { RequestError, readBody } from '../server/body.ts';
@@ -40,8 +41,9 @@ export async function runService(service: Service): Promise<void> {
   const { host, port, url, tls } = service.address;
   const answer = createRequestHandler(service);
   const onError = (error: unknown): void => log('error', 'server error', { error: String(error) });
+  const hostAdvice = `--host has to be one of this computer's own addresses. If only your cluster knows the computer by that name, use --host 0.0.0.0 --url https://${isIPv6(host) ? `[${host}]` : host}:${port} instead.`;
   const listener = await listen(
-    { host, port, tls: await tls?.keyPair(), onError },
+    { host, hostAdvice, port, tls: await tls?.keyPair(), onError },
     async (request, response) => {
       const [status, body, type = 'text/plain; charset=utf-8'] = await answer(request);
       response.statusCode = status;
