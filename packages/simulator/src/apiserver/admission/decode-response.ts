@@ -5,7 +5,6 @@
 
 import { DecodeError, decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts';
 import { goStruct } from '../../api/go-types/go-struct.ts';
-import { goType } from '../../api/go-types/go-types.ts';
 import { isJsonObject } from '../../api/object.ts';
 import type { PatchOperation } from '../../api/patch/json-patch.ts';
 import type { ReviewResponse } from './hooks.ts';
@@ -13,10 +12,10 @@ import { CallFailed } from './webhook.ts';
 
 const REVIEW = goStruct('v1.AdmissionReview', {
   response: goStruct('v1.AdmissionResponse', {
-    allowed: goType('bool'),
-    status: goType('meta.Status'),
-    auditAnnotations: goType('map[string]string'),
-    warnings: goType('[]string'),
+    allowed: 'bool',
+    status: 'meta.Status',
+    auditAnnotations: 'map[string]string',
+    warnings: '[]string',
   }),
 });
 

@@ -6,10 +6,11 @@ import '../../api/go-types/other-tables.ts';
 import type { ApiRequest, PatchType } from '../../api/client/client.ts';
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import { goText } from '../../api/encoding/go-values.ts';
-import { jsonKind } from '../../api/go-json/go-decoder.ts';
+import { DecodeError, decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts';
 import { parseJson } from '../../api/go-json/json-text.ts';
 import { entriesOf, NumberText, ParseError } from '../../api/go-json/json-values.ts';
-import { kindType } from '../../api/go-types/go-types.ts';
+import { goStruct } from '../../api/go-types/go-struct.ts';
+import { type GoType, kindType } from '../../api/go-types/go-types.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { badRequest, invalid, StatusError } from '../../api/status.ts';
 import type { ExpectedKind, PatchCodec, RequestPatch } from './codec.ts';
@@ -28,19 +29,17 @@ function patchBody(request: ApiRequest, type: PatchType): unknown {
   const fail = (why: string): never => {
     throw badRequest(strategic ? why : `error decoding patch: ${why}`);
   };
+  const list = type === 'application/json-patch+json';
   let body = request.body;
   try {
     if (request.bodyText !== undefined || body === undefined) body = parseJson(bodyText(request));
+    if (list) checkOperations(body);
   } catch (error) {
-    if (error instanceof ParseError) fail(error.message);
+    if (error instanceof ParseError || error instanceof DecodeError) fail(error.message);
     throw error;
   }
-  const list = type === 'application/json-patch+json';
-  if (body !== null && (list ? !Array.isArray(body) : jsonKind(body) !== 'object')) {
-    const wanted = list ? '[]handlers.jsonPatchOp' : 'map[string]interface {}';
-    fail(`json: cannot unmarshal ${jsonKind(body)} into Go value of type ${wanted}`);
-  }
-  if (list && body !== null) checkOperations(body as unknown[], fail);
+  if (!list && body !== null && jsonKind(body) !== 'object')
+    fail(`json: cannot unmarshal ${jsonKind(body)} into Go value of type map[string]interface {}`);
   if (body === null && type === 'application/merge-patch+json') throw badRequest('Invalid JSON Patch');
   if (strategic && request.bodyText !== undefined) normalizeNumbers(body);
   // Go reads null as a list of no operations.
@@ -71,18 +70,11 @@ function strictErrorsOf({ type, body }: RequestPatch): readonly string[] {
 }
 
 const OPERATIONS_MAX = 10_000;
+const OPERATION = goStruct('handlers.jsonPatchOp', { op: 'string', path: 'string', from: 'string' });
+const JSON_PATCH: GoType = { kind: 'list', name: '[]handlers.jsonPatchOp', item: OPERATION };
 
-function checkOperations(operations: readonly unknown[], fail: (why: string) => never): void {
-  for (const operation of operations) {
-    if (operation === null) continue;
-    if (jsonKind(operation) !== 'object')
-      fail(`json: cannot unmarshal ${jsonKind(operation)} into Go value of type handlers.jsonPatchOp`);
-    for (const [field, value] of Object.entries(operation as object))
-      if (['op', 'path', 'from'].includes(field) && value !== null && typeof value !== 'string')
-        fail(
-          `json: cannot unmarshal ${jsonKind(value)} into Go struct field jsonPatchOp.${field} of type string`,
-        );
-  }
+function checkOperations(body: unknown): void {
+  const operations = decodeAs(JSON_PATCH, body ?? []).value as readonly unknown[];
   if (operations.length <= OPERATIONS_MAX) return;
   const why = `The allowed maximum operations in a JSON patch is ${OPERATIONS_MAX}, got ${operations.length}`;
   throw new StatusError(413, 'RequestEntityTooLarge', `Request entity too large: ${why}`);

@@ -2,9 +2,10 @@
 import { base64Url } from '../../api/encoding/base64.ts';
 import { fromBase64, textOrBytes } from '../../api/encoding/base64-text.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
-import { jsonKind } from '../../api/go-json/go-decoder.ts';
+import { DecodeError, decodeAs } from '../../api/go-json/go-decoder.ts';
 import { parseJson } from '../../api/go-json/json-text.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
+import { goStruct } from '../../api/go-types/go-struct.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
 import { notesOf, notSimulated } from '../../sim/notes.ts';
@@ -83,27 +84,16 @@ export function checkCompaction(
 const wrongToken = (why: string): StatusError =>
   badRequest(`invalid continue token: continue key is not valid: ${why}`);
 
+const CONTINUE_TOKEN = goStruct('storage.continueToken', { v: 'string', rv: 'int64', start: 'string' });
+
 function readToken(text: string): { readonly v?: string; readonly rv?: number; readonly start?: string } {
   const invalidIndex = /[^\w-]/.exec(text)?.index ?? (text.length % 4 === 1 ? text.length - 1 : undefined);
   if (invalidIndex !== undefined) throw wrongToken(`illegal base64 data at input byte ${invalidIndex}`);
-  let token: unknown;
   try {
-    token = parseJson(textOrBytes(fromBase64(text))) ?? {};
+    return decodeAs(CONTINUE_TOKEN, parseJson(textOrBytes(fromBase64(text)))).value as object;
   } catch (error) {
-    throw error instanceof ParseError ? wrongToken(error.message) : error;
+    throw error instanceof ParseError || error instanceof DecodeError ? wrongToken(error.message) : error;
   }
-  if (jsonKind(token) !== 'object')
-    throw wrongToken(`json: cannot unmarshal ${jsonKind(token)} into Go value of type storage.continueToken`);
-  const fields = Object.entries(token as object).filter(([, value]) => value !== null);
-  for (const [field, value] of fields) {
-    const isRight = field === 'rv' ? Number.isInteger(value) : typeof value === 'string';
-    if (isRight || !['v', 'rv', 'start'].includes(field)) continue;
-    const type = field === 'rv' ? 'int64' : 'string';
-    throw wrongToken(
-      `json: cannot unmarshal ${jsonKind(value)} into Go struct field continueToken.${field} of type ${type}`,
-    );
-  }
-  return Object.fromEntries(fields);
 }
 
 /** The error for an unsupported field selector. */

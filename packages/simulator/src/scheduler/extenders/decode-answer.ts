@@ -24,35 +24,33 @@ export interface Answers {
 
 export type Verb = keyof Answers;
 
-const STRING = goType('string');
-const INT64 = goType('int64');
-const FAILED_NODES: GoType = { kind: 'map', name: 'v1.FailedNodesMap', value: STRING };
+const FAILED_NODES: GoType = { kind: 'map', name: 'v1.FailedNodesMap', value: goType('string') };
 const META_VICTIMS = goStruct('v1.MetaVictims', {
-  Pods: { kind: 'list', name: '[]*v1.MetaPod', item: goStruct('v1.MetaPod', { UID: STRING }) },
-  NumPDBViolations: INT64,
+  Pods: { kind: 'list', name: '[]*v1.MetaPod', item: goStruct('v1.MetaPod', { UID: 'string' }) },
+  NumPDBViolations: 'int64',
 });
 
 const ANSWER_TYPES: Readonly<Record<Verb, GoType>> = {
   filterVerb: goStruct(
     'v1.ExtenderFilterResult',
     {
-      Nodes: goStruct('v1.NodeList', { metadata: goType('meta.ListMeta'), items: goType('[]core.Node') }),
-      NodeNames: goType('[]string'),
+      Nodes: goStruct('v1.NodeList', { metadata: 'meta.ListMeta', items: '[]core.Node' }),
+      NodeNames: '[]string',
       FailedNodes: FAILED_NODES,
       FailedAndUnresolvableNodes: FAILED_NODES,
-      Error: STRING,
+      Error: 'string',
     },
     ['NodeNames'],
   ),
   prioritizeVerb: {
     kind: 'list',
     name: 'v1.HostPriorityList',
-    item: goStruct('v1.HostPriority', { Host: STRING, Score: INT64 }),
+    item: goStruct('v1.HostPriority', { Host: 'string', Score: 'int64' }),
   },
   preemptVerb: goStruct('v1.ExtenderPreemptionResult', {
     NodeNameToMetaVictims: { kind: 'map', name: 'map[string]*v1.MetaVictims', value: META_VICTIMS },
   }),
-  bindVerb: goStruct('v1.ExtenderBindingResult', { Error: STRING }),
+  bindVerb: goStruct('v1.ExtenderBindingResult', { Error: 'string' }),
 };
 
 /** Decodes the first JSON value in `body`, and ignores the rest. Throws a DecodeError with Go's message. */
