@@ -65,10 +65,11 @@ async function expectOneScreen(page: Page, key: string): Promise<void> {
     await expect(card.locator('.sentence')).toBeInViewport({ ratio: 0.99 });
     return;
   }
-  // Step 7's change prints eight lines, so the task scrolls away. The webhook and the whole result stay in view.
+  // The end of step 7's long output doesn't fit. The task, the webhook and the verdict stay in view.
   if (key === 'steps/mutating-admission.ts') {
     await expect(card.locator('.line', { hasText: 'export const webhook' })).toBeInViewport({ ratio: 0.99 });
-    await expect(card.locator('.result')).toBeInViewport({ ratio: 0.99 });
+    for (const part of ['.tasks', '.sentence'])
+      await expect(card.locator(part)).toBeInViewport({ ratio: 0.99 });
     return;
   }
   const header = await page.getByRole('banner').boundingBox();
