@@ -1,5 +1,7 @@
 # What people search for when they need a step: the step comes first for these words, even if its text doesn't have them.
 # Only an error message's own entry comes before it. Word order, plurals and words such as "what" or "vs" don't matter.
+command-line:
+  - Where did the rest of the Pod come from?
 kubeconfig:
   - which cluster am I using
   - switch context
@@ -10,11 +12,20 @@ tcp-and-tls:
   - "x509: certificate signed by unknown authority"
   - "Unable to connect to the server: connection refused"
 post:
+  - Why can't you run nginx twice?
   - kubectl apply
   - apply vs create
   - AlreadyExists
   - kubectl apply vs create
+created:
+  - What was created?
+  - kubectl wait
+watch-fan-out:
+  - Who told the scheduler?
+bind:
+  - How does the node get your Pod?
 score:
+  - Why node-1?
   - how does the scheduler pick a node
 authentication:
   - "error: You must be logged in to the server (Unauthorized)"
@@ -48,6 +59,7 @@ filter:
   - FailedScheduling
   - Unschedulable
 sync-pod:
+  - What does the kubelet do with a new Pod?
   - FailedMount
   - Kubelet stopped posting node status
 run-pod-sandbox:

@@ -34,7 +34,8 @@ waived:
     - Her request comes down
     - The first door stays shut
   direction:
-    - Use --as jane
+    - This program creates Jane's role
+    - Add --as jane
     - The first is for your Pod
     - The second is for the scheduler
     - It asks one authorizer after another

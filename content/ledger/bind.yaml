@@ -41,12 +41,7 @@ claims:
     - { cell: steps/bind.ts, whatIf: Create both at once, holds: ['nginx   node-1', 'redis   <none>'] }
     - { claim: bind/in-its-own-memory }
 waived:
-  said again:
-    - All that filtering
-    - It writes its choice
-    - First, for itself
-    - Then, for the rest
-    - That's why it writes
   direction:
+    - Then the binding arrives
     - At this moment, kubectl get pods
     - Suppose that nginx

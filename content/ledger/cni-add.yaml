@@ -57,15 +57,13 @@ claims:
     - { cell: steps/cni-add.ts, whatIf: Unplug the cable, holds: [Failed to connect, 1/1, Running] }
 waived:
   said again:
+    - As in chapter 4
     - You can run a plugin by
     - Later, when nginx starts
-    - Your Pod's sandbox came
   direction:
     - To see them
     - This is what containerd
     - The plugin turns on IP forwarding
     - The last two lines undo that
-    - This step goes back
-    - Then pause starts
   comparison:
     - Other Pods can call

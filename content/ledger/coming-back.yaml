@@ -51,7 +51,13 @@ claims:
   expectations:
     - { source: pkg/controller/controller_utils.go, function: ControllerExpectations.SatisfiedExpectations }
     - { source: pkg/controller/replicaset/replica_set.go, function: ReplicaSetController.syncReplicaSet }
+  scale-here:
+    - { claim: coming-back/deployment-controller }
+    - { claim: coming-back/program }
 waived:
   direction:
     - In this book, you can write a controller
     - The reference lists
+  said again:
+    - It wasn't the kubelet
+    - It only knows what it counts

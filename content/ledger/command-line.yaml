@@ -1,6 +1,4 @@
 claims:
-  parts:
-    - { cell: steps/command-line.ts, holds: ['kind: Pod', 'metadata:', 'spec:', 'status: {}'] }
   port:
     - { cell: steps/command-line.ts, whatIf: Add --port 80, holds: 'containerPort: 80' }
     - { source: staging/src/k8s.io/api/core/v1/types.go, function: Container.Ports }
@@ -40,10 +38,11 @@ claims:
     - { recording: kubectl/run-overrides.json, at: ov-merge-list, holds: "image: busybox" }
     - { recording: kubectl/run-overrides.json, at: ov-unknown-field, holds: '"requests":[]' }
     - { source: staging/src/k8s.io/kubectl/pkg/cmd/util/override_options.go, function: Overrider.Apply }
+  image-line:
+    - { cell: steps/command-line.ts, holds: 'image: nginx' }
+    - { claim: created/typing-error }
 waived:
   direction:
     - Try it in the terminal
   said again:
     - You type kubectl run nginx
-  comparison:
-    - It looks a lot like docker run

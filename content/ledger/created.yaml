@@ -26,10 +26,15 @@ claims:
   in-turn:
     - { ledger: c45 }
     - { recording: story/nginx.json, at: [e0001, e0033], holds: ['ms: 113.6', node-1] }
+  running-crashes:
+    - { claim: status-patch/running }
+  wait-ready:
+    - { claim: status-patch/ready-condition }
+  wait-fails:
+    - { cell: steps/created.ts, holds: condition met }
+    - { cell: steps/created.ts, whatIf: Mistype the image, holds: timed out waiting }
+  bound-first:
+    - { recording: story/nginx.json, at: [e0001, e0033], holds: ['ms: 113.6', node-1] }
 waived:
-  direction:
-    - Try kubectl get pods
   said again:
-    - etcd has your Pod, and at last
-    - The API server stored your Pod
-    - A record
+    - etcd has your Pod

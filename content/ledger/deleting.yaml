@@ -59,12 +59,14 @@ claims:
     - { recording: story/scenarios/kubelet-down-long.json, at: e0143, holds: Terminating }
   recorded:
     - { recording: story/scenarios/delete-prestop.json, at: [e0140, e0144, e0214], holds: [sleep, '27', 'gracePeriodSeconds: 0'] }
+  grace:
+    - { claim: deleting/mark }
+  confirms:
+    - { claim: deleting/removal }
+    - { claim: deleting/kill }
 waived:
-  comparison:
-    - docker stop works
   said again:
     - The script never finds out
-    - The script spends the whole
     - If it's a shell or another wrapper
   direction:
     - Give it a handler
@@ -72,3 +74,5 @@ waived:
     - In a Dockerfile, write
     - In a start script, put exec
     - If you can't add a handler
+  guess:
+    - This one saves for ten seconds

@@ -13,8 +13,6 @@ claims:
   steps-down:
     - { cell: steps/etcd-and-raft.ts, whatIf: Stop two members, holds: pre-candidate }
     - { source: raft/raft.go, function: stepLeader, project: etcd }
-  only-key:
-    - { recording: story/nginx.json, at: setup.flags, holds: '--etcd-servers=http://127.0.0.1:2379' }
   majority:
     - { source: server/etcdserver/v3_server.go, function: EtcdServer.processInternalRaftRequestOnce, project: etcd }
     - { ledger: c12 }

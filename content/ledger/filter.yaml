@@ -42,8 +42,6 @@ claims:
   enough:
     - { recording: scheduler/cycle-order.json, holds: [below 100 nodes all are searched, nodes/125] }
     - { source: pkg/scheduler/schedule_one.go, function: Scheduler.numFeasibleNodesToFind }
-  limit-to-request:
-    - { claim: defaulting-and-validation/limit-to-request }
   requests:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
   limits:
@@ -60,11 +58,10 @@ claims:
   idle-and-full:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
 waived:
-  comparison:
-    - With docker run
   said again:
     - The scheduler has its copy
     - To match them up
   direction:
-    - In chapter 3
     - Try your plugin on 30 busy days
+  guess:
+    - One day, a Pod of yours

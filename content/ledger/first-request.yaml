@@ -58,11 +58,12 @@ claims:
     - { source: pkg/proxy/ipvs/proxier.go, function: Proxier.syncService }
 waived:
   said again:
-    - Pods come and go
+    - Other Pods want to use nginx
     - The rules for web say
     - The client's first packet meets
     - No machine needs to have
   direction:
-    - In the picture, it leads
+    - So you create a Service
+    - In this step, it leads
     - If a Service's name resolves
     - Now a client on node-1 sends

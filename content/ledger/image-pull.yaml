@@ -76,7 +76,6 @@ waived:
   said again:
     - kubectl describe pod shows the reason
     - The first part of a name
-    - The nginx program and
     - But all you typed
     - A tag can point
   direction:

@@ -84,6 +84,7 @@ claims:
     - { recording: kubectl/kubeconfig.json, at: kc-none, holds: "localhost:8080 was refused" }
 waived:
   direction:
+    - Your colleague's prod.yaml
     - Before you change anything
     - Then write the result to a
     - To merge two files for good

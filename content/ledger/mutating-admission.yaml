@@ -87,4 +87,3 @@ waived:
     - In chapter 2
     - Give it two more lines
     - To try that
-    - Change it below

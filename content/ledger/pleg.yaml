@@ -50,8 +50,7 @@ claims:
     - { source: pkg/kubelet/kubelet.go, function: Kubelet.syncLoopIteration and isSyncPodWorthy }
 waived:
   said again:
-    - PLEG keeps asking
-    - Then the sync finds
+    - From then on
     - The name doesn't tell you
   direction:
     - A probe goes next to

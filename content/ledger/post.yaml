@@ -20,8 +20,10 @@ claims:
   create-posts:
     - { recording: kubectl/apply.json, at: create-exists, holds: [POST, AlreadyExists] }
   apply:
-    - { cell: steps/post.ts, whatIf: Apply it twice, holds: ['404', pod/web created, pod/web unchanged] }
+    - { cell: steps/post.ts, whatIf: Apply it twice, holds: ['404', pod/web created] }
     - { recording: kubectl/apply.json, at: apply-new, holds: [GET, POST, created] }
+  apply-again:
+    - { cell: steps/post.ts, whatIf: Apply it twice, holds: pod/web unchanged }
     - { recording: kubectl/apply.json, at: apply-change, holds: [GET, PATCH, configured] }
     - { recording: kubectl/apply.json, at: apply-unchanged, holds: [GET, unchanged] }
   apply-reads:
@@ -46,9 +48,13 @@ claims:
     - { source: staging/src/k8s.io/client-go/restmapper/discovery.go, function: DeferredDiscoveryRESTMapper.KindFor }
   own-connection:
     - { ledger: c09 }
+  cache-folder:
+    - { cell: steps/post.ts, holds: [/api, /apis] }
+    - { source: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/config_flags.go, function: getDefaultCacheDir }
 waived:
   said again:
+    - Run nginx twice
     - Yet you can apply
   direction:
-    - Try it with web.yaml
+    - Compare that with web.yaml
     - kubectl proxy adds

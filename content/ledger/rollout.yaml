@@ -67,8 +67,6 @@ claims:
     - { source: pkg/proxy/topology.go, function: CategorizeEndpoints }
 waived:
   direction:
-    - Give the container a preStop
-    - It goes next to the image
+    - Next to the image, add
   guess:
     - There's always a Pod running
-    - You might suspect that the old Pods

@@ -56,6 +56,8 @@ claims:
     - { claim: run-pod-sandbox/mounted }
   one-machine:
     - { claim: run-pod-sandbox/three-processes }
+  cri:
+    - { claim: sync-pod/cri }
 waived:
   said again:
     - pause is containerd's way
@@ -69,7 +71,6 @@ waived:
     - It's called pause
     - When nginx starts
   direction:
-    - Suppose that two nginx Pods
     - To get its process ID
     - On kind, each node
     - The last command lists

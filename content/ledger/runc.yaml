@@ -64,10 +64,11 @@ claims:
   becomes-nginx:
     - { claim: runc/fifo }
     - { ledger: c39 }
+  own-namespaces:
+    - { claim: runc/namespaces }
 waived:
   direction:
     - To ask the node for its containers
-    - At the same moment, kubectl get pods
     - Run these commands as root
     - The second one looks up
     - This is where PID 1 waits

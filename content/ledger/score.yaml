@@ -13,6 +13,8 @@ claims:
     - { recording: story/nginx.json, at: [e0016, e0017, e0028], holds: [TaintToleration, NodeResourcesFit, "300", "97", "397"] }
   outvoted:
     - { cell: steps/score.ts, whatIf: Give node-3 100 points, holds: [node-1 has the highest total, "397"] }
+  affinity:
+    - { source: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go, function: NodeAffinity.Filter }
     - { source: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go, function: NodeAffinity.Score }
   who-scores:
     - { ledger: c19 }
@@ -86,7 +88,7 @@ claims:
     - { recording: scheduler/imagelocality.json, at: below-threshold, holds: ImageLocality }
 waived:
   guess:
-    - You might guess that the other two were busier
+    - Your plugin gives it 100 points
   said again:
     - If only one node is left
   direction:

@@ -1,6 +1,4 @@
 claims:
-  status-column:
-    - { claim: created/status-column }
   only-the-difference:
     - { ledger: c43 }
     - { ledger: m29 }
@@ -30,8 +28,6 @@ claims:
     - { recording: story/nginx.json, at: [e0060, e0152, e0279], holds: [ContainerCreating, PodReadyToStartContainers, Running, podIP] }
   nothing:
     - { recording: story/nginx.json, at: e0279, holds: ['reason: null', 'message: null'] }
-  two-halves:
-    - { claim: status-patch/three-patches }
   ready-condition:
     - { ledger: c44 }
   welcome:
@@ -41,14 +37,12 @@ claims:
     - { cell: first-breath/five-versions.ts, holds: [kubernetes-admin, 'system:kube-scheduler', 'PodReadyToStartContainers: True', 'phase: Running'] }
 waived:
   said again:
+    - Your nginx is running, but
+    - In chapter 5
     - With a readiness probe, the kubelet
-    - If you typed
     - You wrote the first
     - The kubelet wrote the other
     - And once containerd had
-    - The scheduler and the kubelet never
   direction:
-    - Go back to the instant
-    - They're still watching
     - In scripts, don't look
     - Many servers need a while

@@ -74,13 +74,10 @@ claims:
   fills-volume:
     - { claim: sync-pod/token }
     - { ledger: m13 }
+  token-wait:
+    - { claim: sync-pod/longest-part }
+    - { claim: sync-pod/fills-volume }
 waived:
-  said again:
-    - Your Pod now says
-    - It's been 80 ms
-    - This first time
-    - The volumes come first
   direction:
-    - Press Run, and look for
     - Steps 17 to 21
     - If a Pod of yours

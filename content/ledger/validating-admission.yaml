@@ -55,6 +55,7 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.create }
 waived:
   said again:
+    - In chapter 2
     - This command checks all namespaces against
     - Before you label namespaces that are
   direction:

@@ -42,15 +42,16 @@ claims:
   informer:
     - { source: pkg/scheduler/scheduler.go, function: newPodInformer }
     - { source: staging/src/k8s.io/client-go/tools/cache/controller.go, function: processDeltas }
+    - { claim: watch-fan-out/renewed }
   its-job:
     - { source: pkg/scheduler/framework/plugins/schedulinggates/scheduling_gates.go, function: SchedulingGates.PreEnqueue }
     - { source: pkg/scheduler/eventhandlers.go, function: responsibleForPod }
+  numbered:
+    - { cell: steps/watch-fan-out.ts, holds: ADDED }
+    - { claim: etcd-and-raft/revisions }
+  field-selector:
+    - { source: pkg/registry/core/pod/strategy.go, function: ToSelectableFields }
 waived:
-  said again:
-    - Your Pod was stored 74 ms
-    - But you only talked
-    - Once your Pod has a node
-    - The message says ADDED
   direction:
     - This program opens your watch
     - On a real cluster, run the first
