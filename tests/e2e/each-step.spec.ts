@@ -118,7 +118,14 @@ const expectWheelToMissNothing = (page: Page, size: typeof laptop): Promise<void
     expect.soft(await page.evaluate(wheelThrough)).toEqual([]);
   });
 
-const runNameOf = (step: string): string => (step === 'deleting' ? 'Your sleeping Pod' : 'Your nginx');
+const RUN_NAMES: Readonly<Record<string, string>> = {
+  'first-request': 'A Service with three Pods',
+  deleting: 'Your sleeping Pod',
+  'coming-back': 'A Deployment with two Pods',
+  rollout: 'A rollout',
+  'node-dies': 'A Deployment on two nodes',
+};
+const runNameOf = (step: string): string => RUN_NAMES[step] ?? 'Your nginx';
 
 const expectPicturesFollowText = (page: Page, { name }: BookStep, size: typeof laptop): Promise<void> =>
   test.step(`${size.width} px: the picture matches each paragraph, each what-if and the ending`, async () => {

@@ -64,7 +64,7 @@ export function describePodFailure(failure: PodFailure, run: Run, isBrief = fals
       (isBrief && (clue?.kind === 'out of memory' ? 'its memory limit is too low' : plain)) || causeIn(quote),
     );
   if (clue?.kind === 'out of memory') return [`${who} `, { mark: 'runs out of memory' }, ', and is killed.'];
-  const next = failure.willRestart ? ', so the kubelet has to restart it.' : '.';
+  const next = failure.willRestart ? ', and its restartPolicy makes the kubelet restart it.' : '.';
   const end = failure.isUnreported && !isBrief ? ', which kubectl doesn’t show yet.' : next;
   return [`${who} `, { mark: `exits with code ${exit.exitCode}` }, end];
 }

@@ -291,3 +291,12 @@ test.each(Array.from({ length: 22 }, (_, index) => index + 1))(
     });
   },
 );
+
+test('if a policy that’s meant for risky also rejects nginx, the verdict says that first', async () => {
+  const edit = await followEdit(
+    9,
+    ['spec.containers', 'spec.initContainers'],
+    ["--image nginx'));", "--image nginx'));\nawait cluster.kubectl('create -f risky.yaml');"],
+  );
+  expect(edit?.verdict).toMatch(/^Your nginx is rejected\. risky is rejected by no-privileged/);
+});

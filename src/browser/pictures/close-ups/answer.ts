@@ -9,6 +9,7 @@ import { clipMessage, type SentencePair } from '../../../explain/change/sentence
 import { equalsIgnoringTiming } from '../../../explain/change/timing-noise.ts';
 import { createNameShortener } from '../../../explain/questions/generated-names.ts';
 import type { Run } from '../../../explain/questions/run.ts';
+import { objectsOf } from '../../../explain/questions/versions.ts';
 import type { CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
 
@@ -21,6 +22,7 @@ export function describeEditResult(
   book: Scene,
   scene: Scene,
   run: Run,
+  program = '',
 ): SentencePair | undefined {
   const shorten = createNameShortener(run.events);
   const { facts, failure, stopped } = scene;
@@ -42,7 +44,10 @@ export function describeEditResult(
   const isInBookScene = stopsOf(closeUp, book).some((stop) =>
     equalsIgnoringTiming(caption, textOf(stop.caption)),
   );
-  if (isInBookScene) return failed.length > 0 ? { sentence: failed } : undefined;
+  if (isInBookScene) {
+    const sentence = failed.length > 0 ? failed : describeUnknownNode(program, run);
+    return sentence && { sentence };
+  }
   const added = failed.length > 0 ? failed : (describeRenamedPod(run.events) ?? closeUp.reason?.(facts));
   return {
     sentence: [shorten(caption), ...(added ? [' ', ...added] : [])],
@@ -50,6 +55,13 @@ export function describeEditResult(
     captions: [shorten(caption), bookCaption],
     isOpen: !failure && !closeUp.showsCommandFailures,
   };
+}
+
+/** Points out a string such as `'node2'` that names none of the run's nodes, and so has no effect. */
+function describeUnknownNode(program: string, run: Run): string[] | undefined {
+  const nodes = objectsOf(run, 'Node').map(({ metadata }) => metadata.name);
+  const unknown = program.match(/(?<=['"=])node[-_ ]?\d+(?=['"])/gi)?.find((name) => !nodes.includes(name));
+  return unknown ? [`There’s no node called ${unknown}, so nothing changes.`] : undefined;
 }
 
 export const lastCaptionOf = (closeUp: CloseUp, scene: Scene): string =>

@@ -52,7 +52,13 @@ export function syncCardWithPicture(stepCell: Cell, runs: StepRuns, playback: Pl
   effect(() => {
     const run = edited.value === undefined ? undefined : stepCell.store.run.peek();
     if (!run || card.label.value || stepCell.store.side.value === 'without') return;
-    const picture = wording.value?.describeEditResult(closeUp, card.bookScene, scene.value, run);
+    const picture = wording.value?.describeEditResult(
+      closeUp,
+      card.bookScene,
+      scene.value,
+      run,
+      run.cell?.code,
+    );
     stepCell.runs.addFacts(run.id, { picture });
   });
 

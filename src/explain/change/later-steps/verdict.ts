@@ -3,6 +3,7 @@ import type { Pod } from '#engine';
 import { findPodHistory } from '../../questions/pod-history.ts';
 import { hasMadeUpImage, type PodLife } from '../../questions/pod-life.ts';
 import { isReady } from '../../questions/pod-state.ts';
+import { podCreationEventsOf } from '../../questions/requests.ts';
 import { ofKind } from '../../questions/run.ts';
 import { writesOf } from '../../questions/versions.ts';
 import { listDiagnoses } from '../../why/causes/diagnose.ts';
@@ -17,6 +18,14 @@ import { findNewWarning } from './warnings.ts';
 export const NOTICEABLE_SECONDS = 3;
 
 export function describeVerdict(edited: PodLife, original: PodLife): string {
+  const fate = describeFate(edited, original);
+  // A rule that's meant for another Pod, such as step 9's risky one, may also hit the reader's own.
+  const [answer] = ofKind(podCreationEventsOf(edited.run, original.key), 'response.sent');
+  const isOwnRejected = edited.key !== original.key && (answer?.data.status ?? 0) >= 400;
+  return isOwnRejected ? `Your ${original.name} is rejected. ${fate}` : fate;
+}
+
+function describeFate(edited: PodLife, original: PodLife): string {
   const failure = describeFailure(edited);
   if (failure) return failure;
   const reply = isReady(edited.last) ? replyOf(edited, original) : undefined;

@@ -20,7 +20,7 @@ async function outcomeOf(
   const program = codeSolution({}, edit)(programOf(closeUp), closeUp.settings);
   const run = await runText(program);
   const drawn = draw(closeUp, run, { program });
-  const answer = describeEditResult(closeUp, (await play(closeUp)).scene, drawn.scene, run)
+  const answer = describeEditResult(closeUp, (await play(closeUp)).scene, drawn.scene, run, program)
     ?.sentence.map((part) => (typeof part === 'string' ? part : part.mark))
     .join('')
     .replaceAll('\u00a0', ' ');
@@ -236,4 +236,10 @@ test.each<[string, Edit, RegExp]>([
 ])('%s: the program’s output shows the edit’s effect (%#)', async (step, edit, printed) => {
   const { shown } = await runProgram(readCardText(`steps/${step}.ts`).replace(...edit));
   expect(shown.join('\n')).toMatch(printed);
+});
+
+test('a favorite that isn’t a node’s name is pointed out', async () => {
+  expect(await answerTo('score', ["'none'", "'node2'"])).toBe(
+    'There’s no node called node2, so nothing changes.',
+  );
 });

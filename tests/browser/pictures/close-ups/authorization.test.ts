@@ -157,3 +157,12 @@ test.each([
   expect(drawn.text).toContain('Mine your code');
   expect(drawn.caption).toBe(caption);
 });
+
+test('if Jane’s Pod has the Secret and her other request is refused, the caption says which one got the 403', async () => {
+  const { caption } = await play(closeUp, {
+    creator: 'jane',
+    usesSecret: true,
+    question: 'delete pod nginx --as jane',
+  });
+  expect(caption).toBe('jane’s Pod has the Secret. The 403 is for jane’s request to delete pods.');
+});

@@ -74,7 +74,7 @@ test.each<[string, [string, string], string, string]>([
     'the chosen node',
     ['name: node }', 'name: node, }'],
     'Node',
-    'node-1 gets nginx from the API server. The scheduler never contacts it.',
+    'node-1 gets nginx from the API server. The scheduler’s list had it first.',
   ],
   [
     'another node',

@@ -8,7 +8,7 @@ const name = ['metadata.name', 'metadata.labels.run', 'spec.containers.nginx.nam
 test('the name fills three fields of the Pod, and the image fills one', async () => {
   const { facts, caption, at } = await play(closeUp);
   expect(facts.words.map(({ paths }) => paths)).toEqual([name, ['spec.containers.nginx.image']]);
-  expect(caption).toBe('kubectl sends its template for a Pod, with your name and image filled in.');
+  expect(caption).toBe('kubectl sends the Pod. The cluster gets these lines, and never sees your flags.');
   const drawnNames = (stop: string) => at(stop).html.match(/>nginx<\/text>/g)?.length ?? 0;
   // The counts are doubled, because the HTML has both a wide and a narrow drawing.
   expect(['Template', 'Name', 'Image'].map(drawnNames)).toEqual([2, 8, 10]);

@@ -62,3 +62,9 @@ test('a Pod that’s deleted later is shown running, and then disappears', async
   expect(at('Status').text).toContain('nginx node-1 Running');
   expect(at('Deleted').text).not.toContain('nginx node-1');
 });
+
+test('no caption dates the record without a node, and the last one says when a script can go ahead', async () => {
+  const { at, caption } = await play(closeUp);
+  expect(at('Answer').caption).toBe('kubectl is done as soon as the Pod is stored.');
+  expect(caption).toBe('The kubelet reports that nginx is Ready. Now a script can go ahead.');
+});

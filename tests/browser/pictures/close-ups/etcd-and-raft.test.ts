@@ -104,3 +104,16 @@ test('the picture shows a new leader if the old one stops after the write', asyn
   expect(text).toContain('etcd-1, down etcd-2, leader');
   expect(caption).toBe('nginx is stored. Then etcd-1 stops, and etcd-2 becomes the leader.');
 });
+
+test('the cross on the link to a stopped etcd-1 is clear of the API server’s wire', async () => {
+  const { html } = await play(closeUp, { stopped: ['etcd-1'] });
+  const numbersIn = (pattern: RegExp): number[] => pattern.exec(html)?.slice(1).map(Number) ?? [];
+  const [fromX = 0, fromY = 0, toX = 0, toY = 0] = numbersIn(
+    /d="M(\S+) (\S+)L(\S+) (\S+)" stroke-dasharray="2 6"/,
+  );
+  const [x = 0, y = 0] = numbersIn(
+    /translate\((\S+) (\S+)\)"><g transform="translate\(0 0\)"><g data-tone="bad"/,
+  );
+  const wireY = fromY + ((toY - fromY) * (x - fromX)) / (toX - fromX);
+  expect(y - wireY).toBeGreaterThan(24);
+});

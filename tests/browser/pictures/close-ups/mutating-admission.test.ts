@@ -60,12 +60,12 @@ test('the lesson’s text quotes the same line counts as the picture', async () 
 });
 
 test.each([
-  [{}, 'label'],
-  [{ swapsImage: true }, 'image'],
-  [{ addsCache: true }, 'container'],
-])('with %j, the drawing labels the webhook’s change as “%s”', async (settings, change) => {
+  [{}, ' our webhook label'],
+  [{ swapsImage: true }, 'your webhook image'],
+  [{ addsCache: true }, 'your webhook container'],
+])('with %j, the drawing labels the webhook and its change as “%s”', async (settings, label) => {
   const { text } = await play(closeUp, settings);
-  expect(text).toContain(`your webhook ${change}`);
+  expect(text).toContain(label);
 });
 
 test('a disabled plugin adds no lines to the Pod', async () => {
@@ -187,4 +187,17 @@ test('the caption mentions a removed drop list, even if the hook also adds a cap
 
 test('the first stop marks each gap in the Pod’s lines with an ellipsis', async () => {
   expect((await play(closeUp)).at('Sent').text).toMatch(/metadata: name: nginx … spec: .* resources: \{\} …/);
+});
+
+test('the last caption doesn’t call the book’s webhook the reader’s', async () => {
+  expect((await play(closeUp)).caption).toBe(
+    'ServiceAccount added the token’s volume. Our webhook added the label team=web.',
+  );
+});
+
+test('an excerpt that has to leave out parents keeps metadata and spec', async () => {
+  const { text } = await adding(
+    "spec.containers[0].resources = { limits: { cpu: '1500m', memory: '64Mi' } };",
+  );
+  expect(text).toMatch(/metadata:.*labels:.*team: web.*spec:.*limits: cpu: 1500m memory: 64Mi/);
 });

@@ -6,7 +6,7 @@ import {
 } from '../../../../src/browser/pictures/close-ups/steps/node-dies/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/node-dies.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/node-dies.tsx';
-import { play } from './play.ts';
+import { draw, play, programOf, runText } from './play.ts';
 
 test('a dead node’s Pod shows as Running until it’s evicted, and is then replaced', async () => {
   const { facts, at } = await play(closeUp);
@@ -154,4 +154,12 @@ test('the picture follows the evicted Pod, even if an older Pod tolerates the ta
   );
   expect(facts.tolerationSeconds).toBe(300);
   expect(stops).toContain('Replace');
+});
+
+test('after a typo in the fault, the picture shows the healthy cluster', async () => {
+  const run = await runText(programOf(closeUp).replace("'node-1'", "'node1'"));
+  const { text, caption, hint } = draw(closeUp, run);
+  expect(text).toContain('node-1 Ready 1 Running');
+  expect(caption).toBe('No node fails in this run, so the heartbeats go on.');
+  expect(hint).toBeUndefined();
 });

@@ -1,9 +1,10 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/pleg.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/pleg.tsx';
-import { draw, play, runWith } from './play.ts';
+import { draw, play, programOf, runWith } from './play.ts';
 
 const crashing = { script: 'nginx; sleep 5; exit 1' };
 
@@ -28,7 +29,7 @@ test('a crashing container restarts at once the first time, and then with a doub
 
 test('a container that succeeds gets no red cross', async () => {
   const { html, caption } = await play(closeUp, { script: 'nginx; sleep 5; exit 0' });
-  expect(caption).toMatch(/^Each exit brings a new container/);
+  expect(caption).toMatch(/^With Always, even a success brings a new container/);
   expect(html).not.toContain('<g data-tone="bad" transform');
   expect((await play(closeUp, crashing)).html).toContain('<g data-tone="bad" transform');
 });
@@ -83,4 +84,14 @@ test('the picture shows the old and new container lists that PLEG compares', asy
   const crash = await play(closeUp, { script: 'nginx; sleep 5; exit 1' });
   expect(crash.at('Crash').text).toContain('last list nginx running new list not here yet');
   expect(crash.at('Notice').text).toContain('new list nginx exited ContainerDied');
+});
+
+test('with args, no script is selected, and choosing “runs” removes them', async () => {
+  const withArgs = (card: string): string => card.replace('image: nginx', "$&\n      args: [sleep, '5']");
+  const program = withArgs(programOf(closeUp));
+  expect(readSettings(program, closeUp.settings)['script']).toBe('custom');
+  expect(withSettings(program, { script: '' }, closeUp.settings)).toBe(programOf(closeUp));
+  expect((await play(closeUp, withArgs)).caption).toBe(
+    'With Always, even a success brings a new container, after a longer wait: CrashLoopBackOff.',
+  );
 });

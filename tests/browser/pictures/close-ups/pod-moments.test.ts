@@ -120,10 +120,9 @@ test('after step 22’s warm-up, kubectl still says CrashLoopBackOff 20 seconds 
 
 /** What each step's text promises about the commands that it suggests, in order. */
 const suggestedOutputs: Readonly<Record<string, readonly RegExp[]>> = {
-  created: [/nginx +0\/1 +Pending/],
   bind: [/Pending +0 +\S+( +<none>){4}/],
   'run-pod-sandbox': [/^\d+\n$/],
-  runc: [/Running +nginx/, /nginx +0\/1 +ContainerCreating/],
+  runc: [/Running +nginx/],
 };
 
 test.each(bookSteps().filter(({ text }) => text.includes('try-command')))(

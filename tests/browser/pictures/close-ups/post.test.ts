@@ -12,7 +12,9 @@ test('kubectl run sends three requests with an empty discovery cache, and one wi
     [false, '/api', '/apis', pods],
     [true, pods],
   ]);
-  expect(caption).toBe('The second POST has a new name, so it works. With the cache, one request is enough.');
+  expect(caption).toBe(
+    'Unlike apply, this command sends its POST without looking. The name is new, so it works.',
+  );
   expect(at('Again').text).toContain('pods → /api/v1');
   expect(at('Cache').text).toContain('GET /api 200 GET /apis 200');
   expect(at('Cache').text).not.toContain('POST');
@@ -51,4 +53,13 @@ test('each request is attributed to the right kubectl command when two run concu
     [pods],
     ['/api/v1/nodes'],
   ]);
+});
+
+test('if one apply’s list leaves out its OpenAPI requests, so does the other’s', async () => {
+  const { facts } = await play(closeUp, { first: 'apply -f web.yaml', second: 'apply -f web.yaml' });
+  expect(
+    facts.calls.map(({ requests }) =>
+      requests.map(({ method, path }) => `${method} ${path.split('/').at(-1)}`),
+    ),
+  ).toEqual([['GET api', 'GET apis', 'GET web', 'POST pods'], ['GET web']]);
 });

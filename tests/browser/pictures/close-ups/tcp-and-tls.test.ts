@@ -22,7 +22,7 @@ test.each([
     { flags: ['--tls-server-name example.com'] },
     'Address',
     'The certificate is for other addresses',
-    'lists 8 others',
+    'lists 5 others',
   ],
   [{ impostor: 'impostor.crt' }, 'Signer', 'Your CA didn’t sign the certificate', 'lists 172.18.0.2'],
 ])(

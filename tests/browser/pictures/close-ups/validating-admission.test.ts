@@ -6,6 +6,7 @@ import {
 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission/facts.ts';
 import { closeUp as withTable } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/validating-admission.tsx';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 /** Narrows the facts' type, because every run here is drawn as a single Pod and not as a table. */
@@ -188,4 +189,14 @@ test.each([
   const { facts, text } = await play(closeUp, { sendsRisky: true, level });
   expect(facts).toMatchObject({ gates: [{ level, blames }, {}] });
   expect(text).toContain('initContainers privileged: true');
+});
+
+test('a rule that reads a missing field gets a hint about has()', async () => {
+  const { hint } = await play(
+    closeUp,
+    codeSolution({ sendsRisky: true }, ['spec.containers', 'spec.initContainers']),
+  );
+  expect(hint).toBe(
+    'Pod nginx has no initContainers, so your rule fails. Ask has() before you read that field.',
+  );
 });

@@ -82,3 +82,10 @@ test('the picture marks the events that arrived late after a reconnect', async (
   expect(text).toContain('ADDED MODIFIED×2 MODIFIED×2 late');
   expect((await play(closeUp)).text).not.toContain('late');
 });
+
+test('the last caption names the version that a broken watch would resume from', async () => {
+  const { caption, facts } = await play(closeUp);
+  expect(caption).toBe(
+    `nginx is Running. After a break, the scheduler could resume from version ${facts.writes.at(-1)?.resourceVersion}.`,
+  );
+});

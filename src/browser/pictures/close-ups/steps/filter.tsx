@@ -42,7 +42,7 @@ const onePod: CloseUp<Facts> = {
   table,
   Controls: () => (
     <>
-      <Switch setting="isCordoned" label="Cordon node-1" />
+      <Switch setting="isCordoned" label="Cordon node-1 first" />
       <Choice setting="disk" label="Disk" options={disks} />
       <Slider setting="cpu" label="CPUs" options={requests} />
     </>

@@ -70,6 +70,14 @@ function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
         ’s kubelet read the Secret with its own permissions.
       </>
     );
+  if (kubelet?.isAllowed && create && !asked.isAllowed && deciderOf(asked)?.decision !== 'Error')
+    return (
+      <>
+        <Who of={create} />
+        ’s Pod has the Secret. The 403 is for <Who of={asked} />
+        ’s request to {asked.verb} {asked.resource}.
+      </>
+    );
   return (
     <>
       {kubelet?.isAllowed && create && (
@@ -78,7 +86,7 @@ function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
           ’s Pod has the Secret.{' '}
         </>
       )}
-      {asked.closest && !kubelet?.isAllowed && (
+      {asked.closest && (
         <>
           <Who of={asked} /> is refused.{' '}
         </>

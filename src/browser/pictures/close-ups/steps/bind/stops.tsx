@@ -57,7 +57,7 @@ export const endsOnNode = ({ attempts }: Facts): boolean =>
 const describeArrival = ({ pod, node, storedNode }: Attempt): ComponentChildren => (
   <>
     <Name tone="kubelet">{storedNode}</Name> gets {pod} from the <Name tone="server">API server</Name>
-    {storedNode === node ? '. The scheduler never contacts it.' : `, although the scheduler chose ${node}.`}
+    {storedNode === node ? '. The scheduler’s list had it first.' : `, although the scheduler chose ${node}.`}
   </>
 );
 

@@ -61,7 +61,8 @@ function sentCaption({ words, lines }: Facts): string {
   const extras = formatExtras(words);
   if (extras) return `kubectl sends the Pod. Outside the Pod, it adds ${extras}.`;
   const flags = words.filter((word) => stopOf(word) === 'Flags' && word.paths.length > 0);
-  if (flags.length === 0) return 'kubectl sends its template for a Pod, with your name and image filled in.';
+  if (flags.length === 0)
+    return 'kubectl sends the Pod. The cluster gets these lines, and never sees your flags.';
   const written = lines.filter(({ path }) => flags.some(({ paths }) => paths.includes(path)));
   const values = written.map(({ text }) => text.replace(/^[\s-]+/, '')).filter((text) => !text.endsWith(':'));
   const quoted = values.map((text) => `“${text}”`).join(' and ');

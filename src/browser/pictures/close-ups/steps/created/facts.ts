@@ -4,6 +4,7 @@
  */
 import type { Pod, TraceEvent } from '#engine';
 import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
+import { isReady } from '../../../../../explain/questions/pod-state.ts';
 import { podCreates } from '../../../../../explain/questions/requests.ts';
 import {
   aboutPod,
@@ -24,6 +25,7 @@ export interface Version {
   readonly phase: string;
   /** Why a container isn't running. */
   readonly reason?: string;
+  readonly isReady: boolean;
 }
 
 export interface Facts {
@@ -139,6 +141,7 @@ function versionOf({ at, data }: TraceEvent<'etcd.put'>, start: number): Version
     at: at - start,
     image: spec.containers[0]?.image ?? '',
     phase: status?.phase ?? 'Pending',
+    isReady: isReady(data.value),
     ...(spec.nodeName && { node: spec.nodeName }),
     ...(reason && { reason }),
   };

@@ -27,8 +27,7 @@ export function stops(facts: Facts): Stop[] {
       name: 'Answer',
       caption: stored ? (
         <>
-          {who} is done after {formatCaptionTime(done.at)}
-          {facts.hasWarning && ', and gets a warning'}.
+          {who} is done as soon as the Pod is stored{facts.hasWarning && ', and gets a warning'}.
         </>
       ) : (
         <>{who} gets “created”, but nothing is stored.</>
@@ -66,6 +65,12 @@ export function stops(facts: Facts): Stop[] {
 
 function statusCaption({ pod, client, reported, exitCode }: Facts): ComponentChildren {
   const status = reported?.reason ?? reported?.phase;
+  if (exitCode === undefined && reported?.isReady)
+    return (
+      <>
+        The {kubelet} reports that {pod} is Ready. Now a script can go ahead.
+      </>
+    );
   if (exitCode === undefined)
     return (
       <>

@@ -146,7 +146,9 @@ function FlyingCopy({
       : eased(progress('Back'), WAIT_FRACTION + 0.05, 0.9);
   const fallen = between(progress('Copy'), 0.75, 1);
   const reach = isPrompt ? tried : Math.max(DEAD_END * tried, arrived);
-  const above = (share: number): Spot => [spotAt(share)[0], spotAt(share)[1] - 40];
+  // The API server's wire comes in from the upper left, so a link to the left stays below it.
+  const lift = to[0] < from[0] ? 0 : 40;
+  const above = (share: number): Spot => [spotAt(share)[0], spotAt(share)[1] - lift];
   const trail = Array.from({ length: 13 }, (_, step) =>
     above((reach * step) / 12)
       .map(Math.round)

@@ -10,10 +10,10 @@ import { Part } from '../../kit/part.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { describeMutation } from './change-names.ts';
-import { type Facts, FIRST_MUTATOR_STOP, type Mutator } from './facts.ts';
+import { type Facts, FIRST_MUTATOR_STOP } from './facts.ts';
 import type { TrackedLine } from './line-history.ts';
 import { ARRIVAL_FRACTION, PodSheet } from './pod-sheet.tsx';
-import { hasBlockedPod, isOnlyWebhook, secondRoundMutatorIndex, toneOf } from './stops.tsx';
+import { hasBlockedPod, labelOf, secondRoundMutatorIndex, toneOf } from './stops.tsx';
 
 const STATIONS = 32;
 const CHANGES = 70;
@@ -40,10 +40,10 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
     1,
   );
   const reason = rejection ?? invalid ?? '';
-  const authorOf = ({ author }: TrackedLine): string =>
-    mutators.some((each) => each.name === author && isOnlyWebhook(each, facts)) ? 'your webhook' : author;
-  const titleOf = (mutator: Mutator): string =>
-    isOnlyWebhook(mutator, facts) ? 'your webhook' : mutator.name;
+  const authorOf = ({ author }: TrackedLine): string => {
+    const mutator = mutators.find(({ name }) => name === author);
+    return mutator ? labelOf(mutator, facts) : author;
+  };
 
   return (
     <>
@@ -65,7 +65,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             <At spot={[xOf(stop), STATIONS]}>
               <Part name={mutator?.name} padding={1}>
                 <Station
-                  title={mutator ? titleOf(mutator) : 'defaults'}
+                  title={mutator ? labelOf(mutator, facts) : 'defaults'}
                   tone={tone}
                   width={(right - left) / count - (width === WIDE ? 6 : 2)}
                   height={52}

@@ -26,7 +26,7 @@ function withParents(lines: readonly TrackedLine[], index: number): number[] {
 
 /**
  * The positions of the `ranked` lines that fit, and of their parents.
- * @param skipped how many outer parents to leave out. The nearest one always stays.
+ * @param skipped how many parents to leave out. The top-level one and the nearest one always stay.
  */
 function selectFittingLines(
   lines: readonly TrackedLine[],
@@ -37,7 +37,7 @@ function selectFittingLines(
   let shown = new Set<number>();
   for (const index of ranked) {
     const path = withParents(lines, index);
-    const more = new Set([...shown, ...path.slice(Math.max(0, Math.min(skipped, path.length - 2)))]);
+    const more = new Set([...shown, ...path.toSpliced(1, Math.max(0, Math.min(skipped, path.length - 3)))]);
     if (more.size <= room) shown = more;
     // If even the top-ranked line doesn't fit with all its parents, drop the outer ones.
     else if (shown.size === 0) shown = new Set([...more].slice(more.size - room));
@@ -75,8 +75,8 @@ export function selectExcerpt(
   };
   const ranked = wanted.toSorted((a, b) => rank(a) - rank(b)).map((line) => lines.indexOf(line));
   const readerLines = wanted.filter(({ tone, text }) => tone === 'reader' && !text.endsWith(':'));
-  // Drop up to two outer parents, if that makes all the reader's lines fit.
-  const choices = [0, 1, 2].map((skipped) => selectFittingLines(lines, ranked, room, skipped));
+  // Drop up to three parents, if that makes all the reader's lines fit.
+  const choices = [0, 1, 2, 3].map((skipped) => selectFittingLines(lines, ranked, room, skipped));
   const shown =
     choices.find((each) => readerLines.every((line) => each.has(lines.indexOf(line)))) ?? choices[0];
   const isFocus = (line: TrackedLine): boolean =>

@@ -18,12 +18,17 @@ export const hasBlockedPod = ({ outcome }: Mutator): boolean =>
   outcome === 'rejected' || outcome === 'failed';
 export const toneOf = ({ kind }: Mutator): Tone => (kind === 'plugin' ? 'server' : 'reader');
 
-/** Whether a mutator is the run's only webhook, in which case it's called "your webhook". */
-export const isOnlyWebhook = (mutator: Mutator, { mutators }: Facts): boolean =>
+const isOnlyWebhook = (mutator: Mutator, { mutators }: Facts): boolean =>
   mutators.every((other) => (other.kind === 'webhook') === (other === mutator));
 
+/** Names a mutator. A run's only webhook is the reader's, unless it does just what the book's sample does. */
+export function labelOf(mutator: Mutator, facts: Facts): string {
+  if (!isOnlyWebhook(mutator, facts)) return mutator.name;
+  return mutator.changes.flat().map(describeChange).join() === BOOK_CHANGE ? 'our webhook' : 'your webhook';
+}
+
 const titleOf = (mutator: Mutator, facts: Facts): string =>
-  isOnlyWebhook(mutator, facts) ? 'Your webhook' : mutator.name;
+  labelOf(mutator, facts).replace(/^\w(?=\w* webhook$)/, (letter) => letter.toUpperCase());
 
 /**
  * Returns the index of the mutator at which the drawing shows round 2, when admission runs again: the one that

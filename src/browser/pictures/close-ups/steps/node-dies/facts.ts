@@ -46,13 +46,13 @@ export interface Facts {
   /** The replicas that all ReplicaSets asked for at the time of the failure. */
   readonly wanted: number;
   /** How long the failed node's first Pod tolerates the `unreachable` taint. Undefined means forever. */
-  readonly tolerationSeconds: number | undefined;
-  readonly taintedAt: number | undefined;
-  readonly evictedAt: number | undefined;
-  readonly evictionCause: DeletionCause | undefined;
+  readonly tolerationSeconds?: number | undefined;
+  readonly taintedAt?: number | undefined;
+  readonly evictedAt?: number | undefined;
+  readonly evictionCause?: DeletionCause | undefined;
   /** Set if the evicted Pod was removed from the API server without its kubelet's confirmation. */
-  readonly forcedRemoval: { readonly at: number; readonly cause: DeletionCause } | undefined;
-  readonly backAt: number | undefined;
+  readonly forcedRemoval?: { readonly at: number; readonly cause: DeletionCause } | undefined;
+  readonly backAt?: number | undefined;
   /** One snapshot for each phase that this run reaches, in order. */
   readonly snapshots: readonly [OutageSnapshot, ...OutageSnapshot[]];
 }
@@ -96,7 +96,7 @@ const evictingTaintsOf = (node: Node | undefined): string[] =>
 const keyOf = ({ metadata }: Pod): string => `${metadata.namespace}/${metadata.name}`;
 
 /** Lists the failed node's Pods. Those that are never evicted, such as a DaemonSet's, come last. */
-function listAffectedPods(run: Run, node: string, fault: Fault): Pod[] {
+function listAffectedPods(run: Run, node: string, fault: TraceEvent): Pod[] {
   const remaining = objectsOf<Pod>(run, 'Pod').filter(({ metadata }) => !metadata.deletionTimestamp);
   const stays = (pod: Pod): number =>
     Number(remaining.some(({ metadata }) => metadata.uid === pod.metadata.uid));
@@ -107,7 +107,7 @@ function listAffectedPods(run: Run, node: string, fault: Fault): Pod[] {
 
 export function read(run: Run, node: string): Facts | undefined {
   const fault = lastFault(run, node);
-  if (!fault) return undefined;
+  if (!fault) return readHealthyCluster(run);
   const since = (event: TraceEvent | undefined): number | undefined => event && msOf(event) - msOf(fault);
   const later = run.events.slice(fault.id);
   const writes = ofKind(later, 'etcd.put');
@@ -175,11 +175,22 @@ export function read(run: Run, node: string): Facts | undefined {
   };
 }
 
+/** Reads a run in which no node fails, as after a typo in the fault. Undefined if no Pod has a node. */
+function readHealthyCluster(run: Run): Facts | undefined {
+  const [node] = objectsOf<Pod>(run, 'Pod')
+    .flatMap(({ spec }) => spec.nodeName ?? [])
+    .sort();
+  const end = run.events.at(-1);
+  return node && end
+    ? { wanted: 0, snapshots: [createSnapshotReader(run, node, end)('Before', 0)] }
+    : undefined;
+}
+
 /** Returns a function that takes a snapshot of the failed node and one neighbor at a given time. */
 function createSnapshotReader(
   whole: Run,
   failed: string,
-  fault: Fault,
+  fault: TraceEvent,
 ): (name: OutageSnapshot['name'], at: number) => OutageSnapshot {
   const [before, after] = [objectsOf<Pod>(whole, 'Pod', fault.id), objectsOf<Pod>(whole, 'Pod')];
   const oldUids = new Set(before.map(({ metadata }) => metadata.uid));

@@ -57,7 +57,9 @@ function describeSnapshot(facts: Facts, snapshot: OutageSnapshot): ComponentChil
     return `The controller manager is off, so nothing ${taintedAt === undefined ? `marks ${name} NotReady` : `evicts the Pods on ${name}`}.`;
   switch (snapshot.name) {
     case 'Before':
-      return 'Each kubelet sends a heartbeat every 10\u00a0seconds.';
+      return isLast
+        ? 'No node fails in this run, so the heartbeats go on.'
+        : 'Each kubelet sends a heartbeat every 10\u00a0seconds.';
     case 'Failure':
       return isLast
         ? `The run ends before the control plane misses ${name}, so its last report stays.`

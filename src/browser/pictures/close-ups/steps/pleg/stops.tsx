@@ -139,7 +139,7 @@ function describeOutcome({
       </>
     );
   if (lives.some(({ wait }) => wait)) {
-    const loop = `Each ${lives[0]?.exit?.code ? 'crash' : 'exit'} brings a new container, after a longer wait`;
+    const loop = `${lives[0]?.exit?.code ? 'Each crash' : 'With Always, even a success'} brings a new container, after a longer wait`;
     // Only name the status if the picture shows it. For part of each wait, kubectl says Error or Completed.
     if (!reports.at(-1)?.status.endsWith('CrashLoopBackOff')) return `${loop}.`;
     return (

@@ -15,7 +15,8 @@ export interface KubectlRequest {
 export interface KubectlCall {
   readonly line: string;
   /**
-   * The requests to show. A long list loses its OpenAPI requests, and then all but the first and last two.
+   * The requests to show. If either command's list is long, both lose their OpenAPI requests, so that they
+   * can be compared. A list that's still too long only keeps its first and last two.
    */
   readonly requests: readonly KubectlRequest[];
   readonly requestCount: number;
@@ -59,15 +60,17 @@ export function findDrawnCommands(run: Run, subject: string): Command[] {
 }
 
 export function read(run: Run, subject: string): Facts | undefined {
-  const calls = findDrawnCommands(run, subject).map(readCall);
+  const commands = findDrawnCommands(run, subject);
+  const hidesSchemas = commands.some(({ events }) => ofKind(events, 'request.sent').length > REQUESTS_MAX);
+  const calls = commands.map((command) => readCall(command, hidesSchemas));
   return calls.length > 0 ? { calls } : undefined;
 }
 
-function readCall({ line, events }: Command): KubectlCall {
+function readCall({ line, events }: Command, hidesSchemas: boolean): KubectlCall {
   const sent = ofKind(events, 'request.sent').map(({ data }) => data);
   const replies = ofKind(events, 'response.received').map(({ data }) => data);
   const { stdout = '', stderr = '', exitCode = 0 } = ofKind(events, 'command.finished')[0]?.data ?? {};
-  const listed = sent.length > REQUESTS_MAX ? sent.filter((request) => !isForSchema(request)) : sent;
+  const listed = hidesSchemas ? sent.filter((request) => !isForSchema(request)) : sent;
   return {
     line,
     outcome: (/^Error from server \((\w+)\)/m.exec(stderr) ?? /^\S+\/\S+ ([a-z]+)\n$/.exec(stdout))?.[1],

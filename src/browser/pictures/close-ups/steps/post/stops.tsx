@@ -100,7 +100,7 @@ function describeCacheHit(first: KubectlCall, second: KubectlCall): string {
   if (requestCount === 1 && formatLastRequest(second) !== formatLastRequest(first))
     return `With the cache, one request is enough: ${formatLastRequest(second)}.`;
   if (requestCount === 1 && first.outcome === 'created' && second.outcome === 'created')
-    return 'The second POST has a new name, so it works. With the cache, one request is enough.';
+    return 'Unlike apply, this command sends its POST without looking. The name is new, so it works.';
   const cache = hasDiscovery(first) ? 'Two requests filled the cache' : 'The cache was already full';
   return requestCount === 1
     ? `${cache}, so the second command needs only one.`

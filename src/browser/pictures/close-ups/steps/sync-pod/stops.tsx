@@ -99,12 +99,13 @@ function volumesCaption(facts: Facts, time: string): string {
     : 'With no volume, there’s nothing to wait for.';
 }
 
-function describeOutcome({ phases, containers, unusedClaim }: Facts): ComponentChildren {
+function describeOutcome({ phases, containers, unusedClaim, mountedAfter }: Facts): ComponentChildren {
   if (unusedClaim) return `No container mounts the volume ${unusedClaim}, so nothing is saved in its claim.`;
   const who = containers.length === 1 ? containers[0]?.name : 'the Pod';
   return (
     <>
-      Next, <Name tone="runtime">containerd</Name> builds the rest, and {who} will start after{' '}
+      {mountedAfter === undefined ? 'Next,' : 'With the volumes ready,'}{' '}
+      <Name tone="runtime">containerd</Name> builds the rest, and {who} will start after{' '}
       {formatMillis(totalMillis(phases))} on the node.
     </>
   );

@@ -9,7 +9,7 @@ import { Box, PassOrFail, Sheet, Stamp, UpcomingBox } from '../../kit/basic-shap
 import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Parchment, Seal } from '../client/credentials.tsx';
-import { type CertificateCheck, certificateHosts, checks, type Facts } from './facts.ts';
+import { type CertificateCheck, checks, countHostsLike, type Facts } from './facts.ts';
 import { stopNames } from './stops.tsx';
 
 const CARD = { width: 160, height: 130 };
@@ -34,7 +34,7 @@ export function Comparison({ facts, progress, sender }: Props): ComponentChildre
   };
   const shown: Values = {
     dates: <Value>{`until ${until}`}</Value>,
-    address: <Value>{`lists ${isListed ? host : `${certificateHosts.length} others`}`}</Value>,
+    address: <Value>{`lists ${isListed ? host : `${countHostsLike(host)} others`}`}</Value>,
     signature: <Signer label="signer" isGenuine={peer !== 'forger' && failed !== 'signature'} />,
   };
   return (

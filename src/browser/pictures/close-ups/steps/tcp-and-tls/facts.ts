@@ -38,7 +38,11 @@ export interface Facts {
 }
 
 /** The names and addresses in the API server's certificate. A forged one lists the same ones. */
-export const certificateHosts: readonly string[] = [...serverNames, ...serverAddresses];
+const certificateHosts: readonly string[] = [...serverNames, ...serverAddresses];
+
+/** Counts the hosts that an x509 error lists: the addresses if kubectl called an address, or else the names. */
+export const countHostsLike = (host: string): number =>
+  (/^[\d.]+$/.test(host) ? serverAddresses : serverNames).length;
 
 const dayOf = (time: string): string => time.slice(0, time.indexOf('T'));
 

@@ -33,6 +33,8 @@ function describeMistake(admission: Admission, title: string): string | undefine
   const refusal = verdicts.find((each) => isRefusal(each) || each.result === 'not tested');
   if (!refusal)
     return UNWANTED.includes(title) ? `${title} still gets in. Which fields does your rule read?` : undefined;
+  if (refusal.result === 'failed' && refusal.missingKey)
+    return `${title} has no ${refusal.missingKey}, so your rule fails. Ask has() before you read that field.`;
   if (refusal.result === 'failed') return `Your rule has an error for ${title}.`;
   if (!refusal.expression)
     return `${title} was rejected by ${refusal.by}. This goal needs a policy to decide.`;

@@ -131,7 +131,8 @@ function captionOf(facts: Facts, stop: string, rows: readonly number[]): Compone
   if (stop === phase && isSchedulerNotified)
     return (
       <>
-        {pod} is {phase}. Again, the API server tells the {scheduler} through its open watch.
+        {pod} is {phase}. After a break, the {scheduler} could resume from version{' '}
+        {writes[rows.at(-1) ?? 0]?.resourceVersion}.
       </>
     );
   return stop === phase
