@@ -84,6 +84,5 @@ claims:
     - { claim: mutating-admission/webhook-contract }
 waived:
   direction:
-    - In chapter 2
     - Give it two more lines
     - To try that
