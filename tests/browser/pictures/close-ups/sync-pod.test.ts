@@ -15,7 +15,7 @@ test('the default program’s startup phases take as long as those of `kubectl r
   ]);
   expect(draw(closeUp, await runWith('')).facts.phases).toEqual(facts.phases);
   expect(caption).toBe(
-    'With the volumes ready, containerd builds the rest, and nginx will start after 992 ms on the node.',
+    'After that, containerd builds the rest, and nginx will start after 992 ms on the node.',
   );
   expect(closeUp.reason?.(facts)).toEqual(['The longest part, 341 ms, is the wait for the token’s volume.']);
 });

@@ -149,8 +149,8 @@ test('each story scene, animation stop and what-if has its own speaker note', as
   for (const parts of [scenes, ...steps.map(({ stops }) => stops)])
     expect(new Set(parts.flatMap(({ notes }) => notes || [])).size).toBe(parts.length);
   expect(steps.flatMap(({ whatIfs }) => whatIfs).filter(({ answer }) => !answer)).toEqual([]);
-  expect(steps.find(({ id }) => id === 'created')?.whatIfs[0]?.answer).toMatch(
-    /^Yes\. kubectl still says `created`\..* ready: `.*kubectl wait.*`$/,
+  expect(steps.find(({ id }) => id === 'runc')?.whatIfs[0]?.answer).toMatch(
+    /^Almost to the end\..* error: `runc create failed.*\$PATH` If you ever see it.* has it\.$/,
   );
 });
 

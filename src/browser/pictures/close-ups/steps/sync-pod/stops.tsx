@@ -104,9 +104,8 @@ function describeOutcome({ phases, containers, unusedClaim, mountedAfter }: Fact
   const who = containers.length === 1 ? containers[0]?.name : 'the Pod';
   return (
     <>
-      {mountedAfter === undefined ? 'Next,' : 'With the volumes ready,'}{' '}
-      <Name tone="runtime">containerd</Name> builds the rest, and {who} will start after{' '}
-      {formatMillis(totalMillis(phases))} on the node.
+      {mountedAfter === undefined ? 'Next,' : 'After that,'} <Name tone="runtime">containerd</Name> builds the
+      rest, and {who} will start after {formatMillis(totalMillis(phases))} on the node.
     </>
   );
 }
