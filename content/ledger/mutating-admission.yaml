@@ -84,5 +84,6 @@ claims:
     - { claim: mutating-admission/webhook-contract }
 waived:
   direction:
+    - Change it below
     - Give it two more lines
     - To try that
