@@ -55,14 +55,28 @@ export async function expectFullyVisible(closeUp: Locator): Promise<void> {
 /** The goal that the step's card shows. */
 export const goalOf = (page: Page): Locator => page.locator('.tasks .close-up-goal');
 
-/** Presses "Another task" until the step's card shows the goal with this number. */
-export async function openGoal(page: Page, number = 1): Promise<void> {
+/** Presses "Another task" until the step's card shows the task whose ID matches. */
+async function openTask(page: Page, id: RegExp): Promise<void> {
   await expect(async () => {
-    const task = await page.locator('.tasks').getAttribute('data-task');
-    if (!task?.endsWith(`/${number}`)) await page.getByRole('button', { name: 'Another task' }).click();
-    expect(task).toMatch(new RegExp(`/${number}$`));
+    const task = (await page.locator('.tasks').getAttribute('data-task')) ?? '';
+    if (!id.test(task)) await page.getByRole('button', { name: 'Another task' }).click();
+    expect(task).toMatch(id);
   }).toPass({ intervals: [50] });
 }
+
+export const openGoal = (page: Page, number = 1): Promise<void> => openTask(page, new RegExp(`/${number}$`));
+export const openWarmUp = (page: Page): Promise<void> => openTask(page, /^warm-up$/);
+
+const RUN_NAMES: Readonly<Record<string, string>> = {
+  'first-request': 'A Service with three Pods',
+  deleting: 'Your sleeping Pod',
+  'coming-back': 'A Deployment with two Pods',
+  rollout: 'A rollout',
+  'node-dies': 'A Deployment on two nodes',
+};
+
+/** What a step's picture calls the book's run. */
+export const runNameOf = (step: string): string => RUN_NAMES[step] ?? 'Your nginx';
 
 /** On a phone, enlarges the pinned picture to reveal its controls, time slider and menu. */
 export async function enlarge(page: Page): Promise<void> {

@@ -10,6 +10,7 @@ import {
   type InputDevice,
   liveCloseUp,
   openGoal,
+  runNameOf,
   scrollToMiddle,
   setControl,
   timeSliderOf,
@@ -42,9 +43,7 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
       if (isSoak) {
         await reachBy('mouse');
         await card.getByRole('button', { name: 'Reset', exact: true }).click();
-        await expect(closeUp.locator('.close-up-name p')).toHaveText(
-          name === 'deleting' ? 'Your sleeping Pod' : 'Your nginx',
-        );
+        await expect(closeUp.locator('.close-up-name p')).toHaveText(runNameOf(name));
       }
       await page.setViewportSize({ width: 390, height: 800 });
       await scrollToMiddle(page.locator('.tasks'));

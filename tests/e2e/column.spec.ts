@@ -2,7 +2,7 @@
 
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { cell, run } from './cell-card.ts';
-import { closeUpOf, liveCloseUp, sideOf } from './close-up-controls.ts';
+import { closeUpOf, liveCloseUp, openWarmUp, sideOf } from './close-up-controls.ts';
 import { expect, overflow, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 import { answerOf, openMap, playerOf, resultOf, runWithNode3, scorePage, scrubberOf } from './run-column.ts';
@@ -39,6 +39,7 @@ test('on a laptop, a step’s picture controls, header, output and terminal all 
 
   await test.step('“Original” switches the output and the picture together', async () => {
     const closeUp = await closeUpOf(page);
+    await openWarmUp(page);
     await cell(page, 'steps/score.ts').getByRole('button', { name: 'Make this change' }).click();
     await expect(closeUp.locator('.close-up-caption')).toContainText('node-2 beats');
     await sideOf(closeUp, 'Original').click();

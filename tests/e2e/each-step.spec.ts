@@ -14,6 +14,7 @@ import {
   enlarge,
   expectFullyVisible,
   liveCloseUp,
+  runNameOf,
   setControl,
   sideOf,
 } from './close-up-controls.ts';
@@ -117,15 +118,6 @@ const expectWheelToMissNothing = (page: Page, size: typeof laptop): Promise<void
     await page.setViewportSize(size);
     expect.soft(await page.evaluate(wheelThrough)).toEqual([]);
   });
-
-const RUN_NAMES: Readonly<Record<string, string>> = {
-  'first-request': 'A Service with three Pods',
-  deleting: 'Your sleeping Pod',
-  'coming-back': 'A Deployment with two Pods',
-  rollout: 'A rollout',
-  'node-dies': 'A Deployment on two nodes',
-};
-const runNameOf = (step: string): string => RUN_NAMES[step] ?? 'Your nginx';
 
 const expectPicturesFollowText = (page: Page, { name }: BookStep, size: typeof laptop): Promise<void> =>
   test.step(`${size.width} px: the picture matches each paragraph, each what-if and the ending`, async () => {

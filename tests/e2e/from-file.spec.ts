@@ -24,7 +24,7 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await page.goto(`${pathToFileURL(join(stick, 'index.html')).href}#contents`);
   await page
     .getByRole('main')
-    .getByRole('link', { name: /Why node-1/ })
+    .getByRole('link', { name: /Why does your favorite node lose/ })
     .click();
   await page.waitForURL(/3-handoff\/score\/index\.html$/);
   await expect(page.locator('footer .from-file')).toContainText('node serve.mjs');

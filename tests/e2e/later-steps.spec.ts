@@ -5,7 +5,14 @@
 
 import type { Locator, Page } from '@playwright/test';
 import { cell, codeOf, pageOf, rewrite, run } from './cell-card.ts';
-import { closeUpOf, liveCloseUp, scrollToMiddle, sideOf, timeSliderOf } from './close-up-controls.ts';
+import {
+  closeUpOf,
+  liveCloseUp,
+  openWarmUp,
+  scrollToMiddle,
+  sideOf,
+  timeSliderOf,
+} from './close-up-controls.ts';
 import { expect, findAxeViolations, test } from './fixtures.ts';
 import { jumpToEnd, kubectl, lastAnswer } from './terminal.ts';
 
@@ -23,6 +30,7 @@ const noticeOf = (page: Page): Locator => page.locator('#earlier-edit');
 async function makeSuggestedChange(page: Page, file: string): Promise<Locator> {
   await page.goto(pageOf(file));
   const closeUp = await closeUpOf(page);
+  await openWarmUp(page);
   await cell(page, file).getByRole('button', { name: 'Make this change' }).click();
   await expect(rowOf(page)).toBeVisible();
   return closeUp;

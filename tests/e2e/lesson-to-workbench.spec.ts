@@ -12,6 +12,7 @@ import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../released/recordings.ts';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
+import { openWarmUp } from './close-up-controls.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
 import { download } from './workbench.ts';
@@ -57,6 +58,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 /** Applies the suggested change, and expects the lesson's task, code and result to fit on one screen. */
 async function expectOneScreen(page: Page, key: string): Promise<void> {
   const card = cell(page, key);
+  await openWarmUp(page);
   await card.getByRole('button', { name: 'Make this change' }).click();
   await expect(card.locator('.result')).toContainText('With your change,');
   // Step 9 shows a whole policy with its binding, so only the rule shares the screen with its result.

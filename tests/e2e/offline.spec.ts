@@ -111,7 +111,7 @@ test('if a host injects scripts and replaces one page, all other pages are still
 
   await server.close();
   await page.goto(`${server.url}3-handoff/score/`);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why does your favorite node lose?');
   // Close the page now. After three seconds, it would request the engine, which isn't saved.
   await page.close();
   expect(consoleErrors.filter((error) => !/inline script/.test(error))).toEqual([]);

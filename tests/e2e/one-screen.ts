@@ -1,10 +1,10 @@
-/** Checks that a reader with a small laptop can do a step's warm-up without scrolling. */
+/** Checks that a reader with a small laptop can do a step's first task and its warm-up without scrolling. */
 import type { Locator, Page } from '@playwright/test';
 import { changedLines } from '../../src/browser/widgets/cell/source.ts';
 import { cellsIn, withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
 import type { BookStep } from '../../src/generator/content/steps.ts';
 import { cell, codeOf, runBy } from './cell-card.ts';
-import { closeUpOf } from './close-up-controls.ts';
+import { closeUpOf, goalOf, openWarmUp } from './close-up-controls.ts';
 import { expect } from './fixtures.ts';
 import { answerOf } from './run-column.ts';
 
@@ -31,10 +31,25 @@ const findUnseen = (
     [selectors, lines] as const,
   );
 
+/** Solves the goal that the card opens with, by its hint's Answer, and resets the card. */
+async function expectGoalOnOneScreen(page: Page, card: Locator): Promise<void> {
+  await card.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
+  await card.getByRole('button', { name: 'Hint' }).click();
+  await expect.poll(() => findUnseen(card, ['.tasks', '.run'], [])).toEqual([]);
+  await runBy(card, () => card.getByRole('button', { name: 'Answer' }).click());
+  await expect(goalOf(page)).toContainText('Done:');
+  await expect.poll(() => findUnseen(card, ['.tasks', '.run', '.result .sentence'], [])).toEqual([]);
+  await card.getByRole('button', { name: 'Reset', exact: true }).click();
+  await page.reload();
+  await closeUpOf(page);
+  await openWarmUp(page);
+}
+
 export async function expectTaskOnOneScreen(page: Page, { name, text }: BookStep): Promise<void> {
   await page.setViewportSize({ width: 1366, height: 768 });
   const [key, closeUp] = [`steps/${name}.ts`, await closeUpOf(page)];
   const card = cell(page, key);
+  if (/ goal=\{\d\}/.test(text)) await expectGoalOnOneScreen(page, card);
   const { edits = [] } = cellsIn(text).find(({ file }) => file === key) ?? {};
   const original = await codeOf(card);
   const [before, after] = [original.split('\n'), withEdits(key, original, edits).split('\n')];

@@ -6,7 +6,7 @@
 import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { cell, clickTool, codeOf, editorOf, openEditor, run, runBy, statusOf } from './cell-card.ts';
-import { closeUpOf, liveCloseUp, sideOf } from './close-up-controls.ts';
+import { closeUpOf, liveCloseUp, openWarmUp, sideOf } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { scorePage } from './run-column.ts';
 import { terminalOf } from './terminal.ts';
@@ -177,6 +177,7 @@ for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', scorePa
       await page.goto(path);
       const closeUp = await closeUpOf(page);
       const card = page.locator('one-pod-cell').first();
+      await openWarmUp(page);
       await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).tap());
       await expect(card.locator('.step-row')).toBeAttached();
       await expect.poll(() => isUncovered(card.locator('.line.own:visible').first())).toBe(true);

@@ -5,6 +5,7 @@ import {
   closeUpOf,
   goalOf,
   liveCloseUp,
+  openWarmUp,
   scrollToMiddle,
   setControl,
   sideOf,
@@ -170,6 +171,8 @@ test('a step’s card keeps the reader’s code between tasks, and their progres
   const [card, closeUp, tasks] = [cell(page, FILTER), await closeUpOf(page), page.locator('.tasks')];
   const [original, controls] = [await codeOf(card), closeUp.locator('.close-up-controls')];
   const place = await controls.boundingBox();
+  await expect(goalOf(page)).toContainText('Rule out every node but node-3');
+  await openWarmUp(page);
   await expect(goalOf(page)).toHaveCount(0);
   await card.getByRole('button', { name: 'Make this change' }).click();
   await expect(tasks).toContainText('✓ Done:');
@@ -202,12 +205,12 @@ test('a step’s card keeps the reader’s code between tasks, and their progres
   await expect(goalOf(page)).toContainText('Done');
   await page.reload();
   await closeUpOf(page);
-  // The saved code meets the goal, but only the open task is shown as done.
   await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
+  await expect(goalOf(page)).toContainText('Done:');
+  // The saved code no longer does the warm-up, but its mark stays.
+  await another.click();
   await expect(tasks).toContainText('✓ Done earlier:');
   await expect(goalOf(page)).toHaveCount(0);
-  await another.click();
-  await expect(goalOf(page)).toContainText('Done:');
 });
 
 for (const [path, details] of oneThenSoak([pageOf(FILTER), 'embed/filter/v2/']))

@@ -23,7 +23,7 @@ test('a rollout can be played in the close-up, and stepped through on the map', 
   await test.step('a read-only command doesn’t change the close-up’s picture or controls', async () => {
     await kubectl(page, 'get pods');
     await expect(page.locator('.answer[data-exit-code]')).toContainText('Running');
-    await expect(closeUp.locator('.close-up-name')).toHaveText('Your nginx');
+    await expect(closeUp.locator('.close-up-name')).toHaveText('A rollout');
     await expect(closeUp.locator('.close-up-controls :is(button, input)').first()).toBeEnabled();
     await page.keyboard.press('Escape');
   });

@@ -5,6 +5,7 @@ import { type Middleware, serve } from '../../src/cli/site/site-server.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { cell, openEditor, openTools, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
+import { openWarmUp } from './close-up-controls.ts';
 import { createCopyTests } from './copy-journey.ts';
 import { asPublicHost, collectErrors, expect, readThrough, waitForPrefetches } from './fixtures.ts';
 import { openPage, test } from './own-pages.ts';
@@ -62,13 +63,14 @@ test('reading a chapter and editing its cell takes at most 150 requests', () => 
 test('offline, a step opens without its trailing slash, and can be run and edited', async () => {
   const errors = collectErrors(page);
   await page.goto(`${site}${pageOf('steps/score.ts').replace(/\/$/, '')}`);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why does your favorite node lose?');
   const card = cell(page, 'steps/score.ts');
   await run(card);
   await expect(statusOf(card)).toHaveText('Ran');
   await expect(outputOf(card)).toContainText('has the highest total');
   await openEditor(card);
   await test.step('its rule can be ticked on another step', async () => {
+    await openWarmUp(page);
     await card.getByRole('button', { name: 'Make this change' }).click();
     await expect(outputOf(card)).toContainText('node-2 has the highest total');
     await page.goto(site + pageOf('steps/mutating-admission.ts'));

@@ -1,7 +1,7 @@
 /** Tests what a step and a chapter give to screen readers, and how a step looks at 400% zoom and in forced colors. */
 import type { Locator, Page } from '@playwright/test';
 import { cell, openEditor, pageOf, statusOf } from './cell-card.ts';
-import { closeUpOf, sideOf } from './close-up-controls.ts';
+import { closeUpOf, openWarmUp, sideOf } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';
 import { kubectl, lastAnswer, lineOf, openKubectl } from './terminal.ts';
 
@@ -50,6 +50,7 @@ test('a screen reader gets an edit’s result, and nothing for scrolling or typi
   });
 
   await test.step('an edit announces the winner and the affected steps, and updates the picture’s table', async () => {
+    await openWarmUp(page);
     const speech = await recordSpeech(page);
     await card.getByRole('button', { name: 'Make this change' }).press('Enter');
     await expect.poll(speech).toMatch(/In plugin\.ts, (changed|added) lines? \d/);

@@ -16,7 +16,7 @@ test('the / key opens the search dialog, which finds a step by its name and open
   });
   const first = page.getByRole('dialog', { name: 'Search' }).getByRole('listitem').first();
   await field.fill('Score');
-  await expect(first.getByRole('link')).toContainText('Step 14, Score: Why node-1?');
+  await expect(first.getByRole('link')).toContainText('Step 14, Score: Why does your favorite node lose?');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await page.waitForURL('3-handoff/score/');

@@ -41,7 +41,7 @@ test('using a slide’s controls and editor doesn’t change the instructor’s 
   await pasteProgram(cell(page, SCORE), "console.log('my own');\n");
   await run(cell(page, SCORE));
   await page.goto('projector/#hands-on');
-  await advanceToSlide(page, 'Why node-1?');
+  await advanceToSlide(page, 'Why does your favorite node lose?');
   const caption = page.locator('.slide-caption');
 
   await test.step('moving the pointer reveals the controls, and the next slide has the original run again', async () => {

@@ -197,7 +197,7 @@ test('commands run on the current run’s cluster, can become a program, and str
 test('the picture and the terminal show the same moment of the run', async ({ page }) => {
   await page.goto('3-handoff/bind/');
   const closeUp = await liveCloseUp(page);
-  await page.locator('[data-cue="Store"]').first().dispatchEvent('click');
+  await page.locator('.lesson > [data-cue="Store"]').dispatchEvent('click');
   await expect(closeUp).toContainText('The binding puts');
 
   await test.step('commands run at the picture’s moment, and don’t change the picture', async () => {

@@ -4,7 +4,7 @@ import { taskWithId } from '../../src/explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { readFixture, recordedProgram } from '../released/recordings.ts';
 import { cell, clickTool, codeOf, openTools, outputOf, pageOf, retype, rewrite, run } from './cell-card.ts';
-import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
+import { closeUpOf, liveCloseUp, openWarmUp } from './close-up-controls.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
 import { kubectl } from './terminal.ts';
@@ -27,6 +27,7 @@ test('a webhook and a score run together, with the keyboard and from a link on a
 
   await test.step('the warm-up leaves the box ticked, and only counts once it’s unticked', async () => {
     await liveCloseUp(page);
+    await openWarmUp(page);
     await expect(box).toBeHidden();
     await openTools(card);
     await expect(card.locator('.rule-boxes label')).toHaveText([BOX.name]);

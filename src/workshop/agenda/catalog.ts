@@ -83,7 +83,7 @@ export interface CatalogStep {
   /** The step's ID, such as `score`. */
   readonly id: string;
   readonly number: number;
-  /** The step's title, such as "Why node-1?" */
+  /** The step's title, such as "Who are you?" */
   readonly title: string;
   /** The path of the step's page, such as `3-handoff/score/`. */
   readonly path: string;

@@ -3,13 +3,21 @@ import { computed } from '@preact/signals';
 import { goalKey } from '../../../explain/progress-keys.ts';
 import type { Goal } from '../../pictures/close-ups/close-up.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
+import type { Settings } from '../../pictures/close-ups/settings.ts';
 import { noteWarmUp } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import type { Cell } from '../cell/cell.ts';
 import { saveGoals } from './save-goals.ts';
 
-export interface StepTask {
+export interface GoalHelp {
+  /** A hint that the reader can ask for. Backticks mark code. */
+  readonly hint?: string | undefined;
+  /** The settings that solve the goal in the book's program. Undefined if the goal takes code. */
+  readonly answer?: Settings | undefined;
+}
+
+export interface StepTask extends GoalHelp {
   /** `warm-up`, or a goal's ID, such as `goals/score/1`. */
   readonly id: string;
   /** Undefined for the warm-up, whose text is in the page. */
@@ -21,7 +29,12 @@ export interface StepTask {
 }
 
 /** Lists the tasks of the step `name`, and saves each one that gets done, even if the card shows another. */
-export function trackTasks(name: string, { step, origin }: Cell, card: CloseUpState): StepTask[] {
+export function trackTasks(
+  name: string,
+  { step, origin }: Cell,
+  card: CloseUpState,
+  help: readonly GoalHelp[],
+): StepTask[] {
   const { closeUp, judgedText, scene, metGoals } = card;
   const savedGoals = saveGoals(name, card, origin);
   const isWarmUpMet = computed(
@@ -37,6 +50,7 @@ export function trackTasks(name: string, { step, origin }: Cell, card: CloseUpSt
     ...closeUp.goals.map((goal, index) => ({
       id: goalKey(name, goal.number ?? index + 1),
       goal,
+      ...help[index],
       isMet: () => !!metGoals.value[index],
       isSaved: () => !!savedGoals.value[index],
     })),

@@ -55,6 +55,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   goals: [
     {
       text: 'Send the Pod named risky. Make your policy reject it, and still allow nginx.',
+      idea: 'The switch “send risky” sends it.',
       isMet: ({ judgments }) => judgments['twoPods']?.isMet === true,
       finding: 'Your policy rejects risky, and nginx still gets in.',
       hint: ({ judgments }) => judgments['twoPods']?.hint,

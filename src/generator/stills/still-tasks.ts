@@ -1,0 +1,34 @@
+/** Prepares the tasks of a step's card: the one that it opens with, and the goals' hints and answers. */
+import { GoalRow } from '../../browser/pictures/close-ups/goal.tsx';
+import type { GoalHelp } from '../../browser/widgets/close-up/step-tasks.ts';
+import { goalKey } from '../../explain/progress-keys.ts';
+import { solutions } from '../content/workshop/goal-solutions.ts';
+import { renderHtml } from './render-html.ts';
+import { closeUpOf } from './still-close-up.ts';
+
+interface StillTasks {
+  /** `warm-up`, or a goal's ID, such as `goals/score/1`. */
+  readonly firstTask: string;
+  /** The first task's row. It's empty for the warm-up, whose text is in the page. */
+  readonly goalHtml: string;
+  /** The help for each goal, in order. */
+  readonly help: readonly GoalHelp[];
+}
+
+/** `first` is the position of the goal that the card opens with, counted from 1, and `hint` is for that goal. */
+export async function prerenderTasks(step: string, first?: number, hint?: string): Promise<StillTasks> {
+  const { goals } = await closeUpOf(step);
+  const help = goals.map((_, index): GoalHelp => {
+    const solution = solutions[step]?.[index];
+    return {
+      hint: index + 1 === first ? hint : undefined,
+      answer: typeof solution === 'object' ? solution : undefined,
+    };
+  });
+  if (first === undefined) return { firstTask: 'warm-up', goalHtml: '', help };
+  const goal = goals[first - 1];
+  if (!goal || !hint || !help[first - 1]?.answer)
+    throw new Error(`content/steps/${step}.mdx: the card's goal needs a hint, and settings that solve it.`);
+  const goalHtml = renderHtml(GoalRow, { goal, scene: { subjects: [] }, isAttempt: false, isJudged: false });
+  return { firstTask: goalKey(step, goal.number ?? first), goalHtml, help };
+}
