@@ -22,3 +22,18 @@ test('no step title, search phrase or glossary term normalizes to an empty name'
   ];
   expect(phrases.filter((phrase) => normalizedName(phrase) === '')).toEqual([]);
 });
+
+test.each([
+  ['Where did the rest of the Pod come from?', 1],
+  ['Why can’t you run nginx twice?', 4],
+  ['What was created?', 11],
+  ['Who told the scheduler?', 12],
+  ['Why node-1?', 14],
+  ['How does the node get your Pod?', 15],
+  ['What does the kubelet do with a new Pod?', 16],
+])('the released title “%s” is a search phrase of step %i, and of no other', (title, number) => {
+  const steps = bookSteps().filter(({ searches }) =>
+    searches.some((phrase) => normalizedName(phrase) === normalizedName(title)),
+  );
+  expect(steps.map((step) => step.number)).toEqual([number]);
+});
