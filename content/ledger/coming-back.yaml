@@ -60,4 +60,4 @@ waived:
     - The reference lists
   said again:
     - It wasn't the kubelet
-    - It only knows what it counts
+    - That function only knows what it counts

@@ -74,4 +74,3 @@ claims:
 waived:
   said again:
     - After six minutes, Kubernetes
-    - The other five minutes
