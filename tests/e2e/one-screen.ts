@@ -38,7 +38,9 @@ async function expectGoalOnOneScreen(page: Page, card: Locator): Promise<void> {
   await expect.poll(() => findUnseen(card, ['.tasks', '.run'], [])).toEqual([]);
   await runBy(card, () => card.getByRole('button', { name: 'Answer' }).click());
   await expect(goalOf(page)).toContainText('Done:');
-  await expect.poll(() => findUnseen(card, ['.tasks', '.run', '.result .sentence'], [])).toEqual([]);
+  // The picture's caption is the verdict, and the row with Run repeats that the goal is done.
+  await expect.poll(() => findUnseen(card, ['.run', '.go .status'], [])).toEqual([]);
+  await expect(page.locator('#picture .close-up-caption')).toBeInViewport({ ratio: 0.99 });
   await card.getByRole('button', { name: 'Reset', exact: true }).click();
   await page.reload();
   await closeUpOf(page);
