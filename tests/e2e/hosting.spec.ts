@@ -26,7 +26,7 @@ test('a page’s styles, links and programs work if its URL lacks the trailing s
     await expect(page.locator('body')).toHaveCSS('font-family', /Literata/);
   }
   await run(cell(page, 'steps/score.ts'));
-  await page.locator('a[rel="next"]').last().click();
+  await page.locator('.step-ending a[rel="next"]').click();
   await expect(page).toHaveURL(`${host.url}3-handoff/bind/`);
   await closeAfterPage(page, host);
 });

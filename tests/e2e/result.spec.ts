@@ -109,7 +109,7 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
       await expect(page.getByRole('link', { name: 'Continue with step 15' })).toBeInViewport();
       await page.goto('#contents');
       const solved = page.getByRole('main').getByRole('link', { name: /1 exercise solved/ });
-      await expect(solved).toHaveAttribute('href', /\bscore\/$/);
+      await expect(solved).toHaveAttribute('href', /\bscore\/\?short-path$/);
     },
   );
 
