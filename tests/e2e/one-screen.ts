@@ -39,7 +39,7 @@ async function expectGoalOnOneScreen(page: Page, card: Locator): Promise<void> {
   await runBy(card, () => card.getByRole('button', { name: 'Answer' }).click());
   await expect(goalOf(page)).toContainText('Done:');
   // The picture's caption is the verdict, and the row with Run repeats that the goal is done.
-  await expect.poll(() => findUnseen(card, ['.run', '.go .status'], [])).toEqual([]);
+  await expect.poll(() => findUnseen(card, ['.tasks', '.run', '.go .status'], [])).toEqual([]);
   await expect(page.locator('#picture .close-up-caption')).toBeInViewport({ ratio: 0.99 });
   await card.getByRole('button', { name: 'Reset', exact: true }).click();
   await page.reload();

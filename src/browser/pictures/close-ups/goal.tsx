@@ -4,6 +4,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import type { Goal } from './close-up.ts';
 import { findingOf, meetsGoal, type Scene } from './scene.ts';
 
@@ -51,7 +52,12 @@ export function GoalRow({
       </svg>
       <p aria-live="polite" aria-atomic="true">
         <span>{isMet ? 'Done:' : isReached ? 'Goal reached earlier:' : 'Goal:'}</span>{' '}
-        {isMet ? findingOf(goal, scene) : goal?.text} {!isMet && goal?.idea && <span>{goal.idea} </span>}
+        {isMet ? findingOf(goal, scene) : goal?.text}{' '}
+        {!isMet && goal?.idea && (
+          <span>
+            <TextWithCode of={goal.idea} />{' '}
+          </span>
+        )}
         {small && <small>{small}</small>}
       </p>
       {children}

@@ -51,7 +51,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Jane’s role doesn’t cover Secrets. Get the Secret into a Pod of hers anyway.',
-      idea: 'A container reads it with “envFrom: [{ secretRef: { name: db } }]”.',
+      idea: 'A container reads it with `envFrom: [{ secretRef: { name: db } }]`.',
       isMet: ({ create, kubelet }) => create?.user === 'jane' && kubelet?.isAllowed === true,
       finding: 'The kubelet read it for her. Permission to create Pods gets her the namespace’s Secrets.',
       hint({ create, kubelet }) {

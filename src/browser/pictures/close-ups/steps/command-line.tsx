@@ -43,7 +43,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make kubectl leave out the label “run: nginx”, without renaming the Pod.',
-      idea: 'In the terminal, “kubectl run --help” lists the flags.',
+      idea: 'In the terminal, `kubectl run --help` lists the flags.',
       isMet: (facts) => isCalledNginx(facts) && !hasRunLabel(facts),
       finding: ({ words }) =>
         words.some(({ role }) => role === '--labels')

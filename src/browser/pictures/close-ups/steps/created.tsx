@@ -54,7 +54,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Get nginx running while the scheduler is stopped.',
-      idea: "To stop it, begin with “await cluster.stop('kube-scheduler')”.",
+      idea: "To stop it, begin with `await cluster.stop('kube-scheduler')`.",
       needsWorkingPods: true,
       isMet: ({ isSchedulerStopped, startedAt }) => isSchedulerStopped && startedAt !== undefined,
       finding: 'A kubelet only needs the stored Pod.',

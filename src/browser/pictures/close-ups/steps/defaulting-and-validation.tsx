@@ -39,7 +39,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Give nginx a limit of two CPUs, but reserve only half a CPU.',
-      idea: 'A container’s “resources” can have “limits” and “requests”, each like “{ cpu: 1 }”.',
+      idea: 'A container’s `resources` can have `limits` and `requests`, each like `{ cpu: 1 }`.',
       isMet: ({ limits, requests, node }) => !!node && limits.cpu?.value === 2 && requests.cpu?.value === 0.5,
       finding: ({ requests }) =>
         requests.cpu?.origin === 'sent'

@@ -52,7 +52,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Give the script a handler, and make it end with SIGKILL anyway.',
-      idea: "A handler goes in front of the script, as in “trap 'sleep 10; exit 0' TERM;”.",
+      idea: "A handler goes in front of the script, as in `trap 'sleep 10; exit 0' TERM;`.",
       isMet: ({ stop, killedAt, trap }) =>
         stop?.effect === 'handled' && killedAt !== undefined && trap !== 'waiting',
       finding(facts) {

@@ -45,7 +45,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make kubectl hang for a few seconds, and then succeed.',
-      idea: "“await cluster.stop('etcd-3')” stops a member, and “cluster.start” brings it back.",
+      idea: "`await cluster.stop('etcd-3')` stops a member, and `cluster.start` brings it back.",
       isMet: ({ answer }) => answer !== undefined && !answer.error && answer.at >= HANG_MICROS,
       finding: 'The request waits in case etcd recovers.',
       hint({ answer, storedAt, members }) {

@@ -53,7 +53,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: `Start nginx in less than ${GOAL_MILLIS} ms, on a node that has to download the image.`,
-      idea: 'A Pod’s spec can say “automountServiceAccountToken: false”.',
+      idea: 'A Pod’s spec can say `automountServiceAccountToken: false`.',
       needsWorkingPods: true,
       isMet: (facts) =>
         isFast(facts) && facts.hasDownloaded && facts.images.some((image) => image.includes('nginx')),

@@ -1,0 +1,19 @@
+/** Turns a card to the place that a task asks the reader to change. */
+import { splitFiles } from '../../../runtime/card-text.ts';
+import type { Cell } from '../cell/cell.ts';
+import { changedLines } from '../cell/source.ts';
+
+/** How many lines stay in view above the changed one. */
+const CONTEXT_LINES = 5;
+
+/** @param solved the book's text of the card, with the task's answer */
+export function showTaskLines({ source, tabs }: Cell, solved: string): void {
+  tabs.pickChanged(source.original, solved);
+  if (tabs.isUnfolded.peek()) return;
+  const [line = 0] = changedLines(splitFiles(solved).first, splitFiles(source.original).first);
+  const isFoldedAway = source.lines !== undefined && line > source.lines[1];
+  // Only the card's first file is ever folded.
+  tabs.foldTo((code) =>
+    isFoldedAway && !tabs.open.peek() ? [line - CONTEXT_LINES, code.split('\n').length] : undefined,
+  );
+}
