@@ -10,7 +10,7 @@ import { sharingIsConfirmed } from '../scripts/lint/confirmed-sharing.ts';
 import { engineImportsAreAllowed, findOutOfOrderImports } from '../scripts/lint/engine-structure.ts';
 import {
   bookImportsTheSimulatorByName,
-  internalImportsDoNotGrow,
+  internalImportsAreListed,
   simulatorDoesNotImportTheBook,
 } from '../scripts/lint/package-boundary.ts';
 import {
@@ -51,7 +51,7 @@ const rules = {
   sharingIsConfirmed,
   simulatorDoesNotImportTheBook,
   bookImportsTheSimulatorByName,
-  internalImportsDoNotGrow,
+  internalImportsAreListed,
 };
 
 describe('the repository passes the lint rule', () => {
@@ -233,14 +233,18 @@ describe('the lint rules', () => {
     ]);
   });
 
-  test('one more import of the simulator’s internals is reported, but one of a shared folder isn’t', () => {
+  test('an import of an unlisted internal module is reported, and so is a listed module without an import', () => {
     const tree = [
       file(
         'src/a.ts',
         "import '@one-pod/simulator/internal/etcd/a.ts';\nimport '@one-pod/simulator/api/b.ts';",
       ),
     ];
-    expect([1, 0].map((limit) => internalImportsDoNotGrow(tree, limit).length)).toEqual([0, 1]);
+    expect(internalImportsAreListed(tree, ['etcd/a.ts'])).toEqual([]);
+    expect(internalImportsAreListed(tree, ['etcd/b.ts'])).toEqual([
+      expect.stringContaining('src/a.ts:1: etcd/a.ts is internal'),
+      expect.stringContaining("the book doesn't import etcd/b.ts"),
+    ]);
   });
 
   test('code that runs in a page may not import the CLI or the class server', () => {

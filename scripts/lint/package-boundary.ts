@@ -1,11 +1,13 @@
 /** Lint rules for the border between the book and the simulator's package. */
+import { readFileSync } from 'node:fs';
 import { importsOf, isCode } from './imports.ts';
 import type { Rule, SourceFile } from './tidy.ts';
 
 const PACKAGE = 'packages/simulator/';
 
-/** The number of imports of `@one-pod/simulator/internal/*` outside of tests. It may only go down. */
-const INTERNAL_IMPORTS = 158;
+const INTERNAL = '@one-pod/simulator/internal/';
+/** The simulator's internal modules that the book's source may import, one per line. Never add to this list. */
+const ALLOWED_INTERNALS = 'scripts/lint/allowed-internals.list';
 
 /**
  * Matches the programs that swap in a built-in plugin. A card holds the reader's edit at the plugin's path, and
@@ -40,17 +42,30 @@ export const bookImportsTheSimulatorByName: Rule = (files) =>
         ),
     );
 
-export const internalImportsDoNotGrow = (
+/** Reports each import of an internal module that isn't listed, and each listed module that's never imported. */
+export function internalImportsAreListed(
   files: readonly SourceFile[],
-  limit = INTERNAL_IMPORTS,
-): string[] => {
-  const { length } = files
+  allowed = readFileSync(ALLOWED_INTERNALS, 'utf8').trim().split(/\r?\n/),
+): string[] {
+  const imports = files
     .filter(({ path }) => /^(?:src|components|content)\//.test(path) && isCode(path))
-    .flatMap(importsOf)
-    .filter(({ specifier }) => specifier.startsWith('@one-pod/simulator/internal/'));
-  return length > limit
-    ? [
-        `scripts/lint/package-boundary.ts:1: the book has ${length} imports of the simulator's internals, and may have ${limit}: use #engine or a shared folder`,
-      ]
-    : [];
-};
+    .flatMap((file) =>
+      importsOf(file)
+        .filter(({ specifier }) => specifier.startsWith(INTERNAL))
+        .map(({ specifier, line }) => ({
+          place: `${file.path}:${line}`,
+          name: specifier.slice(INTERNAL.length),
+        })),
+    );
+  const unlisted = imports
+    .filter(({ name }) => !allowed.includes(name))
+    .map(
+      ({ place, name }) => `${place}: ${name} is internal to the simulator: use #engine or a shared folder`,
+    );
+  const unused = allowed.flatMap((listed, index) =>
+    imports.some(({ name }) => name === listed)
+      ? []
+      : `${ALLOWED_INTERNALS}:${index + 1}: the book doesn't import ${listed}, so remove it from the list`,
+  );
+  return [...unlisted, ...unused];
+}
