@@ -36,7 +36,7 @@ test('the next and previous links connect the pages in reading order', () => {
   expect(order.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(order.slice(0, -1));
 });
 
-test('the “short path” links lead from Part 2’s first page through 14 steps to Part 3', () => {
+test('the pages call the parts by their names, and the “short path” leads through 14 steps to Part 3', () => {
   const numbers = [2, 3, 5, 6, 7, 10, 13, 14, 17, 18, 19, 21, 22, 23];
   const paths = stepPages.filter((_, at) => numbers.includes(at + 1));
   const way = ['0-prologue/', ...paths.map((path) => `${path}?short-path`), '7-life/'];
@@ -46,9 +46,7 @@ test('the “short path” links lead from Part 2’s first page through 14 step
     );
     expect(targets, path).toEqual([way[at], way[at + 2]]);
   }
-});
 
-test('the pages only call the parts by their names', () => {
   const others = ['book/', 'claims/', 'your-work/', 'workshop/', 'workshop/steps/', 'workshop/handout/'];
   for (const path of [...pages, ...stepPages, ...others, ...guides.map(({ name }) => guidePath(name))]) {
     const text = textOf(path).replace(/<(script|style)\b.*?<\/\1>|<[^>]*>/gs, ' ');

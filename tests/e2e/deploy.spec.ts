@@ -170,7 +170,7 @@ test('an open search finds a word in the new index, and reports a chunk that’s
   await expect(status).toHaveText(/^\d+ results$/);
 
   host.deploy();
-  await field.fill('port');
+  await field.fill('kube-proxy');
   await expect(page.getByRole('main').getByRole('listitem').first()).toContainText(SECOND_EDITION);
 });
 
