@@ -55,7 +55,7 @@ export function viewCommand(chapter: ClusterChapter, log: ChapterLog, comparison
   const difference =
     cluster.stopped.length === 0 &&
     last >= chapter.commands.length &&
-    differences.find(({ step, outcome }) => step?.command === last && outcome.type !== 'detour');
+    differences.find(({ entry, outcome }) => entry?.command === last && outcome.type !== 'detour');
   if (difference)
     return { shot: shotOfOutcome(difference), caption: describeDifference(difference, differences) };
   const task = chapter.tasks.find((each) => findTaskCommands(each, log).includes(last));
@@ -71,12 +71,12 @@ export function viewEdit(chapter: ClusterChapter, comparison: Comparison): CardV
   const difference = chooseDifference(differences, task ? findTaskCommands(task, now.log) : []);
   if (!difference)
     return { ...viewProblem(task ?? chapter.warmUp, now.log), caption: describeNoDifference(comparison) };
-  const { cause, moment, pod, step } = difference;
-  const [causeShot, outcomeShot] = [shotOf(cause.step.row), shotOfOutcome(difference)];
+  const { cause, moment, pod, entry } = difference;
+  const [causeShot, outcomeShot] = [shotOf(cause.entry.row), shotOfOutcome(difference)];
   // kubectl's shot includes the gates, so the camera needn't move on to those.
   const shot = causeShot === 'kubectl' && outcomeShot === 'admission' ? causeShot : outcomeShot;
-  const { command } = step ?? cause.step;
-  const originalMoment = pod.book.steps.findLast((each) => each.command <= command)?.moment;
+  const { command } = entry ?? cause.entry;
+  const originalMoment = pod.book.entries.findLast((each) => each.command <= command)?.moment;
   const original = describePod(clusterAt(pod.book.log, originalMoment), pod.book.name);
   const stopped = describeParts(clusterAt(now.log, moment).stopped);
   return {
@@ -98,8 +98,8 @@ function chooseDifference(
   taskCommands: readonly number[],
 ): Difference | undefined {
   const [first] = differences;
-  const isTasks = ({ step, cause, rank }: Difference): boolean =>
-    rank <= (first?.rank ?? 0) && taskCommands.includes((step ?? cause.step).command);
+  const isTasks = ({ entry, cause, rank }: Difference): boolean =>
+    rank <= (first?.rank ?? 0) && taskCommands.includes((entry ?? cause.entry).command);
   return differences.find(isTasks) ?? first;
 }
 
@@ -132,8 +132,8 @@ function describeNoDifference({ file, now, book, hasSameEvents }: Comparison): s
   return `With these commands, your ${code(file)} does the same as the book’s.`;
 }
 
-function shotOfOutcome({ outcome, step, cause }: Difference): Shot {
-  const shot = shotOf((step ?? cause.step).row);
+function shotOfOutcome({ outcome, entry, cause }: Difference): Shot {
+  const shot = shotOf((entry ?? cause.entry).row);
   // Only the whole cluster has both the nodes and the database's column for a Pod's node.
   if (outcome.type === 'no-host' || (outcome.type === 'hosts' && outcome.hosts.length > 1)) return 'whole';
   return outcome.type === 'node' && shot !== 'scheduler' ? 'whole' : shot;

@@ -80,8 +80,8 @@ function findNearMiss(
   );
   if (!task || task.trial || !comparison) return undefined;
   const own = findTaskCommands(task, log);
-  const isAffected = comparison.differences.some(({ cause, step }) =>
-    [cause.step, step].some((each) => each && own.includes(each.command)),
+  const isAffected = comparison.differences.some(({ cause, entry }) =>
+    [cause.entry, entry].some((each) => each && own.includes(each.command)),
   );
   // An edit that changes nothing may be meant for the next task, but not for the one after that.
   const isNext = task === tasks.find(({ id }) => ![...done, ...doneBefore].includes(id));

@@ -81,7 +81,7 @@ export class CardRun {
       const { file, differences = [], hasSameEvents = true } = comparison.value ?? {};
       if (hasSameEvents) return undefined;
       // Before an edit, several earlier files may differ from the book's. Name the one that caused an event.
-      const causes = changedFile.value ? [] : differences.map(({ cause }) => cause.step.row.file);
+      const causes = changedFile.value ? [] : differences.map(({ cause }) => cause.entry.row.file);
       return this.own.value.edited.find((each) => causes.includes(each)) ?? file;
     });
     this.view = computed(() => {

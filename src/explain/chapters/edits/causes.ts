@@ -8,109 +8,114 @@ import {
   fingerprintOf,
   type Histories,
   type History,
+  type HistoryEntry,
   isRefusal,
-  type Step,
 } from './history.ts';
 
 /** `moment` is the place in the edited run. */
 export type EditCause = { readonly moment: number } & (
-  | { readonly type: 'extra'; readonly step: Step; readonly repeats: number }
-  /** `step` is from the book's run. */
-  | { readonly type: 'missing'; readonly step: Step }
-  | { readonly type: 'changed'; readonly step: Step; readonly was: Step }
-  /** `step` has overtaken `late`. */
-  | { readonly type: 'early'; readonly step: Step; readonly late: Step }
+  | { readonly type: 'extra'; readonly entry: HistoryEntry; readonly repeats: number }
+  /** `entry` is from the book's run. */
+  | { readonly type: 'missing'; readonly entry: HistoryEntry }
+  | { readonly type: 'changed'; readonly entry: HistoryEntry; readonly was: HistoryEntry }
+  /** `entry` has overtaken `late`. */
+  | { readonly type: 'early'; readonly entry: HistoryEntry; readonly late: HistoryEntry }
 );
 
 /** Returns the Pod's earliest event that differs, or undefined if there's none. */
 export function findFirstCause(pod: Histories): EditCause | undefined {
   const { now, book } = pod;
-  for (let at = 0; at < Math.max(now.steps.length, book.steps.length); at++) {
-    const [step, was] = [now.steps[at], book.steps[at]];
-    if (step && was && isSameStep(step, was)) continue;
-    const [added, dropped] = [step && compareStep(step, pod), was && findMissing(was, pod)];
-    if (added && (!dropped || comesFirst(added.step, dropped.step))) return added;
+  for (let at = 0; at < Math.max(now.entries.length, book.entries.length); at++) {
+    const [entry, was] = [now.entries[at], book.entries[at]];
+    if (entry && was && isSameEntry(entry, was)) continue;
+    const [added, dropped] = [entry && compareEntry(entry, pod), was && findMissing(was, pod)];
+    if (added && (!dropped || comesFirst(added.entry, dropped.entry))) return added;
     const late = was && findCounterpart(was, book, now);
-    return dropped ?? (step && late && { type: 'early', step, late, moment: step.moment });
+    return dropped ?? (entry && late && { type: 'early', entry, late, moment: entry.moment });
   }
   return undefined;
 }
 
 /**
  * Looks for a cause that's closer to an outcome than the first difference, which may come from another edit in
- * the same file, such as a new label before a new rejection. That's the latest differing step of the outcome's
+ * the same file, such as a new label before a new rejection. That's the latest differing entry of the outcome's
  * type whose code the reader has changed.
- * @param step settles the outcome in the edited run
+ * @param entry settles the outcome in the edited run
  * @param was settles it in the book's run
  */
 export function findCloserCause(
   pod: Histories,
   first: EditCause,
-  step: Step | undefined,
-  was: Step | undefined,
+  entry: HistoryEntry | undefined,
+  was: HistoryEntry | undefined,
 ): EditCause | undefined {
   const { now, book } = pod;
-  const candidates = now.steps
-    .filter(({ event, moment }) => event.type === step?.event.type && moment <= step.moment)
-    .flatMap((each) => (hasEditedCode(each, now, book) && compareStep(each, pod)) || []);
+  const candidates = now.entries
+    .filter(({ event, moment }) => event.type === entry?.event.type && moment <= entry.moment)
+    .flatMap((each) => (hasEditedCode(each, now, book) && compareEntry(each, pod)) || []);
   const closer =
     candidates.at(-1) ?? (was && hasEditedCode(was, book, now) ? findMissing(was, pod) : undefined);
-  const [place, firstPlace] = [closer?.step.row, first.step.row];
+  const [place, firstPlace] = [closer?.entry.row, first.entry.row];
   return place?.file === firstPlace.file && place?.line === firstPlace.line && place?.line
     ? undefined
     : closer;
 }
 
 /** Returns the repeated request that has led to a refusal, or else the refusal, if its message says more than `first`. */
-export function findRefusalCause(pod: Histories, first: EditCause, refusal: Step): EditCause | undefined {
+export function findRefusalCause(
+  pod: Histories,
+  first: EditCause,
+  refusal: HistoryEntry,
+): EditCause | undefined {
   let repeat: EditCause | undefined;
-  for (const step of pod.now.steps.slice(0, pod.now.steps.indexOf(refusal)).reverse()) {
-    const cause = compareStep(step, pod);
+  for (const entry of pod.now.entries.slice(0, pod.now.entries.indexOf(refusal)).reverse()) {
+    const cause = compareEntry(entry, pod);
     if (cause?.type !== 'extra' || cause.repeats === 0) break;
     repeat = cause;
   }
-  // That two steps have swapped places explains little.
-  return repeat ?? (first.type === 'early' ? compareStep(refusal, pod) : undefined);
+  // That two entries have swapped places explains little.
+  return repeat ?? (first.type === 'early' ? compareEntry(refusal, pod) : undefined);
 }
 
 const STAGES = ['sent', 'mutated', 'watched', 'scored', 'runtime', 'refusal', 'stored'];
 
-/** If one step takes the place of another, the one from the earlier command or stage has led to the other. */
-const comesFirst = (a: Step, b: Step): boolean => (a.command - b.command || stageOf(a) - stageOf(b)) <= 0;
+/** If one entry takes the place of another, the one from the earlier command or stage has led to the other. */
+const comesFirst = (a: HistoryEntry, b: HistoryEntry): boolean =>
+  (a.command - b.command || stageOf(a) - stageOf(b)) <= 0;
 
-function stageOf(step: Step): number {
-  const stage = STAGES.indexOf(isRefusal(step) ? 'refusal' : step.event.type);
+function stageOf(entry: HistoryEntry): number {
+  const stage = STAGES.indexOf(isRefusal(entry) ? 'refusal' : entry.event.type);
   return stage < 0 ? STAGES.length : stage;
 }
 
-const isSameStep = (a: Step, b: Step): boolean =>
+const isSameEntry = (a: HistoryEntry, b: HistoryEntry): boolean =>
   a.command === b.command && fingerprintOf(a.event) === fingerprintOf(b.event);
 
-function compareStep(step: Step, { now, book }: Histories): EditCause | undefined {
-  const { moment } = step;
-  const was = findCounterpart(step, now, book);
-  if (was?.command !== step.command)
-    return { type: 'extra', step, moment, repeats: was ? 0 : countEarlier(step, now) };
-  return isSameStep(step, was) ? undefined : { type: 'changed', step, was, moment };
+function compareEntry(entry: HistoryEntry, { now, book }: Histories): EditCause | undefined {
+  const { moment } = entry;
+  const was = findCounterpart(entry, now, book);
+  if (was?.command !== entry.command)
+    return { type: 'extra', entry, moment, repeats: was ? 0 : countEarlier(entry, now) };
+  return isSameEntry(entry, was) ? undefined : { type: 'changed', entry, was, moment };
 }
 
 /** Counts how often the same thing has happened before. Two writes by one part may do different things. */
-function countEarlier(step: Step, history: History): number {
-  if (step.event.type !== 'stored') return countRepeats(step, history);
-  return history.steps.filter(({ row, moment }) => moment < step.moment && row.words === step.row.words)
+function countEarlier(entry: HistoryEntry, history: History): number {
+  if (entry.event.type !== 'stored') return countRepeats(entry, history);
+  return history.entries.filter(({ row, moment }) => moment < entry.moment && row.words === entry.row.words)
     .length;
 }
 
-function findMissing(step: Step, { now, book }: Histories): EditCause | undefined {
-  if (findCounterpart(step, book, now)?.command === step.command) return undefined;
-  const previous = now.steps[book.steps.indexOf(step) - 1];
+function findMissing(entry: HistoryEntry, { now, book }: Histories): EditCause | undefined {
+  if (findCounterpart(entry, book, now)?.command === entry.command) return undefined;
+  const previous = now.entries[book.entries.indexOf(entry) - 1];
   const moment =
-    previous?.command === step.command ? previous.moment : momentAfter(now.log, step.command + 1);
-  return { type: 'missing', step, moment };
+    previous?.command === entry.command ? previous.moment : momentAfter(now.log, entry.command + 1);
+  return { type: 'missing', entry, moment };
 }
 
-/** Whether one of the lines that caused a step is missing from the other run's version of that file. */
-function hasEditedCode({ row }: Step, own: History, other: History): boolean {
+/** Whether one of the lines that caused an entry is missing from the other run's version of that file. */
+function hasEditedCode({ row }: HistoryEntry, own: History, other: History): boolean {
   // Finding a row's lines is slow, and most rows come from a file that's the same in both runs.
   if (!editedFiles(own.files, other.files).some((file) => file === row.file)) return false;
   const { file, lines } = readCause(row, own.files) ?? {};

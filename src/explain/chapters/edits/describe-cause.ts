@@ -8,11 +8,11 @@ import { findFalseStatus, formatPoints, hasStatus, readPodFacts, statusOf } from
 import { describeFields, formatField } from './describe-fields.ts';
 import { describeTruth } from './describe-outcome.ts';
 import type { Difference } from './differences.ts';
-import type { History, Step } from './history.ts';
+import type { History, HistoryEntry } from './history.ts';
 
 export function describeCause({ cause, outcome, pod: { now, book } }: Difference): string {
-  const { step } = cause;
-  const { event } = step;
+  const { entry } = cause;
+  const { event } = entry;
   const was = cause.type === 'changed' ? cause.was.event : undefined;
   if (event.type === 'mutated' && cause.type !== 'early') {
     const [changes, old] = cause.type === 'missing' ? [[], event.changes] : [event.changes, changesOf(was)];
@@ -20,32 +20,32 @@ export function describeCause({ cause, outcome, pod: { now, book } }: Difference
     if (mutation) return mutation;
   }
   if (cause.type === 'missing') {
-    const { subject, action } = clauseOf(step, book);
+    const { subject, action } = clauseOf(entry, book);
     return formatClause({ subject, action: `no longer ${action}` });
   }
   if (event.type === 'scored' && was?.type === 'scored') return describeScores(event, was.scores);
 
-  const clause = clauseOf(step, now);
+  const clause = clauseOf(entry, now);
   let { action } = clause;
-  if (cause.type === 'early') action += ` before ${describeLateStep(clauseOf(cause.late, now), clause)}`;
+  if (cause.type === 'early') action += ` before ${describeLateEntry(clauseOf(cause.late, now), clause)}`;
   if (cause.type === 'extra' && cause.repeats > 0)
     action += cause.repeats > 1 ? ' once more' : ' a second time';
-  if (isEcho(step, now)) action += ', because of its own report';
+  if (isEcho(entry, now)) action += ', because of its own report';
   if (was) action = describeChangedAction(event, was) ?? action;
   const falseStatus =
-    event.type === 'stored' && outcome.type !== 'false-status' && findFalseStatusAt(step, now);
+    event.type === 'stored' && outcome.type !== 'false-status' && findFalseStatusAt(entry, now);
   if (falseStatus && cause.type !== 'early') action += `, although ${describeTruth(falseStatus)}`;
   // The points of a repeated or early decision are beside the point.
   const detail = event.type === 'scored' ? undefined : clause.detail;
   return formatClause({ subject: clause.subject, action: `now ${action}`, detail });
 }
 
-const clauseOf = ({ event, moment }: Step, { log }: History): Clause =>
+const clauseOf = ({ event, moment }: HistoryEntry, { log }: History): Clause =>
   buildClause(event, clusterAt(log, moment - 1));
 
 /** Whether a kubelet gets a Pod again right after it has reported on that Pod. */
-function isEcho(step: Step, { steps }: History): boolean {
-  const [{ event }, previous] = [step, steps[steps.indexOf(step) - 1]?.event];
+function isEcho(entry: HistoryEntry, { entries }: History): boolean {
+  const [{ event }, previous] = [entry, entries[entries.indexOf(entry) - 1]?.event];
   return (
     event.type === 'watched' &&
     !!event.isRepeat &&
@@ -57,11 +57,14 @@ function isEcho(step: Step, { steps }: History): boolean {
 const changesOf = (event: ChapterEvent | undefined): readonly FieldChange[] =>
   event?.type === 'mutated' ? event.changes : [];
 
-function findFalseStatusAt({ moment }: Step, { log, name }: History): ReturnType<typeof findFalseStatus> {
+function findFalseStatusAt(
+  { moment }: HistoryEntry,
+  { log, name }: History,
+): ReturnType<typeof findFalseStatus> {
   return findFalseStatus(readPodFacts(clusterAt(log, moment), name));
 }
 
-function describeLateStep({ subject, action }: Clause, early: Clause): string {
+function describeLateEntry({ subject, action }: Clause, early: Clause): string {
   return `${subject === early.subject ? 'it' : lowerFirstWord(subject)} ${action}`;
 }
 

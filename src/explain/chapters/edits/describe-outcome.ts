@@ -55,7 +55,7 @@ const podNameOf = ({ pod }: Difference): string => pod.now.name;
 
 /** Returns a clause without its period, such as "redis goes to node-2". */
 export function summarizeOutcome(difference: Difference, others: readonly Difference[]): string {
-  const { outcome, cause, step, pod } = difference;
+  const { outcome, cause, entry, pod } = difference;
   const all = [difference, ...others];
   const pods = new Pods(all.map(podNameOf));
   switch (outcome.type) {
@@ -65,8 +65,8 @@ export function summarizeOutcome(difference: Difference, others: readonly Differ
       if (outcome.existence === 'stored') return `${pods.are} stored`;
       if (outcome.existence === 'deleted') return `${pods.are} deleted`;
       // Give the reason, unless the cause is that rejection.
-      if (step?.event.type !== 'rejected' || step === cause.step) return `${pods.are} never stored`;
-      return `${pods.are} never stored. ${describeStep(difference).slice(0, -1)}`;
+      if (entry?.event.type !== 'rejected' || entry === cause.entry) return `${pods.are} never stored`;
+      return `${pods.are} never stored. ${describeEntry(difference).slice(0, -1)}`;
     }
     case 'node':
       if (!outcome.node) return `${pods.do('stays')} without a node`;
@@ -93,7 +93,7 @@ export function summarizeOutcome(difference: Difference, others: readonly Differ
         welcome: `${pods.do('answers')} \`curl\``,
       }[outcome.result];
     case 'refusal':
-      return lowerFirstWord(describeStep(difference)).slice(0, -1);
+      return lowerFirstWord(describeEntry(difference)).slice(0, -1);
     case 'fields':
       return `${pods.are} stored ${describeFields(outcome.changes)}`;
     case 'detour':
@@ -109,8 +109,8 @@ export const describeTruth = ({ truth }: FalseStatus): string =>
     pulled: 'the pull has worked',
   })[truth];
 
-function describeStep({ step, pod }: Difference): string {
-  return step ? formatClause(buildClause(step.event, clusterAt(pod.now.log, step.moment - 1))) : '';
+function describeEntry({ entry, pod }: Difference): string {
+  return entry ? formatClause(buildClause(entry.event, clusterAt(pod.now.log, entry.moment - 1))) : '';
 }
 
 function describeContainer(
@@ -134,10 +134,10 @@ function describeRefusal(
   { worked }: Outcome & { type: 'refusal' },
   others: readonly Difference[],
 ): string {
-  const { cause, step, pod } = difference;
+  const { cause, entry, pod } = difference;
   const standing = describeStanding(new Pods([pod.now.name]), readStanding(pod.now));
   // A cause and a runtime's message already fill most of a caption.
-  const isLong = step !== cause.step && step?.event.type === 'runtime';
+  const isLong = entry !== cause.entry && entry?.event.type === 'runtime';
   const aftermath = {
     earlier: `The first try has worked${isLong ? '' : `, so ${standing}`}.`,
     later: 'A later try works.',
@@ -145,7 +145,7 @@ function describeRefusal(
     never: `In the end, ${standing}.`,
   }[worked ?? 'never'];
   return [
-    step !== cause.step && `So ${summarizeOutcome(difference, others)}.`,
+    entry !== cause.entry && `So ${summarizeOutcome(difference, others)}.`,
     aftermath,
     others.length > 0 && `That also happens to ${formatList(others.map(podNameOf), 'and', 3)}.`,
   ]

@@ -13,9 +13,9 @@ import {
   type ComparedRun,
   fingerprintOf,
   type Histories,
-  listSteps,
+  type HistoryEntry,
+  listEntries,
   pairHistories,
-  type Step,
 } from './history.ts';
 import { type Outcome, RANKS, readDetour } from './outcomes.ts';
 
@@ -24,7 +24,7 @@ export interface Difference {
   readonly outcome: Outcome;
   readonly cause: EditCause;
   /** The event that settles the outcome. It's missing if the outcome is that nothing more happens. */
-  readonly step: Step | undefined;
+  readonly entry: HistoryEntry | undefined;
   /** The moment by which both the cause and the outcome have happened. */
   readonly moment: number;
   /** An index into `RANKS`. */
@@ -44,20 +44,20 @@ function comparePod(pod: Histories): Difference[] {
   const differences = RANKS.flatMap(({ compare, settle }, rank): Difference[] => {
     const outcome = compare(pod);
     if (!outcome) return [];
-    const step = settle(pod.now, pod.book);
+    const entry = settle(pod.now, pod.book);
     const cause =
-      (step && outcome.type === 'refusal' && findRefusalCause(pod, first, step)) ||
-      (findCloserCause(pod, first, step, settle(pod.book, pod.now)) ?? first);
-    // A write goes on without its dropped status, so its outcome comes one step later.
+      (entry && outcome.type === 'refusal' && findRefusalCause(pod, first, entry)) ||
+      (findCloserCause(pod, first, entry, settle(pod.book, pod.now)) ?? first);
+    // A write goes on without its dropped status, so its outcome comes one entry later.
     const last =
-      step?.event.type === 'status-dropped' ? pod.now.steps[pod.now.steps.indexOf(step) + 1] : step;
-    return [{ pod, outcome, cause, step, moment: Math.max(cause.moment, last?.moment ?? 0), rank }];
+      entry?.event.type === 'status-dropped' ? pod.now.entries[pod.now.entries.indexOf(entry) + 1] : entry;
+    return [{ pod, outcome, cause, entry, moment: Math.max(cause.moment, last?.moment ?? 0), rank }];
   });
   if (differences.length > 0) return differences;
   // A detour ends with the last thing that its command does to the Pod.
-  const step = pod.now.steps.findLast(({ command }) => command === first.step.command);
-  const moment = Math.max(first.moment, step?.moment ?? 0);
-  return [{ pod, outcome: readDetour(pod), cause: first, step, moment, rank: RANKS.length }];
+  const entry = pod.now.entries.findLast(({ command }) => command === first.entry.command);
+  const moment = Math.max(first.moment, entry?.moment ?? 0);
+  return [{ pod, outcome: readDetour(pod), cause: first, entry, moment, rank: RANKS.length }];
 }
 
 /** Returns a text that's equal for the same difference in two versions of the reader's file. */
@@ -65,14 +65,14 @@ export function identify({ pod, outcome, cause }: Difference): string {
   return JSON.stringify([
     pod.now.name,
     outcome,
-    outcome.type === 'detour' && fingerprintOf(cause.step.event),
+    outcome.type === 'detour' && fingerprintOf(cause.entry.event),
   ]);
 }
 
 /** Whether two runs have the same events in the same order, apart from the lines that caused them. */
 export function haveSameEvents(a: ChapterLog, b: ChapterLog): boolean {
   const [first, second] = [a, b].map((log) =>
-    listSteps(log)
+    listEntries(log)
       .map(({ event, command }) => `${command} ${fingerprintOf(event)}`)
       .join('\n'),
   );
@@ -91,6 +91,6 @@ export function findDifferingRows(
       const match = log.commands[at]?.rows.find((row) => rows.has(row) && row.words === words);
       if (match) rows.delete(match);
     }
-  for (const { cause } of differences) if (cause.type !== 'missing') rows.add(cause.step.row);
+  for (const { cause } of differences) if (cause.type !== 'missing') rows.add(cause.entry.row);
   return rows;
 }

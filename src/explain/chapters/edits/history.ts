@@ -9,8 +9,8 @@ export interface ComparedRun {
   readonly files: ChapterFiles;
 }
 
-/** An event, with its place in a run. */
-export interface Step {
+/** An entry of the log that has an event, with its place in the run. */
+export interface HistoryEntry {
   readonly event: ChapterEvent;
   readonly row: ChapterRow;
   readonly moment: number;
@@ -25,7 +25,7 @@ export interface Step {
 /** One Pod's events in one run, and what has become of it at the end. */
 export interface History extends ComparedRun {
   readonly name: string;
-  readonly steps: readonly Step[];
+  readonly entries: readonly HistoryEntry[];
   readonly facts: PodFacts;
 }
 
@@ -36,22 +36,22 @@ export interface Histories {
 }
 
 export function pairHistories(now: ComparedRun, book: ComparedRun): Histories[] {
-  const [nowSteps, bookSteps] = [listSteps(now.log), listSteps(book.log)];
-  const renamed = findRenamedPods(nowSteps, bookSteps);
-  const names = new Set([...bookSteps, ...nowSteps].map(({ pod }) => pod));
+  const [nowEntries, bookEntries] = [listEntries(now.log), listEntries(book.log)];
+  const renamed = findRenamedPods(nowEntries, bookEntries);
+  const names = new Set([...bookEntries, ...nowEntries].map(({ pod }) => pod));
   for (const name of ['', ...renamed.values()]) names.delete(name);
   const [nowEnd, bookEnd] = [clusterAt(now.log), clusterAt(book.log)];
   return [...names].map((name) => {
     const newName = renamed.get(name) ?? name;
-    const isOwn = ({ pod }: Step): boolean => pod === name || pod === newName;
+    const isOwn = ({ pod }: HistoryEntry): boolean => pod === name || pod === newName;
     return {
-      now: { ...now, name: newName, steps: nowSteps.filter(isOwn), facts: readPodFacts(nowEnd, newName) },
-      book: { ...book, name, steps: bookSteps.filter(isOwn), facts: readPodFacts(bookEnd, name) },
+      now: { ...now, name: newName, entries: nowEntries.filter(isOwn), facts: readPodFacts(nowEnd, newName) },
+      book: { ...book, name, entries: bookEntries.filter(isOwn), facts: readPodFacts(bookEnd, name) },
     };
   });
 }
 
-export function listSteps({ commands }: ChapterLog): Step[] {
+export function listEntries({ commands }: ChapterLog): HistoryEntry[] {
   const rows = commands.flatMap((each, command) => each.rows.map((row) => ({ row, command })));
   return rows.flatMap(({ row, command }, at) => {
     const { event } = row;
@@ -67,14 +67,14 @@ const isArrival = (event: ChapterEvent | undefined): boolean =>
   event?.type === 'stored' || event?.type === 'rejected';
 
 /** Maps a Pod's name in the book's run to the other name that the same command now gives it. */
-function findRenamedPods(now: readonly Step[], book: readonly Step[]): Map<string, string> {
+function findRenamedPods(now: readonly HistoryEntry[], book: readonly HistoryEntry[]): Map<string, string> {
   const renamed = new Map<string, string>();
   for (const { event, pod, command } of book) {
     if (event.type !== 'sent') continue;
-    const names = now.flatMap((step) =>
-      step.command === command && step.event.type === 'sent' ? step.pod : [],
+    const names = now.flatMap((entry) =>
+      entry.command === command && entry.event.type === 'sent' ? entry.pod : [],
     );
-    const isKnown = book.some((step) => step.pod === names[0]);
+    const isKnown = book.some((entry) => entry.pod === names[0]);
     if (names[0] && !names.includes(pod) && !isKnown) renamed.set(pod, names[0]);
   }
   return renamed;
@@ -107,15 +107,19 @@ export const fingerprintOf = (event: ChapterEvent): string =>
   });
 
 /** Whether a part has turned something down, or has ignored a part of a request. */
-export const isRefusal = ({ event }: Step): boolean =>
+export const isRefusal = ({ event }: HistoryEntry): boolean =>
   event.type === 'rejected' ||
   event.type === 'status-dropped' ||
   (event.type === 'runtime' && !!event.refusal);
 
-/** Counts the earlier steps of the same kind. */
-export const countRepeats = (step: Step, { steps }: History): number =>
-  steps.filter(({ kind }) => kind === step.kind).indexOf(step);
+/** Counts the earlier entries of the same kind. */
+export const countRepeats = (entry: HistoryEntry, { entries }: History): number =>
+  entries.filter(({ kind }) => kind === entry.kind).indexOf(entry);
 
-/** Returns the step in the other run that corresponds to one: a second report for a second report. */
-export const findCounterpart = (step: Step, own: History, other: History): Step | undefined =>
-  other.steps.filter(({ kind }) => kind === step.kind)[countRepeats(step, own)];
+/** Returns the entry in the other run that corresponds to one: a second report for a second report. */
+export const findCounterpart = (
+  entry: HistoryEntry,
+  own: History,
+  other: History,
+): HistoryEntry | undefined =>
+  other.entries.filter(({ kind }) => kind === entry.kind)[countRepeats(entry, own)];

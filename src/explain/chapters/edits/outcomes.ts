@@ -3,7 +3,7 @@ import type { Sandbox } from '../../../compact/chapters/chapter-log.ts';
 import { diffFields, type FieldChange } from '../../../compact/chapters/field-changes.ts';
 import type { EventOf } from '../cluster-at.ts';
 import { type FalseStatus, findFalseStatus, statusOf } from '../pod-facts.ts';
-import { findCounterpart, type Histories, type History, isRefusal, type Step } from './history.ts';
+import { findCounterpart, type Histories, type History, type HistoryEntry, isRefusal } from './history.ts';
 
 /** An outcome leaves out the Pod's name, so that several Pods can share it. */
 export type Outcome =
@@ -24,7 +24,7 @@ export type Outcome =
   | { readonly type: 'false-status'; readonly status: FalseStatus }
   | {
       readonly type: 'refusal';
-      /** The `kind` of the refused step. */
+      /** The `kind` of the refused entry. */
       readonly kind: string;
       /** When the same call succeeded, if it did. */
       readonly worked: 'earlier' | 'later' | 'on a second copy' | undefined;
@@ -47,38 +47,39 @@ export interface Rank {
   /** Returns undefined if both runs agree on what this rank is about. */
   compare(pod: Histories): Outcome | undefined;
   /** Finds the event that settles the matter in one run. The picture rests there. */
-  settle(own: History, other: History): Step | undefined;
+  settle(own: History, other: History): HistoryEntry | undefined;
 }
 
 /** The most important difference comes first. A detour ranks below all of these. */
 export const RANKS: readonly Rank[] = [
   { compare: compareExistence, settle: settleExistence },
-  { compare: compareNodes, settle: ({ steps }) => steps.find(hasNode) },
-  { compare: compareHosts, settle: ({ steps }) => steps.findLast(isDoneByRuntime) },
-  { compare: compareContainers, settle: ({ steps }) => steps.findLast(isDoneByRuntime) },
-  { compare: compareStatuses, settle: ({ steps }) => steps.findLast(isOfType('stored')) },
-  { compare: compareAnswers, settle: ({ steps }) => steps.findLast(isOfType('curl')) },
+  { compare: compareNodes, settle: ({ entries }) => entries.find(hasNode) },
+  { compare: compareHosts, settle: ({ entries }) => entries.findLast(isDoneByRuntime) },
+  { compare: compareContainers, settle: ({ entries }) => entries.findLast(isDoneByRuntime) },
+  { compare: compareStatuses, settle: ({ entries }) => entries.findLast(isOfType('stored')) },
+  { compare: compareAnswers, settle: ({ entries }) => entries.findLast(isOfType('curl')) },
   { compare: compareRefusals, settle: findNewRefusal },
   { compare: compareFields, settle: settleFields },
 ];
 
-function isOfType(...types: Step['event']['type'][]): (step: Step) => boolean {
+function isOfType(...types: HistoryEntry['event']['type'][]): (entry: HistoryEntry) => boolean {
   return ({ event }) => types.includes(event.type);
 }
 
-function hasNode({ event }: Step): boolean {
+function hasNode({ event }: HistoryEntry): boolean {
   return event.type === 'stored' && !!event.object.spec?.nodeName;
 }
 
-function isDoneByRuntime({ event }: Step): boolean {
+function isDoneByRuntime({ event }: HistoryEntry): boolean {
   return event.type === 'runtime' && !event.refusal;
 }
 
-const isSecondCopy = ({ event }: Step): boolean => event.type === 'watched' && event.isRepeat === true;
+const isSecondCopy = ({ event }: HistoryEntry): boolean =>
+  event.type === 'watched' && event.isRepeat === true;
 
-function readExistence({ facts, steps }: History): Existence {
+function readExistence({ facts, entries }: History): Existence {
   if (facts.stored) return 'stored';
-  return steps.some(isOfType('deleted')) ? 'deleted' : 'never stored';
+  return entries.some(isOfType('deleted')) ? 'deleted' : 'never stored';
 }
 
 export function readStanding(history: History): Standing {
@@ -94,7 +95,7 @@ export function readStanding(history: History): Standing {
 export const readDetour = ({ now }: Histories): Outcome => ({
   type: 'detour',
   standing: readStanding(now),
-  hasSecondCopy: now.steps.some(isSecondCopy),
+  hasSecondCopy: now.entries.some(isSecondCopy),
 });
 
 function compareExistence({ now, book }: Histories): Outcome | undefined {
@@ -103,9 +104,9 @@ function compareExistence({ now, book }: Histories): Outcome | undefined {
   return existence === readExistence(book) ? undefined : { type: 'existence', existence };
 }
 
-function settleExistence({ facts, steps }: History): Step | undefined {
-  if (facts.stored) return steps.find(isOfType('stored'));
-  return steps.findLast(isOfType('deleted')) ?? steps.find(isOfType('rejected'));
+function settleExistence({ facts, entries }: History): HistoryEntry | undefined {
+  if (facts.stored) return entries.find(isOfType('stored'));
+  return entries.findLast(isOfType('deleted')) ?? entries.find(isOfType('rejected'));
 }
 
 function compareNodes({ now, book }: Histories): Outcome | undefined {
@@ -118,7 +119,7 @@ function compareHosts({ now, book }: Histories): Outcome | undefined {
   const { hosts, stored } = now.facts;
   if (hosts.join() === book.facts.hosts.join()) return undefined;
   if (hosts.length > 0) return { type: 'hosts', hosts, isStored: !!stored };
-  const { event } = now.steps.findLast(isDoneByRuntime) ?? {};
+  const { event } = now.entries.findLast(isDoneByRuntime) ?? {};
   if (event?.type !== 'runtime' || event.action !== 'remove') return { type: 'no-host' };
   return { type: 'removed', node: event.node, isStored: !!stored };
 }
@@ -128,9 +129,9 @@ function compareContainers({ now, book }: Histories): Outcome | undefined {
   return JSON.stringify(outcome) === JSON.stringify(was) ? undefined : outcome;
 }
 
-function readContainer({ facts: { sandbox }, steps }: History): Outcome | undefined {
+function readContainer({ facts: { sandbox }, entries }: History): Outcome | undefined {
   if (!sandbox) return undefined;
-  const isRebuilt = steps.some(({ event }) => event.type === 'runtime' && event.action === 'remove');
+  const isRebuilt = entries.some(({ event }) => event.type === 'runtime' && event.action === 'remove');
   const newAddress = isRebuilt ? sandbox.address : undefined;
   return { type: 'container', state: sandbox.container, restarts: sandbox.restarts, newAddress };
 }
@@ -146,26 +147,26 @@ function compareAnswers({ now, book }: Histories): Outcome | undefined {
   return result && result !== was ? { type: 'answer', result } : undefined;
 }
 
-function findNewRefusal(own: History, other: History): Step | undefined {
-  return own.steps.find((step) => isRefusal(step) && !findCounterpart(step, own, other));
+function findNewRefusal(own: History, other: History): HistoryEntry | undefined {
+  return own.entries.find((entry) => isRefusal(entry) && !findCounterpart(entry, own, other));
 }
 
 function compareRefusals({ now, book }: Histories): Outcome | undefined {
   const refusal = findNewRefusal(now, book);
   if (!refusal) return undefined;
-  const successes = now.steps.filter((step) => isSuccessOf(refusal, step));
+  const successes = now.entries.filter((entry) => isSuccessOf(refusal, entry));
   const later = successes.find(({ moment }) => moment > refusal.moment);
-  const retry = now.steps.find((step) => isSecondCopy(step) && step.moment > refusal.moment);
+  const retry = now.entries.find((entry) => isSecondCopy(entry) && entry.moment > refusal.moment);
   let worked: (Outcome & { type: 'refusal' })['worked'];
   if (successes.some(({ moment }) => moment < refusal.moment)) worked = 'earlier';
   else if (later) worked = retry && retry.moment < later.moment ? 'on a second copy' : 'later';
   return { type: 'refusal', kind: refusal.kind, worked };
 }
 
-/** Whether a step achieves what the refused one tried, for the same command. */
-function isSuccessOf({ event: refused, command }: Step, step: Step): boolean {
-  const { event } = step;
-  if (step.command !== command) return false;
+/** Whether an entry achieves what the refused one tried, for the same command. */
+function isSuccessOf({ event: refused, command }: HistoryEntry, entry: HistoryEntry): boolean {
+  const { event } = entry;
+  if (entry.command !== command) return false;
   if (refused.type === 'runtime')
     return event.type === 'runtime' && event.action === refused.action && !event.refusal;
   return refused.type === 'rejected' && event.type === 'stored' && event.by.part === refused.by.part;
@@ -178,9 +179,9 @@ function compareFields({ now, book }: Histories): Outcome | undefined {
 }
 
 /** Finds the first write after which the Pod has the fields that differ in the end. */
-function settleFields({ steps, facts }: History, other: History): Step | undefined {
+function settleFields({ entries, facts }: History, other: History): HistoryEntry | undefined {
   const paths = diffFields(other.facts.stored, facts.stored).map(({ path }) => path);
-  return steps.find(
+  return entries.find(
     ({ event }) =>
       event.type === 'stored' &&
       !diffFields(event.object, facts.stored).some(({ path }) => paths.includes(path)),
