@@ -23,7 +23,7 @@ export interface ChapterChanges {
   commands?: readonly string[];
   /** Leaves out the chapter's own file, as the chapter's opening does. */
   without?: boolean;
-  /** Leaves out the book's commands, as trials and experiments do. */
+  /** Leaves out the book's commands, as test runs and experiments do. */
   isFresh?: boolean;
 }
 

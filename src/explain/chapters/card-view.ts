@@ -60,7 +60,8 @@ export function viewCommand(chapter: ClusterChapter, log: ChapterLog, comparison
     return { shot: shotOfOutcome(difference), caption: describeDifference(difference, differences) };
   const task = chapter.tasks.find((each) => findTaskCommands(each, log).includes(last));
   // A further task's button is below the card, where the verdict is out of view.
-  const problem = task?.trial && task === findOpenTask(chapter, log) ? task.findProblem(cluster) : undefined;
+  const problem =
+    task?.testCommands && task === findOpenTask(chapter, log) ? task.findProblem(cluster) : undefined;
   return { shot: task?.shot ?? chapter.shot, caption: problem ?? addTypedResult(describeEnding(log), log) };
 }
 

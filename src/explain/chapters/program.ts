@@ -7,7 +7,7 @@ export const CHAPTERS_FOLDER = 'content/cells/cluster';
 export const MAIN_ENTRY = `${CHAPTERS_FOLDER}/main.ts`;
 /** The entry that runs the same commands without the chapter's own file. */
 export const WITHOUT_ENTRY = `${CHAPTERS_FOLDER}/without.ts`;
-/** The entry that only runs the reader's commands, for trials and experiments. */
+/** The entry that only runs the reader's commands, for test runs and experiments. */
 export const FRESH_ENTRY = `${CHAPTERS_FOLDER}/fresh.ts`;
 
 /** Turns chapter N's program into one that runs the same commands on files 1 to N-1. */

@@ -19,8 +19,8 @@ export interface Attempt {
   readonly doneBefore?: readonly string[];
   /** Undefined before an edit. */
   readonly comparison?: Comparison | undefined;
-  /** What went wrong in each task's trial, by the task's ID. */
-  readonly trialProblems?: Readonly<Record<string, string | undefined>>;
+  /** What went wrong in each task's test run, by the task's ID. */
+  readonly testProblems?: Readonly<Record<string, string | undefined>>;
 }
 
 export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVerdict | undefined {
@@ -52,7 +52,7 @@ export function chooseExperimentVerdict(
 
 function judgeOpenTask(
   task: ChapterTask,
-  { log, done, doneBefore = [], trialProblems = {} }: Attempt,
+  { log, done, doneBefore = [], testProblems = {} }: Attempt,
 ): CardVerdict | undefined {
   const cluster = clusterAt(log);
   const problem = task.findProblem(cluster);
@@ -60,9 +60,9 @@ function judgeOpenTask(
     return problem || cluster.events.some(isFailure) ? undefined : { isDone: true, task };
   if (doneBefore.includes(task.id)) return undefined;
   if (problem) return { isDone: false, problem };
-  const inTrial = trialProblems[task.id];
-  return inTrial
-    ? { isDone: false, problem: `this run is right, but not a harder one that we tried. ${inTrial}` }
+  const inTestRun = testProblems[task.id];
+  return inTestRun
+    ? { isDone: false, problem: `this run is right, but not a harder one that we tried. ${inTestRun}` }
     : undefined;
 }
 
@@ -78,7 +78,7 @@ function findNearMiss(
   const task = tasks.find(
     ({ id, file }) => ![...done, ...doneBefore].includes(id) && file === comparison?.file,
   );
-  if (!task || task.trial || !comparison) return undefined;
+  if (!task || task.testCommands || !comparison) return undefined;
   const own = findTaskCommands(task, log);
   const isAffected = comparison.differences.some(({ cause, entry }) =>
     [cause.entry, entry].some((each) => each && own.includes(each.command)),

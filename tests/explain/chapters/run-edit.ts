@@ -45,7 +45,7 @@ export async function runEdit(number: number, edits: readonly Edit[], options: E
     book,
     earlier.length > 0 ? await run(earlier) : undefined,
   );
-  const done = chapter.tasks.filter((task) => !task.trial && doesTask(task, log)).map(({ id }) => id);
+  const done = chapter.tasks.filter((task) => !task.testCommands && doesTask(task, log)).map(({ id }) => id);
   const verdict = chooseVerdict(chapter, { log, done, comparison });
   return { log, comparison, done, verdict, view: viewEdit(chapter, comparison) };
 }

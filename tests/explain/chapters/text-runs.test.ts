@@ -13,7 +13,7 @@ import type { Edit } from '../../../src/explain/chapters/definitions/definition.
 import { applyEdits, type ChapterFiles, editedFiles, filesIn } from '../../../src/explain/chapters/files.ts';
 import { judgeGuess } from '../../../src/explain/chapters/guesses.ts';
 import { findStop } from '../../../src/explain/chapters/stops.ts';
-import { doesTask, judgeTrial } from '../../../src/explain/chapters/tasks.ts';
+import { doesTask, judgeTestRun } from '../../../src/explain/chapters/tasks.ts';
 import { runGuess, runOpening, runWalk, type Workspace } from '../../../src/explain/chapters/text-runs.ts';
 import { runTrip } from '../../../src/explain/chapters/trip.ts';
 import { readChapterText } from '../../../src/generator/content/chapter-text.ts';
@@ -164,14 +164,14 @@ describe('a second task', () => {
   const judge = async (id: string, edits: readonly Edit[]): Promise<string> => {
     const task = taskWithId(id);
     const { chapter, file } = task;
-    const commands = defined(task.trial);
+    const commands = defined(task.testCommands);
     const log = await runChapter(chapter, {
       commands,
       isFresh: true,
       warmUps: [file],
       edits: { [file]: edits },
     });
-    return judgeTrial(task, log) ?? 'done';
+    return judgeTestRun(task, log) ?? 'done';
   };
   const rejectIf = (condition: string): Edit[] => [
     [

@@ -66,11 +66,11 @@ test.each<[string, number, readonly Edit[], string[]]>([
   expect([done, verdict]).toEqual([[`chapter-${number}`], undefined]);
 });
 
-test('an open task’s verdict describes the run on the screen first, and its trial only if that run is right', async () => {
+test('an open task’s verdict describes the run on the screen first, and its test run only if that run is right', async () => {
   const { id, typed, edits } = taskWithId('chapter-2-images');
   const problemWith = async (changes: readonly Edit[]): Promise<unknown> => {
     const { log, done } = await runEdit(2, changes, { commands: typed });
-    return chooseVerdict(chapterNumbered(2), { log, done, trialProblems: { [id]: 'job gets in.' } });
+    return chooseVerdict(chapterNumbered(2), { log, done, testProblems: { [id]: 'job gets in.' } });
   };
   expect(await problemWith(taskWithId('chapter-2').edits)).toMatchObject({
     problem: 'tool gets in with the image `miner:latest`.',

@@ -25,7 +25,7 @@ export interface RunAnnouncer {
 /** How long a result has to stay the same after a press, or a slider's move, before it's announced. */
 const PRESS_PAUSE_MS = 400;
 /** The buttons that always announce the caption, because the picture may already show what they ask for. */
-const SHOW_BUTTONS = '[data-cue] button, [data-action="add"], [data-action="trial"], .what-if button';
+const SHOW_BUTTONS = '[data-cue] button, [data-action="add"], [data-action="type"], .what-if button';
 
 /** Returns the caption at which the picture comes to rest, its note, and the card's verdict. */
 function describeResult(run: ShownRun, verdict = ''): [caption: string, note: string, verdict: string] {

@@ -13,7 +13,7 @@ import type { ExperimentRun } from './experiment-run.ts';
 
 export function saveTasks(
   card: ChapterCard,
-  { done, verdict, trialProblems, areTrialsPending }: JudgedTasks,
+  { done, verdict, testProblems, areTestsPending }: JudgedTasks,
   { own, view, brokenFile, isComparing }: CardRun,
   experiment: ExperimentRun | undefined,
 ): void {
@@ -36,7 +36,7 @@ export function saveTasks(
     if (shown && !shown.isDone) return shown.text;
     // Next to another task's praise, the picture's caption is about that task, too.
     const { caption } = shown ? viewProblem(taskWithId(id), own.peek().log) : view.peek();
-    return `Not done yet. ${trialProblems.peek()[id] ?? caption}`;
+    return `Not done yet. ${testProblems.peek()[id] ?? caption}`;
   };
   cell.extensions.add({
     chapterState() {
@@ -47,7 +47,7 @@ export function saveTasks(
       return {
         done: done.peek(),
         open: ids.filter((id) => !done.peek().includes(id)),
-        isPending: isComparing.value || areTrialsPending.value,
+        isPending: isComparing.value || areTestsPending.value,
         describeProblem,
         brokenFile: brokenFile.peek(),
       };

@@ -45,7 +45,7 @@ const keepStrangerOut: TaskDefinition = {
   edits: [[VALIDATE, ALLOW_TWO_IMAGES]],
   commands: STRANGERS_PODS,
   shot: 'admission',
-  trial: [
+  testCommands: [
     NGINX,
     REDIS,
     HELPER,

@@ -50,7 +50,7 @@ const catchUp: TaskDefinition = {
   edits: [['export function start({ api, node, runtime }: Kubelet): void {', CATCH_UP]],
   commands: ['stop kubelet', 'kubectl delete pod redis', 'start kubelet'],
   shot: 'node of redis',
-  trial: [
+  testCommands: [
     NGINX,
     REDIS,
     'kubectl run cache --image redis',

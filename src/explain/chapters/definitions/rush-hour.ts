@@ -75,7 +75,7 @@ export const savePlace: TaskDefinition = {
   ],
   commands: [],
   shot: 'scheduler',
-  trial: listCommands(TASK_POSITION),
+  testCommands: listCommands(TASK_POSITION),
   findProblem: (cluster) =>
     describeOthers(cluster, TASK_POSITION) ??
     (readPodFacts(cluster, 'redis').node === SSD_NODE ? undefined : describeRedis(cluster)),

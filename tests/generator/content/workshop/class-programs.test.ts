@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clusterChapters } from '../../../../src/explain/chapters/chapters.ts';
 import { filesIn } from '../../../../src/explain/chapters/files.ts';
-import { doesTask, judgeTrial } from '../../../../src/explain/chapters/tasks.ts';
+import { doesTask, judgeTestRun } from '../../../../src/explain/chapters/tasks.ts';
 import { bookCatalog } from '../../../../src/generator/content/workshop/catalog.ts';
 import { buildClassPrograms } from '../../../../src/generator/content/workshop/class-programs.ts';
 import { splitFiles } from '../../../../src/runtime/card-text.ts';
@@ -35,10 +35,10 @@ test.for(clusterChapters.flatMap(({ tasks }) => tasks))(
     );
     const log = await runChapter(task.chapter, {
       edits,
-      commands: task.trial ?? task.typed,
-      isFresh: !!task.trial,
+      commands: task.testCommands ?? task.typed,
+      isFresh: !!task.testCommands,
     });
-    if (task.trial) expect(judgeTrial(task, log)).toBeUndefined();
+    if (task.testCommands) expect(judgeTestRun(task, log)).toBeUndefined();
     else expect(doesTask(task, log)).toBe(true);
   },
 );
