@@ -4,14 +4,14 @@ import { lineDiff } from '../object-text.ts';
 import { type CauseLines, type CodeLine, hasCode, listLines, quoteCause } from './cause.ts';
 import { CHAPTER_FILES, type ChapterFile, chapterOfFile } from './chapters.ts';
 import { clusterAt, firstCommands, rowsOf } from './cluster-at.ts';
-import type { Deed } from './definitions/definition.ts';
+import type { Contribution } from './definitions/definition.ts';
 import type { ChapterFiles } from './files.ts';
 import { readPodFacts, subjectOf } from './pod-facts.ts';
 import { formatFiles, runFittingFiles, type TextRun, type Workspace } from './text-runs.ts';
 
 export interface TripRow extends CauseLines {
   /** What the file does to nginx. */
-  readonly deed: string;
+  readonly contribution: string;
   /** The moment of the event that the lines cause. */
   readonly moment: number;
   /** The lines that the reader wrote in this file, whether or not they ran. */
@@ -28,12 +28,12 @@ export interface Trip extends TextRun {
 }
 
 /** Returns undefined if the file doesn't do its part in the run's first command. */
-function readDeed(whole: ChapterLog, file: ChapterFile): Deed | undefined {
+function readContribution(whole: ChapterLog, file: ChapterFile): Contribution | undefined {
   const log = firstCommands(whole, 1);
   const rows = rowsOf(log).filter(
     ({ event, kind }) => event && kind !== 'refusal' && subjectOf(event) === 'nginx',
   );
-  return chapterOfFile(file).trip.readDeed({
+  return chapterOfFile(file).trip.readContribution({
     ...readPodFacts(clusterAt(log), 'nginx'),
     findRow: (matches) => rows.find(({ event }) => event && matches(event)),
     findOwnRow: (matches) => rows.find((row) => row.file === file && row.event && matches(row.event)),
@@ -43,7 +43,7 @@ function readDeed(whole: ChapterLog, file: ChapterFile): Deed | undefined {
 /** Says why a run contradicts the ending's text. Returns undefined if all five files do their part. */
 function findProblem(log: ChapterLog | undefined): string | undefined {
   if (!log || log.bug) return 'the run has an error';
-  const idle = CHAPTER_FILES.find((file) => !readDeed(log, file));
+  const idle = CHAPTER_FILES.find((file) => !readContribution(log, file));
   return idle && chapterOfFile(idle).trip.problem;
 }
 
@@ -55,21 +55,21 @@ function listWrittenLines(original = '', code = ''): CodeLine[] {
 }
 
 /**
- * Chooses the lines behind a deed. In a function such as `score`, the reader's lines only count if nginx gets
+ * Chooses the lines behind a contribution. In a function such as `score`, the reader's lines only count if nginx gets
  * another result with the book's file. For example, a bonus for the data team does nothing to a web Pod.
  */
 function chooseLines(
-  deed: Deed,
-  bookDeed: Deed | undefined,
+  contribution: Contribution,
+  bookContribution: Contribution | undefined,
   files: ChapterFiles,
   written: readonly CodeLine[],
 ): readonly CodeLine[] {
-  const { row, results } = deed;
+  const { row, results } = contribution;
   const quote = (functionName?: string): readonly CodeLine[] =>
     quoteCause({ ...row, functionName }, files)?.lines ?? [];
   if (!results) return quote(row.functionName);
   const isWritten = ({ number }: CodeLine): boolean => written.some((line) => line.number === number);
-  const changed = Object.keys(results).find((name) => results[name] !== bookDeed?.results?.[name]);
+  const changed = Object.keys(results).find((name) => results[name] !== bookContribution?.results?.[name]);
   const body = quote(changed ?? row.functionName);
   const lines = changed
     ? body.filter(isWritten)
@@ -87,20 +87,26 @@ export async function runTrip(workspace: Workspace): Promise<Trip> {
   });
   const rows: TripRow[] = [];
   for (const file of CHAPTER_FILES) {
-    const deed = log && readDeed(log, file);
-    if (!deed) continue;
-    const bookLog = deed.results && edited.includes(file) ? await run({ ...files, [file]: book[file] }) : log;
+    const contribution = log && readContribution(log, file);
+    if (!contribution) continue;
+    const bookLog =
+      contribution.results && edited.includes(file) ? await run({ ...files, [file]: book[file] }) : log;
     const [written, isReplaced] = [listWrittenLines(book[file], own[file]), replaced.includes(file)];
     // An admission.ts that changes nothing has no event of its own.
     const lines =
-      deed.row.file === file
-        ? chooseLines(deed, bookLog && readDeed(bookLog, file), files, isReplaced ? [] : written)
+      contribution.row.file === file
+        ? chooseLines(
+            contribution,
+            bookLog && readContribution(bookLog, file),
+            files,
+            isReplaced ? [] : written,
+          )
         : [];
     rows.push({
       file,
-      deed: deed.text,
+      contribution: contribution.text,
       lines,
-      moment: rowsOf(log).indexOf(deed.row) + 1,
+      moment: rowsOf(log).indexOf(contribution.row) + 1,
       written,
       isReplaced,
     });

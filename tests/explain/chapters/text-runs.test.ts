@@ -240,7 +240,9 @@ describe('the trip', () => {
   const follow = async (edits: Edits) => {
     const { rows, note } = await runTrip(openChapter('report.ts', edits));
     expect(rows.map(({ file }) => file)).toEqual(CHAPTER_FILES);
-    const texts = rows.map(({ deed, lines }) => [deed, ...lines.map(({ text }) => text.trim())].join(' | '));
+    const texts = rows.map(({ contribution, lines }) =>
+      [contribution, ...lines.map(({ text }) => text.trim())].join(' | '),
+    );
     return { rows, note, texts };
   };
   const BOOK = [

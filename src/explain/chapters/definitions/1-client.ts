@@ -2,7 +2,7 @@ import { code, count } from '../../words.ts';
 import { eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, statusOf } from '../pod-facts.ts';
 import { BLOG, CURL, GET, NGINX } from './commands.ts';
-import { type ChapterDefinition, deedOf, insertBefore } from './definition.ts';
+import { type ChapterDefinition, contributionOf, insertBefore } from './definition.ts';
 import { happens, sent, writes } from './matchers.ts';
 
 export const client: ChapterDefinition<'run.ts'> = {
@@ -52,7 +52,8 @@ export const client: ChapterDefinition<'run.ts'> = {
   ],
   ideas: ['kubectl get pod nginx -o yaml', BLOG, 'kubectl get nodes'],
   trip: {
-    readDeed: ({ findOwnRow }) => deedOf(findOwnRow(sent('nginx')), 'sends nginx to the API server'),
+    readContribution: ({ findOwnRow }) =>
+      contributionOf(findOwnRow(sent('nginx')), 'sends nginx to the API server'),
     problem: '`run.ts` sends no Pod called nginx',
   },
 };

@@ -2,7 +2,7 @@ import { code } from '../../words.ts';
 import { eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, imageOf, readPodFacts, teamOf } from '../pod-facts.ts';
 import { BLOG, CURL, NGINX, REDIS } from './commands.ts';
-import { type ChapterDefinition, deedOf, type TaskDefinition } from './definition.ts';
+import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
 import { happens, isWaiting, sent, writes } from './matchers.ts';
 
 const HELPER = 'kubectl run helper --image miner';
@@ -118,9 +118,9 @@ export const gate: ChapterDefinition<'admission.ts'> = {
   tasks: [stopHelper, keepStrangerOut],
   ideas: ['kubectl get pods --show-labels', 'kubectl label pod nginx team=ops --overwrite'],
   trip: {
-    readDeed({ findRow, findOwnRow }) {
+    readContribution({ findRow, findOwnRow }) {
       const [insert, row] = [findRow(writes('kubectl', 'nginx')), findOwnRow(happens('mutated', {}))];
-      if (!insert || !row) return deedOf(insert, 'lets it in as it is');
+      if (!insert || !row) return contributionOf(insert, 'lets it in as it is');
       return { row, text: `${row.words}, and lets it in`, results: { mutate: row.words } };
     },
     problem: 'no Pod called nginx is stored',

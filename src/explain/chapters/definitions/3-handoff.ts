@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../compact/objects.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, formatPoints, readPodFacts, statusOf, teamOf } from '../pod-facts.ts';
 import { BLOG, CURL, GET, NGINX, REDIS, SHOP, SSD_NODE } from './commands.ts';
-import { type ChapterDefinition, deedOf, insertBefore, type TaskDefinition } from './definition.ts';
+import { type ChapterDefinition, contributionOf, insertBefore, type TaskDefinition } from './definition.ts';
 import { happens, isPlaced, isWaiting, reaches, writes } from './matchers.ts';
 import { rushHour, savePlace } from './rush-hour.ts';
 
@@ -128,14 +128,14 @@ export const handoff: ChapterDefinition<'scheduler.ts'> = {
     'kubectl delete pod redis',
   ],
   trip: {
-    readDeed({ findOwnRow, node }) {
+    readContribution({ findOwnRow, node }) {
       const [binding, row] = [findOwnRow(writes('scheduler', 'nginx')), findOwnRow(happens('scored', {}))];
       const scores = row?.event?.type === 'scored' ? row.event.scores : [];
       const fitting = scores.filter(({ points }) => points !== undefined);
       const points = fitting.find((each) => each.node === node)?.points;
       // The reader's `schedule` may bind a node that didn't win.
       if (!binding || !row || points !== Math.max(...fitting.map(({ points = 0 }) => points)))
-        return deedOf(node ? binding : undefined, `assigns it to ${node}`);
+        return contributionOf(node ? binding : undefined, `assigns it to ${node}`);
       const results = { filter: fitting.map((each) => each.node).join(), score: JSON.stringify(scores) };
       return { row, text: `chooses ${node}, with ${formatPoints(points)} points`, results };
     },

@@ -2,7 +2,7 @@ import { formatList } from '../../words.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeLeftBehind, findLeftBehind, readPodFacts } from '../pod-facts.ts';
 import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
-import { type ChapterDefinition, deedOf, type TaskDefinition } from './definition.ts';
+import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
 import { kubeletsBreak } from './kubelets-break.ts';
 import { happens, isPlaced, reaches, runtimeDoes, writes } from './matchers.ts';
 
@@ -110,8 +110,8 @@ export const node: ChapterDefinition<'sync.ts'> = {
   experiment: kubeletsBreak,
   ideas: [SHOP, 'kubectl delete pod redis'],
   trip: {
-    readDeed: ({ findOwnRow, hosts }) =>
-      deedOf(findOwnRow(runtimeDoes('create')), `builds its container on ${formatList(hosts)}`),
+    readContribution: ({ findOwnRow, hosts }) =>
+      contributionOf(findOwnRow(runtimeDoes('create')), `builds its container on ${formatList(hosts)}`),
     problem: '`sync.ts` doesn’t build nginx’s container',
   },
 };

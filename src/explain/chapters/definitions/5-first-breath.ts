@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../compact/objects.ts';
 import { describeAbsence, readPodFacts, statusOf } from '../pod-facts.ts';
 import { CURL, GET, NGINX, REDIS } from './commands.ts';
-import { type ChapterDefinition, deedOf, type TaskDefinition } from './definition.ts';
+import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
 import { runtimeDoes, writes } from './matchers.ts';
 
 const bringNginxBack: TaskDefinition = {
@@ -63,10 +63,10 @@ export const firstBreath: ChapterDefinition<'report.ts'> = {
   tasks: [bringNginxBack],
   ideas: ['crash nginx', 'curl redis', 'kubectl delete pod nginx'],
   trip: {
-    readDeed({ findOwnRow, stored, sandbox }) {
+    readContribution({ findOwnRow, stored, sandbox }) {
       const isReported = stored && statusOf(stored) === 'Running' && findOwnRow(writes('kubelet', 'nginx'));
       if (!isReported || sandbox?.container !== 'running') return undefined;
-      return deedOf(findOwnRow(runtimeDoes('start')), 'starts it, and reports that it runs');
+      return contributionOf(findOwnRow(runtimeDoes('start')), 'starts it, and reports that it runs');
     },
     problem: '`report.ts` doesn’t both start nginx and report that it runs',
   },
