@@ -52,6 +52,13 @@ test.each<[string[], string | RegExp]>([
   [['k label pod nginx team=data --overwrite'], 'The Pod stays on its node'],
   [['k cordon node-1', 'k run a --image nginx'], 'check `node.unschedulable`'],
   [['k taint node node-1 a=b:NoSchedule', 'k run a --image nginx'], 'check `node.taints`'],
+  [['k delete node node-2', 'k get nodes'], /node-1 .*\nnode-3 /],
+  [
+    ['k delete node node-2', 'stop kubelet', 'start kubelet', 'k get node node-2 --show-labels'],
+    /node-2 .*disk=ssd/,
+  ],
+  [['k delete node node-2', 'stop kubelet node-1', 'start kubelet node-1', 'k get node node-2'], 'NotFound'],
+  [['k describe pod nginx'], /^Node: +node-1\n.*^IP: +10\.244\.1\.2\nContainers:/ms],
   [['k create deployment web --image nginx'], 'It has no Deployments'],
   [['k logs nginx'], 'Our runtime only pretends'],
   [['curl redis'], /connection refused.*doesn't listen on port 80/s],
@@ -139,8 +146,10 @@ test.each<[string, ChapterChanges, string]>([
   ['wait for api.bind', edit('scheduler.ts', 'await api.bind', 'api.bind'), 'api.bind'],
   ['wait for api.updateStatus', edit('report.ts', 'await ', ''), 'api.updateStatus'],
   [
-    'report.ts never settles',
-    inKeepRunning('runtime.stopContainer(pod); runtime.createContainer(pod);'),
+    'We stopped report.ts after 40 rounds',
+    inKeepRunning(
+      "if (state === 'running') runtime.stopContainer(pod); if (state === 'exited') runtime.createContainer(pod);",
+    ),
     'function report',
   ],
   ['after 100 changes', inKeepRunning('while (true) runtime.pullImage(pod);'), 'while (true)'],

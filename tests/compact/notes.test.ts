@@ -151,7 +151,10 @@ test.each<[string[], string | RegExp]>([
   [[patchNode({ spec: { unschedulable: 'false' } })], /^Kubernetes would refuse.*bool`.$/],
   [[patchNode({ spec: { unscheduable: true } })], 'A Node has no field `spec.unscheduable`'],
   [['k label node node-1 a/b/c=d'], /refuse.*metadata.labels/],
-  [['k taint node node-1 a=b:NoSchedule'], /^That only marks/],
+  [['k taint node node-1 a=b:NoSchedule'], /^That only marks.*`NoSchedule`, new Pods stay away/],
+  [['k taint node node-1 a=b:PreferNoSchedule'], /^(?!.*`filter`).*fewer points, but may still use it/],
+  [['k taint node node-1 a=b:NoExecute'], /evicts those that don't tolerate/],
+  [['k delete node node-2', 'stop kubelet', 'start kubelet'], /^A kubelet registers its Node[^`]*$/],
   [['k get nodes -o wide'], 'no addresses'],
   [['k get nodes --field-selector status.phase=Running'], 'would refuse'],
   [['stop kubelet node-1', 'k get nodes'], 'NotReady'],
@@ -255,6 +258,11 @@ test.each<[string, ChapterChanges]>([
 ])('a scheduler that %s gets no note', async (_title, changes) => {
   const { commands } = await runChapter(3, changes);
   expect(commands.flatMap(({ note }) => note ?? [])).toEqual([]);
+});
+
+test('deleting an idle Node adds no note about its kubelet’s selector', async () => {
+  const { commands } = await runChapter(5, { commands: ['k delete node node-3'] });
+  expect(commands.slice(0, -1).flatMap(({ note }) => note ?? [])).toEqual([]);
 });
 
 test('a sentence only appears in one note, until the log is cleared', async () => {

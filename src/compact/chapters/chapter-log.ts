@@ -94,4 +94,6 @@ export interface ChapterLog extends StoreLog {
   /** The Nodes, before the first command. */
   initialNodes: KubeObject[];
   commands: ChapterCommand[];
+  /** Whether one of our limits has ended the run early, so that its last state proves nothing. */
+  isCutOff?: boolean;
 }

@@ -2,7 +2,7 @@
 import { shortNameOf } from '../cluster/images.ts';
 import { imageOf, type Pod } from '../cluster/objects.ts';
 import { type Container, Runtime, type RuntimeAction } from '../cluster/runtime.ts';
-import { Mistake } from '../driver/bugs.ts';
+import { CutOff } from '../driver/bugs.ts';
 import { causeIn, eventsOf, type Journal } from './journal.ts';
 import { noteFilledInFields } from './notes/filled-in.ts';
 import { noteMissingFields } from './notes/left-out.ts';
@@ -88,9 +88,9 @@ export class CheckedRuntime extends Runtime {
     this.#journal.record('runtime', words, event, this.#caller ? causeIn(this.#caller) : undefined);
     const changes = eventsOf(this.#journal.network, 'runtime').filter((each) => each.node === node);
     if (changes.length > CHANGES_PER_COMMAND)
-      throw new Mistake(
-        `Stopped after ${CHANGES_PER_COMMAND} changes on ${node} for one command.`,
-        'Only ask the runtime for what a Pod still lacks.',
+      throw new CutOff(
+        `We stopped after ${CHANGES_PER_COMMAND} changes on ${node}, our limit for one command.`,
+        'Limit any retries, and only ask the runtime for what a Pod still lacks.',
       );
   }
 }

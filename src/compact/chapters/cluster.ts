@@ -4,7 +4,7 @@ import type { Client } from '../cluster/client.ts';
 import type { Kubelet } from '../cluster/kubelet.ts';
 import type { Pod } from '../cluster/objects.ts';
 import { clusterServer, SortedStore } from '../cluster/server.ts';
-import { CHAPTERS } from '../driver/bugs.ts';
+import { CHAPTERS, CutOff } from '../driver/bugs.ts';
 import type { Typed } from '../driver/entries.ts';
 import { node } from '../driver/manifests.ts';
 import { Terminal } from '../driver/terminal.ts';
@@ -14,15 +14,24 @@ import { createRegistry, logAdmission } from './checked-registry.ts';
 import { CheckedRuntime } from './checked-runtime.ts';
 import { connect } from './connect.ts';
 import { Journal } from './journal.ts';
-import { callExport, FunctionMistake, type ReaderFiles } from './reader-files.ts';
+import { callExport, type ReaderFiles } from './reader-files.ts';
 
-const NODES: [name: string, room: number, labels: Labels][] = [
-  ['node-1', 5, {}],
-  ['node-2', 2, { disk: 'ssd' }],
-  ['node-3', 3, { disk: 'hdd' }],
+const NODES = [
+  buildNode('node-1', 5, {}),
+  buildNode('node-2', 2, { disk: 'ssd' }),
+  buildNode('node-3', 3, { disk: 'hdd' }),
 ];
-/** A crash and its restart take four rounds. */
-const ROUNDS_MAX = 10;
+/** A restart takes three rounds, so this allows for a limit such as ten retries. */
+const ROUNDS_MAX = 40;
+
+function buildNode(name: string, room: number, disk: Labels): KubeObject {
+  const labels = {
+    'kubernetes.io/arch': 'amd64',
+    'kubernetes.io/hostname': name,
+    'kubernetes.io/os': 'linux',
+  };
+  return node(name, room, { ...disk, ...labels }) as KubeObject;
+}
 
 export class CompactCluster {
   readonly files: ReaderFiles;
@@ -38,15 +47,7 @@ export class CompactCluster {
   constructor(files: ReaderFiles, shell: (typed: Typed, cluster: CompactCluster) => Promise<void>) {
     this.files = files;
     const store = new SortedStore();
-    for (const [name, room, disk] of NODES) {
-      const labels = {
-        ...disk,
-        'kubernetes.io/arch': 'amd64',
-        'kubernetes.io/hostname': name,
-        'kubernetes.io/os': 'linux',
-      };
-      store.put(`nodes/${name}`, node(name, room, labels) as KubeObject);
-    }
+    for (const each of NODES) store.put(`nodes/${each.metadata.name}`, structuredClone(each));
     const registry = createRegistry(store, files, (words) => this.journal.note(words));
     this.terminal = new Terminal({
       store,
@@ -60,7 +61,7 @@ export class CompactCluster {
     });
     this.journal = new Journal(this.terminal);
     logAdmission(registry, this.journal);
-    for (const [at, [name]] of NODES.entries())
+    for (const [at, name] of NODES.map(({ metadata }) => metadata.name).entries())
       this.runtimes.set(name, new CheckedRuntime(name, `10.244.${at + 1}`, this.journal));
   }
 
@@ -88,6 +89,13 @@ export class CompactCluster {
     }
     await started;
     await journal.network.rest();
+  }
+
+  /** Creates a kubelet's Node if it's missing, as a real kubelet does whenever it starts. */
+  async registerNode(name: string): Promise<void> {
+    const own = NODES.find(({ metadata }) => metadata.name === name);
+    if (own && !this.terminal.store.get(`nodes/${name}`))
+      await connect(name, 'sync.ts', this.journal).api.send('POST', '/nodes', own);
   }
 
   /** A stopped kubelet's containers keep running. */
@@ -121,22 +129,18 @@ export class CompactCluster {
     const uids = [...this.runtimes.values()]
       .flatMap((runtime) => runtime.listContainers())
       .map(({ pod }) => pod.metadata.uid);
-    if (new Set(uids).size < uids.length)
-      return network.fail(
-        'sync.ts',
-        new FunctionMistake(
-          'start',
+    const isShared = new Set(uids).size < uids.length;
+    const error = isShared
+      ? new CutOff(
           'Several kubelets run the same Pod, and keep overwriting its podIP, so we stopped their reports.',
           "Each kubelet should only watch its own node's Pods.",
-        ),
-      );
-    network.fail(
-      'report.ts',
-      new FunctionMistake(
-        'report',
-        `report.ts never settles, so we stopped it after ${ROUNDS_MAX} rounds.`,
-        'Each round changed a container or a status. Check that report.ts and sync.ts leave a running container alone.',
-      ),
-    );
+        )
+      : new CutOff(
+          `We stopped report.ts after ${ROUNDS_MAX} rounds, our limit for one command.`,
+          'Each round changed a container or a status. A real kubelet would go on, with longer and longer waits between restarts. Here, limit the restarts.',
+        );
+    // Without a stack, the page finds the function by its name.
+    Object.assign(error, { functionName: isShared ? 'start' : 'report', stack: '' });
+    network.fail(isShared ? 'sync.ts' : 'report.ts', error);
   }
 }

@@ -70,7 +70,10 @@ async function kubectl(line: string, typed: Typed, cluster: CompactCluster): Pro
   const isWide = /(-o|--output)[\s=]*wide\b/.test(line);
   cluster.columns['Pod'] = isWide ? WIDE_POD_COLUMNS : POD_COLUMNS;
   await cluster.terminal.run(typed, `kubectl ${line}`);
-  const output = typed.printed.pop() ?? '';
+  // Our status has no `hostIP` or `podIPs`, so leave out the gaps that `describe` prints for them.
+  const output = (typed.printed.pop() ?? '')
+    .replace(/^(Node: +\S+)\/$/gm, '$1')
+    .replace(/^IPs: +<none>\n?/gm, '');
   // With narrower gaps, the table of Pods fits on a phone.
   const isPodTable = /^NAME +STATUS +RESTARTS +NODE\n/.test(output);
   typed.printed.push(isPodTable ? output.replace(/ {3}(?=\S)/g, '  ') : output);

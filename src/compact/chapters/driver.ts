@@ -1,6 +1,6 @@
 /** Runs a chapter's commands, and outputs a `ChapterLog`. */
 import { host, readFile } from '#engine';
-import { bugWords, CHAPTERS, report } from '../driver/bugs.ts';
+import { bugWords, CHAPTERS, CutOff, report } from '../driver/bugs.ts';
 import { parseCommands } from '../driver/command-file.ts';
 import { CHARS_MAX, nodesOf } from '../driver/log-of.ts';
 import { joinNotes, noteOn } from '../driver/notes.ts';
@@ -55,6 +55,8 @@ export async function runCluster(files: ReaderFiles, lines: string[], chapter = 
     break;
   }
 
+  const errors = terminal.typed.flatMap(({ entries }) => entries.filter((entry) => entry.kind === 'error'));
+  if (chars > CHARS_MAX || errors.some(({ error }) => error instanceof CutOff)) log.isCutOff = true;
   const { thrown } = terminal.network;
   if (thrown) {
     report(thrown, CHAPTERS);

@@ -108,6 +108,6 @@ export async function stopOrStart(
       part: senderOf(part),
     });
     if (verb === 'stop') cluster.stop(part);
-    else await cluster.start([part]);
+    else await cluster.registerNode(part).then(() => cluster.start([part]));
   }
 }

@@ -17,6 +17,9 @@ export class Mistake extends Error {
   }
 }
 
+/** One of our limits has ended a part's work. Kubernetes would have let it go on. */
+export class CutOff extends Mistake {}
+
 /** Finds the innermost stack frame in one of the reader's files. */
 function findOwnFrame(error: unknown, own?: string): { frame: string; place: Place } | undefined {
   // loop.ts is only the reader's in its own exercise.

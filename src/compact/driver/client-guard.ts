@@ -3,7 +3,7 @@ import { type Client, Refused } from '../client.ts';
 import { resources } from '../discovery.ts';
 import type { KubeObject } from '../objects.ts';
 import { whyRestless } from '../restless.ts';
-import { Mistake } from './bugs.ts';
+import { CutOff, Mistake } from './bugs.ts';
 import type { Network } from './network.ts';
 import { wrap } from './wrap.ts';
 
@@ -115,7 +115,7 @@ export class ClientGuard {
     // A chapter's kubelet has the name of its node.
     if (what === 'writes' && this.#name.startsWith('node-'))
       hint += " Also check that each kubelet only watches its own node's Pods.";
-    this.api.onError(new Mistake(message, hint));
+    this.api.onError(new CutOff(message, hint));
   }
 
   /** Lets `attempt` notice if nothing awaits this call. */

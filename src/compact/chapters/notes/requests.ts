@@ -20,11 +20,13 @@ export function noteOnRequest(method: string, path: string): string | undefined 
   return undefined;
 }
 
-/** Notes a selector that no Pod has matched during the whole run, unless it names an existing node. */
+/** Notes a selector that no Pod has matched during the whole run, unless it names a node, even a deleted one. */
 export function noteOnSelector(path: string, store: Store): string | undefined {
   const [pathname = '', query] = path.split('?');
-  const pods: KubeObject[] = [];
-  store.watch(0, ({ after }) => after?.kind === 'Pod' && pods.push(after))();
+  const objects: KubeObject[] = [];
+  store.watch(0, ({ after }) => after && objects.push(after))();
+  const pods = objects.filter(({ kind }) => kind === 'Pod');
+  const nodes = objects.flatMap(({ kind, metadata }) => (kind === 'Node' ? metadata.name : []));
   if (!pathname.endsWith('/pods') || pods.length === 0) return undefined;
   for (const [parameter, selector] of new URLSearchParams(query)) {
     if (!/^(field|label)Selector$/.test(parameter)) continue;
@@ -32,7 +34,7 @@ export function noteOnSelector(path: string, store: Store): string | undefined {
       const keys = parameter === 'labelSelector' ? ['metadata', 'labels', key] : key.split('.');
       const read = (pod: KubeObject) =>
         keys.reduce<unknown>((parent, each) => Object(parent)[each], pod) ?? '';
-      const isNode = keys.join('.') === 'spec.nodeName' && store.get(`nodes/${value}`);
+      const isNode = keys.join('.') === 'spec.nodeName' && nodes.includes(value ?? '');
       if (!isNode && !pods.some((pod) => read(pod) === value))
         return `Kubernetes accepts \`${parameter}=${term}\`, but no Pod here matches it.`;
     }

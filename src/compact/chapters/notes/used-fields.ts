@@ -1,4 +1,7 @@
-/** The fields of Pods and Nodes that the compact cluster acts on. The detailed engine checks all others. */
+/**
+ * Decides which writes need a second opinion from the detailed engine (referee.ts), which is slow to load. A
+ * write needs none if it only has fields that the compact cluster uses, with values that are clearly valid.
+ */
 import { isSame } from '../../cluster/objects.ts';
 import type { Entry, Write } from '../../driver/entries.ts';
 import type { KubeObject } from '../../objects.ts';
@@ -7,10 +10,13 @@ import { isRecord } from '../field-changes.ts';
 const matches = (pattern: RegExp) => (value: unknown) => typeof value === 'string' && pattern.test(value);
 const isName = matches(/^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/);
 const isText = matches(/^/);
-/** check-pod.ts checks all of a label but its prefix, as in `app.kubernetes.io/name`. */
+/**
+ * Whether a label's key has no prefix, or a clearly valid one, such as `app.kubernetes.io/`. check-pod.ts has
+ * already validated the rest of a Pod's label.
+ */
 const hasPlainPrefix = matches(/^(([a-z\d]{1,40}[.-]){0,5}[a-z\d]{1,40}\/)?[^/]+$/);
 
-/** Each field has a test for plain values, which Kubernetes is sure to accept. */
+/** Maps a field's path to a test. A value that passes is plain, which means that Kubernetes is sure to accept it. */
 type UsedFields = Map<string, (value: unknown) => boolean>;
 
 const POD_FIELDS: UsedFields = new Map([
@@ -40,13 +46,14 @@ const NODE_FIELDS: UsedFields = new Map([
   ['metadata.name', isName],
   ['metadata.labels', (labels) => isRecord(labels) && Object.entries(labels).every(isPlainLabel)],
   ['spec.unschedulable', (value) => typeof value === 'boolean'],
+  // We use the next two fields, but have no simple test for them, so the engine checks each change.
   ['spec.taints', () => false],
   ['status.allocatable', () => false],
 ]);
 
 export const USED_FIELDS: Record<string, UsedFields> = { Pod: POD_FIELDS, Node: NODE_FIELDS };
 
-/** Lists an object's fields by path, down to the depth of `USED_FIELDS`. */
+/** Flattens an object into paths like those in `USED_FIELDS`. For example, all of `metadata.labels` is one field. */
 export function listFields(value: unknown, path = ''): [path: string, value: unknown][] {
   if (path === 'spec.containers' && Array.isArray(value))
     return value.flatMap((container, at) => listFields(container, `${path}[${at}]`));
@@ -69,11 +76,12 @@ export function findUnusualWrites(entries: Entry[]): UnusualWrite[] {
     if (!used) continue;
     const old = new Map(listFields(entry.before ?? {}));
     const fields = new Map(listFields(entry.sent ?? entry.after));
+    // A `resourceVersion` is only a mistake in a new Pod that a client has sent.
     if (entry.before || !entry.sent) fields.delete('metadata.resourceVersion');
     const paths = [...fields]
       .filter(([path, value]) => !used.get(path)?.(value) && !isSame(value, old.get(path)))
       .map(([path]) => path);
-    // Kubernetes also refuses to remove tolerations.
+    // `paths` has no removed fields. Add this one, because Kubernetes refuses to remove tolerations.
     if (old.has('spec.tolerations') && !fields.has('spec.tolerations')) paths.push('spec.tolerations');
     // A part that loops may write the same fields 100 times, so only keep the last write.
     if (paths.length > 0) writes.set(`${entry.key} ${paths}`, { ...entry, after: entry.after, paths });

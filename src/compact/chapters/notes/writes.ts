@@ -37,6 +37,8 @@ export const isKubeletStopped = (node: string, { files, runtimes, terminal }: Co
   'sync.ts' in files && runtimes.has(node) && !terminal.isRunning(node);
 
 function noteOnWrite({ key, sender, before, after }: Write, cluster: CompactCluster): string | undefined {
+  if (key.startsWith('nodes/') && !before && cluster.runtimes.has(sender))
+    return "A kubelet registers its Node whenever it starts, as in Kubernetes. The old record's edits are lost.";
   if (key.startsWith('nodes/')) return noteOnNode(before, after);
   if (!after && isKubeletStopped(before?.spec?.nodeName ?? '', cluster))
     return 'In Kubernetes, a Pod stays Terminating until its kubelet is back, unless you force the deletion.';
@@ -67,10 +69,21 @@ function noteOnNode(before?: KubeObject, after?: KubeObject): string | undefined
     return "That only deletes the Node's record. In Kubernetes, a controller would then delete its Pods.";
   if (after.spec?.unschedulable && !before.spec?.unschedulable)
     return "That only marks the Node. New Pods stay away if the scheduler's `filter` checks `node.unschedulable`, as a real one does.";
-  if ((after.spec?.taints?.length ?? 0) > (before.spec?.taints?.length ?? 0))
-    return "That only marks the Node. New Pods stay away if the scheduler's `filter` checks `node.taints`, as a real one does. Nothing here evicts Pods.";
-  return undefined;
+  const added = after.spec?.taints?.filter(
+    (taint) => !before.spec?.taints?.some((old) => isSame(old, taint)),
+  );
+  const effects = new Set(added?.flatMap(({ effect }) => TAINT_EFFECTS[effect] ?? []));
+  return effects.size > 0 ? ['That only marks the Node.', ...effects].join(' ') : undefined;
 }
+
+const TAINT_EFFECTS: Record<string, string> = {
+  NoSchedule:
+    "With `NoSchedule`, new Pods stay away if the scheduler's `filter` checks `node.taints`, as a real one does.",
+  PreferNoSchedule:
+    'With `PreferNoSchedule`, a real scheduler gives the node fewer points, but may still use it. To do that here, check `node.taints` in `score`.',
+  NoExecute:
+    "With `NoExecute`, Kubernetes keeps new Pods away, and evicts those that don't tolerate the taint. Here, `filter` can check `node.taints`, but nothing evicts Pods.",
+};
 
 function noteOnPlacement({ spec }: Pod, isNew: boolean, { terminal }: CompactCluster): string | undefined {
   const name = spec.nodeName;
