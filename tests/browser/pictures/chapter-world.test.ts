@@ -8,6 +8,7 @@ import {
   ChapterWorld,
   type ChapterWorldProps,
 } from '../../../src/browser/pictures/world/chapter/chapter-world.tsx';
+import { describePicture } from '../../../src/browser/pictures/world/chapter/describe.ts';
 import { buildChapterFrame, type ChapterFrame } from '../../../src/browser/pictures/world/chapter/frame.ts';
 import type { PlacedCallout } from '../../../src/browser/pictures/world/chapter/place-callouts.ts';
 import { buildStage } from '../../../src/browser/pictures/world/chapter/stage.ts';
@@ -380,4 +381,15 @@ test('without a scheduler, the database shows a nodeName that run.ts has set', a
   for (const size of SIZES)
     for (const shot of ['whole', 'kubectl', 'admission'] as const)
       expect(textsOf(log, size, Infinity, shot).database?.[0], `${shot} in ${size}`).toContain('node-2');
+});
+
+test('a rejected edit isn’t listed as a rejected Pod, and chapter 1 mentions no teams', async () => {
+  const edited = await runChapter(2, { commands: ['kubectl label pod nginx team=x --overwrite'] });
+  expect(textsOf(edited).rejected?.at(-1)).toMatch(/^edit of nginx /);
+  const log = await runChapter(1, { commands: ['kubectl run blog --image nginx'] });
+  const texts = [
+    calloutsOf(log, LAPTOP, Infinity, 'admission'),
+    describePicture(buildStage(log), frameOf(log)),
+  ];
+  expect(JSON.stringify(texts)).toMatch(/^(?!.*team).*blog/);
 });

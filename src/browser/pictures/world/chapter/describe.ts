@@ -2,8 +2,8 @@
 import type { KubeObject } from '../../../../compact/objects.ts';
 import type { EventOf } from '../../../../explain/chapters/cluster-at.ts';
 import { nameOfPart } from '../../../../explain/chapters/describe-moment.ts';
-import { imageOf, statusOf } from '../../../../explain/chapters/pod-facts.ts';
-import type { SandboxFacts } from './facts.ts';
+import { imageOf, statusOf, teamOf } from '../../../../explain/chapters/pod-facts.ts';
+import type { ChapterFacts, SandboxFacts } from './facts.ts';
 import type { ChapterFrame } from './frame.ts';
 import type { ChapterStage } from './stage.ts';
 import { type ChapterView, nameLimitOf } from './view.ts';
@@ -16,6 +16,16 @@ export function formatName(name: string, { isSmall }: ChapterView): string {
 
 export const formatTeam = ({ metadata }: KubeObject): string =>
   metadata.labels?.team === undefined ? 'no team' : `team=${metadata.labels.team}`;
+
+/** Names what was rejected. If the Pod is in the database, that was only an edit, or a second Pod of that name. */
+export function formatRejected(
+  { pod, request }: EventOf<'rejected'>,
+  { pods }: ChapterFacts,
+  name = pod,
+): string {
+  if (request !== 'create') return `edit of ${name}`;
+  return pods.some(({ metadata }) => metadata.name === pod) ? `second ${name}` : name;
+}
 
 export const formatImage = (pod: KubeObject): string => `${imageOf(pod) ?? 'missing'}`;
 
@@ -40,10 +50,10 @@ export function describePicture(
 ): string[] {
   const { pods, rejected, scoring, nodes } = facts;
   const event = lastRow?.event;
-  const stored = pods.map(
-    (pod) =>
-      `${pod.metadata.name} (image ${formatImage(pod)}, ${formatTeam(pod)}, ${formatNode(pod)}, ${statusOf(pod)})`,
-  );
+  const stored = pods.map((pod) => {
+    const team = chapters.length > 1 || teamOf(pod) ? `${formatTeam(pod)}, ` : '';
+    return `${pod.metadata.name} (image ${formatImage(pod)}, ${team}${formatNode(pod)}, ${statusOf(pod)})`;
+  });
   const points = scoring?.scores.map(
     ({ node, points }) => `${node} ${points === undefined ? 'was filtered out' : `got ${points}`}`,
   );
@@ -54,7 +64,7 @@ export function describePicture(
     event?.type === 'watched' && `${nameOfPart(event.to)} has a copy of ${event.pod} from its watch.`,
     `The database has ${stored.join(', ') || 'no Pods'}.`,
     facts.hasDroppedStatus && 'The API server dropped the status that kubectl sent.',
-    ...rejected.map(({ pod, message }) => `The API server rejected ${pod}: ${message}`),
+    ...rejected.map((each) => `The API server rejected ${formatRejected(each, facts)}: ${each.message}`),
     event?.type === 'rejected' &&
       event.by.part !== 'kubectl' &&
       `${nameOfPart(event.by)} is refused: ${event.message}`,
