@@ -140,9 +140,9 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await expect.poll(() => codeOf(cardOf(sam))).toBe(withFiles(before, { 'admission.ts': handout }));
     await cardOf(sam).locator('[data-tab="scheduler.ts"]').click();
     await edit(sam, 'chapter-3', []);
-    await press(sam, 'Ask for help');
-    const caption = 'With these commands, your admission.ts does the same as the bookâ€™s.';
+    const caption = "With these commands, throw new Status('Forbidden', 'no mining here') never runs.";
     await expect(sam.locator('.close-up-caption')).toContainText(caption);
+    await press(sam, 'Ask for help');
     await expect(column).toContainText(`Asked in chapter 3. Not done yet. ${caption}`);
   });
 

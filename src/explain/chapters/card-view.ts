@@ -2,13 +2,17 @@
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import { code, withPeriod } from '../words.ts';
 import type { ChapterTask, ClusterChapter } from './chapters.ts';
-import { clusterAt, momentAfter, rowsOf } from './cluster-at.ts';
-import { addTypedResult, describeEnding, describeParts, describePod } from './describe-run.ts';
+import { clusterAt, momentAfter } from './cluster-at.ts';
+import { lowerFirstWord } from './describe-moment.ts';
+import { describeCommand, describeEnding, describeParts, describePod } from './describe-run.ts';
 import type { Comparison } from './edits/comparison.ts';
 import { describeCause } from './edits/describe-cause.ts';
-import { describeFields } from './edits/describe-fields.ts';
-import { describeOutcome, summarizeOutcome } from './edits/describe-outcome.ts';
-import type { Difference } from './edits/differences.ts';
+import { blameFile, describeDifference, describeNoDifference } from './edits/describe-edit.ts';
+import { type Difference, findDifferences } from './edits/differences.ts';
+import type { ComparedRun } from './edits/history.ts';
+import { stopsPod } from './edits/outcomes.ts';
+import type { Probe } from './edits/probe.ts';
+import { editedFiles } from './files.ts';
 import type { Shot } from './shot.ts';
 import { shotOf } from './shot.ts';
 import { findOpenTask, findTaskCommands } from './tasks.ts';
@@ -26,11 +30,8 @@ export interface CardView extends Frame {
   /** The frame from which an edit plays. */
   readonly cause?: Frame & { readonly moment: number };
   /** The frame of the book's run that corresponds to this one. */
-  readonly original?: Frame;
+  readonly original?: Frame & { readonly run: ComparedRun };
 }
-
-/** A caption only mentions a second difference if it stays below this length, so that it fits above the picture. */
-const CAPTION_LENGTH_MAX = 200;
 
 /** Shows what a task is about, at the end of the command that causes its problem. */
 export function viewProblem(task: ChapterTask, log: ChapterLog): CardView {
@@ -45,6 +46,7 @@ export function viewProblem(task: ChapterTask, log: ChapterLog): CardView {
 
 /** Shows the end of the run, after the reader has typed a command. */
 export function viewCommand(chapter: ClusterChapter, log: ChapterLog, comparison?: Comparison): CardView {
+  if (log.isCutOff) return { shot: chapter.shot, caption: describeEnding(log) };
   // Commands such as `get` and `curl` only look at what an earlier one has done.
   const last = log.commands.findLastIndex(({ rows }) =>
     rows.some(({ event }) => event && event.type !== 'curl'),
@@ -57,40 +59,80 @@ export function viewCommand(chapter: ClusterChapter, log: ChapterLog, comparison
     last >= chapter.commands.length &&
     differences.find(({ entry, outcome }) => entry?.command === last && outcome.type !== 'detour');
   if (difference)
-    return { shot: shotOfOutcome(difference), caption: describeDifference(difference, differences) };
+    return {
+      shot: shotOfOutcome(difference),
+      caption: withPeriod(describeDifference(describeCause(difference), difference, differences)),
+    };
   const task = chapter.tasks.find((each) => findTaskCommands(each, log).includes(last));
   // A further task's button is below the card, where the verdict is out of view.
   const problem =
     task?.testCommands && task === findOpenTask(chapter, log) ? task.findProblem(cluster) : undefined;
-  return { shot: task?.shot ?? chapter.shot, caption: problem ?? addTypedResult(describeEnding(log), log) };
+  return { shot: task?.shot ?? chapter.shot, caption: problem ?? describeCommand(log) };
 }
 
 /** Shows an edit's effect, from its cause to its outcome. */
-export function viewEdit(chapter: ClusterChapter, comparison: Comparison): CardView {
-  const { differences, now } = comparison;
+export function viewEdit(chapter: ClusterChapter, comparison: Comparison, probe?: Probe): CardView {
+  const { file, now, differences, original } = comparison;
+  if (now.log.isCutOff) return { shot: chapter.shot, caption: describeEnding(now.log) };
   const task = findOpenTask(chapter, now.log);
-  const difference = chooseDifference(differences, task ? findTaskCommands(task, now.log) : []);
-  if (!difference)
-    return { ...viewProblem(task ?? chapter.warmUp, now.log), caption: describeNoDifference(comparison) };
+  const own = chooseDifference(differences, task ? findTaskCommands(task, now.log) : []);
+  const other = findOtherCause(comparison, own, probe?.hiddenPod);
+  const difference = other?.difference ?? (probe?.unreached ? undefined : own);
+  if (!difference) {
+    const caption = now.log.bug ? describeEnding(now.log) : describeNoDifference(comparison, probe);
+    return { ...viewProblem(task ?? chapter.warmUp, now.log), caption };
+  }
   const { cause, moment, pod, entry } = difference;
   const [causeShot, outcomeShot] = [shotOf(cause.entry.row), shotOfOutcome(difference)];
   // kubectl's shot includes the gates, so the camera needn't move on to those.
   const shot = causeShot === 'kubectl' && outcomeShot === 'admission' ? causeShot : outcomeShot;
   const { command } = entry ?? cause.entry;
   const originalMoment = pod.book.entries.findLast((each) => each.command <= command)?.moment;
-  const original = describePod(clusterAt(pod.book.log, originalMoment), pod.book.name);
-  const stopped = describeParts(clusterAt(now.log, moment).stopped);
+  const originalCaption = describePod(clusterAt(pod.book.log, originalMoment), pod.book.name);
+  const causeCaption = original
+    ? blameFile(other?.file ?? file, describeCause(difference))
+    : describeCause(difference);
+  const caption = describeDifference(causeCaption, difference, other?.all ?? differences);
+  const stopped = describeParts(clusterAt(now.log, momentAfter(now.log, command + 1)).stopped);
+  const ending =
+    other && !own
+      ? `, which hides your change to ${code(file)}`
+      : stopped && `, while ${lowerFirstWord(stopped)}`;
   return {
     moment,
     shot,
-    caption: `${describeDifference(difference, differences)} ${stopped}`.trim(),
+    // The picture starts this caption with a sentence about the error.
+    caption: withPeriod(now.log.bug ? caption.slice(causeCaption.length + 1) : caption + ending),
     cause: {
       moment: cause.moment,
       shot: cause.moment < moment ? causeShot : shot,
-      caption: describeCause(difference),
+      caption: causeCaption,
     },
-    original: { moment: originalMoment, shot, caption: original },
+    original: { moment: originalMoment, shot, caption: originalCaption, run: pod.book },
   };
+}
+
+/**
+ * Compares a run with all of the book's files. What the reader's other files do is old news, such as an earlier
+ * task, unless it hides the edit's effect on `hiddenPod`, or stops the Pod that the edit's `own` effect is about.
+ */
+function findOtherCause(
+  { file, now, book, original }: Comparison,
+  own: Difference | undefined,
+  hiddenPod: string | undefined,
+): { file: string; difference: Difference; all: Difference[] } | undefined {
+  const all = original ? findDifferences(now, original) : [];
+  const suspects = editedFiles(book.files, original?.files ?? {});
+  const difference = all.find(({ pod, outcome, rank, cause }) =>
+    own
+      ? pod.now.name === own.pod.now.name &&
+        rank < own.rank &&
+        stopsPod(outcome) &&
+        cause.entry.row.file !== file
+      : pod.book.name === hiddenPod,
+  );
+  const culprit = suspects.find((each) => each === difference?.cause.entry.row.file) ?? suspects[0];
+  return difference && culprit ? { file: culprit, difference, all } : undefined;
 }
 
 /** Takes the first difference, but if an open task's commands show the same outcome, the first of theirs. */
@@ -102,35 +144,6 @@ function chooseDifference(
   const isTasks = ({ entry, cause, rank }: Difference): boolean =>
     rank <= (first?.rank ?? 0) && taskCommands.includes((entry ?? cause.entry).command);
   return differences.find(isTasks) ?? first;
-}
-
-/** Says "cause, so outcome", and adds what else the edit does to other Pods, if there's room. */
-function describeDifference(difference: Difference, all: readonly Difference[]): string {
-  const sharing = (one: Difference): Difference[] =>
-    all.filter((each) => each !== one && JSON.stringify(each.outcome) === JSON.stringify(one.outcome));
-  const group = [difference, ...sharing(difference)];
-  const [cause, outcome] = [describeCause(difference), describeOutcome(difference, group.slice(1))];
-  // Don't list the same fields twice.
-  const fields = difference.outcome.type === 'fields' && describeFields(difference.outcome.changes);
-  const caption = `${cause} ${fields && cause.includes(fields) ? outcome.replace(fields, 'that way') : outcome}`;
-  const other = all.find((each) => !group.some(({ pod }) => pod === each.pod) && !isSideEffect(each));
-  const longer = other && `${caption} Also, ${withPeriod(summarizeOutcome(other, sharing(other)))}`;
-  return longer && longer.length <= CAPTION_LENGTH_MAX ? longer : caption;
-}
-
-/** Whether a difference is too small to mention next to another, such as other points or another address. */
-const isSideEffect = ({ outcome }: Difference): boolean =>
-  outcome.type === 'detour' ||
-  (outcome.type === 'fields' && outcome.changes.every(({ path }) => path === 'status.podIP'));
-
-function describeNoDifference({ file, now, book, hasSameEvents }: Comparison): string {
-  if (!hasSameEvents) return `With your ${code(file)}, the Pods’ events happen in another order.`;
-  const bookRows = rowsOf(book.log).map(({ words }) => words);
-  const printed = rowsOf(now.log).find(({ event, words }) => !event && !bookRows.includes(words));
-  if (printed) return `Your ${code(file)} adds a line to the log, “${printed.words}”, and changes no event.`;
-  const command = now.log.commands.find(({ printed }, at) => printed !== book.log.commands[at]?.printed);
-  if (command) return `Your ${code(file)} changes no event, only what ${code(command.line)} prints.`;
-  return `With these commands, your ${code(file)} does the same as the book’s.`;
 }
 
 function shotOfOutcome({ outcome, entry, cause }: Difference): Shot {

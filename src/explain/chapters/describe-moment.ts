@@ -1,7 +1,9 @@
 /** Describes one row of a chapter's log, for the picture's caption and the slider. */
 import type { ChapterEvent, ChapterLog, Sender } from '../../compact/chapters/chapter-log.ts';
+import { diffFields } from '../../compact/chapters/field-changes.ts';
 import { code, formatList, withPeriod } from '../words.ts';
 import { type ClusterState, clusterAt, type EventOf, rowsOf } from './cluster-at.ts';
+import { describeFields } from './edits/describe-fields.ts';
 import { formatPoints, imageOf, statusOf } from './pod-facts.ts';
 
 /** A sentence in parts, so that a caption can put "now" or "no longer" in front of its verb. */
@@ -94,25 +96,26 @@ function buildRejection({ at, request, pod, message }: EventOf<'rejected'>): Cla
 
 function buildWrite({ by, object }: EventOf<'stored'>, before: ClusterState): Clause {
   const { name } = object.metadata;
-  if (object.kind !== 'Pod')
-    return { subject: SERVER, action: `stores ${before.nodes.has(name) ? 'a change to ' : ''}${name}` };
-  const [old, node, status] = [before.pods.get(name), object.spec?.nodeName, code(statusOf(object))];
+  const [node, status] = [object.spec?.nodeName, code(statusOf(object))];
+  const old = (object.kind === 'Node' ? before.nodes : before.pods).get(name);
+  if (!old && object.kind !== 'Pod') return { subject: SERVER, action: `stores the ${object.kind} ${name}` };
   if (!old) return { subject: SERVER, action: `stores ${name} as ${status}` };
   if (node !== old.spec?.nodeName) return { subject: nameOfPart(by), action: `binds ${name} to ${node}` };
-  if (JSON.stringify(object.status) !== JSON.stringify(old.status))
+  if (object.kind === 'Pod' && JSON.stringify(object.status) !== JSON.stringify(old.status))
     return { subject: nameOfPart(by), action: `reports ${name} as ${status}` };
-  return { subject: SERVER, action: `stores a change to ${name}` };
+  return { subject: SERVER, action: `stores ${name} ${describeFields(diffFields(old, object)) || 'again'}` };
 }
 
 function buildRuntimeCall(
   { pod, node, action, refusal }: EventOf<'runtime'>,
-  { pods }: ClusterState,
+  { pods, runtimes }: ClusterState,
 ): Clause {
   if (action === 'exit') return { subject: `${pod}’s container`, action: `exits on ${node}` };
   const image = imageOf(pods.get(pod));
+  const again = runtimes.get(node)?.images.includes(image ?? '') ? ', although the node has it' : '';
   const [verb, object] = {
     sandbox: ['create', `a sandbox for ${pod}`],
-    pull: ['pull', image ? `${pod}’s image, ${code(image)}` : `${pod}’s image`],
+    pull: ['pull', image ? `${pod}’s image, ${code(image)}${again}` : `${pod}’s image`],
     create: ['create', `a container for ${pod}`],
     start: ['start', `${pod}’s container`],
     remove: ['remove', pod],

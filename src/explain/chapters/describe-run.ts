@@ -1,6 +1,6 @@
 /** Writes the caption of a chapter's picture at the end of a run: how far nginx got, and what a command did. */
 import type { ChapterLog, Sender } from '../../compact/chapters/chapter-log.ts';
-import { code, formatList } from '../words.ts';
+import { code, formatList, withPeriod } from '../words.ts';
 import { clusterChapters } from './chapters.ts';
 import { type ClusterState, clusterAt, rowsOf } from './cluster-at.ts';
 import { describeMoment, nameOfPart } from './describe-moment.ts';
@@ -13,33 +13,52 @@ import {
   subjectOf,
 } from './pod-facts.ts';
 
-/** Says how a run ends, which parts are stopped, and whether nginx's stored status is misleading. */
+const CUT_OFF = 'We cut this run off at one of our limits, so the picture doesn’t show how it would end.';
+
+/** Says how a run ends, and which parts are stopped. */
 export function describeEnding(log: ChapterLog): string {
   const cluster = clusterAt(log);
-  const falseStatus = findFalseStatus(readPodFacts(cluster, 'nginx'));
-  const status = falseStatus ? ` The database lists nginx as ${code(falseStatus.claim)}.` : '';
-  return describeParts(cluster.stopped) + describeProgress(cluster) + status;
+  if (log.isCutOff) return CUT_OFF;
+  return joinSentences([describeParts(cluster.stopped), describeProgress(cluster)]);
 }
 
-/** Says, for example, "3 kubelets are stopped. ", or nothing if there are no parts. */
+const joinSentences = (sentences: readonly string[]): string =>
+  sentences.filter(Boolean).slice(0, 2).map(withPeriod).join(' ');
+
+/** Says, for example, "3 kubelets are stopped", or nothing if there are no parts. */
 export function describeParts(parts: readonly Sender[], state = 'stopped'): string {
   const kubelets = parts.filter(({ node }) => node);
   const names = parts.filter(({ node }) => !node).map(nameOfPart);
   names.push(...(kubelets.length > 1 ? [`${kubelets.length} kubelets`] : kubelets.map(nameOfPart)));
-  return names.length ? `${formatList(names)} ${parts.length > 1 ? 'are' : 'is'} ${state}. ` : '';
+  return names.length ? `${formatList(names)} ${parts.length > 1 ? 'are' : 'is'} ${state}` : '';
 }
 
-/** Adds the result of the reader's last command, which the picture highlights, unless the caption has it. */
-export function addTypedResult(caption: string, log: ChapterLog): string {
+/** Says what the reader's last command has changed, and how far that has brought the Pods that it has affected. */
+export function describeCommand(log: ChapterLog): string {
   const typed = log.commands.slice(clusterChapters[log.fileCount - 1]?.commands.length);
-  const { rows = [] } = typed.findLast(({ rows }) => rows.length) ?? {};
-  const row = rows.findLast(({ event }) => event);
-  if (!row?.event || row.event.type === 'stopped') return caption;
+  const { rows = [] } = typed.findLast(({ rows }) => rows.some(({ event }) => event)) ?? {};
+  const [first, ...later] = rows.filter(({ event }) => event && !/sent|mutated|dropped/.test(event.type));
+  if (!first?.event || first.event.type === 'stopped') return describeEnding(log);
+  const { event } = first;
+  const moment = rowsOf(log).indexOf(first) + 1;
+  const [before, cluster] = [clusterAt(log, moment - 1), clusterAt(log)];
   const started = rows.flatMap(({ event }) => (event?.type === 'started' ? event.part : []));
-  if (row.event.type === 'started') return describeParts(started, 'running again') + caption;
-  const result = describeMoment(log, rowsOf(log).indexOf(row) + 1);
-  const changesNginx = subjectOf(row.event) === 'nginx' && !['rejected', 'curl'].includes(row.event.type);
-  return caption.includes(changesNginx ? 'nginx' : result) ? caption : `${caption} ${result}`;
+  // A Pod's state already says that the Pod was created or deleted, that it has crashed, or why `curl` fails.
+  const changesState =
+    /runtime|curl/.test(event.type) ||
+    before.pods.has(subjectOf(event)) !== cluster.pods.has(subjectOf(event));
+  const affected = [...(changesState ? [first] : []), ...later].flatMap((row) =>
+    row.event && row.event.type !== 'watched' ? subjectOf(row.event) : [],
+  );
+  return joinSentences([
+    describeParts(started, 'running again') || (changesState ? '' : describeMoment(log, moment)),
+    describeParts(cluster.stopped),
+    ...[...new Set(affected)].map(
+      (name) =>
+        name &&
+        (cluster.nodes.has(name) ? `The Node ${name} is registered again` : describePod(cluster, name)),
+    ),
+  ]);
 }
 
 const formatPods = (names: readonly string[]): string =>
@@ -58,8 +77,13 @@ function describeProgress(cluster: ClusterState): string {
   return describePod(cluster, 'nginx');
 }
 
-/** Says how far one Pod is. */
+/** Says how far one Pod is, and whether its stored status is misleading. */
 export function describePod(cluster: ClusterState, name: string): string {
+  const [state, status] = [describeState(cluster, name), findFalseStatus(readPodFacts(cluster, name))];
+  return status ? `${state.slice(0, -1)}, although the database lists it as ${code(status.claim)}.` : state;
+}
+
+function describeState(cluster: ClusterState, name: string): string {
   const { stored, node, sandbox, hosts, answer } = readPodFacts(cluster, name);
   if (answer?.result === 'welcome') return `${name} answers from ${answer.node}.`;
   if (!stored) return sandbox ? describeLeftBehind([name]) : describeAbsence(cluster, name);

@@ -1,6 +1,6 @@
 import type { ChapterRow } from '../../compact/chapters/chapter-log.ts';
 
-/** What the camera of a chapter's picture shows. `node of nginx` is a close-up of the node that nginx is on. */
+/** A camera shot, as in a film: the part of the cluster that the picture shows. `node of nginx` is nginx's node. */
 export type Shot = 'kubectl' | 'admission' | 'scheduler' | 'whole' | `node of ${string}`;
 
 /** Returns the shot that shows a row's event best. */

@@ -1,7 +1,9 @@
-/** Reads what each of the five files did to nginx, and with which lines, for the end of the last chapter. */
+/**
+ * Builds "The whole trip", the list at the end of chapter 5. It follows nginx through the five files, and has one
+ * row for each, with the file's contribution, such as "chooses node-1", and the lines that made it.
+ */
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
-import { lineDiff } from '../object-text.ts';
-import { type CauseLines, type CodeLine, hasCode, listLines, quoteCause } from './cause.ts';
+import { type CauseLines, type CodeLine, listWrittenLines, quoteCause } from './cause.ts';
 import { CHAPTER_FILES, type ChapterFile, chapterOfFile } from './chapters.ts';
 import { clusterAt, firstCommands, rowsOf } from './cluster-at.ts';
 import type { Contribution } from './definitions/definition.ts';
@@ -21,13 +23,13 @@ export interface TripRow extends CauseLines {
 }
 
 export interface Trip extends TextRun {
-  /** Only has the first command, which runs nginx. */
+  /** The log of the first command, `kubectl run nginx`. */
   readonly log: ChapterLog | undefined;
   /** One for each file. */
   readonly rows: readonly TripRow[];
 }
 
-/** Returns undefined if the file doesn't do its part in the run's first command. */
+/** Reads what a file does to nginx during `kubectl run`. Returns undefined if the file fails to move nginx along. */
 function readContribution(whole: ChapterLog, file: ChapterFile): Contribution | undefined {
   const log = firstCommands(whole, 1);
   const rows = rowsOf(log).filter(
@@ -40,23 +42,17 @@ function readContribution(whole: ChapterLog, file: ChapterFile): Contribution | 
   });
 }
 
-/** Says why a run contradicts the ending's text. Returns undefined if all five files do their part. */
+/** Says why nginx doesn't get through a run, as the chapter's text says it does. Returns undefined if it does. */
 function findProblem(log: ChapterLog | undefined): string | undefined {
   if (!log || log.bug) return 'the run has an error';
   const idle = CHAPTER_FILES.find((file) => !readContribution(log, file));
   return idle && chapterOfFile(idle).trip.problem;
 }
 
-/** Returns the lines of `code` that `original` lacks. Indentation doesn't count. */
-function listWrittenLines(original = '', code = ''): CodeLine[] {
-  const trim = (text: string): string => text.replace(/^[ \t]+|[ \t\r]+$/gm, '');
-  const diff = lineDiff(trim(original), trim(code)).filter(({ change }) => change !== 'removed');
-  return listLines(code).filter((line, at) => diff[at]?.change === 'added' && hasCode(line));
-}
-
 /**
- * Chooses the lines behind a contribution. In a function such as `score`, the reader's lines only count if nginx gets
- * another result with the book's file. For example, a bonus for the data team does nothing to a web Pod.
+ * Chooses the lines to quote for a contribution. For a function such as `score`, we only quote the reader's lines
+ * if they change nginx's result. For example, a bonus for the data team does nothing to a web Pod, so we quote
+ * the book's first line of `score` instead.
  */
 function chooseLines(
   contribution: Contribution,
@@ -77,7 +73,10 @@ function chooseLines(
   return lines.length > 0 ? lines : body;
 }
 
-/** Follows nginx through the reader's files. If one keeps a file from doing its part, the book's replaces it. */
+/**
+ * Follows nginx through the reader's files. If one of them stops nginx on its way, as a `validate` that rejects
+ * every Pod does, the run uses the book's version of that file, and a note says so.
+ */
 export async function runTrip(workspace: Workspace): Promise<Trip> {
   const { own, book, run } = workspace;
   let problem: string | undefined;

@@ -4,6 +4,7 @@ import { type ChapterTask, type ClusterChapter, clusterChapters, taskWithId } fr
 import { clusterAt, momentAfter } from './cluster-at.ts';
 import type { Experiment } from './definitions/definition.ts';
 import type { Comparison } from './edits/comparison.ts';
+import type { ComparedRun } from './edits/history.ts';
 import { findOpenTask, findTaskCommands } from './tasks.ts';
 
 export type CardVerdict =
@@ -25,10 +26,10 @@ export interface Attempt {
 
 export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVerdict | undefined {
   const { log, done } = attempt;
-  if (log.bug) return undefined;
+  if (log.bug || log.isCutOff) return undefined;
   const cluster = clusterAt(log);
   const open = findOpenTask(chapter, log);
-  if (open && !done.includes(open.id)) return judgeOpenTask(open, attempt);
+  if (open?.testCommands && !done.includes(open.id)) return judgeOpenTask(open, attempt);
   const missed = findNearMiss(chapter, attempt);
   if (missed) return { isDone: false, problem: missed };
   // A task stays done, but its praise would be out of place next to a run that has gone wrong since.
@@ -70,7 +71,7 @@ function judgeOpenTask(
 const isFailure = (event: ChapterEvent): boolean =>
   (event.type === 'rejected' && event.at === 'server') || (event.type === 'runtime' && !!event.refusal);
 
-/** Says what's missing for the next task, if an edit changes what its commands do, or changes nothing at all. */
+/** Says what's missing for a task that the reader's edit is an attempt at. */
 function findNearMiss(
   { tasks, commands }: ClusterChapter,
   { log, done, doneBefore = [], comparison }: Attempt,
@@ -78,15 +79,12 @@ function findNearMiss(
   const task = tasks.find(
     ({ id, file }) => ![...done, ...doneBefore].includes(id) && file === comparison?.file,
   );
-  if (!task || task.testCommands || !comparison) return undefined;
-  const own = findTaskCommands(task, log);
-  const isAffected = comparison.differences.some(({ cause, entry }) =>
-    [cause.entry, entry].some((each) => each && own.includes(each.command)),
-  );
-  // An edit that changes nothing may be meant for the next task, but not for the one after that.
-  const isNext = task === tasks.find(({ id }) => ![...done, ...doneBefore].includes(id));
-  if (!isAffected && !(isNext && comparison.hasSameEvents)) return undefined;
+  if (!task?.topic || !comparison) return undefined;
+  const { file, topic } = task;
+  const countMentions = ({ files }: ComparedRun): number =>
+    (files[file] ?? '').replace(/\/\/.*/g, '').match(new RegExp(topic, `${topic.flags}g`))?.length ?? 0;
+  if (countMentions(comparison.now) <= countMentions(comparison.book)) return undefined;
   // Later commands, such as deleting the task's Pod, don't change what the task lacks.
-  const count = Math.max(commands.length, ...own.map((at) => at + 1));
+  const count = Math.max(commands.length, ...findTaskCommands(task, log).map((at) => at + 1));
   return task.findProblem(clusterAt(log, momentAfter(log, count)));
 }

@@ -1,6 +1,7 @@
 /** Tests what a chapter's picture shows and says before an edit, after one, and after a command. */
 import { expect, test } from 'vitest';
 import { viewCommand, viewProblem } from '../../../src/explain/chapters/card-view.ts';
+import { CHAPTER_FILES, type ChapterFile } from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
 import { findDifferingRows } from '../../../src/explain/chapters/edits/differences.ts';
@@ -42,7 +43,7 @@ test.each([
     1,
     'sends nginx',
     'stores nginx',
-    /^kubectl now sends nginx with `status.phase: Running`\. So .* drops .*`Pending`\.$/,
+    /^kubectl now sends nginx with the status `Running`\. So .* drops .*`Pending`\.$/,
   ],
   [
     2,
@@ -75,7 +76,7 @@ test.each<[string, number, Edit[], RegExp]>([
     'a second POST',
     1,
     [[SEND, SEND + SEND]],
-    /sends nginx a second time\. So .*already exists\. The first try has worked/,
+    /sends nginx a second time\. So .*already exists\), but the first try has worked/,
   ],
   [
     'a PUT to the status',
@@ -92,13 +93,13 @@ test.each<[string, number, Edit[], RegExp]>([
     'a generated name',
     1,
     [['{ name, labels }', "{ generateName: 'web-', labels }"]],
-    /^kubectl now sends .*generateName.* and no nginx/,
+    /^kubectl now sends .*generateName.* in place of nginx/,
   ],
   [
     'another team',
     2,
     [["team: 'web'", "team: 'data'"]],
-    /`team=data` instead of `team=web`\. So nginx and helper are stored that way\.$/,
+    /`team=data` instead of `team=web`\. So nginx and helper are stored with that label\.$/,
   ],
   [
     'a missing guard',
@@ -111,7 +112,7 @@ test.each<[string, number, Edit[], RegExp]>([
     'a nodeName',
     1,
     [['spec: {', "spec: { nodeName: 'node-2',"]],
-    /`spec.nodeName: node-2`\. So nginx goes to node-2/,
+    /`nodeName: node-2`\. So nginx is assigned to node-2, but nothing happens there yet/,
   ],
   [
     'other output',
@@ -119,24 +120,29 @@ test.each<[string, number, Edit[], RegExp]>([
     [['} created', '} made']],
     /changes no event, only what `kubectl run nginx --image nginx` prints/,
   ],
-  ['a comment', 1, [['// `spec`', '// So `spec`']], /does the same as the book’s/],
+  [
+    'a comment',
+    1,
+    [['// `spec`', '// So `spec`']],
+    /^Your change to `run.ts` has no effect with these commands\.$/,
+  ],
   [
     'a new name',
     2,
     [['// This is', "pod.metadata.name += '-x'; //"]],
-    /^`mutate` now renames nginx to nginx-x\. .*and no nginx\.$/,
+    /^`mutate` now renames nginx to nginx-x\. .*in place of nginx/,
   ],
   [
     'a default that overwrites',
     2,
     [["team: 'web', ...pod.metadata.labels", "...pod.metadata.labels, team: 'web'"]],
-    /^`mutate` now passes miner on with `team=web` instead of `team=nobody`\. So miner is stored\. Also, redis/,
+    /^`mutate` now gives miner the label `team=web` instead of `team=nobody`\. So miner is stored, and redis/,
   ],
   [
     'no default',
     2,
     [['pod.metadata.labels = {', '// {']],
-    /^`mutate` no longer gives nginx `team=web`\. So nginx and helper are never/,
+    /^`mutate` no longer gives nginx the label `team=web`\. So nginx and helper are never/,
   ],
   [
     'no rule',
@@ -154,7 +160,7 @@ test.each<[string, number, Edit[], RegExp]>([
     'a second binding',
     3,
     [['if (pod.spec.nodeName) continue;', '']],
-    /refuses to bind nginx: .*already assigned/,
+    /refuses to bind nginx \(.*already assigned/,
   ],
   [
     'a bonus for all',
@@ -166,7 +172,7 @@ test.each<[string, number, Edit[], RegExp]>([
     'other points',
     3,
     [['10 *', '20 *']],
-    /100 points for nginx.* nginx and redis go to node-1, as before\.$/,
+    /100 points for nginx.* nginx and redis are assigned to node-1, as before\.$/,
   ],
   [
     'a strict filter',
@@ -202,7 +208,7 @@ test.each<[string, number, Edit[], RegExp]>([
     'a false phase',
     4,
     [["phase: 'Pending'", "phase: 'Running'"]],
-    /as `Running`, although nothing has started\. .*the reason/,
+    /as `Running`, although nothing has started, .*the reason/,
   ],
   [
     'no report',
@@ -247,7 +253,9 @@ test('after a command, the caption only has the edit’s effect if that command 
     return viewCommand(chapterNumbered(4), log, comparison).caption;
   };
   expect(await captionAfter('kubectl delete pod redis')).toMatch(/^node-1’s runtime now removes redis/);
-  expect(await captionAfter('kubectl run shop --image nginx')).toContain('reports shop');
+  expect(await captionAfter('kubectl run shop --image nginx')).toBe(
+    'shop has a container on node-1, which hasn’t started.',
+  );
 });
 
 test.each([
@@ -277,7 +285,7 @@ test('a crash under a stopped kubelet isn’t blamed on the warm-up', async () =
   expect(viewCommand(chapterNumbered(5), log, comparison).caption).toMatch(
     /^3 kubelets are stopped\. nginx has exited/,
   );
-  expect(view.caption).toContain('nginx gets 1 restart, but ends up dead. 3 kubelets are stopped.');
+  expect(view.caption).toContain('nginx gets 1 restart, but ends up dead, while 3 kubelets are stopped.');
 });
 
 test('a kubelet that wipes its node at each start is told that it has rebuilt nginx', async () => {
@@ -289,5 +297,95 @@ test('a kubelet that wipes its node at each start is told that it has rebuilt ng
     commands: ['stop kubelet', 'kubectl delete pod redis', 'start kubelet'],
   });
   const { caption } = viewCommand(chapterNumbered(4), log, comparison);
-  expect(caption).toContain('Also, nginx is removed and prepared again');
+  expect(caption).toContain('and nginx is removed and prepared again');
+});
+
+const NODE_NAME: Edit[] = [['spec: {', "spec: { nodeName: 'node-3',"]];
+const BAD_TAG: Edit[] = [['// This is', "pod.spec.containers[0].image += '-alpine'; //"]];
+
+test.each<[number, Partial<Record<ChapterFile, Edit[]>>, RegExp]>([
+  [
+    3,
+    { 'run.ts': NODE_NAME, 'scheduler.ts': [['room > 0', "room > 0 && node.name !== 'node-3'"]] },
+    /^With your `run.ts`, .*`nodeName: node-3`\. So nginx and redis are assigned to node-3, without `filter`/,
+  ],
+  [
+    5,
+    { 'admission.ts': BAD_TAG, 'sync.ts': [['ErrImagePull', 'ImagePullBackOff']] },
+    /`mutate` now gives nginx the image `nginx-alpine`.*no container, because there's no image nginx-alpine/,
+  ],
+])(
+  'chapter %i’s caption has the largest outcome, whichever file is edited last',
+  async (number, edits, caption) => {
+    for (const file of CHAPTER_FILES.filter((each) => each in edits)) {
+      const { [file]: own = [], ...others } = edits;
+      expect((await runEdit(number, own, { file, others })).view.caption).toMatch(caption);
+    }
+  },
+);
+
+test('an earlier chapter’s task doesn’t hide an edit, but a file that undoes the edit is named', async () => {
+  const solved = await runEdit(4, [['ContainerCreating', 'Busy']], {
+    others: { 'scheduler.ts': warmUpOf(3) },
+  });
+  expect(solved.view.caption).toMatch(
+    /^With your `sync.ts`, .*So nginx and redis are stored with the status `Busy`/,
+  );
+  const undone = await runEdit(3, warmUpOf(3), { others: { 'run.ts': [['{ name, labels }', '{ name }']] } });
+  expect(undone.view.caption).toMatch(
+    /^With your `run.ts`, .*redis without the label `team=data`.*hides your change/,
+  );
+});
+
+test.each<[number, readonly Edit[], string, (readonly Edit[])?]>([
+  [5, warmUpOf(5), '`runtime.createContainer(pod)` never runs. To reach it, type `crash nginx`.'],
+  [
+    4,
+    [['ErrImagePull', 'Oops']],
+    'never runs. To reach it, type `kubectl run typo --image ngnix`.',
+    warmUpOf(4),
+  ],
+  [
+    3,
+    [['room > 0', 'room > 0 && !node.unschedulable']],
+    'runs, but has no effect with these commands. To see one, type `kubectl cordon node-1` and then',
+  ],
+  [2, [["!== 'data'", "!== 'data' && team !== 'ops'"]], '--labels team=ops`.'],
+  [
+    3,
+    [['return points', 'if (points > 99) points = 1; else points += 0; return points']],
+    '`points = 1` never runs.',
+  ],
+])(
+  'an edit without an effect in chapter %i gets its reason',
+  async (number, edits, caption, earlier = []) => {
+    expect((await runEdit(number, edits, { earlier })).view.caption).toContain(caption);
+  },
+);
+
+test('Pods whose fields change alike are all named, in the book’s words', async () => {
+  expect((await runEdit(2, BAD_TAG)).view.caption).toContain(
+    'So nginx, redis and helper are stored with other images.',
+  );
+  const sidecar: Edit = ['// This is', "pod.spec.containers.push({ name: 'log', image: 'redis' }); //"];
+  expect((await runEdit(2, [sidecar])).view.caption).toBe(
+    '`mutate` now gives nginx the extra container `log`. So nginx, redis and helper are stored with that container.',
+  );
+});
+
+test.each([
+  [3, 'node-1’s runtime now stops redis’s container. So redis gets 3 restarts, but ends up dead.'],
+  [10, 'node-1’s runtime now stops redis’s container. So redis gets 10 restarts, but ends up dead.'],
+  [1000, 'We cut this run off at one of our limits, so the picture doesn’t show how it would end.'],
+])('a limit of %i restarts gets the caption: %s', async (limit, caption) => {
+  const { view } = await runEdit(5, [
+    ['{ pod, state }', '{ pod, state, restarts }'],
+    [
+      'startContainer(pod);',
+      `startContainer(pod);
+      if (state === 'running' && pod.metadata.name === 'redis') runtime.stopContainer(pod);
+      if (state === 'exited' && restarts < ${limit}) runtime.createContainer(pod);`,
+    ],
+  ]);
+  expect(view.caption).toBe(caption);
 });

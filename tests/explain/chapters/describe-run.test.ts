@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { chapterOfFile, clusterChapters } from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import { describeMoment } from '../../../src/explain/chapters/describe-moment.ts';
-import { addTypedResult, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
+import { describeCommand, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
 import { haveSameEvents } from '../../../src/explain/chapters/edits/differences.ts';
 import { readStoredObject } from '../../../src/explain/chapters/stored-object.ts';
 import { suggestCommands } from '../../../src/explain/chapters/suggestions.ts';
@@ -22,7 +22,7 @@ test.each([
   [
     5,
     ['stop kubelet', 'crash nginx'],
-    '3 kubelets are stopped. nginx has exited on node-1. The database lists nginx as `Running`.',
+    '3 kubelets are stopped. nginx has exited on node-1, although the database lists it as `Running`.',
   ],
   [5, ['crash nginx'], 'nginx has exited on node-1.'],
   [5, ['kubectl delete pod nginx'], 'nginx is deleted, but it’s still on its node.'],
@@ -41,15 +41,23 @@ test.each([2, 3, 4, 5])(
 );
 
 test.each([
-  [3, [], '…'],
-  [3, ['kubectl run blog --image nginx', 'kubectl get pods'], '… The scheduler binds blog to node-1.'],
-  [2, ['kubectl run a --image a -l team=b'], '… `validate` rejects a: no team "b".'],
-  [5, ['stop kubelet', 'start kubelet'], '3 kubelets are running again. …'],
-  [5, ['crash nginx'], '…'],
-  [5, ['curl nginx'], '…'],
-])('chapter %i’s caption has the result of %j once: %s', async (number, commands, caption) => {
-  const log = await runChapter(number, { commands });
-  expect(addTypedResult(describeEnding(log), log)).toBe(caption.replace('…', describeEnding(log)));
+  [3, ['kubectl get pods'], 'nginx belongs on node-1, but nothing is there yet.'],
+  [3, ['k run blog --image nginx', 'k get pods'], 'blog belongs on node-1, but nothing is there yet.'],
+  [2, ['k run a --image a -l team=b'], '`validate` rejects a: no team "b".'],
+  [3, ['k cordon node-1'], 'The API server stores node-1 with the field `unschedulable: true`.'],
+  [3, ['k taint node node-1 old=yes:NoSchedule'], 'The API server stores node-1 with the taint `old`.'],
+  [3, ['k delete node node-3'], 'The API server deletes node-3 from the database.'],
+  [5, ['k label pod redis a=b'], 'The API server stores redis with the label `a=b`.'],
+  [5, ['stop kubelet', 'start kubelet'], '3 kubelets are running again.'],
+  [
+    4,
+    ['k delete node node-2', 'stop kubelet node-2', 'start kubelet node-2'],
+    'node-2’s kubelet is running again. The Node node-2 is registered again.',
+  ],
+  [5, ['crash nginx'], 'nginx has exited on node-1.'],
+  [5, ['curl nginx'], 'nginx answers from node-1.'],
+])('in chapter %i, the caption says what %j has changed: %s', async (number, commands, caption) => {
+  expect(describeCommand(await runChapter(number, { commands }))).toBe(caption);
 });
 
 test('describeMoment tells nginx’s trip, and gives the reason for a refusal', async () => {

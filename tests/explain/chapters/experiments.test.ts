@@ -101,6 +101,15 @@ describe('rush hour', () => {
     ).toBeUndefined();
   });
 
+  test('the note about the warm-up only appears if `score` has sent redis elsewhere', async () => {
+    const noteWith = async (edits: Edits): Promise<string | undefined> =>
+      experimentOfFile('scheduler.ts').noteOnWarmUp?.(clusterAt(await runChapter(3, { edits })));
+    expect(await noteWith({})).toContain('doesn’t send redis to the SSD yet');
+    expect(
+      await noteWith({ ...withScheduler(), 'admission.ts': [["!== 'web'", "!== 'www'"]] }),
+    ).toBeUndefined();
+  });
+
   test('chapter 3’s three tasks can be done together', async () => {
     const log = await runChapter(3, { edits: ALL_TASKS });
     expect(['chapter-3', 'chapter-3-label'].map((id) => doesTask(taskWithId(id), log))).toEqual([true, true]);

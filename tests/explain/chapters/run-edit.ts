@@ -2,13 +2,16 @@
 import type { ChapterLog } from '../../../src/compact/chapters/chapter-log.ts';
 import { viewEdit } from '../../../src/explain/chapters/card-view.ts';
 import {
+  CHAPTER_FILES,
   type ChapterFile,
   type ClusterChapter,
   clusterChapters,
 } from '../../../src/explain/chapters/chapters.ts';
 import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
 import { compareRuns } from '../../../src/explain/chapters/edits/comparison.ts';
-import { applyEdits, type ChapterFiles, filesIn } from '../../../src/explain/chapters/files.ts';
+import type { ComparedRun } from '../../../src/explain/chapters/edits/history.ts';
+import { probeEdit } from '../../../src/explain/chapters/edits/probe.ts';
+import { applyEdits, type ChapterFiles, editedFiles, filesIn } from '../../../src/explain/chapters/files.ts';
 import { doesTask } from '../../../src/explain/chapters/tasks.ts';
 import { chooseVerdict } from '../../../src/explain/chapters/verdict.ts';
 import { readChapterCard } from '../../../src/generator/programs/chapter-card.ts';
@@ -26,26 +29,40 @@ interface EditOptions {
   readonly commands?: readonly string[];
   /** The edits that the reader has made, and seen the effect of, before these. */
   readonly earlier?: readonly Edit[];
+  /** The reader's earlier edits of other files. */
+  readonly others?: Partial<Record<ChapterFile, readonly Edit[]>>;
 }
 
-/** The book's runs, by chapter and commands. */
-const bookLogs: Record<string, ChapterLog> = {};
+/** The runs that several tests share, by chapter, files and commands. */
+const logs: Record<string, Promise<ChapterLog>> = {};
 
 export async function runEdit(number: number, edits: readonly Edit[], options: EditOptions = {}) {
   const chapter = chapterNumbered(number);
-  const { file = chapter.file, commands = [], earlier = [] } = options;
-  const run = (each: readonly Edit[]) => runChapter(number, { commands, edits: { [file]: each } });
-  const key = JSON.stringify([number, commands]);
-  const book = { log: (bookLogs[key] ??= await run([])), files: readBookFiles(number) };
-  const log = await run([...earlier, ...edits]);
-  const files = { ...book.files, [file]: applyEdits(book.files[file] ?? '', [...earlier, ...edits]) };
-  const comparison = compareRuns(
-    file,
-    { log, files },
-    book,
-    earlier.length > 0 ? await run(earlier) : undefined,
-  );
+  const { file = chapter.file, commands = [], earlier = [], others = {} } = options;
+  const bookFiles = readBookFiles(number);
+  const run = (files: ChapterFiles, more: readonly string[] = []): Promise<ChapterLog> =>
+    (logs[JSON.stringify([number, files, commands, more])] ??= runChapter(number, {
+      commands: [...commands, ...more],
+      edits: Object.fromEntries(
+        editedFiles(files, bookFiles).map((name) => [name, [[bookFiles[name] ?? '', files[name] ?? '']]]),
+      ),
+    }));
+  const runWith = async (changes: NonNullable<EditOptions['others']>): Promise<ComparedRun> => {
+    const files: Partial<Record<ChapterFile, string>> = { ...bookFiles };
+    for (const name of CHAPTER_FILES)
+      for (const edit of changes[name] ?? []) {
+        if (!files[name]?.includes(edit[0])) throw new Error(`${name} doesn't contain ${edit[0]}`);
+        files[name] = applyEdits(files[name], [edit]);
+      }
+    return { files, log: await run(files) };
+  };
+  const now = await runWith({ ...others, [file]: [...earlier, ...edits] });
+  const original = Object.keys(others).length > 0 ? await runWith({}) : undefined;
+  const before = earlier.length > 0 ? await runWith({ ...others, [file]: earlier }) : undefined;
+  const comparison = compareRuns(file, now, { ...(await runWith(others)), original }, before?.log);
+  const { log } = now;
+  const probe = comparison.hasNews || log.bug ? undefined : await probeEdit(comparison, run);
   const done = chapter.tasks.filter((task) => !task.testCommands && doesTask(task, log)).map(({ id }) => id);
   const verdict = chooseVerdict(chapter, { log, done, comparison });
-  return { log, comparison, done, verdict, view: viewEdit(chapter, comparison) };
+  return { log, comparison, done, verdict, view: viewEdit(chapter, comparison, probe) };
 }

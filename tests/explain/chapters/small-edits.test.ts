@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import type { ChapterLog } from '../../../src/compact/chapters/chapter-log.ts';
 import { clusterChapters } from '../../../src/explain/chapters/chapters.ts';
 import { type ClusterState, clusterAt, rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
+import { describeEnding } from '../../../src/explain/chapters/describe-run.ts';
 import { applyEdits } from '../../../src/explain/chapters/files.ts';
 import { type PodFacts, readPodFacts, statusOf } from '../../../src/explain/chapters/pod-facts.ts';
 import { toYaml } from '../../../src/explain/object-text.ts';
@@ -46,21 +47,24 @@ const NAMES = String.raw`((?:[\w-]+(?:, | and ))*[\w-]+)`;
 
 /** What a caption can say about Pods, and when that's true. `#` stands for their names. */
 const CLAIMS: [string, (pod: PodFacts, words: string[]) => unknown][] = [
-  [String.raw`# (?:is|are) stored(?: that way)?\.`, ({ stored }) => stored],
+  [
+    String.raw`# (?:is|are) stored(?: with that \w+| with those fields| without that \w+| with other \w+)?[.,]`,
+    ({ stored }) => stored,
+  ],
   ['# (?:is|are) stored as `(\\w+)`', ({ stored }, [status]) => stored && statusOf(stored) === status],
   [
-    '# (?:is|are) stored with `[^`]*?([^`=: .]+)`',
+    '# (?:is|are) stored with the [a-z ]+ `[^`]*?([^`=: .]+)`',
     ({ stored }, [value = '?']) => stored && toYaml(stored).includes(value),
   ],
   [
-    '# (?:is|are) stored without `[^`]*?(\\w+)[=:`]',
-    ({ stored }, [key]) => stored && !toYaml(stored).includes(`${key}:`),
+    '# (?:is|are) stored without the \\w+ `([^`=:]+)',
+    ({ stored }, [text = '']) => stored && !toYaml(stored).includes(text),
   ],
   ['# (?:is|are) (?:never stored|deleted)', ({ stored }) => !stored],
-  [String.raw`# go(?:es)? to (node-\d)`, ({ node }, [named]) => node === named],
+  [String.raw`# (?:go|goes|is assigned|are assigned) to (node-\d)`, ({ node }, [named]) => node === named],
   ['# stays? without a node', ({ stored, node }) => stored && !node],
   [
-    String.raw`# (?:is|are) (?:prepared|deleted, but still) on ([^.]+)\.`,
+    String.raw`# (?:is|are) (?:prepared|deleted, but still) on ((?:node-\d(?:, | and )?)+)`,
     ({ hosts }, [named]) => hosts.join() === named?.match(/node-\d/g)?.join(),
   ],
   ['# (?:(?:is|are) gone from|gets? no sandbox)', ({ hosts }) => hosts.length === 0],
@@ -69,7 +73,7 @@ const CLAIMS: [string, (pod: PodFacts, words: string[]) => unknown][] = [
   ['# (?:is|are) removed and prepared again', (pod) => containerOf(pod) === 'created'],
   ['# (?<!but )(?:ends? up|is|are) dead', (pod) => containerOf(pod) === 'exited'],
   ['# (?:has|have) a (?:new )?container (?:on|that doesn’t start)', (pod) => containerOf(pod) === 'created'],
-  ['# (?:has|have) a sandbox, but no container', (pod) => pod.sandbox && !containerOf(pod)],
+  ['# gets? a sandbox, but no container', (pod) => pod.sandbox && !containerOf(pod)],
   ['database has # as `(\\w+)`', ({ stored }, [status = '?']) => stored && toYaml(stored).includes(status)],
   [
     '`curl` (?:finds no address for|can’t reach|is refused at|doesn’t find) #',
@@ -78,7 +82,7 @@ const CLAIMS: [string, (pod: PodFacts, words: string[]) => unknown][] = [
   ['# answers? `curl`', ({ answer }) => answer?.result === 'welcome'],
   // These are about an event, so they only need the Pod to have got that far.
   ['It only works when the kubelet gets #', ({ hosts, stored }) => hosts.length > 0 || !stored],
-  ['(?:fails to|refuses to|rejects) [^:]*?#(?:’s container)?:', () => true],
+  ['(?:fails to|refuses to|rejects) [^:]*?#(?:’s container)?(?::| \\()', () => true],
 ];
 
 /** Returns each claim in a caption, and whether it holds. */
@@ -86,8 +90,8 @@ function checkClaims(text: string, cluster: ClusterState): [string, boolean][] {
   return CLAIMS.flatMap(([pattern, holds]) =>
     [...text.matchAll(new RegExp(pattern.replace('#', NAMES), 'g'))].map(
       ([claim, names = '', ...words]): [string, boolean] => {
-        const pods = names.split(/, | and /).filter((name) => !['Also', 'end', 'worked'].includes(name));
-        return [claim, pods.every((name) => holds(readPodFacts(cluster, name), words))];
+        const pods = names.split(/, | and /).filter((name) => /^(nginx|redis|blog|helper|miner)/.test(name));
+        return [claim, pods.length > 0 && pods.every((name) => holds(readPodFacts(cluster, name), words))];
       },
     ),
   );
@@ -112,10 +116,13 @@ for (const [group, options] of fewThenSlow(cases, 20))
       });
       if (!edit) return;
       const { log, comparison, view } = edit;
-      if (view.caption.includes('the same') || view.caption.includes('changes no event'))
+      expect(view.caption.match(/\.( |$)/g)?.length, view.caption).toBeLessThanOrEqual(2);
+      if (log.isCutOff) return expect(view.caption).toContain('We cut this run off');
+      if (log.bug && !view.cause) return expect(view.caption).toBe(describeEnding(log));
+      if (/no effect|never runs|changes no event/.test(view.caption))
         return expect(listEvents(log)).toEqual(listEvents(comparison.book.log));
       if (!view.cause) return expect(view.caption).toContain('in another order');
-      const claims = checkClaims(view.caption.slice(view.cause.caption.length), clusterAt(log));
+      const claims = checkClaims(view.caption.replace(view.cause.caption, ''), clusterAt(log));
       expect(claims, view.caption).not.toEqual([]);
       expect(
         claims.filter(([, holds]) => !holds),

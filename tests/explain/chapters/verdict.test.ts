@@ -21,11 +21,17 @@ test.each<[string, number, Edit[], string[], string]>([
     [],
     'redis goes to node-1 with 40 points. node-2, which has the SSD, gets 25.',
   ],
-  ['a bonus for every team', 3, [['10 *', '-10 *']], [], 'nginx gets the SSD, too'],
+  [
+    'a bonus for every team',
+    3,
+    [['return points', "return points + (node.labels.disk === 'ssd' ? 50 : 0)"]],
+    [],
+    'nginx gets the SSD, too',
+  ],
   [
     'a rule that never applies',
     2,
-    [['const { team }', 'if (false) throw 1; const { team }']],
+    [['const { team }', "if (pod.metadata.name === 'miners') throw 1; const { team }"]],
     [],
     'helper gets in',
   ],
@@ -43,9 +49,16 @@ test.each<[string, number, Edit[], string[], string]>([
   expect(verdict).toEqual({ isDone: false, problem: expect.stringContaining(problem) });
 });
 
-test('an experiment that leaves the task’s commands alone gets no hint', async () => {
-  expect((await runEdit(4, [['!isPulled', 'isPulled']])).verdict).toBeUndefined();
-  expect((await runEdit(5, [["state !== 'created'", 'false']])).verdict).toBeUndefined();
+test.each<[string, number, Edit, string[]]>([
+  ['a nodeName', 1, ['spec: {', "spec: { nodeName: 'node-2',"], []],
+  ['a comment about the task', 1, ['// `spec`', '// status? `spec`'], []],
+  ['another image for all', 2, ['// This is', "pod.spec.containers[0].image += ':1'; //"], []],
+  ['packing', 3, ['10 *', '-10 *'], []],
+  ['a flipped test', 4, ['!isPulled', 'isPulled'], []],
+  ['no report', 5, ["state !== 'created'", 'false'], []],
+  ['another reason, after a crash', 5, ["'Error'", "'Completed'"], ['crash nginx', 'curl nginx']],
+])('%s in chapter %i isn’t an attempt, and gets no hint', async (_, number, edit, commands) => {
+  expect((await runEdit(number, [edit], { commands })).verdict).toBeUndefined();
 });
 
 test('a task is praised however it’s solved', async () => {

@@ -14,6 +14,9 @@ export interface BuiltLogs {
   readonly without: ChapterLog;
 }
 
+/** How long the reader has to stop typing before extra runs start, so that they don't hold up the card's runs. */
+export const TYPING_REST_MS = 400;
+
 interface BackgroundOptions {
   /** The default is the sandbox. */
   readonly runtime?: CellRuntime | undefined;

@@ -3,12 +3,13 @@ import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import { type CardView, viewCommand, viewEdit, viewProblem } from '../../../explain/chapters/card-view.ts';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
-import { type Comparison, compareRuns } from '../../../explain/chapters/edits/comparison.ts';
+import { type Baseline, type Comparison, compareRuns } from '../../../explain/chapters/edits/comparison.ts';
 import type { ComparedRun } from '../../../explain/chapters/edits/history.ts';
-import { editedFiles } from '../../../explain/chapters/files.ts';
+import { type ChapterFiles, editedFiles } from '../../../explain/chapters/files.ts';
+import { withSpellingHint } from '../../../explain/chapters/misspelling.ts';
 import { scanner } from '../../widgets/cell/load-scanner.ts';
 import { followLog } from '../../widgets/cluster/shown-log.ts';
-import { type BuiltLogs, computeInBackground, runFiles } from './background-runs.ts';
+import { type BuiltLogs, computeInBackground, runFiles, TYPING_REST_MS } from './background-runs.ts';
 import { watchBrokenFile } from './broken-file.tsx';
 import type { ChapterCard } from './chapter-card.ts';
 import type { ShownRun } from './shown-run.ts';
@@ -23,13 +24,15 @@ export class CardRun {
    * The run with the book's version of the last edited file, or before an edit, with all of the book's files.
    * It's false if those files don't run together.
    */
-  readonly baseline: ReadonlySignal<ComparedRun | false | undefined>;
+  readonly baseline: ReadonlySignal<Baseline | false | undefined>;
   /** Whether an edit's run or its baseline is still on its way. */
   readonly isComparing: ReadonlySignal<boolean>;
   /** Undefined until the reader edits a file that matters in this chapter, and while a run is pending. */
   readonly edit: ReadonlySignal<Comparison | undefined>;
   /** The edited file because of which the run differs from the baseline, if it does. */
   readonly differingFile: ReadonlySignal<ChapterFile | undefined>;
+  /** Whether we're still finding out why the latest edit has changed nothing. */
+  readonly isProbing: ReadonlySignal<boolean>;
   readonly view: ReadonlySignal<CardView>;
 
   constructor(card: ChapterCard, built: BuiltLogs) {
@@ -39,14 +42,15 @@ export class CardRun {
     this.own = computed(() => {
       const [run, files, edited] = [ownLog.value, card.files.peek(), card.edited.peek()];
       const log = scanner.peek()?.withAssignmentNote(run.log, files, edited) ?? run.log;
-      return { ...run, log, kind: 'card', files, edited };
+      const error = run.error && withSpellingHint(run.error, files, bookFiles);
+      return { ...run, log, error, kind: 'card', files, edited };
     });
     this.brokenFile = watchBrokenFile(card, built, this.own);
     const changedFile = computed(() => card.lastEdited.value ?? this.brokenFile.value);
 
     this.baseline = computeInBackground<
       { files: ComparedRun['files']; commands: string[] },
-      ComparedRun | false
+      Baseline | false
     >(
       () => {
         if (card.edited.value.length === 0 || cell.origin.value.waitsForRun) return false;
@@ -55,10 +59,13 @@ export class CardRun {
         return { files, commands: card.typedIn(cell.text.value) };
       },
       async ({ files, commands }, update) => {
+        const bookLog =
+          editedFiles(files, bookFiles).length > 0 && (await runFiles(card, built, bookFiles, commands));
+        const original = bookLog ? { log: bookLog, files: bookFiles } : undefined;
         const log = await runFiles(card, built, files, commands, {
-          onNotes: (log) => update({ log, files }),
+          onNotes: (log) => update({ log, files, original }),
         });
-        return log !== undefined && { log, files };
+        return log !== undefined && { log, files, original };
       },
     );
     const comparison = computed(() => {
@@ -84,12 +91,36 @@ export class CardRun {
       const causes = changedFile.value ? [] : differences.map(({ cause }) => cause.entry.row.file);
       return this.own.value.edited.find((each) => causes.includes(each)) ?? file;
     });
+    const probeInput = computed(() => {
+      const { file, now, hasNews } = this.edit.value ?? {};
+      return (
+        !!now &&
+        !hasNews &&
+        !now.log.bug &&
+        !this.followsCommand.value &&
+        JSON.stringify([file, now.files, linesOf(now.log)])
+      );
+    });
+    const probe = computeInBackground(
+      () => probeInput.value,
+      async (input) => {
+        const [edit, typed] = [this.edit.peek(), card.typedIn(cell.text.peek())];
+        await new Promise((resolve) => setTimeout(resolve, TYPING_REST_MS));
+        const isCurrent = (): boolean => probeInput.peek() === input;
+        const module = await import('../../../explain/chapters/edits/probe.ts').catch(() => undefined);
+        const run = async (files: ChapterFiles, commands: readonly string[]) =>
+          isCurrent() ? runFiles(card, built, files, [...typed, ...commands]) : undefined;
+        const result = edit && (await module?.probeEdit(edit, run));
+        return { result: isCurrent() ? result : undefined };
+      },
+    );
+    this.isProbing = computed(() => probeInput.value !== false && !probe.value);
     this.view = computed(() => {
       const [{ log }, edit] = [this.own.value, this.edit.value];
       const hasTyped = log.commands.length > chapter.commands.length;
       if (hasTyped && (this.followsCommand.value || !changedFile.value))
         return viewCommand(chapter, log, edit);
-      return edit ? viewEdit(chapter, edit) : viewProblem(chapter.warmUp, log);
+      return edit ? viewEdit(chapter, edit, probe.value?.result) : viewProblem(chapter.warmUp, log);
     });
   }
 }

@@ -14,7 +14,7 @@ import type { ExperimentRun } from './experiment-run.ts';
 export function saveTasks(
   card: ChapterCard,
   { done, verdict, testProblems, areTestsPending }: JudgedTasks,
-  { own, view, brokenFile, isComparing }: CardRun,
+  { own, view, brokenFile, isComparing, isProbing }: CardRun,
   experiment: ExperimentRun | undefined,
 ): void {
   const { cell, chapter } = card;
@@ -47,7 +47,7 @@ export function saveTasks(
       return {
         done: done.peek(),
         open: ids.filter((id) => !done.peek().includes(id)),
-        isPending: isComparing.value || areTestsPending.value,
+        isPending: isComparing.value || isProbing.value || areTestsPending.value,
         describeProblem,
         brokenFile: brokenFile.peek(),
       };

@@ -1,7 +1,7 @@
 import { code, count } from '../../words.ts';
 import { eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, statusOf } from '../pod-facts.ts';
-import { BLOG, CURL, GET, NGINX } from './commands.ts';
+import { BLOG, CURL, GET, NGINX, REDIS, TAGGED } from './commands.ts';
 import { type ChapterDefinition, contributionOf, insertBefore } from './definition.ts';
 import { happens, sent, writes } from './matchers.ts';
 
@@ -38,6 +38,7 @@ export const client: ChapterDefinition<'run.ts'> = {
     {
       id: 'chapter-1',
       edits: [insertBefore('\n  };', "\n    status: { phase: 'Running' },")],
+      topic: /status|phase/i,
       commands: [NGINX],
       shot: 'kubectl',
       findProblem(cluster) {
@@ -51,6 +52,7 @@ export const client: ChapterDefinition<'run.ts'> = {
     },
   ],
   ideas: ['kubectl get pod nginx -o yaml', BLOG, 'kubectl get nodes'],
+  probes: [[NGINX], [REDIS], [TAGGED]],
   trip: {
     readContribution: ({ findOwnRow }) =>
       contributionOf(findOwnRow(sent('nginx')), 'sends nginx to the API server'),

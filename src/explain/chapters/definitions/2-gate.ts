@@ -1,7 +1,7 @@
 import { code } from '../../words.ts';
 import { eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, imageOf, readPodFacts, teamOf } from '../pod-facts.ts';
-import { BLOG, CURL, NGINX, REDIS } from './commands.ts';
+import { BLOG, CURL, NGINX, REDIS, TAGGED, TYPO } from './commands.ts';
 import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
 import { happens, isWaiting, sent, writes } from './matchers.ts';
 
@@ -17,6 +17,7 @@ const stopHelper: TaskDefinition = {
     throw new Status('Forbidden', 'no mining here');`,
     ],
   ],
+  topic: /miner|helper/i,
   commands: [HELPER],
   shot: 'admission',
   findProblem(cluster) {
@@ -117,6 +118,7 @@ export const gate: ChapterDefinition<'admission.ts'> = {
   },
   tasks: [stopHelper, keepStrangerOut],
   ideas: ['kubectl get pods --show-labels', 'kubectl label pod nginx team=ops --overwrite'],
+  probes: [[TAGGED], [TYPO], ['kubectl label pod nginx team=data --overwrite']],
   trip: {
     readContribution({ findRow, findOwnRow }) {
       const [insert, row] = [findRow(writes('kubectl', 'nginx')), findOwnRow(happens('mutated', {}))];

@@ -34,6 +34,7 @@ const sendRedisToSsd: TaskDefinition = {
   if (isData && node.labels.disk === 'ssd') points += 50;`,
     ),
   ],
+  topic: /ssd/i,
   commands: [REDIS],
   shot: 'scheduler',
   findProblem(cluster) {
@@ -53,6 +54,7 @@ const moveNginx: TaskDefinition = {
   id: 'chapter-3-label',
   file: 'admission.ts',
   edits: [[MUTATE, MUTATE.replace("'web'", "'data'")]],
+  topic: /\bdata\b/i,
   commands: [NGINX],
   shot: 'scheduler',
   findProblem(cluster) {
@@ -127,6 +129,7 @@ export const handoff: ChapterDefinition<'scheduler.ts'> = {
     'kubectl get nodes --show-labels',
     'kubectl delete pod redis',
   ],
+  probes: [[SHOP], ['kubectl cordon node-1', SHOP], ['kubectl taint node node-1 old=yes:NoSchedule', SHOP]],
   trip: {
     readContribution({ findOwnRow, node }) {
       const [binding, row] = [findOwnRow(writes('scheduler', 'nginx')), findOwnRow(happens('scored', {}))];

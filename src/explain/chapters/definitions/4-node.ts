@@ -1,7 +1,7 @@
 import { formatList } from '../../words.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeLeftBehind, findLeftBehind, readPodFacts } from '../pod-facts.ts';
-import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
+import { BLOG, CURL, GET, NGINX, REDIS, SHOP, TYPO } from './commands.ts';
 import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
 import { kubeletsBreak } from './kubelets-break.ts';
 import { happens, isPlaced, reaches, runtimeDoes, writes } from './matchers.ts';
@@ -31,6 +31,7 @@ function findUnremoved(cluster: ClusterState, name: string): string | undefined 
 const removeBlog: TaskDefinition = {
   id: 'chapter-4',
   edits: [['and sandbox.', 'and sandbox.\n  runtime.removePod(pod);']],
+  topic: /runtime\.(remove|delete|stop|kill)/,
   commands: [DELETE_BLOG],
   shot: 'node of blog',
   findProblem: (cluster) =>
@@ -109,6 +110,7 @@ export const node: ChapterDefinition<'sync.ts'> = {
   tasks: [removeBlog, catchUp],
   experiment: kubeletsBreak,
   ideas: [SHOP, 'kubectl delete pod redis'],
+  probes: [[TYPO], ['kubectl delete pod redis'], ['kubectl label pod nginx tier=front'], catchUp.commands],
   trip: {
     readContribution: ({ findOwnRow, hosts }) =>
       contributionOf(findOwnRow(runtimeDoes('create')), `builds its container on ${formatList(hosts)}`),

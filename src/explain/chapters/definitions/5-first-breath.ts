@@ -9,6 +9,7 @@ const bringNginxBack: TaskDefinition = {
   edits: [
     ['startContainer(pod);', "startContainer(pod);\n  if (state === 'exited') runtime.createContainer(pod);"],
   ],
+  topic: /['"`](exit|crashed|dead)|createContainer/i,
   commands: ['crash nginx', CURL],
   shot: 'node of nginx',
   findProblem(cluster) {
@@ -62,6 +63,7 @@ export const firstBreath: ChapterDefinition<'report.ts'> = {
   },
   tasks: [bringNginxBack],
   ideas: ['crash nginx', 'curl redis', 'kubectl delete pod nginx'],
+  probes: [['crash nginx'], ['crash redis'], ['kubectl delete pod nginx']],
   trip: {
     readContribution({ findOwnRow, stored, sandbox }) {
       const isReported = stored && statusOf(stored) === 'Running' && findOwnRow(writes('kubelet', 'nginx'));

@@ -91,7 +91,10 @@ export const rushHour: Experiment = {
     const start = position > 0 ? `After ${count(position, 'web Pod')}` : 'On a quiet day';
     return [`${start}, ${redis}`, describeOthers(cluster, position)].filter(Boolean).join(' ');
   },
-  withoutWarmUp: 'On a quiet day, your `score` doesn’t send redis to the SSD yet. “Try it” has that task.',
+  noteOnWarmUp: (cardRun) =>
+    findScores(cardRun, 'redis').length > 0 && readPodFacts(cardRun, 'redis').node !== SSD_NODE
+      ? 'On a quiet day, your `score` doesn’t send redis to the SSD yet. “Try it” has that task.'
+      : undefined,
   stillPosition: TASK_POSITION,
   task: { id: savePlace.id, position: TASK_POSITION },
 };

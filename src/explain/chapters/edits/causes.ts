@@ -38,7 +38,7 @@ export function findFirstCause(pod: Histories): EditCause | undefined {
 
 /**
  * Looks for a cause that's closer to an outcome than the first difference, which may come from another edit in
- * the same file, such as a new label before a new rejection. That's the latest differing entry of the outcome's
+ * the same file, such as a new label before a new rejection. That's the first differing entry of the outcome's
  * type whose code the reader has changed.
  * @param entry settles the outcome in the edited run
  * @param was settles it in the book's run
@@ -53,8 +53,7 @@ export function findCloserCause(
   const candidates = now.entries
     .filter(({ event, moment }) => event.type === entry?.event.type && moment <= entry.moment)
     .flatMap((each) => (hasEditedCode(each, now, book) && compareEntry(each, pod)) || []);
-  const closer =
-    candidates.at(-1) ?? (was && hasEditedCode(was, book, now) ? findMissing(was, pod) : undefined);
+  const closer = candidates[0] ?? (was && hasEditedCode(was, book, now) ? findMissing(was, pod) : undefined);
   const [place, firstPlace] = [closer?.entry.row, first.entry.row];
   return place?.file === firstPlace.file && place?.line === firstPlace.line && place?.line
     ? undefined

@@ -10,18 +10,27 @@ export interface Comparison {
   readonly now: ComparedRun;
   /** The same commands and files, but with the book's version of `file`. */
   readonly book: ComparedRun;
+  /** The same commands with all of the book's files. It's missing if it has the same events as `book`. */
+  readonly original: ComparedRun | undefined;
   /** Those that the latest edit has brought about come first, and then the most important. */
   readonly differences: readonly Difference[];
+  /** Whether the latest edit has changed any event. */
+  readonly hasNews: boolean;
   readonly hasSameEvents: boolean;
   /** A note that the book's run lacks: the one on the reader's latest command that has one, or else the first. */
   readonly note: Note | undefined;
+}
+
+export interface Baseline extends ComparedRun {
+  /** The run with all of the book's files, if the reader has edited others, too. */
+  readonly original?: ComparedRun | undefined;
 }
 
 /** @param before the run before the latest edit, whose differences the reader has already seen */
 export function compareRuns(
   file: ChapterFile,
   now: ComparedRun,
-  book: ComparedRun,
+  { original, ...book }: Baseline,
   before?: ChapterLog,
 ): Comparison {
   const seen = new Set(before && findDifferences({ ...now, log: before }, book).map(identify));
@@ -31,12 +40,15 @@ export function compareRuns(
     note && !bookNotes.includes(note.words) ? note : undefined,
   );
   const typedNotes = notes.slice(clusterChapters[now.log.fileCount - 1]?.commands.length);
+  const hasSameEvents = haveSameEvents(now.log, book.log);
   return {
     file,
     now,
     book,
+    original: original && !haveSameEvents(original.log, book.log) ? original : undefined,
     differences: findDifferences(now, book).sort((a, b) => isSeen(a) - isSeen(b)),
-    hasSameEvents: haveSameEvents(now.log, book.log),
+    hasNews: !hasSameEvents && !(before && haveSameEvents(now.log, before)),
+    hasSameEvents,
     note: typedNotes.findLast(Boolean) ?? notes.find(Boolean),
   };
 }

@@ -5,7 +5,7 @@ import { formatList } from '../../words.ts';
 import { clusterAt, type EventOf } from '../cluster-at.ts';
 import { buildClause, type Clause, formatClause, lowerFirstWord } from '../describe-moment.ts';
 import { findFalseStatus, formatPoints, hasStatus, readPodFacts, statusOf } from '../pod-facts.ts';
-import { describeFields, formatField } from './describe-fields.ts';
+import { describeFields, formatFields, isRemoval } from './describe-fields.ts';
 import { describeTruth } from './describe-outcome.ts';
 import type { Difference } from './differences.ts';
 import type { History, HistoryEntry } from './history.ts';
@@ -40,8 +40,12 @@ export function describeCause({ cause, outcome, pod: { now, book } }: Difference
   return formatClause({ subject: clause.subject, action: `now ${action}`, detail });
 }
 
-const clauseOf = ({ event, moment }: HistoryEntry, { log }: History): Clause =>
-  buildClause(event, clusterAt(log, moment - 1));
+function clauseOf({ event, moment, row }: HistoryEntry, { log }: History): Clause {
+  // If a file has caused an exit, it wasn't a crash.
+  if (event.type === 'runtime' && event.action === 'exit' && row.file)
+    return { subject: `${event.node}’s runtime`, action: `stops ${event.pod}’s container` };
+  return buildClause(event, clusterAt(log, moment - 1));
+}
 
 /** Whether a kubelet gets a Pod again right after it has reported on that Pod. */
 function isEcho(entry: HistoryEntry, { entries }: History): boolean {
@@ -81,10 +85,11 @@ function describeMutation(
   });
   const name = added.find(({ path }) => path === 'metadata.name');
   if (name?.value) return `\`mutate\` now renames ${pod} to ${name.value}.`;
-  if (added.length > 0) return `\`mutate\` now passes ${pod} on ${describeFields(added)}.`;
+  const given = added.filter((change) => !isRemoval(change));
+  if (given.length > 0) return `\`mutate\` now gives ${pod} ${formatFields(given)}.`;
+  if (added.length > 0) return `\`mutate\` now takes ${formatFields(added)} from ${pod}.`;
   const dropped = old.filter(({ path }) => !changes.some((change) => change.path === path));
-  if (dropped.length === 0) return undefined;
-  return `\`mutate\` no longer gives ${pod} ${formatList(dropped.map(({ path, value }) => formatField(path, value)))}.`;
+  return dropped.length > 0 ? `\`mutate\` no longer gives ${pod} ${formatFields(dropped)}.` : undefined;
 }
 
 function describeScores({ pod, scores }: EventOf<'scored'>, old: readonly NodeScore[]): string {
@@ -95,7 +100,7 @@ function describeScores({ pod, scores }: EventOf<'scored'>, old: readonly NodeSc
     return `\`filter\` now rules out ${ruledOut.length === scores.length ? 'every node' : formatList(ruledOut)} for ${pod}.`;
   const [first, ...others] = changed.filter(({ points }) => points !== undefined);
   if (!first) return `The scheduler now scores other nodes for ${pod}, or scores them in another order.`;
-  const start = `${first.node} now gets ${formatPoints(first.points ?? 0)} points for ${pod}`;
+  const start = `${first.node} now gets ${formatPoints(first.points ?? 0)} point${first.points === 1 ? '' : 's'} for ${pod}`;
   const rest = others.map(({ node, points = 0 }) => `${node} gets ${formatPoints(points)}`);
   rest.push(...ruledOut.map((node) => `${node} is ruled out`));
   if (rest.length > 0) return `${formatList([start, ...rest])}.`;
@@ -106,7 +111,7 @@ function describeScores({ pod, scores }: EventOf<'scored'>, old: readonly NodeSc
 /** Returns undefined if the event's own clause already has the value that has changed. */
 function describeChangedAction(event: ChapterEvent, was: ChapterEvent): string | undefined {
   if (event.type === 'sent' && was.type === 'sent')
-    return `sends ${event.pod} ${describeFields(diffFields(was.body, event.body))}`.trim();
+    return `sends ${was.pod} ${describeFields(diffFields(was.body, event.body))}`.trim();
   if (event.type !== 'stored' || was.type !== 'stored') return undefined;
   const { object, by } = event;
   const { name } = object.metadata;

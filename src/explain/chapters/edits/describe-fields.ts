@@ -1,29 +1,58 @@
-/** Names a Pod's changed fields in a sentence. Backticks mark code. */
+/** Names an object's changed fields in a sentence, in the book's words. Backticks mark code. */
 import type { FieldChange } from '../../../compact/chapters/field-changes.ts';
 import { code, formatList } from '../../words.ts';
 
-const LABELS = 'metadata.labels.';
 /** How many fields a sentence names. */
 const FIELDS_MAX = 2;
 const VALUE_LENGTH_MAX = 40;
 
-/** Formats a field, such as `team=web` or `status.phase: Running`. An object or a long text only gets its path. */
-export function formatField(path: string, value: unknown): string {
-  const text = `${value}`;
-  if (typeof value === 'object' || text.length > VALUE_LENGTH_MAX || /[`\n]/.test(text)) return code(path);
-  if (path.startsWith(LABELS)) return code(`${path.slice(LABELS.length)}=${text}`);
-  return code(`${path.replace(/^spec\.containers\[0\]\.(?=image$)/, '')}: ${text || '""'}`);
+/** What the book calls a field, by a pattern for its path. A label's or an annotation's pattern captures its key. */
+const NOUNS: readonly [RegExp, string][] = [
+  [/^metadata\.labels\.(.+)/, 'label'],
+  [/^metadata\.annotations\.(.+)/, 'annotation'],
+  [/^metadata\.name$/, 'name'],
+  [/^spec\.containers\[0]\.image$/, 'image'],
+  [/^spec\.containers\[\d+]$/, 'container'],
+  [/^spec\.initContainers\[\d+]$/, 'init container'],
+  [/^spec\.taints\[\d+]$/, 'taint'],
+  [/^status\.(?:phase|reason)$/, 'status'],
+  [/^status\.podIP$/, 'address'],
+];
+
+export const nounOf = (path: string): string => NOUNS.find(([pattern]) => pattern.test(path))?.[1] ?? 'field';
+
+/** Formats a field's value, such as `team=web` or `restartPolicy: Never`. An object or a long text only gets a name. */
+function formatValue(path: string, value: unknown): string {
+  const text = `${value}` || '""';
+  const isShort = typeof value !== 'object' && text.length <= VALUE_LENGTH_MAX && !/[`\n]/.test(text);
+  const field = path.replace(/^(metadata|status|spec(\.containers\[0])?)\.|\[\d+]$/g, '');
+  const [match, key] = NOUNS.map(([pattern]) => pattern.exec(path)).find(Boolean) ?? [];
+  if (!match) return code(isShort ? `${field}: ${text}` : field);
+  if (key) return code(isShort ? `${key}=${text}` : key);
+  return code(isShort ? text : (Object(value).name ?? Object(value).key ?? '…'));
 }
 
-/** Says, for example, "with `team=data` instead of `team=web`" or "without `kind: Pod`". */
-export function describeFields(changes: readonly FieldChange[]): string {
+/** Says, for example, "the label `team=data` instead of `team=web`". A removed field has its old value. */
+export function formatFields(changes: readonly FieldChange[]): string {
   const phrases = changes.map(({ path, value, was }) => {
-    if (value === undefined) return `without ${formatField(path, was)}`;
-    const [field, old] = [formatField(path, value), formatField(path, was)];
-    if (was === undefined) return `with ${field}`;
-    if (field === old) return `with another ${field}`;
-    return `with ${field} instead of ${old.replace(/^`[^`]*?: /, '`')}`;
+    const [noun, field, old] = [
+      nounOf(path),
+      formatValue(path, value ?? was),
+      formatValue(path, was ?? value),
+    ];
+    const article = noun === 'container' && was === undefined ? 'the extra' : 'the';
+    return `${article} ${noun} ${field}${field === old ? '' : ` instead of ${old}`}`;
   });
-  const more = phrases.length > FIELDS_MAX ? ['other changes'] : [];
+  const more = phrases.length > FIELDS_MAX ? ['more'] : [];
   return formatList([...phrases.slice(0, FIELDS_MAX), ...more]);
+}
+
+export const isRemoval = ({ value }: FieldChange): boolean => value === undefined;
+
+/** Says, for example, "with the image `redis`" or "without the label `run=nginx`". */
+export function describeFields(changes: readonly FieldChange[]): string {
+  const [given, removed] = [changes.filter((each) => !isRemoval(each)), changes.filter(isRemoval)].map(
+    formatFields,
+  );
+  return [given && `with ${given}`, removed && `without ${removed}`].filter(Boolean).join(', and ');
 }

@@ -1,11 +1,15 @@
 /** Says how Pods end up after an edit. Backticks mark code. */
-import { code, count, formatList } from '../../words.ts';
+import { capitalized, code, count, formatList } from '../../words.ts';
 import { clusterAt } from '../cluster-at.ts';
-import { buildClause, formatClause, lowerFirstWord } from '../describe-moment.ts';
+import { buildClause, lowerFirstWord } from '../describe-moment.ts';
 import type { FalseStatus } from '../pod-facts.ts';
-import { describeFields } from './describe-fields.ts';
+import { describeFields, isRemoval, nounOf } from './describe-fields.ts';
 import type { Difference } from './differences.ts';
-import { type Outcome, readStanding, type Standing } from './outcomes.ts';
+import { type History, type HistoryEntry, isRefusal } from './history.ts';
+import { type Outcome, readStanding, type Standing, stopsPod } from './outcomes.ts';
+
+/** A longer message is left to the log. */
+const DETAIL_LENGTH_MAX = 80;
 
 /** The Pods that share an outcome, as the subject of a sentence. */
 class Pods {
@@ -37,40 +41,58 @@ class Pods {
 }
 
 /**
- * Returns the sentences that follow a difference's cause.
+ * Returns the sentence that follows a difference's cause, without its period.
  * @param others the other Pods' differences with the same outcome
+ * @param cause the sentence before, whose fields needn't be listed again
  */
-export function describeOutcome(difference: Difference, others: readonly Difference[]): string {
+export function describeOutcome(
+  difference: Difference,
+  others: readonly Difference[],
+  cause: string,
+): string {
   const { outcome } = difference;
   if (outcome.type === 'refusal') return describeRefusal(difference, outcome, others);
-  if (outcome.type !== 'detour') return `So ${summarizeOutcome(difference, others)}.`;
-  const pods = new Pods([difference, ...others].map(podNameOf));
+  const summary = summarizeOutcome(difference, others, cause);
+  if (outcome.type !== 'detour') return `So ${summary}${stopsPod(outcome) ? explainHalt(difference) : ''}`;
   const start = outcome.hasSecondCopy
     ? `The kubelet gets ${podNameOf(difference)} a second time, and in`
     : 'In';
-  return `${start} the end, ${describeStanding(pods, outcome.standing)}, as before.`;
+  return `${start} the end, ${summary}, as before`;
+}
+
+/** Names the refusal that has stopped a Pod, unless the cause is that refusal. */
+function explainHalt({ outcome, cause, pod }: Difference): string {
+  const type = outcome.type === 'existence' ? 'rejected' : 'runtime';
+  const refusal = pod.now.entries.findLast((entry) => isRefusal(entry) && entry.event.type === type);
+  // A Pod with a container, or one that was stored, has got past any refusal.
+  const isPast =
+    type === 'runtime'
+      ? pod.now.facts.sandbox?.container
+      : readStanding(pod.now).existence !== 'never stored';
+  if (!refusal || refusal === cause.entry || isPast) return '';
+  return `, because ${refusal.event.type === 'runtime' ? refusal.event.refusal : describeEntry(refusal, pod.now)}`;
 }
 
 const podNameOf = ({ pod }: Difference): string => pod.now.name;
 
 /** Returns a clause without its period, such as "redis goes to node-2". */
-export function summarizeOutcome(difference: Difference, others: readonly Difference[]): string {
-  const { outcome, cause, entry, pod } = difference;
+export function summarizeOutcome(difference: Difference, others: readonly Difference[], cause = ''): string {
+  const { outcome, entry, pod } = difference;
   const all = [difference, ...others];
   const pods = new Pods(all.map(podNameOf));
   switch (outcome.type) {
     case 'renamed':
-      return `the database has ${pods.names}, and no ${pod.book.name}`;
-    case 'existence': {
-      if (outcome.existence === 'stored') return `${pods.are} stored`;
-      if (outcome.existence === 'deleted') return `${pods.are} deleted`;
-      // Give the reason, unless the cause is that rejection.
-      if (entry?.event.type !== 'rejected' || entry === cause.entry) return `${pods.are} never stored`;
-      return `${pods.are} never stored. ${describeEntry(difference).slice(0, -1)}`;
+      return `the database has ${pods.names} in place of ${pod.book.name}`;
+    case 'existence':
+      return `${pods.are} ${outcome.existence}`;
+    case 'node': {
+      const { node, isKnown, isScored } = outcome;
+      if (!node) return `${pods.do('stays')} without a node`;
+      if (!isKnown) return `${pods.are} assigned to ${node}, which doesn’t exist`;
+      if (isScored) return `${pods.do('goes', 'go')} to ${node}`;
+      const hasScheduler = 'scheduler.ts' in pod.now.files;
+      return `${pods.are} assigned to ${node}, ${hasScheduler ? 'without `filter` or `score` being asked' : 'but nothing happens there yet'}`;
     }
-    case 'node':
-      if (!outcome.node) return `${pods.do('stays')} without a node`;
-      return `${pods.do('goes', 'go')} to ${outcome.node}${outcome.isKnown ? '' : ', which doesn’t exist'}`;
     case 'hosts':
       return `${pods.are} ${outcome.isStored ? 'prepared' : 'deleted, but still'} on ${formatList(outcome.hosts)}`;
     case 'removed':
@@ -81,7 +103,7 @@ export function summarizeOutcome(difference: Difference, others: readonly Differ
       return describeContainer(pods, outcome);
     case 'false-status': {
       const { claim, shown } = outcome.status;
-      const table = shown === claim ? '' : `. \`kubectl get pods\` shows the reason, ${code(shown)}`;
+      const table = shown === claim ? '' : `, and \`kubectl get pods\` shows the reason, ${code(shown)}`;
       return `the database has ${pods.names} as ${code(claim)}, although ${describeTruth(outcome.status)}${table}`;
     }
     case 'answer':
@@ -93,9 +115,16 @@ export function summarizeOutcome(difference: Difference, others: readonly Differ
         welcome: `${pods.do('answers')} \`curl\``,
       }[outcome.result];
     case 'refusal':
-      return lowerFirstWord(describeEntry(difference)).slice(0, -1);
-    case 'fields':
-      return `${pods.are} stored ${describeFields(outcome.changes)}`;
+      return entry ? describeEntry(entry, pod.now) : '';
+    case 'fields': {
+      const fields = describeFields(outcome.changes);
+      const nouns = [...new Set(outcome.changes.map(({ path }) => nounOf(path)))];
+      if (others.some((each) => JSON.stringify(each.outcome) !== JSON.stringify(outcome)))
+        return `${pods.are} stored with other ${formatList(nouns.map((noun) => noun.replace(/s$/, 'se').concat('s')))}`;
+      if (!cause.includes(fields.replace(/^\w+ /, ''))) return `${pods.are} stored ${fields}`;
+      const reference = outcome.changes.length > 1 ? 'those fields' : `that ${nouns[0]}`;
+      return `${pods.are} stored ${outcome.changes.every(isRemoval) ? 'without' : 'with'} ${reference}`;
+    }
     case 'detour':
       return describeStanding(pods, outcome.standing);
   }
@@ -109,8 +138,10 @@ export const describeTruth = ({ truth }: FalseStatus): string =>
     pulled: 'the pull has worked',
   })[truth];
 
-function describeEntry({ entry, pod }: Difference): string {
-  return entry ? formatClause(buildClause(entry.event, clusterAt(pod.now.log, entry.moment - 1))) : '';
+/** Describes an event for the middle of a sentence. */
+function describeEntry({ event, moment }: HistoryEntry, { log }: History): string {
+  const { subject, action, detail } = buildClause(event, clusterAt(log, moment - 1));
+  return `${lowerFirstWord(subject)} ${action}${detail && detail.length <= DETAIL_LENGTH_MAX ? ` (${detail})` : ''}`;
 }
 
 function describeContainer(
@@ -126,7 +157,7 @@ function describeContainer(
       : `${pods.do('ends')} up dead`;
   if (state === 'created' && newAddress) return `${pods.are} removed and prepared again, at ${newAddress}`;
   if (state === 'created') return `${pods.have} a ${restarts > 0 ? 'new ' : ''}container that doesn’t start`;
-  return `${pods.have} a sandbox, but no container`;
+  return `${pods.do('gets')} a sandbox, but no container`;
 }
 
 function describeRefusal(
@@ -136,27 +167,25 @@ function describeRefusal(
 ): string {
   const { cause, entry, pod } = difference;
   const standing = describeStanding(new Pods([pod.now.name]), readStanding(pod.now));
-  // A cause and a runtime's message already fill most of a caption.
-  const isLong = entry !== cause.entry && entry?.event.type === 'runtime';
   const aftermath = {
-    earlier: `The first try has worked${isLong ? '' : `, so ${standing}`}.`,
-    later: 'A later try works.',
-    'on a second copy': `It only works when the kubelet gets ${pod.now.name} a second time.`,
-    never: `In the end, ${standing}.`,
+    earlier: `the first try has worked${entry === cause.entry ? `, so ${standing}` : ''}`,
+    later: 'a later try works',
+    'on a second copy': `it only works when the kubelet gets ${pod.now.name} a second time`,
+    never: `in the end, ${standing}`,
   }[worked ?? 'never'];
-  return [
-    entry !== cause.entry && `So ${summarizeOutcome(difference, others)}.`,
-    aftermath,
-    others.length > 0 && `That also happens to ${formatList(others.map(podNameOf), 'and', 3)}.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+  const sentence =
+    entry === cause.entry
+      ? capitalized(aftermath)
+      : `So ${summarizeOutcome(difference, others)}, ${worked ? `but ${aftermath}` : `and ${standing}`}`;
+  return others.length > 0
+    ? `${sentence}, and the same goes for ${new Pods(others.map(podNameOf)).names}`
+    : sentence;
 }
 
 function describeStanding(pods: Pods, { existence, status, node, container }: Standing): string {
   if (existence !== 'stored') return `${pods.are} ${existence}`;
   if (!node) return `${pods.are} stored as ${code(status)}`;
-  if (!container) return `${pods.do('goes', 'go')} to ${node}`;
+  if (!container) return `${pods.are} assigned to ${node}`;
   if (container === 'created') return `${pods.have} a container on ${node}`;
   return `${pods.are} ${container === 'running' ? 'running' : 'dead'} on ${node}`;
 }

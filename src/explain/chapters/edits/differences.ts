@@ -5,6 +5,7 @@
  * 2. outcomes.ts compares how each Pod ends up, rank by rank.
  * 3. causes.ts finds the event that led to each of those outcomes.
  * 4. describe-cause.ts and describe-outcome.ts put one difference into words.
+ * 5. If there's no new difference, probe.ts finds out why.
  */
 import type { ChapterLog, ChapterRow } from '../../../compact/chapters/chapter-log.ts';
 import { rowsOf } from '../cluster-at.ts';

@@ -9,7 +9,12 @@ import { findCounterpart, type Histories, type History, type HistoryEntry, isRef
 export type Outcome =
   | { readonly type: 'existence'; readonly existence: Existence }
   | { readonly type: 'renamed' }
-  | { readonly type: 'node'; readonly node: string | undefined; readonly isKnown: boolean }
+  | {
+      readonly type: 'node';
+      readonly node: string | undefined;
+      readonly isKnown: boolean;
+      readonly isScored: boolean;
+    }
   | { readonly type: 'hosts'; readonly hosts: readonly string[]; readonly isStored: boolean }
   | { readonly type: 'removed'; readonly node: string; readonly isStored: boolean }
   | { readonly type: 'no-host' }
@@ -62,6 +67,13 @@ export const RANKS: readonly Rank[] = [
   { compare: compareFields, settle: settleFields },
 ];
 
+/** Whether an outcome keeps a Pod from running, so that nothing else about that Pod matters much. */
+export function stopsPod(outcome: Outcome): boolean {
+  if (outcome.type === 'existence') return outcome.existence !== 'stored';
+  if (outcome.type === 'container') return outcome.state !== 'running';
+  return outcome.type === 'node' ? !outcome.isKnown : outcome.type === 'no-host';
+}
+
 function isOfType(...types: HistoryEntry['event']['type'][]): (entry: HistoryEntry) => boolean {
   return ({ event }) => types.includes(event.type);
 }
@@ -112,7 +124,8 @@ function settleExistence({ facts, entries }: History): HistoryEntry | undefined 
 function compareNodes({ now, book }: Histories): Outcome | undefined {
   const { stored, node } = now.facts;
   if (!stored || node === book.facts.node) return undefined;
-  return { type: 'node', node, isKnown: now.log.initialNodes.some(({ metadata }) => metadata.name === node) };
+  const isKnown = now.log.initialNodes.some(({ metadata }) => metadata.name === node);
+  return { type: 'node', node, isKnown, isScored: now.entries.some(isOfType('scored')) };
 }
 
 function compareHosts({ now, book }: Histories): Outcome | undefined {

@@ -1,0 +1,21 @@
+/** Explains an error that comes from a misspelled property, such as `pod.metadata.lables.team`. */
+import type { CellError } from '../../runtime/protocol.ts';
+import { isLikelyTypo } from '../manifest/near-names.ts';
+import { CHAPTER_FILES } from './chapters.ts';
+import type { ChapterFiles } from './files.ts';
+
+const listProperties = (code = ''): string[] => code.match(/(?<=[\w\])?]\.)[a-z]\w*/gi) ?? [];
+
+/** Looks for a property in the error's line that almost has the name of one in the book's files. */
+export function withSpellingHint(error: CellError, files: ChapterFiles, book: ChapterFiles): CellError {
+  const file = CHAPTER_FILES.find((name) => error.file?.endsWith(name));
+  if (error.name !== 'TypeError' || !file || !error.line) return error;
+  const known = listProperties(Object.values(book).join());
+  for (const name of listProperties(files[file]?.split('\n')[error.line - 1])) {
+    // A list's `find` isn't a typo of `bind`.
+    const meant = !known.includes(name) && !(name in []) && known.find((each) => isLikelyTypo(name, each));
+    if (meant)
+      return { ...error, message: `There’s no \`${name}\` here.`, hint: `Did you mean \`${meant}\`?` };
+  }
+  return error;
+}
