@@ -44,6 +44,15 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
   await nextChapter(page);
   await nextChapter(page);
 
+  await test.step('a typo gets a suggestion, and code that never runs gets a command', async () => {
+    await typeAfter(page, 'let points', ' pod.metadata.lables.team;');
+    await expect(card).toContainText('Did you mean labels?');
+    await page.keyboard.press('ControlOrMeta+Z');
+    await typeAfter(page, 'let points', ' if (node.unschedulable) points = 0;');
+    await expect(caption).toContainText('points = 0 never runs. To reach it, type kubectl cordon node-1');
+    await page.keyboard.press('ControlOrMeta+Z');
+  });
+
   await test.step('an error and a result are on the same screen as the edited line', async () => {
     await typeAfter(page, 'let points', ' oops;');
     await expect(card.getByRole('alert').filter({ hasText: 'scheduler.ts, line' })).toBeInViewport();
