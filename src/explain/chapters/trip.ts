@@ -1,17 +1,19 @@
-/** Reads what each of the five files did to nginx, and with which lines, for the end of the last chapter. */
+/**
+ * Builds "The whole trip", the list at the end of chapter 5. It follows nginx through the five files, and has one
+ * row for each, with the file's contribution, such as "chooses node-1", and the lines that made it.
+ */
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
-import { lineDiff } from '../object-text.ts';
-import { type CauseLines, type CodeLine, hasCode, listLines, quoteCause } from './cause.ts';
+import { type CauseLines, type CodeLine, listWrittenLines, quoteCause } from './cause.ts';
 import { CHAPTER_FILES, type ChapterFile, chapterOfFile } from './chapters.ts';
 import { clusterAt, firstCommands, rowsOf } from './cluster-at.ts';
-import type { Deed } from './definitions/definition.ts';
+import type { Contribution } from './definitions/definition.ts';
 import type { ChapterFiles } from './files.ts';
 import { readPodFacts, subjectOf } from './pod-facts.ts';
 import { formatFiles, runFittingFiles, type TextRun, type Workspace } from './text-runs.ts';
 
 export interface TripRow extends CauseLines {
   /** What the file does to nginx. */
-  readonly deed: string;
+  readonly contribution: string;
   /** The moment of the event that the lines cause. */
   readonly moment: number;
   /** The lines that the reader wrote in this file, whether or not they ran. */
@@ -21,55 +23,49 @@ export interface TripRow extends CauseLines {
 }
 
 export interface Trip extends TextRun {
-  /** Only has the first command, which runs nginx. */
+  /** The log of the first command, `kubectl run nginx`. */
   readonly log: ChapterLog | undefined;
   /** One for each file. */
   readonly rows: readonly TripRow[];
 }
 
-/** Returns undefined if the file doesn't do its part in the run's first command. */
-function readDeed(whole: ChapterLog, file: ChapterFile): Deed | undefined {
+/** Reads what a file does to nginx during `kubectl run`. Returns undefined if the file fails to move nginx along. */
+function readContribution(whole: ChapterLog, file: ChapterFile): Contribution | undefined {
   const log = firstCommands(whole, 1);
   const rows = rowsOf(log).filter(
     ({ event, kind }) => event && kind !== 'refusal' && subjectOf(event) === 'nginx',
   );
-  return chapterOfFile(file).trip.readDeed({
+  return chapterOfFile(file).trip.readContribution({
     ...readPodFacts(clusterAt(log), 'nginx'),
     findRow: (matches) => rows.find(({ event }) => event && matches(event)),
     findOwnRow: (matches) => rows.find((row) => row.file === file && row.event && matches(row.event)),
   });
 }
 
-/** Says why a run contradicts the ending's text. Returns undefined if all five files do their part. */
+/** Says why nginx doesn't get through a run, as the chapter's text says it does. Returns undefined if it does. */
 function findProblem(log: ChapterLog | undefined): string | undefined {
   if (!log || log.bug) return 'the run has an error';
-  const idle = CHAPTER_FILES.find((file) => !readDeed(log, file));
+  const idle = CHAPTER_FILES.find((file) => !readContribution(log, file));
   return idle && chapterOfFile(idle).trip.problem;
 }
 
-/** Returns the lines of `code` that `original` lacks. Indentation doesn't count. */
-function listWrittenLines(original = '', code = ''): CodeLine[] {
-  const trim = (text: string): string => text.replace(/^[ \t]+|[ \t\r]+$/gm, '');
-  const diff = lineDiff(trim(original), trim(code)).filter(({ change }) => change !== 'removed');
-  return listLines(code).filter((line, at) => diff[at]?.change === 'added' && hasCode(line));
-}
-
 /**
- * Chooses the lines behind a deed. In a function such as `score`, the reader's lines only count if nginx gets
- * another result with the book's file. For example, a bonus for the data team does nothing to a web Pod.
+ * Chooses the lines to quote for a contribution. For a function such as `score`, we only quote the reader's lines
+ * if they change nginx's result. For example, a bonus for the data team does nothing to a web Pod, so we quote
+ * the book's first line of `score` instead.
  */
 function chooseLines(
-  deed: Deed,
-  bookDeed: Deed | undefined,
+  contribution: Contribution,
+  bookContribution: Contribution | undefined,
   files: ChapterFiles,
   written: readonly CodeLine[],
 ): readonly CodeLine[] {
-  const { row, results } = deed;
+  const { row, results } = contribution;
   const quote = (functionName?: string): readonly CodeLine[] =>
     quoteCause({ ...row, functionName }, files)?.lines ?? [];
   if (!results) return quote(row.functionName);
   const isWritten = ({ number }: CodeLine): boolean => written.some((line) => line.number === number);
-  const changed = Object.keys(results).find((name) => results[name] !== bookDeed?.results?.[name]);
+  const changed = Object.keys(results).find((name) => results[name] !== bookContribution?.results?.[name]);
   const body = quote(changed ?? row.functionName);
   const lines = changed
     ? body.filter(isWritten)
@@ -77,7 +73,10 @@ function chooseLines(
   return lines.length > 0 ? lines : body;
 }
 
-/** Follows nginx through the reader's files. If one keeps a file from doing its part, the book's replaces it. */
+/**
+ * Follows nginx through the reader's files. If one of them stops nginx on its way, as a `validate` that rejects
+ * every Pod does, the run uses the book's version of that file, and a note says so.
+ */
 export async function runTrip(workspace: Workspace): Promise<Trip> {
   const { own, book, run } = workspace;
   let problem: string | undefined;
@@ -87,20 +86,26 @@ export async function runTrip(workspace: Workspace): Promise<Trip> {
   });
   const rows: TripRow[] = [];
   for (const file of CHAPTER_FILES) {
-    const deed = log && readDeed(log, file);
-    if (!deed) continue;
-    const bookLog = deed.results && edited.includes(file) ? await run({ ...files, [file]: book[file] }) : log;
+    const contribution = log && readContribution(log, file);
+    if (!contribution) continue;
+    const bookLog =
+      contribution.results && edited.includes(file) ? await run({ ...files, [file]: book[file] }) : log;
     const [written, isReplaced] = [listWrittenLines(book[file], own[file]), replaced.includes(file)];
     // An admission.ts that changes nothing has no event of its own.
     const lines =
-      deed.row.file === file
-        ? chooseLines(deed, bookLog && readDeed(bookLog, file), files, isReplaced ? [] : written)
+      contribution.row.file === file
+        ? chooseLines(
+            contribution,
+            bookLog && readContribution(bookLog, file),
+            files,
+            isReplaced ? [] : written,
+          )
         : [];
     rows.push({
       file,
-      deed: deed.text,
+      contribution: contribution.text,
       lines,
-      moment: rowsOf(log).indexOf(deed.row) + 1,
+      moment: rowsOf(log).indexOf(contribution.row) + 1,
       written,
       isReplaced,
     });

@@ -1,8 +1,8 @@
 import { code } from '../../words.ts';
 import { eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, imageOf, readPodFacts, teamOf } from '../pod-facts.ts';
-import { BLOG, CURL, NGINX, REDIS } from './commands.ts';
-import { type ChapterDefinition, deedOf, type TaskDefinition } from './definition.ts';
+import { BLOG, CURL, NGINX, REDIS, TAGGED, TYPO } from './commands.ts';
+import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
 import { happens, isWaiting, sent, writes } from './matchers.ts';
 
 const HELPER = 'kubectl run helper --image miner';
@@ -17,6 +17,7 @@ const stopHelper: TaskDefinition = {
     throw new Status('Forbidden', 'no mining here');`,
     ],
   ],
+  topic: /miner|helper/i,
   commands: [HELPER],
   shot: 'admission',
   findProblem(cluster) {
@@ -45,7 +46,7 @@ const keepStrangerOut: TaskDefinition = {
   edits: [[VALIDATE, ALLOW_TWO_IMAGES]],
   commands: STRANGERS_PODS,
   shot: 'admission',
-  trial: [
+  testCommands: [
     NGINX,
     REDIS,
     HELPER,
@@ -117,10 +118,11 @@ export const gate: ChapterDefinition<'admission.ts'> = {
   },
   tasks: [stopHelper, keepStrangerOut],
   ideas: ['kubectl get pods --show-labels', 'kubectl label pod nginx team=ops --overwrite'],
+  probes: [[TAGGED], [TYPO], ['kubectl label pod nginx team=data --overwrite']],
   trip: {
-    readDeed({ findRow, findOwnRow }) {
+    readContribution({ findRow, findOwnRow }) {
       const [insert, row] = [findRow(writes('kubectl', 'nginx')), findOwnRow(happens('mutated', {}))];
-      if (!insert || !row) return deedOf(insert, 'lets it in as it is');
+      if (!insert || !row) return contributionOf(insert, 'lets it in as it is');
       return { row, text: `${row.words}, and lets it in`, results: { mutate: row.words } };
     },
     problem: 'no Pod called nginx is stored',

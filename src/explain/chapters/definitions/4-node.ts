@@ -1,8 +1,8 @@
 import { formatList } from '../../words.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeLeftBehind, findLeftBehind, readPodFacts } from '../pod-facts.ts';
-import { BLOG, CURL, GET, NGINX, REDIS, SHOP } from './commands.ts';
-import { type ChapterDefinition, deedOf, type TaskDefinition } from './definition.ts';
+import { BLOG, CURL, GET, NGINX, REDIS, SHOP, TYPO } from './commands.ts';
+import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
 import { kubeletsBreak } from './kubelets-break.ts';
 import { happens, isPlaced, reaches, runtimeDoes, writes } from './matchers.ts';
 
@@ -31,6 +31,7 @@ function findUnremoved(cluster: ClusterState, name: string): string | undefined 
 const removeBlog: TaskDefinition = {
   id: 'chapter-4',
   edits: [['and sandbox.', 'and sandbox.\n  runtime.removePod(pod);']],
+  topic: /runtime\.(remove|delete|stop|kill)/,
   commands: [DELETE_BLOG],
   shot: 'node of blog',
   findProblem: (cluster) =>
@@ -50,7 +51,7 @@ const catchUp: TaskDefinition = {
   edits: [['export function start({ api, node, runtime }: Kubelet): void {', CATCH_UP]],
   commands: ['stop kubelet', 'kubectl delete pod redis', 'start kubelet'],
   shot: 'node of redis',
-  trial: [
+  testCommands: [
     NGINX,
     REDIS,
     'kubectl run cache --image redis',
@@ -109,9 +110,10 @@ export const node: ChapterDefinition<'sync.ts'> = {
   tasks: [removeBlog, catchUp],
   experiment: kubeletsBreak,
   ideas: [SHOP, 'kubectl delete pod redis'],
+  probes: [[TYPO], ['kubectl delete pod redis'], ['kubectl label pod nginx tier=front'], catchUp.commands],
   trip: {
-    readDeed: ({ findOwnRow, hosts }) =>
-      deedOf(findOwnRow(runtimeDoes('create')), `builds its container on ${formatList(hosts)}`),
+    readContribution: ({ findOwnRow, hosts }) =>
+      contributionOf(findOwnRow(runtimeDoes('create')), `builds its container on ${formatList(hosts)}`),
     problem: '`sync.ts` doesn’t build nginx’s container',
   },
 };

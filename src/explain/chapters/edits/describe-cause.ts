@@ -5,14 +5,14 @@ import { formatList } from '../../words.ts';
 import { clusterAt, type EventOf } from '../cluster-at.ts';
 import { buildClause, type Clause, formatClause, lowerFirstWord } from '../describe-moment.ts';
 import { findFalseStatus, formatPoints, hasStatus, readPodFacts, statusOf } from '../pod-facts.ts';
-import { describeFields, formatField } from './describe-fields.ts';
+import { describeFields, formatFields, isRemoval } from './describe-fields.ts';
 import { describeTruth } from './describe-outcome.ts';
 import type { Difference } from './differences.ts';
-import type { History, Step } from './history.ts';
+import type { History, HistoryEntry } from './history.ts';
 
 export function describeCause({ cause, outcome, pod: { now, book } }: Difference): string {
-  const { step } = cause;
-  const { event } = step;
+  const { entry } = cause;
+  const { event } = entry;
   const was = cause.type === 'changed' ? cause.was.event : undefined;
   if (event.type === 'mutated' && cause.type !== 'early') {
     const [changes, old] = cause.type === 'missing' ? [[], event.changes] : [event.changes, changesOf(was)];
@@ -20,32 +20,36 @@ export function describeCause({ cause, outcome, pod: { now, book } }: Difference
     if (mutation) return mutation;
   }
   if (cause.type === 'missing') {
-    const { subject, action } = clauseOf(step, book);
+    const { subject, action } = clauseOf(entry, book);
     return formatClause({ subject, action: `no longer ${action}` });
   }
   if (event.type === 'scored' && was?.type === 'scored') return describeScores(event, was.scores);
 
-  const clause = clauseOf(step, now);
+  const clause = clauseOf(entry, now);
   let { action } = clause;
-  if (cause.type === 'early') action += ` before ${describeLateStep(clauseOf(cause.late, now), clause)}`;
+  if (cause.type === 'early') action += ` before ${describeLateEntry(clauseOf(cause.late, now), clause)}`;
   if (cause.type === 'extra' && cause.repeats > 0)
     action += cause.repeats > 1 ? ' once more' : ' a second time';
-  if (isEcho(step, now)) action += ', because of its own report';
+  if (isEcho(entry, now)) action += ', because of its own report';
   if (was) action = describeChangedAction(event, was) ?? action;
   const falseStatus =
-    event.type === 'stored' && outcome.type !== 'false-status' && findFalseStatusAt(step, now);
+    event.type === 'stored' && outcome.type !== 'false-status' && findFalseStatusAt(entry, now);
   if (falseStatus && cause.type !== 'early') action += `, although ${describeTruth(falseStatus)}`;
   // The points of a repeated or early decision are beside the point.
   const detail = event.type === 'scored' ? undefined : clause.detail;
   return formatClause({ subject: clause.subject, action: `now ${action}`, detail });
 }
 
-const clauseOf = ({ event, moment }: Step, { log }: History): Clause =>
-  buildClause(event, clusterAt(log, moment - 1));
+function clauseOf({ event, moment, row }: HistoryEntry, { log }: History): Clause {
+  // If a file has caused an exit, it wasn't a crash.
+  if (event.type === 'runtime' && event.action === 'exit' && row.file)
+    return { subject: `${event.node}’s runtime`, action: `stops ${event.pod}’s container` };
+  return buildClause(event, clusterAt(log, moment - 1));
+}
 
 /** Whether a kubelet gets a Pod again right after it has reported on that Pod. */
-function isEcho(step: Step, { steps }: History): boolean {
-  const [{ event }, previous] = [step, steps[steps.indexOf(step) - 1]?.event];
+function isEcho(entry: HistoryEntry, { entries }: History): boolean {
+  const [{ event }, previous] = [entry, entries[entries.indexOf(entry) - 1]?.event];
   return (
     event.type === 'watched' &&
     !!event.isRepeat &&
@@ -57,11 +61,14 @@ function isEcho(step: Step, { steps }: History): boolean {
 const changesOf = (event: ChapterEvent | undefined): readonly FieldChange[] =>
   event?.type === 'mutated' ? event.changes : [];
 
-function findFalseStatusAt({ moment }: Step, { log, name }: History): ReturnType<typeof findFalseStatus> {
+function findFalseStatusAt(
+  { moment }: HistoryEntry,
+  { log, name }: History,
+): ReturnType<typeof findFalseStatus> {
   return findFalseStatus(readPodFacts(clusterAt(log, moment), name));
 }
 
-function describeLateStep({ subject, action }: Clause, early: Clause): string {
+function describeLateEntry({ subject, action }: Clause, early: Clause): string {
   return `${subject === early.subject ? 'it' : lowerFirstWord(subject)} ${action}`;
 }
 
@@ -78,10 +85,11 @@ function describeMutation(
   });
   const name = added.find(({ path }) => path === 'metadata.name');
   if (name?.value) return `\`mutate\` now renames ${pod} to ${name.value}.`;
-  if (added.length > 0) return `\`mutate\` now passes ${pod} on ${describeFields(added)}.`;
+  const given = added.filter((change) => !isRemoval(change));
+  if (given.length > 0) return `\`mutate\` now gives ${pod} ${formatFields(given)}.`;
+  if (added.length > 0) return `\`mutate\` now takes ${formatFields(added)} from ${pod}.`;
   const dropped = old.filter(({ path }) => !changes.some((change) => change.path === path));
-  if (dropped.length === 0) return undefined;
-  return `\`mutate\` no longer gives ${pod} ${formatList(dropped.map(({ path, value }) => formatField(path, value)))}.`;
+  return dropped.length > 0 ? `\`mutate\` no longer gives ${pod} ${formatFields(dropped)}.` : undefined;
 }
 
 function describeScores({ pod, scores }: EventOf<'scored'>, old: readonly NodeScore[]): string {
@@ -92,7 +100,7 @@ function describeScores({ pod, scores }: EventOf<'scored'>, old: readonly NodeSc
     return `\`filter\` now rules out ${ruledOut.length === scores.length ? 'every node' : formatList(ruledOut)} for ${pod}.`;
   const [first, ...others] = changed.filter(({ points }) => points !== undefined);
   if (!first) return `The scheduler now scores other nodes for ${pod}, or scores them in another order.`;
-  const start = `${first.node} now gets ${formatPoints(first.points ?? 0)} points for ${pod}`;
+  const start = `${first.node} now gets ${formatPoints(first.points ?? 0)} point${first.points === 1 ? '' : 's'} for ${pod}`;
   const rest = others.map(({ node, points = 0 }) => `${node} gets ${formatPoints(points)}`);
   rest.push(...ruledOut.map((node) => `${node} is ruled out`));
   if (rest.length > 0) return `${formatList([start, ...rest])}.`;
@@ -103,7 +111,7 @@ function describeScores({ pod, scores }: EventOf<'scored'>, old: readonly NodeSc
 /** Returns undefined if the event's own clause already has the value that has changed. */
 function describeChangedAction(event: ChapterEvent, was: ChapterEvent): string | undefined {
   if (event.type === 'sent' && was.type === 'sent')
-    return `sends ${event.pod} ${describeFields(diffFields(was.body, event.body))}`.trim();
+    return `sends ${was.pod} ${describeFields(diffFields(was.body, event.body))}`.trim();
   if (event.type !== 'stored' || was.type !== 'stored') return undefined;
   const { object, by } = event;
   const { name } = object.metadata;
