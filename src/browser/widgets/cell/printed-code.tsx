@@ -11,6 +11,7 @@ import { splitIntoSpans } from '../../base/code/spans.ts';
 import type { Cell } from './cell.ts';
 import { offsetAt, selectedOffsets } from './click-offset.ts';
 import { CodeLines, type TokensByLine } from './code-lines.tsx';
+import { originalFor } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -40,7 +41,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     () => (
       <CodeLines
         lines={lines}
-        original={fileIn(cell.source.original, cell.tabs.open.value) ?? ''}
+        original={fileIn(originalFor(cell.source, text), cell.tabs.open.value) ?? ''}
         language={isYaml(cell.tabs.file) ? 'yaml' : 'ts'}
         colors={colors}
         wrong={wrong}
@@ -64,8 +65,11 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       (scrollFraction && box && scrollFraction * box.scrollHeight - box.clientHeight / 2);
     if (top) box?.scrollTo(0, top);
     // The keyboard has to be able to scroll such a file, and the long files of "Your cluster".
-    if (cell.source.hiddenFile || (at > 0 && lines.length > YAML_LINES_IN_VIEW))
+    const { hiddenFile, unusedFiles } = cell.source;
+    if ((hiddenFile && !unusedFiles) || (at > 0 && lines.length > YAML_LINES_IN_VIEW))
       box?.setAttribute('tabindex', '0');
+    // A screen reader gets the same code from the textarea. YAML stays, because a box that scrolls can get the focus.
+    else if (!isYaml(cell.tabs.file)) box?.setAttribute('aria-hidden', 'true');
   }, []);
 
   const showSelection = (): void =>
@@ -144,6 +148,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       <textarea
         ref={field}
         aria-label={`Edit ${cell.tabs.file}`}
+        aria-description="Press Enter to open the editor. To leave the editor, press Escape and then Tab."
         autocapitalize="off"
         autoCorrect="off"
         spellcheck={false}
