@@ -236,10 +236,7 @@ describe('the compact cluster', () => {
           if (!pods.some(({ metadata }) => metadata.uid === pod.metadata.uid)) runtime.removePod(pod);`;
       const log = await runChapter(5, {
         edits: {
-          'sync.ts': [
-            ['function start', 'async function start'],
-            ['const mine', `${catchUp} const mine`],
-          ],
+          'sync.ts': [['const mine', `${catchUp} const mine`]],
         },
         commands: ['stop kubelet node-1', 'k delete pod redis', 'start kubelet node-1'],
       });

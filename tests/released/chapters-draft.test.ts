@@ -6,7 +6,7 @@ import { openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
 import { DATABASE, migrate, type WorkSchema } from '../../src/browser/state/saved-work/schema.ts';
-import { buildCardProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
+import { buildCardProgram, originalFor, shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { commandsIn } from '../../src/browser/widgets/cluster/commands-text.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import {
@@ -15,11 +15,15 @@ import {
   clusterChapters,
   commandsFileOf,
 } from '../../src/explain/chapters/chapters.ts';
+import { answerTask, editedFiles, filesIn, RELEASED_LINES } from '../../src/explain/chapters/files.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
+import { doesTask, judgeTestRun } from '../../src/explain/chapters/tasks.ts';
 import { chaptersInClass } from '../../src/generator/content/workshop/chapters-in-class.ts';
 import { chapterLogIn, readChapterCard } from '../../src/generator/programs/chapter-card.ts';
 import { runAtBuild } from '../../src/generator/programs/prerender.ts';
+import { fileIn } from '../../src/runtime/card-text.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
+import { runChapter } from '../compact/run-chapter.ts';
 import { type RecordedLink, readFixture, readFixtureRows } from './recordings.ts';
 
 interface ChapterLink extends RecordedLink {
@@ -71,6 +75,42 @@ describe.each(samples)('$path from $release', ({ path, hash, commands, workFile,
     );
   });
 });
+
+describe.each(['8dcd4cb2', '00191c5a', 'b1d8e353'])(
+  'the first draft from %s, which only edits run.ts',
+  (release) => {
+    const { text } = JSON.parse(readFixture(`${release}/chapter-work.json`)).revisions[0];
+    const card = readChapterCard(chapterOfFile('report.ts'));
+    const [own, book] = [filesIn(text, 5), filesIn(card.original, 5)];
+
+    test('its other files count as unedited, although they have the old wording', () => {
+      for (const [released] of RELEASED_LINES) expect(text).toContain(released);
+      expect(editedFiles(own, book)).toEqual(['run.ts']);
+      for (const file of ['sync.ts', 'report.ts'])
+        expect(fileIn(originalFor(card, text), file)).toBe(fileIn(text, file));
+    });
+
+    test.each(clusterChapters.slice(3).flatMap(({ tasks }) => tasks))(
+      'the book’s answer solves $id',
+      async (task) => {
+        const { file, chapter, testCommands, typed } = task;
+        const mine = `${own[file]}\n// Mine`;
+        const code = [chapterOfFile(file).warmUp, task].reduce(
+          (all, each) => answerTask(each, all, book),
+          mine,
+        );
+        expect(code).toContain('// Mine');
+        const edits = { [file]: [[book[file], code]] };
+        const log = await runChapter(chapter, {
+          edits,
+          commands: testCommands ?? typed,
+          isFresh: !!testCommands,
+        });
+        expect(testCommands ? !judgeTestRun(task, log) : doesTask(task, log)).toBe(true);
+      },
+    );
+  },
+);
 
 test('a browser that used release 00191c5a keeps its draft, its edit times and its done tasks', async () => {
   const saved = JSON.parse(readFixture('00191c5a/chapter-storage.json'));

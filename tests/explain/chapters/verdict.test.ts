@@ -38,7 +38,7 @@ test.each<[string, number, Edit[], string[], string]>([
   [
     'a call without an effect',
     4,
-    [['and sandbox.', '\nruntime.stopContainer(pod);']],
+    [['a sandbox here.', '\nruntime.stopContainer(pod);']],
     [],
     'blog is deleted, but',
   ],

@@ -4,11 +4,10 @@ import {
   type ChapterFile,
   type ChapterTask,
   type ClusterChapter,
-  chapterOfFile,
   commandsFileOf,
 } from '../../../explain/chapters/chapters.ts';
 import {
-  applyEdits,
+  answerTask,
   type ChapterFiles,
   editedFiles,
   filesIn,
@@ -99,17 +98,13 @@ export class ChapterCard {
     await this.#runQuietly();
   }
 
-  /** Adds a task's answer to the reader's file. If it doesn't fit there, it replaces that file, which Undo restores. */
+  /** Writes a task's answer into the reader's file, which Undo restores. */
   async applyAnswer(task: ChapterTask): Promise<void> {
     const { cell } = this;
-    const { file, edits } = task;
+    const { file } = task;
     await cell.loadSavedDraft();
     const name = nameInText(file);
-    const own = this.files.peek()[file] ?? '';
-    const missing = edits.filter(([, replacement]) => !own.includes(replacement));
-    const code = missing.every(([anchor]) => own.includes(anchor))
-      ? applyEdits(own, missing)
-      : applyEdits(this.bookFiles[file] ?? '', [...new Set([...chapterOfFile(file).warmUp.edits, ...edits])]);
+    const code = answerTask(task, this.files.peek()[file] ?? '', this.bookFiles);
     let text = withFile(cell.text.peek(), name, code);
     const typed = this.typedIn(text);
     // The answer only shows its effect after the task's commands, such as `crash nginx`.

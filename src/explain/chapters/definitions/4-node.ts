@@ -30,7 +30,7 @@ function findUnremoved(cluster: ClusterState, name: string): string | undefined 
 
 const removeBlog: TaskDefinition = {
   id: 'chapter-4',
-  edits: [['and sandbox.', 'and sandbox.\n  runtime.removePod(pod);']],
+  edits: [['a sandbox here.', 'a sandbox here.\n  runtime.removePod(pod);']],
   topic: /runtime\.(remove|delete|stop|kill)/,
   commands: [DELETE_BLOG],
   shot: 'node of blog',
@@ -39,7 +39,8 @@ const removeBlog: TaskDefinition = {
     (readPodFacts(cluster, 'nginx').sandbox ? undefined : 'nginx has no sandbox on its node.'),
 };
 
-const CATCH_UP = `export async function start({ api, node, runtime }: Kubelet) {
+const START = 'export async function start({ api, node, runtime }: Kubelet) {';
+const CATCH_UP = `${START}
   const pods = await api.list('/pods');
   const uids = pods.map((pod) => pod.metadata.uid);
   for (const { pod } of runtime.listSandboxes())
@@ -48,7 +49,7 @@ const CATCH_UP = `export async function start({ api, node, runtime }: Kubelet) {
 
 const catchUp: TaskDefinition = {
   id: 'chapter-4-catch-up',
-  edits: [['export function start({ api, node, runtime }: Kubelet): void {', CATCH_UP]],
+  edits: [[START, CATCH_UP]],
   commands: ['stop kubelet', 'kubectl delete pod redis', 'start kubelet'],
   shot: 'node of redis',
   testCommands: [
