@@ -162,4 +162,14 @@ describe('the kubelets’ break', () => {
   ])('at position %i, the caption says why', async (position, edits, caption) => {
     expect((await runExperiment('sync.ts', position, edits)).caption).toEqual(caption);
   });
+
+  test.each<[number, Edits, string]>([
+    [2, {}, 'done, done, ignored, done, lost, caught up'],
+    [4, warmUpEdits, 'done, done, lost, caught up, lost, caught up'],
+    [6, warmUpEdits, 'unseen, caught up, lost, caught up, unseen, caught up'],
+    [4, { 'sync.ts': answer }, 'done, done, caught up, caught up, caught up, caught up'],
+  ])('at position %i, the tiles say what became of each change', async (position, edits, fates) => {
+    const { cluster } = await runExperiment('sync.ts', position, edits);
+    expect(experimentOfFile('sync.ts').changes?.judge(cluster, position).join(', ')).toBe(fates);
+  });
 });

@@ -7,6 +7,8 @@ import { type Callout, type PlacedCallout, placeCallouts } from './place-callout
 
 /** These lengths are in the world's units. */
 export const [POD, POD_HEIGHT, PITCH, ROW, DECK, DECK_DEPTH, RIM] = [66, 30, 86, 132, 14, 100, 17];
+/** How far an extra Pod moves up to its neighbor, so that it hangs over the node's edge. */
+const OVERLAP = PITCH - POD - 2;
 /** The camera holds still as long as no more Pods than this are waiting. */
 const QUEUE_MIN = 2;
 
@@ -19,14 +21,21 @@ interface Row {
   readonly at: Point;
   /** How many places to leave room for. */
   readonly length: number;
+  /** How many places the node has. The queue has no limit. */
+  readonly size?: number;
   readonly pods: readonly PlacedPod[];
 }
 
 export interface PlacesLayout {
   readonly camera: Camera;
   readonly fontSize: number;
-  /** From back to front. `box` is the part of the screen with the Pod's name. */
-  readonly pods: readonly { readonly pod: PlacedPod; readonly at: Point; readonly box: ScreenBox }[];
+  /** From back to front. An extra Pod has no place on its node. `box` is the part of the screen with the Pod's name. */
+  readonly pods: readonly {
+    readonly pod: PlacedPod;
+    readonly at: Point;
+    readonly isExtra: boolean;
+    readonly box: ScreenBox;
+  }[];
   readonly labels: readonly PlacedCallout[];
 }
 
@@ -43,7 +52,7 @@ function buildRow({ name, disk, size, room, pods }: NodePlaces, row: number): Ro
     gap: [-0.9, 0.1],
     isEssential: true,
   };
-  return { label, at: placeAt(row, 0), length: Math.max(size, pods.length), pods };
+  return { label, at: placeAt(row, 0), length: Math.max(size, pods.length), size, pods };
 }
 
 function buildQueue(pods: readonly PlacedPod[]): Row {
@@ -78,12 +87,15 @@ export function layOutPlaces({ nodes, waiting }: Places, width: number, height: 
     // A row's later Pods are further back.
     row.pods
       .map((pod, place) => {
-        const at = shifted(row.at, place * PITCH, 0);
+        // The scheduler doesn't count Pods that are left behind, so a node can have more Pods than places.
+        const isExtra = place >= (row.size ?? Infinity);
+        const at = shifted(row.at, place * PITCH - (isExtra ? OVERLAP : 0), 0);
         const [x, y] = onScreen(camera, shifted(at, POD / 2, POD / 2, POD_HEIGHT));
         const reach = 0.5 * POD * camera.zoom;
         return {
           pod,
           at,
+          isExtra,
           box: { left: x - reach, top: y - fontSize, right: x + reach, bottom: y + fontSize },
         };
       })

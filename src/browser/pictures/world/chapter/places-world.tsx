@@ -43,8 +43,8 @@ export function PlacesWorld({ places, width, height }: Props): VNode {
           {nodes.map((node, row) => (
             <Platform key={node.name} node={node} row={row} />
           ))}
-          {pods.map(({ pod, at }) => (
-            <Pod key={`${at[1]} ${pod.name}`} pod={pod} at={at} fontSize={fontSize / camera.zoom} />
+          {pods.map(({ pod, at, isExtra }) => (
+            <Pod key={`${at[1]} ${pod.name}`} {...{ pod, at, isExtra }} fontSize={fontSize / camera.zoom} />
           ))}
         </g>
         {labels.map((label) => (
@@ -70,15 +70,8 @@ const describePods = (pods: readonly PlacedPod[]): string =>
   pods.map(({ name, isLeftBehind }) => (isLeftBehind ? `${name} (left behind)` : name)).join(', ') ||
   'no Pods';
 
-function Platform({
-  node: { size, disk, pods },
-  row,
-}: {
-  readonly node: NodePlaces;
-  readonly row: number;
-}): VNode {
-  // The scheduler doesn't know about Pods that are left behind, so a node can have more Pods than places.
-  const length = Math.max(size, pods.length) * PITCH + RIM - 3;
+function Platform({ node: { size, disk }, row }: { readonly node: NodePlaces; readonly row: number }): VNode {
+  const length = size * PITCH + RIM - 3;
   const at: Point = [0, row * ROW, 0];
   return (
     <g data-tone={disk === 'ssd' ? 'good' : 'quiet'}>
@@ -101,15 +94,21 @@ function Platform({
 function Pod({
   pod,
   at,
+  isExtra,
   fontSize,
 }: {
   readonly pod: PlacedPod;
   readonly at: Point;
+  readonly isExtra: boolean;
   readonly fontSize: number;
 }): VNode {
   const [x, y] = project(shifted(at, POD / 2, POD / 2, POD_HEIGHT));
   return (
-    <g class="places-pod" data-tone={toneOf(pod)}>
+    <g
+      class="places-pod"
+      data-tone={toneOf(pod)}
+      transform={isExtra ? `rotate(14 ${rounded(x - POD / 2)} ${rounded(y + POD_HEIGHT)})` : undefined}
+    >
       <Block at={at} size={[POD, POD, POD_HEIGHT]} radius={9} />
       <text x={rounded(x)} y={rounded(y + fontSize * 0.3)} font-size={rounded(fontSize * 0.95)}>
         {truncateLabel(pod.name, 7)}
