@@ -11,6 +11,7 @@ test.use(firstVisit);
 
 const cardOf = (page: Page): Locator => cell(page, CHAPTERS_KEY);
 const captionOf = (page: Page): Locator => page.locator('#picture .close-up-caption');
+const recordOf = (page: Page): Locator => page.getByRole('region', { name: 'The stored Pod' });
 const press = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).click();
 const nextChapter = async (page: Page): Promise<void> => {
@@ -41,6 +42,7 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
   await expect(log).not.toContainText('pod/nginx created');
   await page.getByRole('button', { name: 'Show “The request” in the picture' }).press('Enter');
   await expect(log).toContainText('pod/nginx created');
+  await expect(recordOf(page)).toContainText(/nginx written by run\.ts.*Pending written by API server/);
   await nextChapter(page);
   await nextChapter(page);
 
@@ -68,6 +70,8 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
     for (const part of [
       caption,
       card.getByText('redis gets the SSD'),
+      log.getByRole('button', { name: 'redis → node-2' }),
+      recordOf(page).locator('dd', { hasText: 'node-2 was node-1' }),
       card.locator('.view-line, .cm-line', { hasText: 'let points' }),
     ])
       await expect(part).toBeInViewport();
@@ -127,7 +131,8 @@ test('the text leads the picture, which shows the reader’s own code or says th
 
   await test.step('the last passage keeps the picture while it’s high on the screen', async () => {
     await readAt('But helper got in');
-    await expect(log.locator('[aria-current]')).toContainText('stores helper');
+    await expect(recordOf(page).getByRole('combobox')).toHaveValue('helper');
+    await expect(log.locator('.row'), 'only a refusal isn’t folded').toHaveText([/rejects miner/]);
     await page.locator('#try-it').evaluate(async (heading) => {
       scrollBy({ top: heading.getBoundingClientRect().top - 250, behavior: 'instant' });
       await new Promise(requestAnimationFrame);
@@ -148,6 +153,7 @@ test('the text leads the picture, which shows the reader’s own code or says th
   await test.step('the second task says what’s still wrong, until it’s done', async () => {
     await press(page, 'Send the stranger’s Pods');
     await expect(card.locator('.not-yet')).toContainText('miner');
+    await expect(card.getByRole('region', { name: 'Your task' })).toBeFocused();
     await typeAfter(
       page,
       'const { team }',
@@ -167,10 +173,13 @@ test('the text leads the picture, which shows the reader’s own code or says th
     expect(await codeOf(card)).toBe(code);
   });
 
-  await test.step('only the picture’s command shows its events, and the reader can pick another', async () => {
+  await test.step('the reader can open a command’s events', async () => {
     await card.getByRole('tab', { name: 'admission.ts' }).click();
     await log.getByRole('button', { name: /events of kubectl run redis/ }).press('Enter');
-    await expect(log.locator('.row')).toHaveText([/sends redis/, /stores redis/]);
+    await expect(log.locator('.command', { hasText: 'run redis' }).locator('.row')).toHaveText([
+      /sends redis/,
+      /stores redis/,
+    ]);
     await expect(log.locator('[aria-current]')).toContainText('stores redis');
     await expect(log, 'later commands stay').toContainText('curl nginx');
   });
@@ -186,7 +195,9 @@ test('the text leads the picture, which shows the reader’s own code or says th
 
   await readAt('But helper got in');
   await expect(caption).toContainText('the book’s admission.ts');
-  await expect(log.locator('[aria-current]')).toContainText('stores helper');
+  await expect(recordOf(page)).toContainText('miner written by run.ts');
+  await recordOf(page).getByRole('combobox').selectOption('redis');
+  await expect(recordOf(page)).toContainText('team=data');
 });
 
 test('in rush hour, edits and commands go to the cluster on the screen, and all three tasks stay done', async ({
@@ -203,8 +214,9 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
   expect(await codeOf(card)).not.toContain('get pods');
   expect(await findAxeViolations(page)).toEqual([]);
 
-  await press(page, 'Edit the scheduler, with nine web Pods');
   await press(page, 'Make this change');
+  await expect(card.locator('[data-action="warm-up"]')).toHaveText('✓ Done');
+  await press(page, 'Edit the scheduler, with nine web Pods');
   await expect(card.locator('.not-yet')).toContainText('web-6 and web-9 got to the SSD first');
   await typeAfter(
     page,
@@ -212,8 +224,24 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
     "\nif (pod.metadata.labels.team + node.labels.disk === 'webssd') return node.room > 1;",
   );
   await expect(card.locator('.outcome')).toContainText('All ten Pods have a node');
-  await press(page, 'Leave it');
-  await expect(caption).toContainText('So redis goes to node-2.');
+  for (const part of [
+    card.getByText('Save a place for redis'),
+    card.getByRole('slider'),
+    card.getByRole('tab', { name: 'scheduler.ts' }),
+    card.locator('[data-action="run"]'),
+  ])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  await test.step('an agenda’s link to the card leaves the experiment', async () => {
+    await page.goto('3-handoff/#try-it');
+    await expect(caption).toContainText('So redis goes to node-2.');
+    await page.getByLabel('kubectl command').fill('kubectl run shop --image nginx');
+    await page.keyboard.press('Enter');
+    await expect(recordOf(page)).toContainText('node-1 written by scheduler.ts');
+    await press(page, 'get pods');
+    await expect(log.locator('.command').last()).toContainText(/nginx.*redis.*shop/s);
+    await expect(log.locator('.command').last()).toBeInViewport({ ratio: 1 });
+    await expect(recordOf(page), 'a table gets the whole width').toBeHidden();
+  });
 
   await card.getByRole('tab', { name: 'admission.ts' }).click();
   await typeAfter(
@@ -351,7 +379,7 @@ test.describe('without JavaScript', () => {
 
   test('a chapter shows its code, its output and a still picture', async ({ page }) => {
     await page.goto('5-first-breath/', { waitUntil: 'load' });
-    await expect(cardOf(page).getByText('keepRunning').first()).toBeVisible();
+    await expect(cardOf(page).getByText('export function keepRunning')).toBeVisible();
     await expect(page.getByRole('region', { name: 'Log' }).locator('pre').last()).toHaveText(
       /Welcome to nginx!/,
       { useInnerText: true },

@@ -87,6 +87,21 @@ test('text fields outside the steps don’t zoom or autocorrect, and “Copy lin
       await page.getByRole('button', { name: 'Copy link' }).first().click();
       await expectCopiedLink(page);
     });
+
+  await test.step('a tap on a chapter’s code leaves the line under the finger', async () => {
+    await page.goto('3-handoff/');
+    const line = page.locator('[data-part="code"] .line, .cm-line', { hasText: 'let points' });
+    await line.evaluate((element) => element.scrollIntoView({ block: 'end', behavior: 'instant' }));
+    const offsetInCard = (): Promise<number> =>
+      line.evaluate(
+        (element) =>
+          element.getBoundingClientRect().top - (element.closest('.text')?.getBoundingClientRect().top ?? 0),
+      );
+    const before = await offsetInCard();
+    await line.tap();
+    await expect(line).toHaveClass(/cm-line/);
+    expect(await offsetInCard()).toBeCloseTo(before, 0);
+  });
 });
 
 test('a step is usable while it loads, and with Safari’s on-screen keyboard open', async ({ page }) => {

@@ -142,6 +142,20 @@ test('in a chapter, a screen reader gets each press’s result once, and no answ
   };
   const press = (name: string) => () => page.getByRole('button', { name, exact: true }).press('Enter');
 
+  await test.step('one long scroll leaves the answer covered while the question is on the screen', async () => {
+    await page.goto('3-handoff/');
+    await guess.evaluate(async (element) => {
+      // Stop with the answer above the middle of the window.
+      scrollBy({ top: element.getBoundingClientRect().top - 200, behavior: 'instant' });
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    });
+    await expect(guess).not.toHaveClass(/revealed/);
+    expect(await guess.ariaSnapshot()).toMatch(/Just show me.*The answer comes next.*They get nodes\./s);
+    const card = await page.locator('one-pod-cell[data-chapter]').ariaSnapshot();
+    expect(card.match(/let points/g), 'the code is only read once').toHaveLength(1);
+    await page.goto('about:blank');
+  });
+
   await test.step('a link or a jump to the guess’s heading leaves its answer covered', async () => {
     await page.goto('3-handoff/#why-not-just-call-the-scheduler');
     await expect(page.locator('#picture')).toHaveAttribute('data-ready');

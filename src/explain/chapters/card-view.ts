@@ -1,7 +1,7 @@
 /** Chooses what the picture shows at a chapter's card: the warm-up's problem, an edit's effect, or a command's. */
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import { code, withPeriod } from '../words.ts';
-import type { ChapterTask, ClusterChapter } from './chapters.ts';
+import type { ClusterChapter } from './chapters.ts';
 import { clusterAt, momentAfter } from './cluster-at.ts';
 import { lowerFirstWord } from './describe-moment.ts';
 import { describeCommand, describeEnding, describeParts, describePod } from './describe-run.ts';
@@ -16,32 +16,14 @@ import { editedFiles } from './files.ts';
 import type { Shot } from './shot.ts';
 import { shotOf } from './shot.ts';
 import { findOpenTask, findTaskCommands } from './tasks.ts';
+import { type Frame, viewProblem } from './view-problem.ts';
 
-/** A frame of the picture. Backticks in its caption mark code. */
-export interface Frame {
-  /** Undefined for the end of the run. */
-  readonly moment?: number | undefined;
-  readonly shot: Shot;
-  readonly caption: string;
-}
-
-/** The frame at which the picture rests. */
+/** The frame that the caption is about. After an edit, the picture draws its event on the cluster at the run's end. */
 export interface CardView extends Frame {
   /** The frame from which an edit plays. */
   readonly cause?: Frame & { readonly moment: number };
   /** The frame of the book's run that corresponds to this one. */
   readonly original?: Frame & { readonly run: ComparedRun };
-}
-
-/** Shows what a task is about, at the end of the command that causes its problem. */
-export function viewProblem(task: ChapterTask, log: ChapterLog): CardView {
-  const last = findTaskCommands(task, log).at(-1);
-  const moment = last === undefined ? undefined : momentAfter(log, last + 1);
-  return {
-    moment,
-    shot: task.shot,
-    caption: task.findProblem(clusterAt(log, moment)) ?? describeEnding(log),
-  };
 }
 
 /** Shows the end of the run, after the reader has typed a command. */
@@ -61,6 +43,7 @@ export function viewCommand(chapter: ClusterChapter, log: ChapterLog, comparison
   if (difference)
     return {
       shot: shotOfOutcome(difference),
+      pod: difference.pod.now.name,
       caption: withPeriod(describeDifference(describeCause(difference), difference, differences)),
     };
   const task = chapter.tasks.find((each) => findTaskCommands(each, log).includes(last));
@@ -93,7 +76,13 @@ export function viewEdit(chapter: ClusterChapter, comparison: Comparison, probe?
     ? blameFile(other?.file ?? file, describeCause(difference))
     : describeCause(difference);
   const caption = describeDifference(causeCaption, difference, other?.all ?? differences);
-  const stopped = describeParts(clusterAt(now.log, momentAfter(now.log, command + 1)).stopped);
+  // The picture rests at the end of the run, so leave out a part that has started again by then.
+  const { stopped: stillStopped } = clusterAt(now.log);
+  const stopped = describeParts(
+    clusterAt(now.log, momentAfter(now.log, command + 1)).stopped.filter((part) =>
+      stillStopped.includes(part),
+    ),
+  );
   const ending =
     other && !own
       ? `, which hides your change to ${code(file)}`
@@ -101,6 +90,7 @@ export function viewEdit(chapter: ClusterChapter, comparison: Comparison, probe?
   return {
     moment,
     shot,
+    pod: pod.now.name,
     // The picture starts this caption with a sentence about the error.
     caption: withPeriod(now.log.bug ? caption.slice(causeCaption.length + 1) : caption + ending),
     cause: {
@@ -108,7 +98,7 @@ export function viewEdit(chapter: ClusterChapter, comparison: Comparison, probe?
       shot: cause.moment < moment ? causeShot : shot,
       caption: causeCaption,
     },
-    original: { moment: originalMoment, shot, caption: originalCaption, run: pod.book },
+    original: { moment: originalMoment, shot, caption: originalCaption, pod: pod.book.name, run: pod.book },
   };
 }
 

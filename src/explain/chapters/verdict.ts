@@ -20,6 +20,8 @@ export interface Attempt {
   readonly doneBefore?: readonly string[];
   /** Undefined before an edit. */
   readonly comparison?: Comparison | undefined;
+  /** The task on the card. If the reader has left the one whose commands they've typed, that gets no "Not yet". */
+  readonly shownTask?: ChapterTask;
   /** What went wrong in each task's test run, by the task's ID. */
   readonly testProblems?: Readonly<Record<string, string | undefined>>;
 }
@@ -29,7 +31,9 @@ export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVe
   if (log.bug || log.isCutOff) return undefined;
   const cluster = clusterAt(log);
   const open = findOpenTask(chapter, log);
-  if (open?.testCommands && !done.includes(open.id)) return judgeOpenTask(open, attempt);
+  const { shownTask = open } = attempt;
+  if (open?.testCommands && open === shownTask && !done.includes(open.id))
+    return judgeOpenTask(open, attempt);
   const missed = findNearMiss(chapter, attempt);
   if (missed) return { isDone: false, problem: missed };
   // A task stays done, but its praise would be out of place next to a run that has gone wrong since.

@@ -1,6 +1,6 @@
 /** Shows a participant what a handout would change in their files, and lets them take it, with Undo. */
 import { mount } from '../../browser/base/dom/mount.ts';
-import { scrollToLine } from '../../browser/pages/chapter/task-buttons.ts';
+import { scrollToLine } from '../../browser/pages/chapter/scroll-to-line.ts';
 import { afterRun, FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { replaceFiles } from '../../browser/widgets/cell/replace-files.ts';

@@ -11,6 +11,7 @@ import {
 import { describePicture } from '../../../src/browser/pictures/world/chapter/describe.ts';
 import { buildChapterFrame, type ChapterFrame } from '../../../src/browser/pictures/world/chapter/frame.ts';
 import type { PlacedCallout } from '../../../src/browser/pictures/world/chapter/place-callouts.ts';
+import { layOutPlaces } from '../../../src/browser/pictures/world/chapter/places-layout.ts';
 import { buildStage } from '../../../src/browser/pictures/world/chapter/stage.ts';
 import { rowDurationMs } from '../../../src/browser/pictures/world/chapter/timing.ts';
 import { buildView } from '../../../src/browser/pictures/world/chapter/view.ts';
@@ -392,4 +393,36 @@ test('a rejected edit isn’t listed as a rejected Pod, and chapter 1 mentions n
     describePicture(buildStage(log), frameOf(log)),
   ];
   expect(JSON.stringify(texts)).toMatch(/^(?!.*team).*blog/);
+});
+
+test('the database has no table if the record next to the picture has its only Pod', async () => {
+  const log = await runChapter(3);
+  const countRows = (time: number, recordedPod: string): number | undefined => {
+    const [stage, frame] = [buildStage(log), frameOf(log, time)];
+    const callouts = layOutCallouts(stage, frame, layOut(log, LAPTOP, time).view, [], recordedPod);
+    return callouts.find(({ title }) => title === 'database')?.rows?.length;
+  };
+  const stored = momentOf(log, 'stores nginx');
+  expect([countRows(stored, 'nginx'), countRows(stored, 'redis'), countRows(Infinity, 'nginx')]).toEqual([
+    0, 1, 2,
+  ]);
+});
+
+test('a resting picture has the cluster at the end of the run, and the scoreboard of its event', async () => {
+  const log = await runChapter(3);
+  const { facts } = buildChapterFrame(
+    buildStage(log),
+    momentOf(log, 'nginx → node-1'),
+    [],
+    false,
+    rowsOf(log).length,
+  );
+  expect([facts.pods.length, facts.scoring?.pod]).toEqual([2, 'nginx']);
+});
+
+test('an overfull node’s extra Pod has no place', () => {
+  const pods = ['a', 'b', 'c'].map((name) => ({ name, team: 'web', isLeftBehind: name === 'a' }));
+  const nodes = [{ name: 'node-2', disk: 'ssd', size: 2, room: 0, pods }];
+  const extra = layOutPlaces({ nodes, waiting: [] }, ...LAPTOP).pods.filter(({ isExtra }) => isExtra);
+  expect(extra.map(({ pod }) => pod.name)).toEqual(['c']);
 });

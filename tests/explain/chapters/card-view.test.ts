@@ -1,10 +1,11 @@
 /** Tests what a chapter's picture shows and says before an edit, after one, and after a command. */
 import { expect, test } from 'vitest';
-import { viewCommand, viewProblem } from '../../../src/explain/chapters/card-view.ts';
+import { viewCommand } from '../../../src/explain/chapters/card-view.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
 import { findDifferingRows } from '../../../src/explain/chapters/edits/differences.ts';
+import { viewProblem } from '../../../src/explain/chapters/view-problem.ts';
 import { runChapter } from '../../compact/run-chapter.ts';
 import { chapterNumbered, runEdit } from './run-edit.ts';
 
@@ -297,7 +298,7 @@ test('a kubelet that wipes its node at each start is told that it has rebuilt ng
     commands: ['stop kubelet', 'kubectl delete pod redis', 'start kubelet'],
   });
   const { caption } = viewCommand(chapterNumbered(4), log, comparison);
-  expect(caption).toContain('and nginx is removed and prepared again');
+  expect(caption).toContain('So nginx is removed and prepared again');
 });
 
 const NODE_NAME: Edit[] = [['spec: {', "spec: { nodeName: 'node-3',"]];

@@ -1,15 +1,21 @@
-/** Drops, swaps and repeats lines of the chapters' files, and checks each caption against the end of its run. */
+/**
+ * Drops, swaps and repeats lines of the chapters' files, and checks that the caption, the record and the verdict
+ * agree at the frame where the picture rests.
+ */
 
 import { fewThenSlow, scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { type PageState, recordedPodOf } from '../../../src/browser/pages/chapter/page-state.ts';
 import type { ChapterLog } from '../../../src/compact/chapters/chapter-log.ts';
-import { clusterChapters } from '../../../src/explain/chapters/chapters.ts';
+import { clusterChapters, taskWithId } from '../../../src/explain/chapters/chapters.ts';
 import { type ClusterState, clusterAt, rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import { describeEnding } from '../../../src/explain/chapters/describe-run.ts';
 import { applyEdits } from '../../../src/explain/chapters/files.ts';
 import { type PodFacts, readPodFacts, statusOf } from '../../../src/explain/chapters/pod-facts.ts';
+import { readRecords } from '../../../src/explain/chapters/pod-record.ts';
 import { toYaml } from '../../../src/explain/object-text.ts';
+import { after, openPage, runsOfEdit, SECTIONS, scrollTo } from '../../browser/pages/chapter/open-page.ts';
 import { readBookFiles, runEdit } from './run-edit.ts';
 
 const CHANGES = {
@@ -105,9 +111,28 @@ const listEvents = (log: ChapterLog): unknown =>
     ),
   );
 
+/** Checks the record and the verdict against the cluster at the picture's moment, and returns that cluster. */
+function checkRestingFrame(state: PageState): ClusterState {
+  const { shown, verdict, book } = state;
+  const cluster = clusterAt(shown.log, shown.range?.to);
+  const pod = recordedPodOf(state, shown.range?.from) ?? '';
+  const { stored, node } = readPodFacts(cluster, pod);
+  const { entries = [] } = readRecords(shown.log, shown.range?.to).get(pod) ?? {};
+  const fields = ['nodeName', 'status'].map((name) => entries.find(({ field }) => field === name)?.value);
+  expect(fields, `the record of ${pod}`).toEqual([node, stored?.status?.reason ?? stored?.status?.phase]);
+  if (shown.cause) expect(shown.summary).toContain(pod);
+  // In this test, a task's praise is its ID.
+  if (verdict?.isDone) expect(taskWithId(verdict.text).findProblem(cluster)).toBeUndefined();
+  else if (verdict)
+    expect(verdict.text.toLowerCase()).toBe(
+      `Not yet: ${book.chapter.warmUp.findProblem(cluster)}`.toLowerCase(),
+    );
+  return cluster;
+}
+
 for (const [group, options] of fewThenSlow(cases, 20))
   test.for(group)(
-    'the caption is true after a change: $title',
+    'the caption, the record and the verdict agree after a change: $title',
     options,
     async ({ number, book, code, commands }) => {
       const edit = await runEdit(number, [[book, code]], { commands }).catch((error: Error) => {
@@ -116,13 +141,19 @@ for (const [group, options] of fewThenSlow(cases, 20))
       });
       if (!edit) return;
       const { log, comparison, view } = edit;
+      const state = after(openPage(number, comparison.book.log), scrollTo(SECTIONS.card), {
+        type: 'finished',
+        runs: runsOfEdit(edit),
+      });
+      expect(state.shown.summary).toBe(view.caption);
+      const cluster = checkRestingFrame(state);
       expect(view.caption.match(/\.( |$)/g)?.length, view.caption).toBeLessThanOrEqual(2);
       if (log.isCutOff) return expect(view.caption).toContain('We cut this run off');
       if (log.bug && !view.cause) return expect(view.caption).toBe(describeEnding(log));
       if (/no effect|never runs|changes no event/.test(view.caption))
         return expect(listEvents(log)).toEqual(listEvents(comparison.book.log));
       if (!view.cause) return expect(view.caption).toContain('in another order');
-      const claims = checkClaims(view.caption.replace(view.cause.caption, ''), clusterAt(log));
+      const claims = checkClaims(view.caption.replace(view.cause.caption, ''), cluster);
       expect(claims, view.caption).not.toEqual([]);
       expect(
         claims.filter(([, holds]) => !holds),

@@ -1,11 +1,10 @@
 /** Tells a screen reader what a press, an edit or a command has changed. Scrolling announces nothing. */
-import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import { announce } from '../../base/dom/announce.ts';
 import { TYPING_PAUSE_MS } from '../../widgets/cell/extensions.ts';
 import { describeAt, describeRun } from './chapter-picture.tsx';
-import type { TaskVerdict } from './chapter-tasks.ts';
-import type { Section } from './follow-chapter.ts';
-import type { ShownRun } from './shown-run.ts';
+import type { PageModel } from './page-model.ts';
+import type { PicturedRun } from './pictured-run.ts';
 
 /** The reader's last action, whose result is still of interest. */
 interface Action {
@@ -16,30 +15,22 @@ interface Action {
   readonly repeatsCaption?: boolean;
 }
 
-export interface RunAnnouncer {
-  expectEdit(): void;
-  /** Announces the output of the reader's next commands. `count` is how many commands the log has so far. */
-  expectCommands(count: number): void;
-}
-
 /** How long a result has to stay the same after a press, or a slider's move, before it's announced. */
 const PRESS_PAUSE_MS = 400;
 /** The buttons that always announce the caption, because the picture may already show what they ask for. */
 const SHOW_BUTTONS = '[data-cue] button, [data-action="add"], [data-action="type"], .what-if button';
 
 /** Returns the caption at which the picture comes to rest, its note, and the card's verdict. */
-function describeResult(run: ShownRun, verdict = ''): [caption: string, note: string, verdict: string] {
+function describeResult(run: PicturedRun, verdict = ''): [caption: string, note: string, verdict: string] {
   if (run.kind !== 'card' && run.kind !== 'experiment')
     return [describeAt(run, run.range?.to), run.note ?? '', ''];
   // The card's alert already reads an error.
   return [run.error ? '' : describeRun(run), run.note ?? '', verdict];
 }
 
-export function announceRuns(
-  shown: ReadonlySignal<ShownRun>,
-  section: ReadonlySignal<Section>,
-  verdict: ReadonlySignal<TaskVerdict | undefined>,
-): RunAnnouncer {
+export function announceRuns(model: PageModel): void {
+  const { shown, section } = model;
+  const verdict = model.select((state) => state.verdict?.text);
   const action = signal<Action | undefined>(undefined);
   /** The parts of the last result, whether they were announced or the reader only scrolled to them. */
   let known: readonly string[] = [];
@@ -53,6 +44,13 @@ export function announceRuns(
   // Forget the action when the reader moves on to another picture.
   computed(() => section.value.stop ?? shown.value.kind).subscribe(() => (action.value = undefined));
 
+  model
+    .select(({ lastChange }) => lastChange)
+    .subscribe((change) => {
+      if (change?.type === 'commands') expect({ commandsBefore: change.countBefore });
+      else if (change?.isTyped) expect({ pauseMs: TYPING_PAUSE_MS });
+    });
+
   const handlePress = ({ target }: Event): void => {
     // Skip the buttons of the last chapter's replay (`.pod-trip`), which makes its own announcements.
     const control = (target as Element).closest('.lesson :is(button:not(.pod-trip *), [type="range"])');
@@ -61,7 +59,7 @@ export function announceRuns(
   for (const type of ['click', 'input']) addEventListener(type, handlePress, { capture: true });
 
   effect(() => {
-    const [run, task, current] = [shown.value, verdict.value?.text, action.value];
+    const [run, task, current] = [shown.value, verdict.value, action.value];
     const { commands } = run.log;
     if (run.isStarting || (run.isOld && !run.error) || commands.length === current?.commandsBefore) return;
     const pause = setTimeout(() => {
@@ -82,8 +80,4 @@ export function announceRuns(
     }, current?.pauseMs ?? PRESS_PAUSE_MS);
     return () => clearTimeout(pause);
   });
-  return {
-    expectEdit: () => expect({ pauseMs: TYPING_PAUSE_MS }),
-    expectCommands: (commandsBefore) => expect({ commandsBefore }),
-  };
 }

@@ -7,12 +7,7 @@ import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
 import type { ChapterCard } from './chapter-card.ts';
-
-/** The build's runs of the book's files and commands. */
-export interface BuiltLogs {
-  readonly log: ChapterLog;
-  readonly without: ChapterLog;
-}
+import type { BuiltLogs } from './page-state.ts';
 
 /** How long the reader has to stop typing before extra runs start, so that they don't hold up the card's runs. */
 export const TYPING_REST_MS = 400;

@@ -7,14 +7,15 @@ import { withFiles } from '../../../explain/chapters/files.ts';
 import { doesTask } from '../../../explain/chapters/tasks.ts';
 import { replaceFiles } from '../../widgets/cell/replace-files.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
-import { type BuiltLogs, computeInBackground, runFiles } from './background-runs.ts';
+import { computeInBackground, runFiles } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
-import type { ShownRun } from './shown-run.ts';
+import type { BuiltLogs } from './page-state.ts';
+import type { PicturedRun } from './pictured-run.ts';
 
 export function watchBrokenFile(
   card: ChapterCard,
   built: BuiltLogs,
-  cardRun: ReadonlySignal<ShownRun>,
+  cardRun: ReadonlySignal<PicturedRun>,
 ): ReadonlySignal<ChapterFile | undefined> {
   const { cell, chapter, bookFiles: book } = card;
   const { file } = chapter;

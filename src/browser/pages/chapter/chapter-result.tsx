@@ -6,7 +6,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { cursorIn } from '../../widgets/cell/cursor.ts';
 import { ClusterError } from '../../widgets/cluster/cluster-error.tsx';
 import type { ShownLog } from '../../widgets/cluster/shown-log.ts';
-import type { TaskVerdict } from './chapter-tasks.ts';
+import type { TaskVerdict } from './page-state.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -31,7 +31,7 @@ export function ChapterResult({
     actions.run();
   };
   return (
-    <div class="chapter-result" ref={keepCursorAbove}>
+    <div class="chapter-result" ref={keepCursorInView}>
       {error && <ClusterError error={error} isOld={isOld} actions={actions} />}
       {cell.origin.value.waitsForRun && (
         <p class="not-yet">
@@ -52,17 +52,21 @@ export function ChapterResult({
 }
 
 /**
- * Scrolls the page whenever the result, which sticks to the bottom of the window, covers the editor's cursor.
- * Returns a cleanup function.
+ * Scrolls the page whenever the editor's cursor is under the result, which sticks to the bottom of the window, or
+ * under a task and the tabs, which stick to the top. Returns a cleanup function.
  */
-function keepCursorAbove(result: HTMLElement | null): (() => void) | undefined {
+function keepCursorInView(result: HTMLElement | null): (() => void) | undefined {
   const card = result?.closest<HTMLElement>('one-pod-cell');
   if (!result || !card) return undefined;
   const uncover = (): void => {
     const cursor = cursorIn(card)?.closest('.cursor, .cm-line')?.getBoundingClientRect();
     const { top, bottom } = result.getBoundingClientRect();
-    if (cursor && cursor.bottom > top && cursor.top < bottom)
+    const tabs = card.querySelector('.file-tabs:not(:focus-within)')?.getBoundingClientRect();
+    if (!cursor) return;
+    if (cursor.bottom > top && cursor.top < Math.max(bottom, innerHeight))
       scrollBy({ top: cursor.bottom - top + cursor.height / 2, behavior: 'instant' });
+    else if (tabs && cursor.top < tabs.bottom)
+      scrollBy({ top: cursor.top - tabs.bottom, behavior: 'instant' });
   };
   // Wait for the next frame, in which the editor draws its cursor.
   const uncoverSoon = (): number => requestAnimationFrame(uncover);

@@ -1,21 +1,25 @@
 /** Connects a chapter's `<WhatIf>`. Its printed answer only shows if the run in the picture agrees with it. */
-import { batch, effect, signal } from '@preact/signals';
+import { batch, computed, effect, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import type { GuessResult } from '../../../explain/chapters/definitions/definition.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { announce } from '../../base/dom/announce.ts';
 import type { ChapterPlayback } from './chapter-playback.ts';
-import type { ChapterRuns } from './chapter-runs.ts';
-import type { ChapterReading } from './follow-chapter.ts';
+import { readGuessResult } from './choose-run.ts';
+import type { UseSection } from './follow-chapter.ts';
+import type { PageModel } from './page-model.ts';
 
 const DIFFERS = 'With your files, this comes out differently.';
 
 export function connectGuess(
   whatIf: HTMLElement,
-  runs: ChapterRuns,
+  model: PageModel,
   playback: ChapterPlayback,
-  reading: ChapterReading,
+  use: UseSection,
 ): void {
+  const guess = model.select(({ runs }) => runs.guess);
+  const guessResult = computed(() => readGuessResult(model.book, guess.value));
+  const hasEdits = model.select(({ runs }) => runs.card.own.edited.length > 0);
   const buttons = [...whatIf.querySelectorAll('button')];
   const told = whatIf.querySelector('.told') as HTMLElement;
   /** The button that the reader has just pressed, until its result has been announced. */
@@ -24,10 +28,10 @@ export function connectGuess(
     whatIf.classList.add('asked');
     told.scrollIntoView({ block: 'nearest', behavior: 'instant' });
     batch(() => {
-      reading.use(whatIf);
-      runs.isGuessed.value = true;
+      use(whatIf);
+      model.dispatch({ type: 'uncovered the guess' });
+      model.dispatch({ type: 'chose a side', showsEdited });
     });
-    runs.showsEdited.value = showsEdited;
     playback.playGuess();
   };
   for (const button of buttons)
@@ -38,20 +42,22 @@ export function connectGuess(
       pressed.value = button;
     });
   // Scrolling, Page Down and find in page uncover the answer, too (reveal-answers.ts).
-  const noteReveal = (): void => void (runs.isGuessed.value ||= whatIf.classList.contains('revealed'));
+  const noteReveal = (): void => {
+    if (whatIf.classList.contains('revealed')) model.dispatch({ type: 'uncovered the guess' });
+  };
   new MutationObserver(noteReveal).observe(whatIf, { attributeFilter: ['class'] });
   noteReveal();
 
   /** The last result, which stays when the reader moves on. */
   const result = signal<GuessResult | undefined>(undefined);
   effect(() => {
-    const isShown = runs.shown.value.kind === 'guess';
-    if (isShown) result.value = runs.guessResult.value;
-    const isPending = isShown && !result.value && runs.hasEdits.value;
+    const isShown = model.shown.value.kind === 'guess';
+    if (isShown) result.value = guessResult.value;
+    const isPending = isShown && !result.value && hasEdits.value;
     whatIf.dataset['result'] = isPending ? 'pending' : result.value?.agrees === false ? 'differs' : 'agrees';
   });
   effect(() => {
-    const [button, now] = [pressed.value, runs.guessResult.value];
+    const [button, now] = [pressed.value, guessResult.value];
     if (!button || !now) return;
     pressed.value = undefined;
     const right = whatIf.querySelector('[data-right]');

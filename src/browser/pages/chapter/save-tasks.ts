@@ -1,7 +1,7 @@
 /** Saves the tasks that the reader has done, and tells a class how they're doing. */
-import { viewProblem } from '../../../explain/chapters/card-view.ts';
+import { computed } from '@preact/signals';
 import { taskWithId } from '../../../explain/chapters/chapters.ts';
-import { findOpenTask } from '../../../explain/chapters/tasks.ts';
+import { viewProblem } from '../../../explain/chapters/view-problem.ts';
 import { chapterTaskKey } from '../../../explain/progress-keys.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
@@ -9,15 +9,17 @@ import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CardRun } from './card-run.ts';
 import type { ChapterCard } from './chapter-card.ts';
 import type { JudgedTasks } from './chapter-tasks.ts';
-import type { ExperimentRun } from './experiment-run.ts';
+import { chooseCardView } from './choose-run.ts';
+import type { PageModel } from './page-model.ts';
+import { taskOf } from './page-state.ts';
 
 export function saveTasks(
-  card: ChapterCard,
-  { done, verdict, testProblems, areTestsPending }: JudgedTasks,
-  { own, view, brokenFile, isComparing, isProbing }: CardRun,
-  experiment: ExperimentRun | undefined,
+  model: PageModel,
+  { cell, chapter }: ChapterCard,
+  { results, areTestsPending }: JudgedTasks,
+  { own, result, brokenFile, isProbing }: CardRun,
 ): void {
-  const { cell, chapter } = card;
+  const done = computed(() => results.value.done);
   done.subscribe((ids) => {
     // Someone else's code doesn't count. Its run still shows for a moment after the reader's code is back.
     if (isForeign(cell.origin.peek()) || cell.runs.result.peek()?.code !== cell.text.peek()) return;
@@ -26,28 +28,29 @@ export function saveTasks(
   document
     .querySelector('[data-action="warm-up"]')
     ?.addEventListener('click', () => noteUsedSolution(chapterTaskKey(chapter.warmUp.id)));
-  for (const { id } of chapter.tasks.slice(1))
-    document
-      .querySelector(`#${id} details:last-of-type`)
-      ?.addEventListener('toggle', () => noteUsedSolution(chapterTaskKey(id)));
+  const noteAnswer = ({ target }: Event): void => {
+    const answer = (target as Element).closest('[data-task] > details:last-of-type');
+    const id = answer?.parentElement?.dataset['task'];
+    if (id) noteUsedSolution(chapterTaskKey(id));
+  };
+  addEventListener('toggle', noteAnswer, { capture: true });
 
   const describeProblem = (id: string): string => {
-    const shown = verdict.peek();
-    if (shown && !shown.isDone) return shown.text;
+    const state = model.state.peek();
+    if (state.verdict && !state.verdict.isDone) return state.verdict.text;
     // Next to another task's praise, the picture's caption is about that task, too.
-    const { caption } = shown ? viewProblem(taskWithId(id), own.peek().log) : view.peek();
-    return `Not done yet. ${testProblems.peek()[id] ?? caption}`;
+    const { caption } = state.verdict ? viewProblem(taskWithId(id), own.peek().log) : chooseCardView(state);
+    return `Not done yet. ${results.peek().testProblems[id] ?? caption}`;
   };
   cell.extensions.add({
     chapterState() {
-      const current = experiment?.isInUse.peek()
-        ? experiment.definition.task
-        : findOpenTask(chapter, own.peek().log);
-      const ids = [current ?? chapter.warmUp, ...chapter.tasks].map(({ id }) => id);
+      const state = model.state.peek();
+      const current = (state.experiment.isInUse && chapter.experiment?.task) || taskOf(state);
+      const ids = [current, ...chapter.tasks].map(({ id }) => id);
       return {
         done: done.peek(),
         open: ids.filter((id) => !done.peek().includes(id)),
-        isPending: isComparing.value || isProbing.value || areTestsPending.value,
+        isPending: result.value.isComparing || isProbing.value || areTestsPending.value,
         describeProblem,
         brokenFile: brokenFile.peek(),
       };

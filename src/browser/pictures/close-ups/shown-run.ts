@@ -2,6 +2,7 @@
  * A pure reducer for a step's page. From the reader's actions, it decides which run the picture shows, and
  * which program the controls and terminal commands apply to.
  */
+import { keepsUsedPart, type ScrollSinceUse } from './used-part.ts';
 
 /**
  * A part of the page that has its own run. 'card' is the reader's program, from “Try it” down to its output.
@@ -30,16 +31,7 @@ export interface ShownRun {
 }
 
 export type ShownRunAction =
-  /**
-   * `distance` is the px scrolled down since the last interaction (negative for up). `isUsedBelow` is whether
-   * the used part begins in the lower half of the screen.
-   */
-  | {
-      readonly type: 'scrolled';
-      readonly to: PagePart;
-      readonly distance: number;
-      readonly isUsedBelow: boolean;
-    }
+  | ({ readonly type: 'scrolled'; readonly to: PagePart } & ScrollSinceUse)
   /** The reader worked in the card, or pressed a what-if. */
   | { readonly type: 'used'; readonly part: PagePart }
   | { readonly type: 'moved a control' }
@@ -52,18 +44,12 @@ export type ShownRunAction =
 
 export const INITIAL_SHOWN_RUN: ShownRun = { reading: '#opening', isProjected: false };
 
-/** Scrolling by up to this many px counts as accidental. */
-const SCROLL_TOLERANCE = 24;
-
 export function reduce(shown: ShownRun, action: ShownRunAction): ShownRun {
   const { reading, used, isProjected } = shown;
   switch (action.type) {
-    case 'scrolled': {
-      const { to, distance, isUsedBelow } = action;
+    case 'scrolled':
       if (isProjected) return shown;
-      const stays = Math.abs(distance) <= SCROLL_TOLERANCE || (distance > 0 && isUsedBelow);
-      return stays ? { ...shown, reading: to } : { reading: to, isProjected };
-    }
+      return keepsUsedPart(action) ? { ...shown, reading: action.to } : { reading: action.to, isProjected };
     case 'used':
       return { ...shown, used: { part: action.part, by: 'hand' } };
     case 'moved a control':

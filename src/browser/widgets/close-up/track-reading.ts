@@ -61,7 +61,8 @@ export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
 
 const isJump = (moved: number): boolean => Math.abs(moved) > innerHeight / 2;
 
-const coveredHeight = (): number =>
+/** The height that the header and a pinned picture cover, in px. */
+export const coveredHeight = (): number =>
   Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop);
 
 /** The top of the first paragraph that neither the header nor a pinned picture covers. */

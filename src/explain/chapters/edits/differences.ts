@@ -18,7 +18,7 @@ import {
   listEntries,
   pairHistories,
 } from './history.ts';
-import { type Outcome, RANKS, readDetour } from './outcomes.ts';
+import { isDamage, type Outcome, RANKS, readDetour } from './outcomes.ts';
 
 export interface Difference {
   readonly pod: Histories;
@@ -34,9 +34,11 @@ export interface Difference {
 
 /** Lists all differences, the most important first. Within a rank, the earliest cause comes first. */
 export function findDifferences(now: ComparedRun, book: ComparedRun): Difference[] {
+  // Damage goes right behind the ranks for a Pod's existence and its node.
+  const orderOf = ({ rank, outcome }: Difference): number => (isDamage(outcome) ? 1.5 : rank);
   return pairHistories(now, book)
     .flatMap(comparePod)
-    .sort((a, b) => a.rank - b.rank || a.cause.moment - b.cause.moment);
+    .sort((a, b) => orderOf(a) - orderOf(b) || a.cause.moment - b.cause.moment);
 }
 
 function comparePod(pod: Histories): Difference[] {

@@ -74,6 +74,10 @@ export function stopsPod(outcome: Outcome): boolean {
   return outcome.type === 'node' ? !outcome.isKnown : outcome.type === 'no-host';
 }
 
+/** Whether a kubelet has removed a Pod that should have stayed, even if it has prepared the Pod again. */
+export const isDamage = (outcome: Outcome): boolean =>
+  outcome.type === 'removed' ? outcome.isStored : outcome.type === 'container' && !!outcome.newAddress;
+
 function isOfType(...types: HistoryEntry['event']['type'][]): (entry: HistoryEntry) => boolean {
   return ({ event }) => types.includes(event.type);
 }

@@ -44,6 +44,7 @@ export function buildChapterFrame(
   time: number,
   edited: readonly ChapterFile[],
   hidesEvent = false,
+  factsAt?: number,
 ): ChapterFrame {
   const { log } = stage;
   const rows = rowsOf(log);
@@ -58,11 +59,13 @@ export function buildChapterFrame(
   const event = isShown(row) ? row?.event : undefined;
   const next = row ? event : rows.find(isShown)?.event;
   const outgoing = next?.type === 'sent' ? next : undefined;
-  const [before, after] = [readFacts(log, Math.max(0, moment - 1)), readFacts(log, moment)];
+  const [before, now] = [readFacts(log, Math.max(0, moment - 1)), readFacts(log, moment)];
+  // The scoreboard belongs to the event.
+  const after = factsAt ? { ...readFacts(log, factsAt), scoring: now.scoring } : now;
   // A row takes effect before its end, which leaves time for reading the result.
   const effectAt = event?.type === 'runtime' || event?.type === 'scored' ? 0.3 : 0.75;
   const hasEffect = share >= effectAt;
-  const facts = hasEffect ? after : before;
+  const facts = hasEffect || factsAt ? after : before;
   const played = command?.rows.slice(0, row ? command.rows.indexOf(row) + Number(hasEffect) : 0) ?? [];
   const shownRows = played.filter(isShown);
 

@@ -5,27 +5,38 @@ import type { ChapterFiles } from '../../../explain/chapters/files.ts';
 import type { Shot } from '../../../explain/chapters/shot.ts';
 import type { MomentRange } from '../../../explain/chapters/stops.ts';
 import type { ShownLog } from '../../widgets/cluster/shown-log.ts';
-import type { Section } from './follow-chapter.ts';
 
-/** The run that a chapter's picture and log show. */
-export interface ShownRun extends ShownLog<ChapterLog> {
-  /** `card` is the run with the reader's commands. The others belong to a section of the text. */
-  readonly kind: Section['kind'];
+/**
+ * `card` is the run with the reader's commands. The others belong to a section of the text: a `passage` has a cue
+ * above the card, and a `closing` has one below it.
+ */
+export type RunKind = 'opening' | 'passage' | 'card' | 'experiment' | 'guess' | 'closing' | 'trip';
+
+/** The run that a chapter's picture, log and record show. */
+export interface PicturedRun extends ShownLog<ChapterLog> {
+  readonly kind: RunKind;
   /** The files that ran. The build leaves them out. */
   readonly files?: ChapterFiles;
   /** The files in this run that have the reader's edits. */
   readonly edited: readonly ChapterFile[];
   /** How many of the log's commands aren't the reader's, if those aren't the chapter's commands. */
   readonly fixedCount?: number;
-  /** The rows that the book's run doesn't have. */
+  /** After an edit: the same commands' log without that edit. */
+  readonly bookLog?: ChapterLog | undefined;
+  /** The rows that `bookLog` doesn't have. */
   readonly differing?: ReadonlySet<ChapterRow> | undefined;
   /** Says which of the reader's files didn't run, and why. */
   readonly note?: string | undefined;
   /** The caption where the picture comes to rest. */
   readonly summary?: string | undefined;
-  /** The moments that the text or an edit is about. Without them, the picture shows the end of the run. */
+  /**
+   * The picture rests at `to`, or without a range, at the end of the run. A passage plays from `from`. At the card,
+   * `from` is the event that the caption is about, which the resting picture still points out.
+   */
   readonly range?: MomentRange | undefined;
   readonly shot?: Shot | undefined;
+  /** The Pod that the caption is about, if its events don't say so. */
+  readonly pod?: string | undefined;
   /** The frame with an edit's cause. */
   readonly cause?: CardView['cause'] | undefined;
 }

@@ -1,0 +1,96 @@
+/** Draws a chapter's picture and terminal from the page's model. */
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { render, type VNode } from 'preact';
+import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
+import { narrow } from '../../base/dom/narrow.ts';
+import { SideSwitch } from '../../base/dom/side-switch.tsx';
+import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { RuntimeStatus } from '../../widgets/cluster/runtime-status.tsx';
+import { ChapterPicture } from './chapter-picture.tsx';
+import type { ChapterPlayback } from './chapter-playback.ts';
+import { ChapterTerminal } from './chapter-terminal.tsx';
+import { readGuessResult } from './choose-run.ts';
+import type { PageModel } from './page-model.ts';
+import { recordedPodOf } from './page-state.ts';
+import type { PicturedRun } from './pictured-run.ts';
+
+const SLOW_RUN_MS = 400;
+
+interface Actions {
+  openFile(file: ChapterFile): void;
+  changeCommands(change: (typed: string[]) => string[]): void;
+}
+
+export function drawChapter(model: PageModel, cell: Cell, playback: ChapterPlayback, actions: Actions): void {
+  const { chapter } = model.book;
+  const isNarrow = signal(narrow.matches);
+  narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));
+  const recordedPod = computed(() =>
+    isNarrow.value ? undefined : recordedPodOf(model.state.value, playback.current.value),
+  );
+  const [picked, showsEdited, finished] = [
+    model.select((state) => state.picked),
+    model.select((state) => state.showsEdited),
+    model.select((state) => state.runs),
+  ];
+
+  /** Offers the book's run, if the one in the picture differs from it. */
+  const Sides = (): VNode | false => {
+    const [{ kind }, { card, guess }] = [model.shown.value, finished.value];
+    const file = kind === 'card' ? card.differingFile : undefined;
+    const isGuessOff =
+      kind === 'guess' && (!showsEdited.value || readGuessResult(model.book, guess)?.agrees === false);
+    return (
+      (file !== undefined || isGuessOff) && (
+        <SideSwitch
+          label={file && file !== chapter.file ? `Edited ${file}` : 'Edited'}
+          showsEdited={showsEdited.value}
+          choose={(showsEdited) => model.dispatch({ type: 'chose a side', showsEdited })}
+        />
+      )
+    );
+  };
+  const Picture = (): VNode => (
+    <ChapterPicture
+      {...{ chapter, playback }}
+      run={useRunOrPlaceholder(cell, model.shown)}
+      recordedPod={recordedPod.value}
+      onOpenFile={actions.openFile}
+    >
+      <Sides />
+    </ChapterPicture>
+  );
+  const Terminal = (): VNode => (
+    <>
+      <ChapterTerminal
+        {...{ chapter, playback }}
+        run={useRunOrPlaceholder(cell, model.shown)}
+        cardLog={(model.commandTarget.value === 'card' ? finished.value.card.own : model.shown.value).log}
+        picked={picked.value}
+        recordedPod={recordedPod.value}
+        onChoosePod={(pod) => model.dispatch({ type: 'picked', picked: { pod } })}
+        onCommands={cell.origin.value.waitsForRun ? undefined : actions.changeCommands}
+      />
+      <RuntimeStatus cell={cell} run={model.shown.value} />
+    </>
+  );
+  for (const [View, id] of [
+    [Picture, 'picture'],
+    [Terminal, 'log'],
+  ] as const) {
+    const place = document.getElementById(id) as HTMLElement;
+    place.replaceChildren();
+    render(<View />, place);
+  }
+}
+
+/** Returns the pictured run. It's marked as outdated if the next one takes a while, as on a slow connection. */
+function useRunOrPlaceholder({ store, runs }: Cell, shown: ReadonlySignal<PicturedRun>): PicturedRun {
+  // A run outputs its log first, and notes about real Kubernetes later. The picture only needs the log.
+  const hasLog = store.isPending.value && store.latest.value?.outputs.length;
+  const isSlow = useDelayedFlag(runs.running.value !== undefined && !hasLog, SLOW_RUN_MS);
+  return isSlow && shown.value.kind === 'card'
+    ? { ...shown.value, isOld: true, isStarting: true }
+    : shown.value;
+}

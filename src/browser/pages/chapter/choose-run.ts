@@ -1,0 +1,171 @@
+/** Chooses the run, the moment and the verdict that a chapter's page shows. page-model.ts calls these pure functions. */
+import type { CardView } from '../../../explain/chapters/card-view.ts';
+import { clusterAt, firstCommands, momentAfter, rowsOf } from '../../../explain/chapters/cluster-at.ts';
+import type {
+  ChapterStop,
+  Experiment,
+  GuessResult,
+} from '../../../explain/chapters/definitions/definition.ts';
+import { lowerFirstWord } from '../../../explain/chapters/describe-moment.ts';
+import { editedFiles } from '../../../explain/chapters/files.ts';
+import { judgeGuess } from '../../../explain/chapters/guesses.ts';
+import { findStop } from '../../../explain/chapters/stops.ts';
+import type { TextRun } from '../../../explain/chapters/text-runs.ts';
+import { chooseExperimentVerdict, chooseVerdict } from '../../../explain/chapters/verdict.ts';
+import { type Frame, viewProblem } from '../../../explain/chapters/view-problem.ts';
+import {
+  type BookChapter,
+  commandTargetOf,
+  type PageInputs,
+  sectionOf,
+  showsGuess,
+  type TaskVerdict,
+  taskOf,
+} from './page-state.ts';
+import type { PicturedRun, RunKind } from './pictured-run.ts';
+
+const BROKEN = 'Your files don’t run. The error is under “Try it”.';
+const FAILED_RUN: TextRun = { log: undefined, files: {}, edited: [] };
+
+/** @param atCard the result of `chooseCardRun` */
+export function chooseRun(state: PageInputs, atCard: PicturedRun): PicturedRun {
+  const { runs, book } = state;
+  const { kind, stop: name = '' } = sectionOf(state);
+  const { experiment, stops } = book.chapter;
+  if (runs.draft === 'opening') return showText(state, kind, undefined);
+  if (experiment && commandTargetOf(state) === 'experiment') return showExperiment(state, experiment);
+  if (stops[name]) return showStop(state, kind, stops[name]);
+  if (kind === 'opening' || kind === 'trip') return showText(state, kind, runs[kind]);
+  return showsGuess(state) ? showGuess(state) : atCard;
+}
+
+/** Returns the frame for the reader's last command or edit, or before those, for the warm-up's problem. */
+export function chooseCardView({ book, runs, followsCommand }: PageInputs): CardView {
+  const { own, changedFile, commandView, editView } = runs.card;
+  if (commandView && (followsCommand || !changedFile)) return commandView;
+  return editView ?? viewProblem(book.chapter.warmUp, own.log);
+}
+
+/** @param previous the last result, which stays while an edit's effect isn't known */
+export function chooseCardRun(state: PageInputs, previous?: PicturedRun): PicturedRun {
+  const { book, runs, showsEdited } = state;
+  const { own, baseline, edit, editView, differing, differingFile, isComparing } = runs.card;
+  if (runs.draft === 'not run') return showText(state, 'card', own.isStarting ? undefined : FAILED_RUN);
+  const view = chooseCardView(state);
+  if (baseline && differingFile && !showsEdited) {
+    const { moment, shot, original } = view;
+    const frame = original ?? (moment ? viewProblem(book.chapter.warmUp, baseline.log) : { shot });
+    const { log, files } = original?.run ?? baseline;
+    return { log, files, kind: 'card', edited: editedFiles(files, book.files), ...showFrame(frame) };
+  }
+  // Hold the picture still, or it would show the outcome before the cause.
+  if (isComparing && previous) return previous;
+  // An edit's caption and the verdict say how the run ends, so the picture and the record rest there, too.
+  const rest = view === editView ? rowsOf(own.log).length : undefined;
+  const shown = { ...own, ...showFrame(view, rest), cause: view.cause };
+  if (!edit) return shown;
+  // The card shows the note that an edit has caused, next to the code.
+  const commands = own.log.commands.map((each) =>
+    each.note === edit.note ? { ...each, note: undefined } : each,
+  );
+  return { ...shown, log: { ...own.log, commands }, differing, bookLog: edit.book.log };
+}
+
+const showFrame = (
+  { moment, shot, caption, pod }: Partial<Frame>,
+  rest?: number,
+): Pick<PicturedRun, 'range' | 'shot' | 'summary' | 'pod'> => ({
+  range: moment === undefined ? undefined : { from: moment, to: rest ?? moment },
+  shot,
+  summary: caption,
+  pod,
+});
+
+function showExperiment(state: PageInputs, experiment: Experiment): PicturedRun {
+  const { book, runs } = state;
+  const { own } = runs.card;
+  const isBroken = own.isOld && own.error !== undefined;
+  if (!runs.experiment) return showText(state, 'experiment', isBroken ? FAILED_RUN : undefined);
+  const { log, files, position, typed } = runs.experiment;
+  const run = showText(state, 'experiment', { log, files, edited: editedFiles(files, book.files) });
+  if (!log) return run;
+  const note = own.isOld ? undefined : experiment.noteOnWarmUp?.(clusterAt(own.log));
+  return {
+    ...run,
+    ...(isBroken && { isOld: true, error: own.error }),
+    fixedCount: log.commands.length - typed.length,
+    summary: log.bug ? `There’s an error: ${log.bug.message}` : experiment.describe(clusterAt(log), position),
+    note: runs.draft === 'waits for Run' ? 'This experiment runs on the book’s files.' : note,
+  };
+}
+
+function showStop(state: PageInputs, kind: RunKind, stop: ChapterStop): PicturedRun {
+  const [{ commands, file }, { own }, { shot, asksFor }] = [state.book.chapter, state.runs.card, stop];
+  if (own.log.commands.slice(commands.length).some(({ line }) => line === asksFor))
+    return { ...own, shot, log: { ...own.log, folded: Math.max(own.log.folded, commands.length) } };
+  const ownRange = kind === 'closing' && !own.isOld && !own.error && findStop(own.log, stop);
+  if (ownRange) return { ...own, kind, shot, range: ownRange };
+  const walk = showText(state, kind, state.runs.walk);
+  const quoted = own.edited.includes(file) && `This run has the book’s \`${file}\`, without your edits.`;
+  return {
+    ...walk,
+    shot,
+    note: [walk.note, quoted].filter(Boolean).join(' '),
+    range: findStop(walk.log, stop),
+  };
+}
+
+/** Returns undefined while the guess isn't shown, or is still running. */
+export function readGuessResult(
+  { chapter }: BookChapter,
+  guess: TextRun | undefined,
+): GuessResult | undefined {
+  return guess && (guess.log ? judgeGuess(guess.log, chapter.guess) : { agrees: false, summary: BROKEN });
+}
+
+function showGuess(state: PageInputs): PicturedRun {
+  const run = showText(state, 'guess', state.runs.guess);
+  const cluster = state.showsEdited ? 'a copy of your cluster' : 'the book’s files';
+  return {
+    ...run,
+    range: { from: momentAfter(run.log, run.log.folded), to: Number.POSITIVE_INFINITY },
+    note: run.note ?? `This experiment runs on ${cluster}.`,
+    shot: state.book.chapter.guess.shot,
+    summary: readGuessResult(state.book, state.runs.guess)?.summary,
+  };
+}
+
+/** Shows a background run. While it's pending, the cluster is empty, because the book's Pods could mislead. */
+function showText({ book, runs }: PageInputs, kind: RunKind, run: TextRun | undefined): PicturedRun {
+  const empty = firstCommands(kind === 'opening' ? book.without : book.log, 0);
+  if (!run) return { kind, log: empty, edited: [], isStarting: true };
+  const { error } = runs.card.own;
+  if (!run.log) return { ...run, kind, log: empty, error, summary: BROKEN };
+  return { ...run, kind, log: run.log, error: run.log.bug && error };
+}
+
+/** Words the sentence at the bottom of the card. `previous` stays as long as the picture holds still. */
+export function chooseTaskVerdict(state: PageInputs, previous?: TaskVerdict): TaskVerdict | undefined {
+  const { book, runs } = state;
+  const { own, edit, isComparing } = runs.card;
+  if (!runs.tasks || own.isOld || own.error || runs.draft === 'waits for Run') return undefined;
+  const { done, marked: doneBefore, testProblems } = runs.tasks;
+  const experiment = commandTargetOf(state) === 'experiment' && book.chapter.experiment;
+  if (!experiment && isComparing) return previous;
+  const { log, position = 0 } = runs.experiment ?? {};
+  const attempt = {
+    log: own.log,
+    done,
+    doneBefore,
+    comparison: edit,
+    testProblems,
+    shownTask: taskOf(state),
+  };
+  const verdict = experiment
+    ? log && chooseExperimentVerdict(experiment, position, { log, done, doneBefore })
+    : chooseVerdict(book.chapter, attempt);
+  if (!verdict) return undefined;
+  return verdict.isDone
+    ? { isDone: true, text: book.outcomes[verdict.task.id] ?? '' }
+    : { isDone: false, text: `Not yet: ${lowerFirstWord(verdict.problem)}` };
+}
