@@ -84,7 +84,7 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
     await expect(card).toContainText('nginx gets the SSD, too!');
     await log.getByRole('button', { name: /events of kubectl run nginx/ }).press('Enter');
     await log.getByRole('button', { name: 'nginx → node-2' }).press('Enter');
-    await expect(log.locator('ins').last()).toHaveText('nodeName: node-2');
+    await expect(recordOf(page).locator('[data-new]')).toHaveText('node-2 written by scheduler.ts');
     await expect(caption).toContainText('api.bind(pod, node)');
     expect(await findAxeViolations(page)).toEqual([]);
   });

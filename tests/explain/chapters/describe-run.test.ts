@@ -5,7 +5,6 @@ import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import { describeMoment } from '../../../src/explain/chapters/describe-moment.ts';
 import { describeCommand, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
 import { haveSameEvents } from '../../../src/explain/chapters/edits/differences.ts';
-import { readStoredObject } from '../../../src/explain/chapters/stored-object.ts';
 import { suggestCommands } from '../../../src/explain/chapters/suggestions.ts';
 import { doesTask } from '../../../src/explain/chapters/tasks.ts';
 import { runChapter } from '../../compact/run-chapter.ts';
@@ -114,19 +113,4 @@ test('a suggested command makes way for the next one once it’s typed', async (
   const log = await runChapter(3, { commands: [first] });
   expect(log.commands.at(-1)?.printed).toBe('pod/blog created');
   expect(suggestCommands(chapter, log)).not.toContain(first);
-});
-
-test('the stored Pod at its binding has nodeName as a new line, and a rejected Pod has no lines', async () => {
-  const objectAt = async (number: number, words: RegExp) => {
-    const log = await runChapter(number);
-    return readStoredObject(log, rowsOf(log).findIndex((row) => words.test(row.words)) + 1);
-  };
-  expect((await objectAt(3, /nginx → node-1/)).lines).toContainEqual({
-    change: 'added',
-    text: '  nodeName: node-1',
-  });
-  expect(await objectAt(2, /miner/)).toEqual({
-    title: 'miner isn’t in the database at this moment',
-    lines: [],
-  });
 });

@@ -29,8 +29,8 @@ export function drawChapter(model: PageModel, cell: Cell, playback: ChapterPlayb
   const recordedPod = computed(() =>
     isNarrow.value ? undefined : recordedPodOf(model.state.value, playback.current.value),
   );
-  const [picked, showsEdited, finished] = [
-    model.select((state) => state.picked),
+  const [hasClock, showsEdited, finished] = [
+    model.select((state) => state.picked.hasClock),
     model.select((state) => state.showsEdited),
     model.select((state) => state.runs),
   ];
@@ -67,7 +67,7 @@ export function drawChapter(model: PageModel, cell: Cell, playback: ChapterPlayb
         {...{ chapter, playback }}
         run={useRunOrPlaceholder(cell, model.shown)}
         cardLog={(model.commandTarget.value === 'card' ? finished.value.card.own : model.shown.value).log}
-        picked={picked.value}
+        hasClock={hasClock.value}
         recordedPod={recordedPod.value}
         onChoosePod={(pod) => model.dispatch({ type: 'picked', picked: { pod } })}
         onCommands={cell.origin.value.waitsForRun ? undefined : actions.changeCommands}

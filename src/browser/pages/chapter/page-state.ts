@@ -96,8 +96,6 @@ export type Change =
 export interface Picked {
   /** Whether they've taken over the slider, or used the log's events. */
   readonly hasClock?: boolean;
-  /** The moment of the log's entry that they've selected. */
-  readonly moment?: number | undefined;
   /** The Pod in the record's menu. */
   readonly pod?: string | undefined;
 }

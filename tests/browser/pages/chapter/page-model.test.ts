@@ -93,7 +93,7 @@ test('the guess’s section shows the card’s run until its answer is uncovered
 });
 
 test('what the reader has picked survives a note’s arrival, but not another run', () => {
-  const picked = after(edited, { type: 'picked', picked: { hasClock: true, moment: 2, pod: 'nginx' } });
+  const picked = after(edited, { type: 'picked', picked: { hasClock: true, pod: 'nginx' } });
   expect([isLed(edited), isLed(picked), recordedPodOf(picked, 9)]).toEqual([true, false, 'nginx']);
   expect(after(picked, finish({ ...warmUp })).picked).toEqual(picked.picked);
   expect(after(picked, scrollTo(binding)).picked).toEqual({});
