@@ -66,8 +66,14 @@ export function Prompt({ log, suggestions, onType }: Props): VNode {
         />
       </label>
       <fieldset aria-label="Commands to try">
+        {/* The buttons line up on the right, so count from there. Then none moves far if there are fewer. */}
         {suggestions.map((command, at) => (
-          <button key={at} type="button" disabled={!onType} onClick={() => type(command)}>
+          <button
+            key={suggestions.length - at}
+            type="button"
+            disabled={!onType}
+            onClick={() => type(command)}
+          >
             {command.replace(/^kubectl /, '')}
           </button>
         ))}
