@@ -7,12 +7,10 @@ import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
 import type { ChapterCard } from './chapter-card.ts';
+import type { BuiltLogs } from './page-state.ts';
 
-/** The build's runs of the book's files and commands. */
-export interface BuiltLogs {
-  readonly log: ChapterLog;
-  readonly without: ChapterLog;
-}
+/** How long the reader has to stop typing before extra runs start, so that they don't hold up the card's runs. */
+export const TYPING_REST_MS = 400;
 
 interface BackgroundOptions {
   /** The default is the sandbox. */
