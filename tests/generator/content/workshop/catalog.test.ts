@@ -23,7 +23,7 @@ test('the book’s agendas are valid, and add up to the expected minutes', async
     AGENDA_IDS.map(async (id) => [id, totalMinutes(await loadBookAgenda(id))]),
   );
   expect(Object.fromEntries(totals)).toEqual({
-    'five-chapters': 110,
+    'five-chapters': 145,
     'hands-on': 90,
     'your-rules': 90,
     '90-minutes': 90,
@@ -100,10 +100,10 @@ test('in five-chapters, each function has a slide, and a note that only names wh
   }
 });
 
-test('five-chapters takes 85 minutes without its optional rows, and gives the chapters enough time', async () => {
+test('five-chapters takes 115 minutes without its optional rows, and gives the chapters enough time', async () => {
   const agenda = await loadBookAgenda('five-chapters');
   const { rowsToSkip } = forecastEnd(createInitialState('five-chapters'), agenda, 0);
-  expect(rowsToSkip.reduce((left, { minutes }) => left - minutes, totalMinutes(agenda))).toBe(85);
+  expect(rowsToSkip.reduce((left, { minutes }) => left - minutes, totalMinutes(agenda))).toBe(115);
   for (const [index, { kind, title, minutes }] of agenda.rows.entries()) {
     const count = buildSlides(agenda).filter(({ row }) => row === index).length;
     if (kind === 'chapter') expect((60 * minutes) / count, title).toBeGreaterThan(50);
@@ -113,6 +113,8 @@ test('five-chapters takes 85 minutes without its optional rows, and gives the ch
 test('an experiment has a result for each position, and links to its heading', async () => {
   const [rush, pause] = (await bookCatalog()).experiments ?? [];
   expect(rush).toMatchObject({ path: '3-handoff/#rush-hour', results: { length: 11 } });
+  // The notes of five-chapters say that it takes nine web Pods.
+  expect(rush?.results.findIndex(({ caption }) => !caption.includes('redis gets the SSD'))).toBe(9);
   expect(rush?.results[10]?.caption).toContain('redis is left waiting');
   expect(pause).toMatchObject({ path: '4-node/#a-kubelet-takes-a-break', results: { length: 7 } });
   expect(pause?.results[4]?.caption).toContain('redis and docs are left behind');
