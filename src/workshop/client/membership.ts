@@ -2,14 +2,16 @@
  * The reader's side of a class: joining, leaving, and sending results to the instructor's computer.
  * Each request has all the results, so a lost request loses nothing.
  */
+
 import { computed, type Signal, signal } from '@preact/signals';
 import type { Progress } from '../../browser/state/saved-work/progress.ts';
 import type { SubmissionDetails } from '../protocol/shared-code.ts';
 import { readErrorMessage, sendClassRequest } from './class-api.ts';
 import { pageLesson } from './lesson.ts';
 import { loadMember, MEMBER_STORAGE_KEY, type Member } from './saved-member.ts';
+import { storedItem } from './stored-item.ts';
 
-const DECLINED_STORAGE_KEY = 'one-pod.class-declined';
+const declinedItem = storedItem('sessionStorage', 'one-pod.class-declined');
 const RETRY_MS_FIRST = 1_000;
 const RETRY_MS_MAX = 30_000;
 
@@ -19,7 +21,7 @@ export class Membership {
    */
   readonly member: Signal<Member | undefined> = signal(loadMember());
   /** Whether the reader has declined the invitation to join, in this tab. */
-  readonly hasDeclined: Signal<boolean> = signal(hasDeclinedBefore());
+  readonly hasDeclined: Signal<boolean> = signal(declinedItem.read() === 'yes');
   /** The error message of the last request, or `''`. */
   readonly error: Signal<string> = signal('');
   readonly #progress: Progress;
@@ -84,11 +86,7 @@ export class Membership {
 
   decline(): void {
     this.hasDeclined.value = true;
-    try {
-      sessionStorage.setItem(DECLINED_STORAGE_KEY, 'yes');
-    } catch {
-      // Without storage, the next page shows the invitation again.
-    }
+    declinedItem.write('yes');
   }
 
   /** Sends the latest results, one request at a time. Retries with exponential backoff. */
@@ -115,12 +113,7 @@ export class Membership {
   #setMember(member: Member | undefined): void {
     this.member.value = member;
     this.error.value = '';
-    try {
-      if (member) localStorage.setItem(MEMBER_STORAGE_KEY, JSON.stringify(member));
-      else localStorage.removeItem(MEMBER_STORAGE_KEY);
-    } catch {
-      // Without storage, the next page shows the invitation again.
-    }
+    storedItem('localStorage', MEMBER_STORAGE_KEY).write(member && JSON.stringify(member));
   }
 
   async #showError(response: Response | undefined, consequence: string): Promise<void> {
@@ -136,12 +129,4 @@ async function describeMissingMysteries(response: Response): Promise<string> {
   const { missing = [] } = (await response.json().catch(() => ({}))) as { missing?: string[] };
   const names = new Intl.ListFormat('en', { type: 'disjunction' }).format(missing.map((id) => `“${id}”`));
   return `The class has no mystery ${names} right now. Your results are saved here, and will be sent later.`;
-}
-
-function hasDeclinedBefore(): boolean {
-  try {
-    return sessionStorage.getItem(DECLINED_STORAGE_KEY) === 'yes';
-  } catch {
-    return false;
-  }
 }

@@ -2,17 +2,16 @@
  * A participant's modal dialog for a question, a task's hints or the end of the workshop. Hints wait for a
  * click. The others open when the class gets there, unless the reader is typing.
  */
+
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RenderableProps, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { storedItem } from '../client/stored-item.ts';
 import type { Seat } from '../protocol/room.ts';
 import { watchTyping } from './is-typing.ts';
 
-/**
- * The storage key for the agenda row whose dialog was closed in this tab, so that the next page doesn't
- * reopen it.
- */
-const CLOSED_STORAGE_KEY = 'one-pod.class-closed';
+/** The agenda row whose dialog was closed in this tab, so that the next page doesn't reopen it. */
+const closedRow = storedItem('sessionStorage', 'one-pod.class-closed');
 
 export interface RoomSheetState {
   readonly isOpen: ReadonlySignal<boolean>;
@@ -28,9 +27,9 @@ export function createSheetState(seat: ReadonlySignal<Seat | undefined>, stop: A
     JSON.stringify({ ...seat.value?.moment, hintsShown: seat.value?.hints && true }),
   );
   const dispose = effect(() => {
-    const wasClosed = loadClosedRow() === row.value;
+    const wasClosed = closedRow.read() === row.value;
     const kind = seat.peek()?.moment.kind;
-    if (kind && !wasClosed) saveClosedRow('');
+    if (kind && !wasClosed) closedRow.write('');
     // Don't open in the projector view, where the dialog would be invisible but still block the page.
     const isBusy = isTyping() || document.documentElement.hasAttribute('data-projector');
     isOpen.value = (kind === 'question' || kind === 'end') && !wasClosed && !isBusy;
@@ -40,7 +39,7 @@ export function createSheetState(seat: ReadonlySignal<Seat | undefined>, stop: A
     isOpen,
     open: () => void (isOpen.value = true),
     close() {
-      saveClosedRow(row.peek());
+      closedRow.write(row.peek());
       isOpen.value = false;
     },
   };
@@ -78,19 +77,3 @@ export const SheetTitle = ({ children }: RenderableProps<object>): VNode => (
     {children}
   </h2>
 );
-
-function loadClosedRow(): string | null {
-  try {
-    return sessionStorage.getItem(CLOSED_STORAGE_KEY);
-  } catch {
-    return null;
-  }
-}
-
-function saveClosedRow(row: string): void {
-  try {
-    sessionStorage.setItem(CLOSED_STORAGE_KEY, row);
-  } catch {
-    // Without storage, the next page opens the dialog again.
-  }
-}

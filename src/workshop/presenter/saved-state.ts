@@ -1,14 +1,17 @@
 /** Saves a presentation's state in localStorage, so that a reload returns to the same slide. */
-import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
+
 import { agendaKey, SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
 import { readMarker } from '../../browser/state/saved-work/marker.ts';
 import type { Catalog } from '../agenda/catalog.ts';
+import { storedItem } from '../client/stored-item.ts';
 import { migrateShowState, type ShowStateV1 } from './migrate-state.ts';
 import { createInitialState, type ShowState } from './show-state.ts';
 
+const showItem = storedItem('localStorage', SHOW_ITEM);
+
 function readSavedState(): ShowState | ShowStateV1 | null {
   try {
-    return JSON.parse(browserStorage()?.getItem(SHOW_ITEM) ?? 'null');
+    return JSON.parse(showItem.read() ?? 'null');
   } catch {
     return null; // The item isn't JSON.
   }
@@ -26,10 +29,4 @@ export function loadShowState(catalog: Catalog): ShowState {
 
 export const loadEditedAgendas = (): ShowState['edited'] => readSavedState()?.edited ?? {};
 
-export function saveShowState(state: ShowState): void {
-  try {
-    localStorage.setItem(SHOW_ITEM, JSON.stringify(state));
-  } catch {
-    // Without storage, a reload goes back to the first slide.
-  }
-}
+export const saveShowState = (state: ShowState): void => showItem.write(JSON.stringify(state));
