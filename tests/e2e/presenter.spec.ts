@@ -146,7 +146,8 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
     await rewrite(card, (text) => text.replace(/metadata.labels = .*/, LIMITS));
     await run(card);
     await expect(slide()).toContainText('1 of 1 are done');
-    await expect(column()).toContainText('Ada (outdated)');
+    await column().getByRole('button', { name: 'Ada', exact: true }).click();
+    await expect(column()).toContainText('They solved it after sending this.');
   });
 
   await test.step('one Next doesn’t end a task that has time left, and Back cancels it', async () => {

@@ -38,7 +38,7 @@ export function CodeLinks({
         Read
       </button>{' '}
       {link('Project', `${unnamed}/named`)} {link('Project unnamed', unnamed)}
-      {submission.isOutdated && <span class="note"> Outdated: they’ve solved it since.</span>}
+      {submission.isOutdated && <span class="note"> They solved it after sending this.</span>}
     </span>
   );
 }

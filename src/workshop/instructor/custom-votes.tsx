@@ -7,10 +7,10 @@ import type { CustomVote } from '../protocol/contents.ts';
 export const CustomVotes = ({ questions }: { readonly questions: readonly CustomVote[] }): VNode => (
   <div class="custom-votes">
     <h2>Your questions</h2>
-    {questions.map(({ cell, title, choices, right, votes }) => (
+    {questions.map(({ cell, title, choices, right, votes }, at) => (
       <div key={cell}>
         <h3>
-          <TextWithCode of={title} />
+          {at + 1}. <TextWithCode of={title} />
         </h3>
         <ol type="A">
           {choices.map((choice, index) => (

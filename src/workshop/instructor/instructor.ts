@@ -200,7 +200,7 @@ export class Instructor {
       'error' in sent
         ? { title: name, error: sent.error, files: {} }
         : {
-            title: submission.isOutdated ? `${name} (outdated)` : name,
+            title: submission.isOutdated ? `${name}, before solving it` : name,
             submission,
             files: filesOf(sent.text),
             originals: original === undefined ? undefined : filesOf(original),

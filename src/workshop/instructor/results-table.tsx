@@ -50,10 +50,10 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
         {columns.length > 0 && (
           <>
             <tr>
-              {columns.map(({ cell, title }) => (
-                <th key={cell} scope="col" class="task">
+              {columns.map(({ cell, title, heading = title }) => (
+                <th key={cell} scope="col" class="task" title={title}>
                   <span>
-                    <TextWithCode of={title} />
+                    <TextWithCode of={heading} />
                     {cell === BILL_COLUMN.cell && when}
                   </span>
                 </th>

@@ -15,6 +15,8 @@ export interface ResultColumn {
   /** The key under which the task's results are saved. */
   readonly cell: string;
   readonly title: string;
+  /** A short heading to show instead of the title. */
+  readonly heading?: string;
 }
 
 export interface ColumnGroup {
@@ -31,6 +33,12 @@ export const hasSolved = ({ solved }: Participant, cell: string): boolean =>
 export const BILL_COLUMN: ResultColumn = { cell: CONTEST_CELL, title: 'Bill' };
 
 const columnOf = ({ id, title }: ClassMystery): ResultColumn => ({ cell: progressKey(id), title });
+
+const numberQuestions = <Question extends ResultColumn>(questions: readonly Question[]): Question[] =>
+  questions.map((each, at) => ({
+    ...each,
+    heading: questions.length > 1 ? `Question ${at + 1}` : 'Question',
+  }));
 
 /**
  * Builds the table's columns. The book's tasks wouldn't all fit on a projector, so each only gets a column
@@ -60,7 +68,10 @@ export function buildColumnGroups(
       const isHere = (task: ClassExercise): boolean => task.step === number && isWanted(task);
       return [
         { title: `Step ${number}`, columns: [...plan.goals, ...plan.exercises].filter(isHere) },
-        { title: chapter, columns: plan.questions.filter(isHere) },
+        {
+          title: chapter,
+          columns: numberQuestions(plan.questions.filter(({ step }) => step === number)).filter(isHere),
+        },
       ];
     }),
     {
@@ -73,14 +84,15 @@ export function buildColumnGroups(
   const groups = [
     ...clusterChapters.map(({ number }) => ({
       title: `Chapter ${number}`,
-      columns: [...plan.questions, ...plan.goals].filter(
-        (task) => task.chapter === number && (isAssigned(task) || hasResult(task)),
-      ),
+      columns: [
+        ...numberQuestions(plan.questions.filter(({ chapter }) => chapter === number)),
+        ...plan.goals,
+      ].filter((task) => task.chapter === number && (isAssigned(task) || hasResult(task))),
     })),
     ...groupByStep(isAssigned),
     { title: 'The contest', columns: hasContest ? [BILL_COLUMN] : [] },
     ...groupByStep((column) => hasResult(column) && !isAssigned(column)),
-    { title: 'Your questions', columns: plan.customVotes.filter(hasResult) },
+    { title: 'Your questions', columns: numberQuestions(plan.customVotes).filter(hasResult) },
     { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(hasResult) },
     { title: 'Your mysteries', columns: instructorMysteries.map(columnOf) },
   ];

@@ -252,7 +252,6 @@ function Names({
                 onClick={() => (selected.value = number === selected.value ? undefined : number)}
               >
                 {name}
-                {sent.isOutdated && ' (outdated)'}
               </button>
             ) : (
               <span>{name}</span>

@@ -57,7 +57,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
     picture?.toggleAttribute('inert', cell.origin.peek().waitsForRun || run?.cell?.key !== key),
   );
   const name = submission.name || `participant ${submission.participant}`;
-  const subject = submission.isOutdated ? 'Outdated code' : 'Code';
+  const subject = submission.isOutdated ? 'An earlier attempt' : 'Code';
   const close = openProjector([card], 0, {
     title: named ? `${subject} by ${name}` : `${subject} from the room`,
     address: hash,

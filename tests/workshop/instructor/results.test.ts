@@ -51,6 +51,27 @@ test('a custom quiz has a column, and counts as a question', () => {
   expect(describeResults(plan, [voter])).toBe('1 participant, 1 question solved');
 });
 
+test('a question’s heading has its number among all of its group’s questions, even those without results', () => {
+  const customVotes = ['a', 'b'].map((id) => ({
+    cell: `questions/custom/${id}`,
+    title: 'Which?',
+    choices: [],
+    votes: {},
+  }));
+  const questions = [1, 2].map((chapter) => ({
+    cell: `questions/chapter-${chapter}`,
+    title: 'Why?',
+    step: 0,
+    chapter,
+  }));
+  const voter = { ...ada, solved: [], usedSolutions: ['questions/chapter-2', 'questions/custom/b'] };
+  const groups = buildColumnGroups({ ...plan, own: [], questions, customVotes }, [voter], []);
+  expect(groups).toMatchObject([
+    { title: 'Chapter 2', columns: [{ heading: 'Question', title: 'Why?' }] },
+    { title: 'Your questions', columns: [{ heading: 'Question 2', title: 'Which?' }] },
+  ]);
+});
+
 test('assigned tasks get the first columns, even if they have no results', () => {
   const people = [{ ...ada, solved: [], usedSolutions: ['goals/kubeconfig/1'] }];
   expect(titles(people, ['client/robot.ts', ''])).toEqual([
