@@ -1,22 +1,36 @@
 /** Shows a participant what a handout would change in their files, and lets them take it, with Undo. */
+import type { VNode } from 'preact';
 import { mount } from '../../browser/base/dom/mount.ts';
 import { scrollToLine } from '../../browser/pages/chapter/task-buttons.ts';
 import { afterRun, FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { replaceFiles } from '../../browser/widgets/cell/replace-files.ts';
 import { changedLines, fileNameOf, firstFileOf } from '../../browser/widgets/cell/source.ts';
+import { nameInText, withFiles } from '../../explain/chapters/files.ts';
 import { formatList } from '../../explain/words.ts';
 import { fileIn, joinFiles, splitFiles, withChangedFiles } from '../../runtime/card-text.ts';
 import { ChangedFile } from './changed-file.tsx';
 import { RoomSheet, SheetTitle } from './room-sheet.tsx';
 
-/**
- * @param files the files to replace, as a card's text. An empty first file leaves the participant's alone.
- * @param title whose code it is, such as "The book’s answer"
- */
-export function previewHandout(cell: Cell, files: string, title: string): void {
+interface Props {
+  readonly cell: Cell;
+  /** The files to replace, as a card's text. An empty first file leaves the participant's alone. */
+  readonly files: string;
+  readonly isBooksAnswer: boolean;
+}
+
+export function previewHandout(props: Props): void {
+  const close = mount(<Preview {...props} close={() => close()} />, (host) => document.body.append(host));
+}
+
+function Preview({ cell, files, isBooksAnswer, close }: Props & { close(): void }): VNode {
+  const title = isBooksAnswer ? 'The book’s answer' : 'Your instructor’s code';
+  // A page that has just opened needs a moment to find a broken file, and this dialog is then drawn again.
+  const broken = isBooksAnswer && cell.extensions.get('chapterState')?.().brokenFile;
+  const repair = broken &&
+    !fileIn(files, nameInText(broken)) && { [broken]: fileIn(cell.source.original, nameInText(broken)) };
   const before = cell.text.peek();
-  const [own, { first, others }] = [splitFiles(before), splitFiles(files)];
+  const [own, { first, others }] = [splitFiles(before), splitFiles(withFiles(files, repair || {}))];
   const after = joinFiles({ first: first || own.first, others: { ...own.others, ...others } });
   const changes = [undefined, ...Object.keys(others)]
     .map((tab) => ({
@@ -29,19 +43,17 @@ export function previewHandout(cell: Cell, files: string, title: string): void {
   const take = (): void => {
     close();
     // Another browser tab may have edited other files while the dialog was open.
-    void takeFiles(
-      cell,
-      withChangedFiles(cell.text.peek(), before, after),
-      `${title} has replaced your ${names}.`,
-    );
+    const text = withChangedFiles(cell.text.peek(), before, after);
+    void takeFiles(cell, text, `${title} has replaced your ${names}.`);
   };
-  const close = mount(
-    <RoomSheet onClose={() => close()}>
+  return (
+    <RoomSheet onClose={close}>
       <SheetTitle>{title}</SheetTitle>
       {changes.length === 0 ? (
         <p>Your files already have this code.</p>
       ) : (
         <>
+          {repair && <p>The task can’t work with your {broken}, so the answer includes the book’s.</p>}
           <p>
             It would remove the lines marked − from your {names}, and add those marked +. You can undo that.
           </p>
@@ -53,8 +65,7 @@ export function previewHandout(cell: Cell, files: string, title: string): void {
           </button>
         </>
       )}
-    </RoomSheet>,
-    (host) => document.body.append(host),
+    </RoomSheet>
   );
 }
 

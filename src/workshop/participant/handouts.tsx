@@ -1,7 +1,7 @@
 /** Offers a participant the files that the instructor has handed out. A card only changes if they open them. */
+
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
 import { reveal } from '../../browser/base/dom/reveal.ts';
 import { FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
 import { owningCardOf } from '../../browser/state/saved-work/owning-card.ts';
@@ -16,14 +16,15 @@ import { chapterTaskKey } from '../../explain/progress-keys.ts';
 import { bookUrl, getJson } from '../client/class-api.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { loadMember } from '../client/saved-member.ts';
+import { storedItem } from '../client/stored-item.ts';
 import { chapterOfCard, draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { Lesson } from '../protocol/lesson.ts';
 import type { Handout, WithText } from '../protocol/shared-code.ts';
 import { findCard } from './card-run.ts';
 import { previewHandout } from './handout-preview.tsx';
 
-/** The storage key for the timestamp of the newest handout that the participant has opened or dismissed. */
-const SEEN_STORAGE_KEY = 'one-pod.class-handout';
+/** The timestamp of the newest handout that the participant has opened or dismissed. */
+const seenItem = storedItem('localStorage', 'one-pod.class-handout');
 
 type OfferedHandout = Lesson['handouts'][number];
 
@@ -40,16 +41,12 @@ const isNeeded = ({ recipient, solves }: OfferedHandout): boolean =>
 
 /** Offers the newest handout until it's opened or dismissed. Also lists earlier handouts, for latecomers. */
 export function HandoutOffer(): VNode | null {
-  const [seenAt, setSeenAt] = useState(() => Number(browserStorage()?.getItem(SEEN_STORAGE_KEY) ?? 0));
+  const [seenAt, setSeenAt] = useState(() => Number(seenItem.read() ?? 0));
   const [handout, ...earlier] = pageLesson().value?.handouts.filter(isNeeded).toReversed() ?? [];
   if (!handout || handout.at <= seenAt) return null;
   const close = (): void => {
     setSeenAt(handout.at);
-    try {
-      localStorage.setItem(SEEN_STORAGE_KEY, String(handout.at));
-    } catch {
-      // Without storage, the next page offers the handout again.
-    }
+    seenItem.write(String(handout.at));
   };
   const open = (): void => {
     close();
@@ -146,9 +143,9 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
   if (solves) noteUsedSolution(solves);
   // The answer to a chapter's further task includes the warm-up's.
   if (solves && chapter) noteUsedSolution(chapterTaskKey(chapter.warmUp.id));
-  if (answer && saved) return previewHandout(cell, text, 'The book’s answer');
+  if (answer && saved) return previewHandout({ cell, files: text, isBooksAnswer: true });
   if (chapter && saved)
-    return previewHandout(cell, withFiles('', { [chapter.file]: text }), 'Your instructor’s code');
+    return previewHandout({ cell, files: withFiles('', { [chapter.file]: text }), isBooksAnswer: false });
   const targetKey = owningCardOf(draftKeyOf(handout.cell), handout.text);
   if (targetKey !== cell.source.key)
     return void (await redirectToCell(targetKey, `#handout/${id}/${targetKey}`));

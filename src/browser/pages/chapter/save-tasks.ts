@@ -49,7 +49,7 @@ export function saveTasks(
         open: ids.filter((id) => !done.peek().includes(id)),
         isPending: isComparing.value || areTrialsPending.value,
         describeProblem,
-        brokenFile: brokenFile.peek(),
+        brokenFile: brokenFile.value,
       };
     },
   });
