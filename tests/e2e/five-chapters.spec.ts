@@ -54,9 +54,12 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await room.page(laptop),
     await room.page({ ...laptop, viewport: phone }),
   ];
-  await presenter.goto(address.href);
-  const projector = await presenter.context().newPage();
-  await projector.goto(new URL('../projector/', address).href);
+  // On the room's address, there's no service worker to help a page that's reloaded during a crash.
+  const inRoom = (url: URL): string => url.href.replace('localhost', ROOM_HOST);
+  await presenter.goto(inRoom(address));
+  const popup = presenter.waitForEvent('popup');
+  await presenter.getByRole('link', { name: 'Open the projector' }).click();
+  const projector = await popup;
   const [slide, column] = [projector.locator('.slide'), presenter.getByRole('region', { name: 'The room' })];
   const projected = projector.frameLocator('.slide-code').locator('one-pod-cell[data-projected]');
   const pageDownTo = async (label: string): Promise<void> => {
@@ -88,7 +91,7 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await expect(slide).toContainText('2 of 2 are done');
   });
 
-  await test.step('a crash of the server loses no request for help, and no result', async () => {
+  await test.step('a crash of the server loses no request for help or result, and a reloaded projector comes back', async () => {
     await pageDownTo('Stop helper');
     for (const page of [ada, sam]) await followLink(page, '2-gate');
     await edit(sam, 'chapter-2', [['const { team }', 'if (; const { team }']]);
@@ -97,9 +100,11 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await press(sam, 'Ask for help');
     await expect(column).toContainText('admission.ts, line 13: This ( is never closed.');
     await room.crash();
+    await expect(projector.reload()).rejects.toThrow('ERR_CONNECTION_REFUSED');
     await edit(ada, 'chapter-2');
     await expect(cardOf(ada)).toContainText('âœ“ Done');
-    await presenter.goto((await room.startClass(workshop.folder, address.port)).href);
+    await presenter.goto(inRoom(await room.startClass(workshop.folder, address.port)));
+    await expect(slide).toContainText('1 of 2 are done');
     await expect(column).toContainText('1 of 2 is done');
     await press(column, /^Sam/);
     await press(column, 'Read: Sam');
@@ -119,10 +124,22 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await expect(cardOf(sam)).toContainText('canâ€™t work with your admission.ts');
   });
 
+  await test.step('the bookâ€™s answer also repairs the broken file, once the participant takes it', async () => {
+    const before = await codeOf(cardOf(sam));
+    await press(presenter, 'Send the answer to the room');
+    await press(sam, 'Show the changes');
+    await expect(sam.locator('dialog figcaption')).toHaveText(['scheduler.ts', 'admission.ts']);
+    expect(await codeOf(cardOf(sam))).toBe(before);
+    await press(sam, 'Use this code');
+    await expect(cardOf(sam)).toContainText('âœ“ Done');
+    await press(cardOf(sam), 'Undo');
+    await expect.poll(() => codeOf(cardOf(sam))).toBe(before);
+  });
+
   await test.step('a handout replaces one file, and only when the participant takes it', async () => {
     const before = await codeOf(cardOf(sam));
     const page = await presenter.context().newPage();
-    await page.goto(new URL('../2-gate/#try-it', address).href);
+    await page.goto(inRoom(new URL('../2-gate/#try-it', address)));
     await press(page, 'Make this change');
     await expect(cardOf(page)).toContainText('âœ“ Done');
     await press(page, 'Hand admission.ts to the room');

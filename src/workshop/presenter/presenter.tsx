@@ -11,6 +11,7 @@ import { site } from '../../explain/site.ts';
 import { ClassView } from '../instructor/class-view.tsx';
 import { SlideOverlayContext } from '../instructor/code-links.tsx';
 import { SubmissionDialog } from '../instructor/submission-dialog.tsx';
+import { reloadAfterOutage } from '../slides/reload-after-outage.ts';
 import type { SlideOverlay } from '../slides/slide-props.ts';
 import { AgendaColumn } from './agenda-column.tsx';
 import type { AgendaEditorProps } from './agenda-editor.tsx';
@@ -146,7 +147,11 @@ function Header({ teaching, view }: Omit<PresenterProps, 'editableAgendas'>): VN
   const openProjector = (event: Event): void => {
     // Open a popup, which can be dragged to the other screen. If the browser blocks it, the link opens a tab.
     const { href, target } = event.currentTarget as HTMLAnchorElement;
-    if (open(href, target, 'popup,width=1280,height=720')) event.preventDefault();
+    const popup = open(href, target, 'popup,width=1280,height=720');
+    if (!popup) return;
+    event.preventDefault();
+    // Leave out the fragment, which names an agenda that the instructor may switch from.
+    reloadAfterOutage(popup, href.replace(/#.*/, ''));
   };
   const pickAgenda = async (menu: HTMLSelectElement): Promise<void> => {
     // Release the focus, or the next arrow key would pick another agenda instead of changing the slide.

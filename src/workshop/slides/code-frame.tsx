@@ -7,6 +7,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Slide } from '../agenda/slides.ts';
 import { type FrameMessage, postAcrossFrame, SLIDE_FRAME } from '../projector/frame-messages.ts';
 import { pageUrlOf } from './address.ts';
+import { reloadAfterOutage } from './reload-after-outage.ts';
 import { SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
 
@@ -15,7 +16,8 @@ export function CodeFrame(props: SlideProps & { readonly path: string }): VNode 
   const [isReady, setIsReady] = useState(false);
   const functionName = functionNameOf(props.slide);
   useLayoutEffect(() => {
-    if (!frame.current) return;
+    if (!frame.current?.contentWindow) return;
+    reloadAfterOutage(frame.current.contentWindow, frame.current.src);
     const handleMessage = ({ source, data }: MessageEvent<FrameMessage>): void => {
       if (source !== frame.current?.contentWindow) return;
       if (data.type === 'ready') return setIsReady(true);
@@ -44,7 +46,7 @@ export function CodeFrame(props: SlideProps & { readonly path: string }): VNode 
     return (
       <SlideFrame of={props} look="say">
         <p class="slide-lead">The projector shows the code.</p>
-        <p>You can edit and run it in either window. Your changes aren’t saved.</p>
+        <p>You can edit and run it in either window. Your changes last until you start over.</p>
       </SlideFrame>
     );
   return (
