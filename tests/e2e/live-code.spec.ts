@@ -52,6 +52,33 @@ test('the projector shows one function in large type, and follows the instructor
     await expect(projected).toContainText('// far below');
   });
 
+  await test.step('the room sees no buttons or key hints, and only whole lines of the log', async () => {
+    const frame = projector.frameLocator('.slide-code');
+    await expect(frame.locator('.projector-bar')).toHaveText('The scheduler');
+    await expect(projected.locator('.run')).toHaveCSS('opacity', '0');
+    const findCutLines = (log: HTMLElement): string[] =>
+      [...log.querySelectorAll('pre > *, .write')].flatMap((part) =>
+        [...part.getClientRects()].flatMap(({ x, top, bottom }) => {
+          const isShown = (y: number): boolean => log.contains(document.elementFromPoint(x + 2, y));
+          return isShown(top + 3) === isShown(bottom - 3) ? [] : part.textContent;
+        }),
+      );
+    for (const height of [700, 710, 720]) {
+      await projector.setViewportSize({ width: 1280, height });
+      await expect.poll(() => frame.locator('.chapter-log').evaluate(findCutLines)).toEqual([]);
+    }
+  });
+
+  await test.step('an edit survives Next and Back, until Reset', async () => {
+    await presenter.keyboard.press('PageDown');
+    await expect(projector.locator('.slide-code')).toHaveCount(0);
+    await presenter.keyboard.press('PageUp');
+    await expect(projected).toContainText('// far below');
+    await projected.getByRole('button', { name: 'Reset' }).click();
+    await expect(projected.locator('.run')).toHaveCSS('opacity', '1');
+    await expect(projected).not.toContainText('// far below');
+  });
+
   await test.step('Next and either window move an experiment’s slider', async () => {
     await pageDownTo('Move the slider to 2');
     await expect(projector.locator('.slide')).toContainText('After 2 web Pods');

@@ -16,7 +16,7 @@ export function EditCode({ teaching }: { readonly teaching: TeachingSession }): 
       {isOpen && (
         <dialog ref={dialog} class="edit-code" aria-label="Edit the code" onClose={() => setIsOpen(false)}>
           <form method="dialog">
-            <p>The projector follows your edits. They aren’t saved.</p>
+            <p>The projector follows your edits. They last until you start over.</p>
             <button type="submit">Back to the notes</button>
           </form>
           <SlideView {...teaching.slideProps(false)} />

@@ -1,7 +1,11 @@
 /** The interface between a slide and the book page in its iframe. */
+import { type StoredItem, storedItem } from '../client/stored-item.ts';
 
 /** The frame's name, which tells the page that it's part of a slide. */
 export const SLIDE_FRAME = 'one-pod-slide';
+
+/** The instructor's edits to the slides' code, as JSON, by the frame's URL. Leaving a slide closes its frame. */
+export const slideEdits: StoredItem = storedItem('sessionStorage', 'one-pod.slide-edits');
 
 /** What the page tells the slide: that it has switched to the projector view, or that a key was pressed. */
 export type FrameMessage =

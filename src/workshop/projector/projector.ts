@@ -9,6 +9,7 @@ import { type CellElement, cellsIn } from '../../browser/widgets/cell/cell-eleme
 import { fileNameOf, shownTabs } from '../../browser/widgets/cell/source.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
 import { postAcrossFrame } from './frame-messages.ts';
+import { hideCutLines } from './hide-cut-lines.ts';
 import {
   forwardClickerKey,
   forwardKeyToSlides,
@@ -72,6 +73,8 @@ export function openProjector(
   let whatIfs: HTMLElement[] = [];
   let whatIfsPressed = 0;
   let at = first;
+  // The presenter shows the same slide in a dialog, which only the instructor sees.
+  const facesRoom = isInSlide() && !frameElement?.closest('dialog');
   let stopScrolling: (() => void) | undefined;
   const last = Math.max(0, cells.length - 1);
 
@@ -109,7 +112,7 @@ export function openProjector(
       'T theme · Esc leave',
     ];
     const heading = Object.assign(document.createElement('b'), { textContent: singleCard?.title ?? title });
-    bar.replaceChildren(heading, ` · ${parts.filter(Boolean).join(' · ')}`);
+    bar.replaceChildren(heading, facesRoom ? '' : ` · ${parts.filter(Boolean).join(' · ')}`);
     history.replaceState(history.state, '', singleCard?.address ?? addressOf(cell));
     stopScrolling?.();
     // Wait for the next frame, by which time the card has rendered the newly opened file.
@@ -186,6 +189,8 @@ export function openProjector(
     addEventListener('click', openLinkInNewTab, options);
     addEventListener('keydown', forwardClickerKey, options);
     addEventListener('keydown', reportEscapeInEditor, options);
+    root.toggleAttribute('data-faces-room', facesRoom);
+    document.querySelectorAll('#log').forEach(hideCutLines);
     postAcrossFrame(parent, { type: 'ready' });
   }
 

@@ -4,7 +4,7 @@ import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { WhatIf } from '../../browser/widgets/close-up/step-runs.ts';
-import type { SlideMessage } from './frame-messages.ts';
+import { type SlideMessage, slideEdits } from './frame-messages.ts';
 import { mirrorCard } from './mirror-card.ts';
 import { scrollToChange } from './scroll-to-change.ts';
 import { showFunction } from './show-function.ts';
@@ -12,7 +12,7 @@ import { showFunction } from './show-function.ts';
 /** Matches the end of a URL fragment that names a what-if's slide, as in `#projector/steps/score.ts/guess/0`. */
 export const WHAT_IF_SUFFIX = /\/(guess|outcome)\/(\d+)$/;
 
-/** Shows the slide's program instead of the instructor's draft. Edits to it aren't saved. */
+/** Shows the slide's program instead of the instructor's draft. Edits to it never reach that draft. */
 export async function showSlideProgram(cell: Cell, hash: string): Promise<void> {
   const { original } = cell.source;
   const [, slideKind, whatIf] = WHAT_IF_SUFFIX.exec(hash) ?? [];
@@ -21,14 +21,27 @@ export async function showSlideProgram(cell: Cell, hash: string): Promise<void> 
   });
   // Detach the card from the saved draft right away, because applying a what-if has to load code.
   if (whatIf) cell.draft.show(original, SUBMITTED);
-  const text = whatIf ? await applyWhatIf(original, Number(whatIf)) : original;
+  const program = whatIf ? await applyWhatIf(original, Number(whatIf)) : original;
+  const { href } = location;
+  const edits: Record<string, string> = JSON.parse(slideEdits.read() ?? '{}');
+  const text = edits[href] ?? program;
   // While the room is still guessing, running the program would give away the answer.
   const waitsForRun = slideKind === 'guess';
-  const show = (): void => cell.draft.show(text, { ...SUBMITTED, waitsForRun });
+  const show = (shown = text): void => cell.draft.show(shown, { ...SUBMITTED, waitsForRun });
+  const reset = async (): Promise<void> => {
+    cell.swapText(() => show(program));
+    if (!waitsForRun) await cell.run({ trigger: 'typing' });
+  };
   const isAlreadyShown = !whatIf && cell.text.peek() === text && !cell.store.latest.peek();
   if (isAlreadyShown) show();
   else cell.swapText(show);
-  cell.tabs.pickChanged(original, text);
+  cell.text.subscribe((edited) =>
+    slideEdits.write(JSON.stringify({ ...edits, [href]: edited === program ? undefined : edited })),
+  );
+  cell.extensions.add({
+    resetSlide: () => (cell.text.value === program ? undefined : { label: 'Reset', press: reset }),
+  });
+  cell.tabs.pickChanged(original, program);
   scrollToChange(cell, original);
   mirrorCard(cell);
   if (waitsForRun) cell.showStatusText('Not run yet', 'done');

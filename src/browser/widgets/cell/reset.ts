@@ -5,7 +5,7 @@ import { isStepProgram } from './source.ts';
 
 /** Returns the button's current action, Reset or Undo, or undefined if there's nothing to revert. */
 export function resetActionOf(cell: Cell): CardAction | undefined {
-  const customAction = cell.extensions.get('resetAction');
+  const customAction = cell.extensions.get('resetSlide') ?? cell.extensions.get('resetAction');
   if (customAction) return customAction();
   if (cell.origin.value.kind === 'submission') return undefined;
   const { undoable } = cell.draft;
