@@ -1,5 +1,5 @@
-/** The share of a line's height, at its top and at its bottom, that has no letters. */
-const BLANK_SHARE = 0.12;
+/** The share of a line's height that's above its tallest letters. */
+const BLANK_TOP = 0.12;
 
 /** Clips a chapter's log to the lines that fit completely. CSS can't, because the lines differ in height. */
 export function hideCutLines(terminal: Element): void {
@@ -12,11 +12,9 @@ export function hideCutLines(terminal: Element): void {
     const events = [...log.querySelectorAll('.write')].map((event) => event.getBoundingClientRect());
     // The range also has a rectangle for the whole sheet.
     const lines = [...text.getClientRects(), ...events].filter((line) => line.height < height);
-    const linesCutAt = (edge: number): DOMRect[] =>
-      lines.filter((line) => Math.min(edge - line.top, line.bottom - edge) > BLANK_SHARE * line.height);
-    const above = Math.max(0, ...linesCutAt(top).map((line) => line.bottom - top));
-    const below = Math.max(0, ...linesCutAt(bottom).map((line) => bottom - line.top));
-    log.style.clipPath = `inset(${above}px 0 ${below}px)`;
+    const above = lines.map((line) => (line.top + BLANK_TOP * line.height < top ? line.bottom - top : 0));
+    const below = lines.map((line) => (line.bottom > bottom + 1 ? bottom - line.top : 0));
+    log.style.clipPath = `inset(${Math.max(0, ...above)}px 0 ${Math.max(0, ...below)}px)`;
   };
   new MutationObserver(clip).observe(terminal, { childList: true, characterData: true, subtree: true });
   new ResizeObserver(clip).observe(terminal);
