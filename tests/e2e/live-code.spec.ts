@@ -84,6 +84,6 @@ test('the projector shows one function in large type, and follows the instructor
     await expect(projector.locator('.slide')).toContainText('After 2 web Pods');
     await projector.getByRole('slider').press('End');
     await expect(projector.locator('.slide')).toContainText('redis is left waiting');
-    await expect(presenter.locator('.moment-column > label input')).toHaveValue('10');
+    await expect(presenter.locator('.moment-column > .experiment-slider input')).toHaveValue('10');
   });
 });
