@@ -52,7 +52,7 @@ export function saveTasks(
         open: ids.filter((id) => !done.peek().includes(id)),
         isPending: result.value.isComparing || isProbing.value || areTestsPending.value,
         describeProblem,
-        brokenFile: brokenFile.peek(),
+        brokenFile: brokenFile.value,
       };
     },
   });
