@@ -115,7 +115,7 @@ test('the chapters’ admission.ts and scheduler.ts run on the full cluster', as
     await page.goto('0-prologue/');
     await expect(page.getByRole('region', { name: 'Result' }).getByRole('paragraph')).toHaveText([
       'Yes, your files get their way here, too. nginx and redis run on node-2.',
-      /^Your admission.ts gave nginx team=data,/,
+      /^Your admission.ts gave nginx the label team=data,/,
     ]);
     await expect(await kubectl(page, 'kubectl get pods -o wide')).toContainText(
       /nginx.*node-2.*redis.*node-2/s,

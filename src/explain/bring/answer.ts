@@ -86,7 +86,7 @@ function describeFates(pods: readonly ComparedPod[]): string {
   return `${groups.map((group) => `${formatNames(group)} ${describe(group[0].full, group.length > 1)}`).join(', and ')}.`;
 }
 
-/** Says what admission.ts did, apart from the changes that the `known` Pods got too: "gave redis `tier=gold`". */
+/** Says what admission.ts did, apart from the changes that the `known` Pods got too. */
 function describeAdmission(pods: readonly ComparedPod[], known: readonly ComparedPod[]): string {
   const describe = (pod: ComparedPod, names: string): string => {
     if (pod.full.rejection?.isByReader) return `rejected ${names}`;

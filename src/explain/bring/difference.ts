@@ -1,4 +1,5 @@
 /** Finds out whether a Pod fares differently on the full cluster than in the chapters, and says why. */
+import { formatFields } from '../chapters/edits/describe-fields.ts';
 import type { ExplainingStep } from '../why/steps.ts';
 import { code, formatList } from '../words.ts';
 import type { ComparedPod, PodField, PodOutcome } from './pod-outcome.ts';
@@ -13,21 +14,10 @@ export interface Difference {
   readonly step?: ExplainingStep;
 }
 
-const VALUE_LENGTH_MAX = 40;
-
-/** Formats a field, such as `team=web` or `spec.nodeName: node-3`. An object or a long text only gets its path. */
-function formatField(path: string, value: unknown): string {
-  const text = `${value}`;
-  if (typeof value === 'object' || text.length > VALUE_LENGTH_MAX || /[`\n]/.test(text)) return code(path);
-  const label = /^metadata\.labels\.(.+)/.exec(path)?.[1];
-  if (label) return code(`${label}=${text}`);
-  return code(`${path.replace(/^spec\.containers\[0\]\.(?=image$)/, '')}: ${text || '""'}`);
-}
-
-/** Says what `mutate` did, as in "gave nginx `team=web`". */
+/** Says what `mutate` did, as in "gave nginx the label `team=web`". */
 export function describeMutation(pod: string, changes: readonly PodField[]): string {
-  const set = changes.flatMap(({ path, value }) => (value === undefined ? [] : formatField(path, value)));
-  if (set.length > 0) return `gave ${pod} ${formatList(set, 'and', 2)}`;
+  const set = changes.flatMap(({ path, value }) => (value === undefined ? [] : { path, value }));
+  if (set.length > 0) return `gave ${pod} ${formatFields(set)}`;
   return `removed ${formatList(changes.map(({ path }) => code(path)))} from ${pod}`;
 }
 

@@ -71,19 +71,19 @@ const YES_SCHEDULER = 'Yes, your `scheduler.ts` gets its way here, too.';
 
 test('without edits, the answer is about the book’s files, and says so', async () => {
   expect(await answerTo({})).toBe(
-    'Yes, the book’s files get their way here, too. nginx and redis run on node-1. The book’s `admission.ts` gave nginx `team=web`, and the book’s `scheduler.ts` chose where to put nginx and redis. You haven’t edited these two files. Once you do, your versions run here.',
+    'Yes, the book’s files get their way here, too. nginx and redis run on node-1. The book’s `admission.ts` gave nginx the label `team=web`, and the book’s `scheduler.ts` chose where to put nginx and redis. You haven’t edited these two files. Once you do, your versions run here.',
   );
 });
 
 test('with each chapter’s warm-up, the answer is yes, and names the files that stay behind', async () => {
   expect(await answerTo(solve(clusterChapters.map(({ warmUp }) => warmUp)))).toBe(
-    'Yes, your files get their way here, too. nginx runs on node-1, and redis runs on node-2. Your `admission.ts` gave nginx `team=web`, and your `scheduler.ts` chose where to put nginx and redis. Your changes to `run.ts`, `sync.ts` and `report.ts` don’t come along, because this cluster has its own code for that.',
+    'Yes, your files get their way here, too. nginx runs on node-1, and redis runs on node-2. Your `admission.ts` gave nginx the label `team=web`, and your `scheduler.ts` chose where to put nginx and redis. Your changes to `run.ts`, `sync.ts` and `report.ts` don’t come along, because this cluster has its own code for that.',
   );
 });
 
 test('with all tasks done, nginx joins the data team on node-2', async () => {
   expect(await answerTo(solve(clusterChapters.flatMap(({ tasks }) => tasks)))).toContain(
-    'Yes, your files get their way here, too. nginx and redis run on node-2. Your `admission.ts` gave nginx `team=data`,',
+    'Yes, your files get their way here, too. nginx and redis run on node-2. Your `admission.ts` gave nginx the label `team=data`,',
   );
 });
 
@@ -101,12 +101,12 @@ test.each<[string, ChapterFiles, string]>([
   [
     'sets an invalid label',
     mutating('pod.metadata.labels.n = 1;'),
-    'nginx and redis are rejected. Your `admission.ts` gave nginx and redis `n=1`, and the API server refused nginx and redis.',
+    'nginx and redis are rejected. Your `admission.ts` gave nginx and redis the label `n=1`, and the API server refused nginx and redis.',
   ],
   [
     'picks redis’s node',
     PIN_REDIS,
-    'nginx runs on node-1, and redis runs on node-3. Your `admission.ts` gave redis `spec.nodeName: node-3`, so redis skipped the scheduler.',
+    'nginx runs on node-1, and redis runs on node-3. Your `admission.ts` gave redis the field `nodeName: node-3`, so redis skipped the scheduler.',
   ],
   [
     'gives both Pods one name',
@@ -116,7 +116,7 @@ test.each<[string, ChapterFiles, string]>([
   [
     'sets a quantity that the API server rewrites',
     mutating(`${CONTAINER}.resources = { requests: { cpu: '0.5' } };`),
-    'nginx and redis run on node-1. Your `admission.ts` gave nginx and redis `spec.containers[0].resources.requests.cpu: 0.5`,',
+    'nginx and redis run on node-1. Your `admission.ts` gave nginx and redis the field `resources.requests.cpu: 0.5`,',
   ],
   [
     'sets fields to their defaults',
@@ -126,7 +126,7 @@ test.each<[string, ChapterFiles, string]>([
   [
     'adds to a list that has default items',
     mutating("pod.spec.tolerations = [...(pod.spec.tolerations ?? []), { key: 'a', operator: 'Exists' }];"),
-    'nginx and redis run on node-1. Your `admission.ts` gave nginx and redis `spec.tolerations[2].key: a`',
+    'nginx and redis run on node-1. Your `admission.ts` gave nginx and redis the field `tolerations[2].key: a`',
   ],
   [
     'removes a label',
@@ -164,7 +164,7 @@ test.each<[string, ChapterFiles, string, string]>([
   ],
 ])('the answer is yes if scheduler.ts %s', async (_, files, fates, why) => {
   expect(await answerTo(files)).toBe(
-    `${YES_SCHEDULER} ${fates} The book’s \`admission.ts\` gave nginx \`team=web\`, and ${why}`,
+    `${YES_SCHEDULER} ${fates} The book’s \`admission.ts\` gave nginx the label \`team=web\`, and ${why}`,
   );
 });
 
@@ -187,7 +187,7 @@ test.each<[string, ChapterFiles, string]>([
   [
     'schedule holds nginx back',
     { ...PIN_REDIS, ...FREEZE_WEB },
-    'nginx runs on node-1, and redis runs on node-3. In the chapters, nginx gets no node. Your `schedule` decides that, and this scheduler only calls your `filter` and `score`. Your `admission.ts` gave redis `spec.nodeName: node-3`.',
+    'nginx runs on node-1, and redis runs on node-3. In the chapters, nginx gets no node. Your `schedule` decides that, and this scheduler only calls your `filter` and `score`. Your `admission.ts` gave redis the field `nodeName: node-3`.',
   ],
   [
     'a built-in filter leaves no node',
@@ -202,7 +202,7 @@ test.each<[string, ChapterFiles, string]>([
   [
     'the Pods ask for another scheduler',
     mutating("pod.spec.schedulerName = 'mine';"),
-    'leaves nginx waiting. Your `admission.ts` gave nginx and redis `spec.schedulerName: mine`.',
+    'leaves nginx waiting. Your `admission.ts` gave nginx and redis the field `schedulerName: mine`.',
   ],
   [
     'only this API server refuses the Pods',
@@ -222,12 +222,12 @@ test.each<[string, ChapterFiles, string]>([
   [
     'a default value prevents a change',
     mutating(`${CONTAINER}.imagePullPolicy ??= 'IfNotPresent';`),
-    'gave nginx `spec.containers[0].imagePullPolicy: IfNotPresent` in the chapters, but not here.',
+    'gave nginx the field `imagePullPolicy: IfNotPresent` in the chapters, but not here.',
   ],
   [
     'a default value causes a change',
     mutating("if (pod.spec.dnsPolicy) pod.metadata.labels.dns = 'yes';"),
-    'gave nginx `dns=yes` here, but not in the chapters.',
+    'gave nginx the label `dns=yes` here, but not in the chapters.',
   ],
   [
     'a file only works in the chapters',
@@ -275,7 +275,7 @@ describe('a broken file is named, and the book’s runs instead', () => {
     expect(answer).toContain('We can’t tell yet. Your `scheduler.ts` has an error');
     expect(answer).toContain(problem);
     expect(answer).toContain(
-      'Your `admission.ts` gave nginx and redis `tier=gold`, and the book’s `scheduler.ts`',
+      'Your `admission.ts` gave nginx and redis the label `tier=gold`, and the book’s `scheduler.ts`',
     );
   });
 });
