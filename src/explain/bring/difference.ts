@@ -16,7 +16,9 @@ export interface Difference {
 
 /** Says what `mutate` did, as in "gave nginx the label `team=web`". */
 export function describeMutation(pod: string, changes: readonly PodField[]): string {
-  const set = changes.flatMap(({ path, value }) => (value === undefined ? [] : { path, value }));
+  const set = changes.flatMap(({ path, value }) =>
+    value === undefined ? [] : { path, value, was: undefined },
+  );
   if (set.length > 0) return `gave ${pod} ${formatFields(set)}`;
   return `removed ${formatList(changes.map(({ path }) => code(path)))} from ${pod}`;
 }
