@@ -24,7 +24,7 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await page.goto(`${pathToFileURL(join(stick, 'index.html')).href}#contents`);
   await page
     .getByRole('main')
-    .getByRole('link', { name: /Why does your favorite node lose/ })
+    .getByRole('link', { name: /Why does nginx still go to node-1/ })
     .click();
   await page.waitForURL(/3-handoff\/score\/index\.html\?short-path$/);
   await expect(page.locator('footer .from-file')).toContainText('node serve.mjs');
