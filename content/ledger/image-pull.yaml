@@ -36,6 +36,8 @@ claims:
     - { source: pkg/kubelet/images/image_manager.go, function: imageManager.imagePullPrecheck }
   full-name:
     - { cell: steps/image-pull.ts, holds: docker.io/library/nginx }
+  made-up:
+    - { cell: steps/created.ts, whatIf: Mistype the image, holds: ErrImagePull }
   pull-policy:
     - { claim: image-pull/default-policy }
     - { claim: image-pull/private-images }

@@ -84,6 +84,6 @@ claims:
     - { claim: mutating-admission/webhook-contract }
 waived:
   direction:
-    - Change it below
+    - If you edit it below
     - Give it two more lines
     - To try that

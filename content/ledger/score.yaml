@@ -93,7 +93,7 @@ waived:
     - If only one node is left
   direction:
     - In chapter 3
-    - Read one, such as
+    - If your code reads a label
     - Open the formula behind Room
     - Try your plugin on 30 busy days
     - Remove --v=10

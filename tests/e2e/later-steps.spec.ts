@@ -208,6 +208,6 @@ test.describe('on a phone', () => {
     await expect(closeUp.locator('[data-outlines="cgroup"]')).toBeInViewport();
     expect(await findAxeViolations(page, { part: '.step-row' })).toEqual([]);
     await sideOf(closeUp, 'Original').tap();
-    await expect(closeUp).toContainText('no limits set');
+    await expect(closeUp).toContainText('own cgroup, no limit');
   });
 });

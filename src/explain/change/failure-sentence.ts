@@ -19,8 +19,16 @@ export function describeKiller(failure: PodFailure): string | undefined {
   return probeOf(failure) ? `its ${probeOf(failure)} probe` : 'its postStart hook';
 }
 
+/** Avoids "nginx exits" for the Pod nginx, because the program nginx may never have run. */
+export const nameExitingContainer = (label: string, pod: string): string =>
+  label === pod ? `${pod}’s container` : label;
+
 /** Says that a Pod has failed, and why. `isBrief` leaves out the fix, and Kubernetes' own message if possible. */
-export function describePodFailure(failure: PodFailure, run: Run, isBrief = false): readonly SentencePart[] {
+export function describePodFailure(
+  failure: PodFailure,
+  run: Run,
+  { isBrief = false, suggestsFix = !isBrief }: { isBrief?: boolean; suggestsFix?: boolean } = {},
+): readonly SentencePart[] {
   const { stage, pod: key = '', container = nameOf(key), clue, exit, quote = '' } = failure;
   const shorten = createNameShortener(run.events);
   const pod = findPodHistory(run, key)?.last;
@@ -35,7 +43,7 @@ export function describePodFailure(failure: PodFailure, run: Run, isBrief = fals
   const [text, fix] = (clue ? describeClue(clue) : []).map((each) => each?.replaceAll('`', ''));
   const plain = text?.replace(/^./, (letter) => letter.toLowerCase());
   const because = (cause = ''): string => (cause ? `: ${clipMessage(shorten(cause))}` : '.');
-  const advice = fix && !isBrief ? ` ${fix}` : '';
+  const advice = fix && suggestsFix ? ` ${fix}` : '';
   const cantStart = (cause?: string): SentencePart[] => [
     `${who} `,
     { mark: 'can’t start' },
@@ -66,7 +74,7 @@ export function describePodFailure(failure: PodFailure, run: Run, isBrief = fals
   if (clue?.kind === 'out of memory') return [`${who} `, { mark: 'runs out of memory' }, ', and is killed.'];
   const next = failure.willRestart ? ', and its restartPolicy makes the kubelet restart it.' : '.';
   const end = failure.isUnreported && !isBrief ? ', which kubectl doesn’t show yet.' : next;
-  return [`${who} `, { mark: `exits with code ${exit.exitCode}` }, end];
+  return [`${nameExitingContainer(who, nameOf(key))} `, { mark: `exits with code ${exit.exitCode}` }, end];
 }
 
 function describeNoNode({ stage, refusals = [], quote = '' }: PodFailure, { spec }: Pod): string {

@@ -75,8 +75,11 @@ function describeWrongValue(message: string): string | undefined {
   return `“${field}” needs ${expected}${needsQuotes ? ', so add quotes' : hasQuotes ? ', without quotes' : ''}`;
 }
 
-const negatedSubject = (user: string): string =>
-  user === 'kubernetes-admin' ? "You aren't" : `${user.slice(user.lastIndexOf(':') + 1)} isn't`;
+function negatedSubject(user: string): string {
+  if (user === 'kubernetes-admin') return "You aren't";
+  const kind = user.startsWith('system:serviceaccount:') ? 'The ServiceAccount ' : '';
+  return `${kind}${user.slice(user.lastIndexOf(':') + 1)} isn't`;
+}
 
 /** Matches what precedes the cause in a CEL error: the expression, and the names of any variables. */
 const CEL_PREAMBLE =

@@ -11,7 +11,7 @@ import { createNameShortener } from '../../../explain/questions/generated-names.
 import type { Run } from '../../../explain/questions/run.ts';
 import { objectsOf } from '../../../explain/questions/versions.ts';
 import type { CloseUp } from './close-up.ts';
-import { type Scene, stopsOf } from './scene.ts';
+import { meetsGoal, type Scene, stopsOf } from './scene.ts';
 
 /**
  * Describes how the reader's scene differs from the book's. Returns undefined if the picture shows nothing
@@ -33,7 +33,9 @@ export function describeEditResult(
     failure !== undefined &&
     !failure.clue?.to &&
     closeUp.showsFailure?.(facts, failure);
-  const failed = failure && !isFailureShown ? describePodFailure(failure, run) : [];
+  // Some goals ask for a failure, and a fix would undo them.
+  const suggestsFix = !closeUp.goals.some((goal) => meetsGoal(goal, scene));
+  const failed = failure && !isFailureShown ? describePodFailure(failure, run, { suggestsFix }) : [];
   if (facts === undefined) {
     const sentence = failed.length === 0 && stopped ? [clipMessage(shorten(stopped))] : failed;
     return sentence.length > 0

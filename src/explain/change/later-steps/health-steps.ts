@@ -3,6 +3,7 @@ import { columnsOf } from '../../questions/pod-columns.ts';
 import type { ContainerLife, PodLife } from '../../questions/pod-life.ts';
 import { conditionOf, containerStatusesOf, isReady } from '../../questions/pod-state.ts';
 import { spellCount } from '../../wording/format-count.ts';
+import { nameExitingContainer } from '../failure-sentence.ts';
 import { clipMessage } from '../sentence.ts';
 import {
   byContainer,
@@ -58,23 +59,22 @@ function describeExits(container: ContainerLife, { name, node, last }: PodLife):
   }
   const code = exits.at(-1)?.data.exitCode;
   const ownExit = failure?.cause === 'out of memory' ? 'runs out of memory' : `exits with code ${code}`;
-  const exit = wasStopped ? 'gets stopped' : ownExit;
+  const exit = `${nameExitingContainer(label, name)} ${wasStopped ? 'gets stopped' : ownExit}`;
   // After a signal, which gives a code above 128, the log's last line says nothing about the exit.
   const detail =
     failure?.message && Number(code) <= 128 ? `Its log says: ${clipMessage(failure.message)}` : undefined;
   if (starts.length === 1)
     return {
       title: 'It isn’t restarted',
-      summary: `${label} ${exit}, and isn’t restarted.`,
+      summary: `${exit}, and isn’t restarted.`,
       detail,
       isFailure: code !== 0,
     };
-  if (exits.length === 1)
-    return { title: 'It’s restarted', summary: `${label} ${exit}, and ${node} restarts it.` };
+  if (exits.length === 1) return { title: 'It’s restarted', summary: `${exit}, and ${node} restarts it.` };
   const habit = wasStopped ? 'keeps restarting' : `keeps ${code === 0 ? 'exiting' : 'crashing'}`;
   return {
     title: `${spec.name} ${habit}`,
-    summary: `${label} ${exit} again and again, and ${node} keeps restarting it.`,
+    summary: `${exit} again and again, and ${node} keeps restarting it.`,
     detail: code === 0 && !wasStopped ? 'With restartPolicy: Always, even a success is restarted.' : detail,
     isFailure: true,
   };
@@ -134,7 +134,7 @@ export const compareStatus: StepComparison = (edited, original) => {
   if (formatStatus(edited) === formatStatus(original)) return undefined;
   return {
     title: 'kubectl shows the change',
-    summary: `kubectl later shows ${formatStatus(edited)}.`,
+    summary: `After ${run.outcome.minutes} more minutes, kubectl shows ${formatStatus(edited)}.`,
     detail: `Without your change, it shows ${formatStatus(original)}.`,
     outlined,
     isEcho: true,

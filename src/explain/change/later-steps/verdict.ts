@@ -62,7 +62,7 @@ function describeFailure({ run, key, name, request, containers, isDeleted }: Pod
     const refusals = failure.refusals?.filter(
       ({ node, plugin }) => !node.startsWith('control-plane') || plugin !== 'TaintToleration',
     );
-    return describePodFailure({ ...failure, ...(refusals?.length && { refusals }) }, run, true)
+    return describePodFailure({ ...failure, ...(refusals?.length && { refusals }) }, run, { isBrief: true })
       .map((part) => (typeof part === 'string' ? part : part.mark))
       .join('');
   }

@@ -148,11 +148,20 @@ test.each<[string, Edit, string]>([
   [
     'image-pull',
     ['--image nginx', '--image busybox'],
-    'nginx exits with code 0, which kubectl doesn’t show yet.',
+    'nginx’s container exits with code 0, which kubectl doesn’t show yet.',
   ],
   ['coming-back', ['--image nginx', '--image nope'], 'A Pod of web can’t start'],
 ])('%s: describeEditResult says why the edit makes the Pod fail (%#)', async (step, edit, expected) => {
   expect(await answerTo(step, edit)).toContain(expected);
+});
+
+test('describeEditResult only suggests a fix if the failure meets no goal', async () => {
+  expect(await answerTo('cni-add', ['--image nginx', '--image nginx:nope'])).toMatch(
+    /can’t get the image nginx:nope \(\w+\)\.$/,
+  );
+  expect(await answerTo('mutating-admission', webhook("spec.containers[0].image = 'nginx:nope';"))).toContain(
+    'Correct the name or the tag.',
+  );
 });
 
 test.each<[string, Edit]>([

@@ -14,6 +14,13 @@ test('the name fills three fields of the Pod, and the image fills one', async ()
   expect(['Template', 'Name', 'Image'].map(drawnNames)).toEqual([2, 8, 10]);
 });
 
+test.each([
+  [['--port 80'], 'Your --port flag fills 2 lines.'],
+  [['--port 80', '--env A=b'], 'Your other flags fill 5 lines.'],
+])('the caption names a single flag, and sums up several: %j', async (flags, caption) => {
+  expect((await play(closeUp, { flags })).at('Flags').caption).toBe(caption);
+});
+
 test('changing only the image gets a hint for the second goal', async () => {
   expect((await play(closeUp, { image: 'redis' }, 1)).hint).toBe(
     'Three lines are left. Which other one can go?',

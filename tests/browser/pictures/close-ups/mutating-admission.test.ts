@@ -60,7 +60,7 @@ test('the lesson’s text quotes the same line counts as the picture', async () 
 });
 
 test.each([
-  [{}, ' our webhook label'],
+  [{}, ' your webhook label'],
   [{ swapsImage: true }, 'your webhook image'],
   [{ addsCache: true }, 'your webhook container'],
 ])('with %j, the drawing labels the webhook and its change as “%s”', async (settings, label) => {
@@ -191,7 +191,7 @@ test('the first stop marks each gap in the Pod’s lines with an ellipsis', asyn
 
 test('the last caption doesn’t call the book’s webhook the reader’s', async () => {
   expect((await play(closeUp)).caption).toBe(
-    'ServiceAccount added the token’s volume. Our webhook added the label team=web.',
+    'ServiceAccount added the token’s volume. Your webhook added the label team=web.',
   );
 });
 

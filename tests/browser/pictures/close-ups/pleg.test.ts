@@ -15,6 +15,14 @@ test('PLEG sees nginx running while kubectl still shows ContainerCreating', asyn
   expect(text).toContain('READY 1/1 STATUS Running RESTARTS 0');
 });
 
+test('the arches are as wide as their back-offs are long', async () => {
+  const { html } = await play(closeUp, crashing);
+  const [ten = 0, twenty = 0] = new Set(
+    [...html.matchAll(/ 308A([\d.]+) /g)].map(([, half]) => Number(half)),
+  );
+  expect(twenty / ten).toBeCloseTo(2, 1);
+});
+
 test('a crashing container restarts at once the first time, and then with a doubling backoff', async () => {
   const { facts, stops, at } = await play(closeUp, crashing);
   expect(stops).toEqual(['Running', 'Check', 'Crash', 'Notice', 'Restart', 'Wait', 'Loop']);

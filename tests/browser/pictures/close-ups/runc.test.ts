@@ -16,6 +16,13 @@ test('nginx with a memory limit passes every stage, with its namespaces, limit a
   });
 });
 
+test('the process isn’t called nginx if the image’s script doesn’t find its program', async () => {
+  const { text } = await play(closeUp, (program) =>
+    program.replace('image: nginx', '$&\n      args: [ngnix]'),
+  );
+  expect(text).toContain('script exit 127');
+});
+
 test('a misspelled command makes runc create fail at the $PATH search', async () => {
   const { facts, at, stops, text, caption, isGoalMet } = await play(closeUp, { command: ['ngnix'] }, 1);
   expect(facts.failure).toEqual({

@@ -68,7 +68,7 @@ test('kubectl’s own watch isn’t drawn as the reader’s', async () => {
 });
 
 test.each([
-  ['resume', 'Your watch is back, and gets the 2 changes that it missed since version 28.'],
+  ['resume', 'Your watch is back, and gets the 2 changes to nginx since version 28.'],
   ['restart', 'Your watch is back, and gets ADDED.'],
 ])(
   'the caption says which events a watch gets after it reconnects with “%s”',

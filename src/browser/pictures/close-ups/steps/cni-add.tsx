@@ -61,6 +61,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Get an answer from the Pod’s address while its container isn’t running.',
+      idea: 'The node also has `ping -c 1 10.244.1.2`.',
       isMet: (facts) => facts.packet?.outcome === 'answered' && isWithoutContainer(facts),
       finding: 'The address works without any container.',
       hint({ packet }) {

@@ -55,7 +55,7 @@ export const closeUp: CloseUp<Facts> = {
   isWarmUpDone: ({ calls }) => calls.some(({ line, hasFailed }) => / apply /.test(line) && !hasFailed),
   goals: [
     {
-      text: 'Make both commands send just one request.',
+      text: 'Make each of the two commands send only one request.',
       isMet: ({ calls }) => calls.length === 2 && calls.every(({ requestCount }) => requestCount === 1),
       finding: ({ calls }) =>
         calls.every((call) => call.isCached && !hasDiscovery(call))

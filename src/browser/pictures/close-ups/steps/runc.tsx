@@ -6,7 +6,7 @@ import { isPlainExit } from './node/plain-exit.ts';
 import { listChanges } from './runc/changes.tsx';
 import { describeDifferences } from './runc/differences.ts';
 import { Drawing } from './runc/drawing.tsx';
-import { type Facts, read } from './runc/facts.ts';
+import { type Facts, NOT_FOUND, read } from './runc/facts.ts';
 import { settings } from './runc/settings.ts';
 import { findStopEvents } from './runc/stop-events.ts';
 import { stops } from './runc/stops.tsx';
@@ -29,8 +29,6 @@ const memoryLimits: readonly ControlOption[] = [
 
 /** The most characters of a log line that the card quotes. The program's output has the whole line. */
 const LOG_LINE_MAX = 120;
-/** A shell's exit code for a command that it can't find. */
-const NOT_FOUND = 127;
 /** Programs that some image has, so their names aren't typos. */
 const realPrograms = ['nginx', 'bash', 'curl'];
 
@@ -76,6 +74,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Mistype nginx in a way that runc doesn’t notice, so that the container starts and then fails.',
+      idea: 'A command goes below `image`, as in `command: [echo, hi]`.',
       isMet: ({ exitCode }) => exitCode === NOT_FOUND,
       finding: 'runc only looks for the command’s first word.',
       hint({ failure, exitCode }) {

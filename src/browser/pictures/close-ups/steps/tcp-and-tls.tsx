@@ -26,7 +26,7 @@ export const closeUp: CloseUp<Facts> = {
       : [
           ['Check', 'kubectl', 'Certificate'],
           ['Date', `today is ${today}`, `valid until ${until}`],
-          ['Address', `calls ${host}`, isListed ? 'lists it' : 'doesn’t list it'],
+          ['Address', `wants ${host}`, isListed ? 'lists it' : 'doesn’t list it'],
           ['Signer', 'trusts your CA', peer === 'forger' ? 'another CA' : 'your CA'],
         ],
   Controls: () => (
@@ -42,7 +42,7 @@ export const closeUp: CloseUp<Facts> = {
         ]}
       />
       <Group label="kubectl">
-        <Switch setting="flags" item="--tls-server-name example.com" label="calls example.com" />
+        <Switch setting="flags" item="--tls-server-name example.com" label="wants example.com" />
         <Switch setting="flags" item="--insecure-skip-tls-verify" label="skips checks" />
       </Group>
     </>

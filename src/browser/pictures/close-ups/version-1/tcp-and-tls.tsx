@@ -21,7 +21,7 @@ export const closeUp: CloseUp<Facts> = {
         ]}
       />
       <Group label="kubectl">
-        <Switch setting="otherName" label="calls example.com" />
+        <Switch setting="otherName" label="wants example.com" />
         <Switch setting="skipChecks" label="skips checks" />
       </Group>
     </>

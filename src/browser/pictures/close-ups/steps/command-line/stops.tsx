@@ -21,8 +21,10 @@ export function stops(facts: Facts): Stop[] {
     const stopWords = words.filter((word) => stopOf(word) === name);
     const count = stopWords.flatMap(({ paths }) => paths).length;
     const extras = formatExtras(stopWords);
-    if (extras && count === 0)
-      return [{ name, caption: `Your other flags add ${extras}.`, shows: stopWords, seconds: 1.2 }];
+    const isPlural = name === 'Flags' && stopWords.length > 1;
+    const flags = isPlural ? 'other flags' : `${stopWords[0]?.role} flag`;
+    const addition = `Your ${flags} ${isPlural ? 'add' : 'adds'} ${extras}.`;
+    if (extras && count === 0) return [{ name, caption: addition, shows: stopWords, seconds: 1.2 }];
     const caption = stopWords.every(({ role }) => role === '--labels') ? (
       <>
         <Name tone="reader">--labels</Name> replaces the template’s label, “run.”
@@ -31,9 +33,9 @@ export function stops(facts: Facts): Stop[] {
       <>
         Your{' '}
         <Name tone={name === 'Image' ? 'runtime' : 'reader'}>
-          {name === 'Flags' ? 'other flags' : name.toLowerCase()}
+          {name === 'Flags' ? flags : name.toLowerCase()}
         </Name>{' '}
-        {name === 'Flags' ? 'fill' : 'fills'} {formatCount(count, 'line')}.
+        {isPlural ? 'fill' : 'fills'} {formatCount(count, 'line')}.
       </>
     );
     return count === 0 ? [] : [{ name, caption, shows: stopWords, seconds: count > 1 ? 1.8 : 1.2 }];

@@ -21,11 +21,9 @@ export const toneOf = ({ kind }: Mutator): Tone => (kind === 'plugin' ? 'server'
 const isOnlyWebhook = (mutator: Mutator, { mutators }: Facts): boolean =>
   mutators.every((other) => (other.kind === 'webhook') === (other === mutator));
 
-/** Names a mutator. A run's only webhook is the reader's, unless it does just what the book's sample does. */
-export function labelOf(mutator: Mutator, facts: Facts): string {
-  if (!isOnlyWebhook(mutator, facts)) return mutator.name;
-  return mutator.changes.flat().map(describeChange).join() === BOOK_CHANGE ? 'our webhook' : 'your webhook';
-}
+/** Names a mutator. A run's only webhook is the reader's. */
+export const labelOf = (mutator: Mutator, facts: Facts): string =>
+  isOnlyWebhook(mutator, facts) ? 'your webhook' : mutator.name;
 
 const titleOf = (mutator: Mutator, facts: Facts): string =>
   labelOf(mutator, facts).replace(/^\w(?=\w* webhook$)/, (letter) => letter.toUpperCase());

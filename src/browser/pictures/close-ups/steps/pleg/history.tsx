@@ -77,7 +77,8 @@ export function History({ facts, now, width }: HistoryProps): ComponentChildren 
       ))}
       {facts.lives.map((life, index) => {
         const { exit, wait } = life;
-        const until = endOfWait(facts, index);
+        // Keep the arches to scale: the restart can come a few seconds after the back-off ends.
+        const until = Math.min(endOfWait(facts, index), (exit?.at ?? 0) + 1000 * (wait?.seconds ?? 0));
         return (
           <g key={index}>
             {exit && wait && now > wait.at && (

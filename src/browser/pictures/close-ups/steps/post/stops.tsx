@@ -32,7 +32,7 @@ export function stops(facts: Facts): Stop[] {
   return [
     {
       name: 'Start',
-      caption: `Back before its first request, kubectl is connected. Its cache is ${isCached ? 'full' : 'empty'}.`,
+      caption: `kubectl is about to send its first request. Its cache is ${isCached ? 'full' : 'empty'}.`,
       shows: isCached,
     },
     ...groupIntoRounds(facts).flatMap((round) => {

@@ -29,7 +29,7 @@ interface ChangesProps {
 export function listChanges(facts: Facts): [stage: Change, title: string, before: string, after: string][] {
   const { processes, image, isReadOnly, capabilities, uid } = facts;
   return [
-    ['cgroup', 'Limits', 'none of its own', formatLimits(facts).join(', ') || 'no limits set'],
+    ['cgroup', 'Limits', 'a shared cgroup', formatLimits(facts).join(', ') || 'own cgroup, no limit'],
     ['namespaces', 'View', 'the whole node', `${processes} processes`],
     [
       'root',

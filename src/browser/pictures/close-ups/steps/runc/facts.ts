@@ -30,6 +30,9 @@ const proofs: Readonly<Record<RuncStage, RegExp>> = {
   execve: /^write\("[^"]*exec\.fifo/,
 };
 
+/** A shell's exit code for a command that it can't find. */
+export const NOT_FOUND = 127;
+
 export interface Facts {
   readonly backdrop: Backdrop;
   readonly container: string;

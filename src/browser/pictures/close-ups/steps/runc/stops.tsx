@@ -5,7 +5,7 @@ import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { shortImageName } from '../node/image-name.ts';
 import { ALL_CAPABILITIES, describeDifferences, formatLimits, formatMemoryLimit } from './differences.ts';
-import { type Facts, type RuncStage, stages } from './facts.ts';
+import { type Facts, NOT_FOUND, type RuncStage, stages } from './facts.ts';
 
 export const stopNames: Readonly<Record<RuncStage, string>> = {
   cgroup: 'cgroup',
@@ -22,10 +22,12 @@ export const baseName = (program: string): string => program.slice(program.lastI
 
 /**
  * Returns the process's label. An entrypoint script only starts the real program, so it gets the image's
- * name.
+ * name, unless it didn't find that program.
  */
-export const programNameOf = ({ program, image }: Facts): string =>
-  program.includes('entrypoint') ? shortImageName(image) : baseName(program);
+export function programNameOf({ program, image, exitCode }: Facts): string {
+  if (!program.includes('entrypoint')) return baseName(program);
+  return exitCode === NOT_FOUND ? 'script' : shortImageName(image);
+}
 
 export function stops(facts: Facts): Stop[] {
   const { done, failure, program, exitCode, joined, created, image, capabilities } = facts;

@@ -29,7 +29,7 @@ export function Comparison({ facts, progress, sender }: Props): ComponentChildre
   const arrived = eased(progress('Certificate'), 0.2, 1);
   const known: Values = {
     dates: <Value>{`today ${today}`}</Value>,
-    address: <Value>{`calls ${host}`}</Value>,
+    address: <Value>{`wants ${host}`}</Value>,
     signature: <Signer label="your CA" isGenuine />,
   };
   const shown: Values = {

@@ -11,7 +11,7 @@ export const stopNames: Readonly<Record<CertificateCheck, string>> = {
 
 const passed: Readonly<Record<CertificateCheck, string>> = {
   dates: 'The certificate hasn’t expired.',
-  address: 'It lists the address that kubectl called.',
+  address: 'It lists the address that kubectl wants.',
   signature: 'Your cluster’s certificate authority (CA) signed it.',
 };
 

@@ -38,7 +38,7 @@ export function stops(facts: Facts): Stop[] {
     caption:
       late.length > 1 && late.length === missed.length ? (
         <>
-          {yours} is back, and gets the {late.length} changes that it missed
+          {yours} is back, and gets the {late.length} changes to {facts.pod}
           {seen && ` since version ${seen.resourceVersion}`}.
         </>
       ) : late.length > 0 ? (
@@ -93,7 +93,8 @@ function captionOf(facts: Facts, stop: string, rows: readonly number[]): Compone
   if (getsDeleted)
     return (
       <>
-        {pod} still exists, but it leaves <Name tone="reader">your filter</Name>, so you get DELETED.
+        {pod} still exists, but leaves <Name tone="reader">your filter</Name>. DELETED brings its last
+        matching state.
       </>
     );
   if (stop === 'Terminating')
