@@ -1,4 +1,4 @@
-/** Turns a card to the place that a task asks the reader to change. */
+/** Shows the lines that a task asks the reader to change, if the card folds them away. */
 import { splitFiles } from '../../../runtime/card-text.ts';
 import type { Cell } from '../cell/cell.ts';
 import { changedLines } from '../cell/source.ts';
@@ -8,7 +8,6 @@ const CONTEXT_LINES = 5;
 
 /** @param solved the book's text of the card, with the task's answer */
 export function showTaskLines({ source, tabs }: Cell, solved: string): void {
-  tabs.pickChanged(source.original, solved);
   if (tabs.isUnfolded.peek()) return;
   const [line = 0] = changedLines(splitFiles(solved).first, splitFiles(source.original).first);
   const isFoldedAway = source.lines !== undefined && line > source.lines[1];

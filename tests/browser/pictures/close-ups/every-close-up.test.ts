@@ -129,11 +129,17 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     }
   });
 
-  test('the card opens on the file that the suggested change is about', () => {
+  test('the card opens on a file that its first task changes', () => {
     const { edits = [] } = cellsIn(text).find(({ file }) => file === closeUp.program) ?? {};
     const tab = /<Cell file="steps\/[^>]*? tab="([^"]+)"/.exec(text)?.[1];
     const original = programOf(closeUp);
-    expect(fileIn(withEdits(step, original, edits), tab)).not.toBe(fileIn(original, tab));
+    const answer = solutions[step]?.[Number(/ goal=\{(\d)\}/.exec(text)?.[1]) - 1];
+    // A card with a plugin or a hook opens on that file, which its warm-up edits.
+    const done =
+      typeof answer === 'object' && !ruleFileOf(original)
+        ? withSettings(original, answer, closeUp.settings)
+        : withEdits(step, original, edits);
+    expect(fileIn(done, tab)).not.toBe(fileIn(original, tab));
   });
 
   test('the close-up draws each program on the page that has a subject attribute', async () => {
