@@ -11,10 +11,11 @@ const code = /^(?:pre|code|kbd|samp|bdi)$/;
 const skippedElements = /^(?:pre|code|kbd|samp|bdi|svg|select|textarea|one-pod-.*)$/;
 
 /**
- * Whether Markdown generates this start tag. Other elements may be CSS grids, where an extra `<span>` would
- * add a cell.
+ * Whether this start tag is from Markdown or a `<Claim>`. Other elements may be CSS grids, where an extra
+ * `<span>` would add a cell.
  */
-const isProse = (tag?: Tag): boolean => /^<(?:(?:p|li|td|dd|em|strong)>|h[1-3]\b)/.test(tag?.html ?? '');
+const isProse = (tag?: Tag): boolean =>
+  /^<(?:(?:p|li|td|dd|em|strong)>|h[1-3]\b|span class="claim">)/.test(tag?.html ?? '');
 
 export function markUntranslatedNames(page: ParsedHtml): void {
   for (const tag of page.tags)
