@@ -109,6 +109,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         };
         await page.evaluate(saveOnLeaving, undefined);
         await open('2-gate/authentication/');
+        await reader.press('authentication.ts');
         await reader.typeAfter('const myName', ' // arrived');
         await reader.expectText('.cm-line', '// arrived');
       },

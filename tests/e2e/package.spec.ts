@@ -63,7 +63,7 @@ test('the package is small, and serves the book to this computer only, without t
   await page.goto('workshop/');
   await expect(page.getByText('you already have it')).toBeVisible();
   await page.goto('search/');
-  await page.getByRole('searchbox').fill('bricks');
+  await page.getByRole('searchbox').fill('outvote');
   await expect(page.getByRole('main').locator('a[href*="3-handoff/score/"]').first()).toBeVisible();
   const tarballBytes = await page.evaluate(async () => (await (await fetch('../one-pod.tgz')).blob()).size);
   expect(tarballBytes).toBe(statSync('dist/one-pod.tgz').size);
