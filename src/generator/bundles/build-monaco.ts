@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { build, type Plugin } from 'vite';
 import { packagesOf } from '../integrations/third-party-notices.ts';
@@ -30,6 +30,8 @@ interface CacheManifest {
 export async function addMonaco(folder: string): Promise<readonly string[]> {
   const cached = await readManifest();
   const current = cached && (await isCurrent(cached)) ? cached : await bundle();
+  // In a fresh clone, the folder doesn't exist yet. `cp` would create it, and fail if another job is faster.
+  await mkdir(folder, { recursive: true });
   await cp(join(cache, 'site'), folder, { recursive: true });
   return current.packaged.map((path) => join(root, path));
 }
