@@ -12,7 +12,9 @@ test('a card without a first goal opens with its warm-up, and its goals still ha
 test('a card that opens with a goal shows its text and syntax, and only that goal gets the hint', async () => {
   const { firstTask, goalHtml, help } = await prerenderTasks('created', 2, 'Who else?');
   expect(firstTask).toBe('goals/created/2');
-  expect(goalHtml).toMatch(/Get nginx running while the scheduler is stopped\..*cluster\.stop/);
+  expect(goalHtml.replace(/<[^>]*>/g, '')).toMatch(
+    /Get nginx running while the scheduler is stopped\..*cluster\.stop/,
+  );
   expect(help.map(({ hint }) => hint)).toEqual([undefined, 'Who else?']);
 });
 
