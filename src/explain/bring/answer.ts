@@ -27,7 +27,7 @@ export type Excuse = keyof typeof EXCUSES;
 
 const UNDECIDED = 'We can’t tell yet.';
 
-/** Returns the answer that stands in for the reader's, given the comparison of the book's files. */
+/** Says why the reader's files haven't run, and what happens to the Pods with the book's files. */
 export const buildExcuse = (excuse: Excuse, book: ClusterComparison): ClusterAnswer => ({
   verdict: UNDECIDED,
   sentences: [{ text: EXCUSES[excuse] }, { text: `With the book’s files, ${describeFates(book.pods)}` }],

@@ -42,7 +42,7 @@ function readContribution(whole: ChapterLog, file: ChapterFile): Contribution | 
   });
 }
 
-/** Says why nginx doesn't get through a run, as the chapter's text says it does. Returns undefined if it does. */
+/** Says what keeps nginx from completing its trip in a run. Returns undefined if nginx gets through. */
 function findProblem(log: ChapterLog | undefined): string | undefined {
   if (!log || log.bug) return 'the run has an error';
   const idle = CHAPTER_FILES.find((file) => !readContribution(log, file));

@@ -194,7 +194,10 @@ function isOnScreen(result: HTMLElement): boolean {
   return tops.some((top) => top >= 0 && top < innerHeight);
 }
 
-/** Scrolls the result into view. If it doesn't fit, shows its error, or else its start, the cursor and the task. */
+/**
+ * Scrolls the result into view. If the result is too tall, its error comes first. Without an error, the
+ * result's first lines, the editor's cursor and the card's task stay in view.
+ */
 function bringIntoView(result: HTMLElement, cell: Cell): void {
   const start = result.querySelector('.sentence');
   const card = result.closest('one-pod-cell');

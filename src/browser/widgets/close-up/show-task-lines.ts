@@ -6,7 +6,7 @@ import { changedLines } from '../cell/source.ts';
 /** How many lines stay in view above the changed one. */
 const CONTEXT_LINES = 5;
 
-/** @param solved the book's text of the card, with the task's answer */
+/** Finds the task's lines by comparing the card's original text with `solved`, which has the answer applied. */
 export function showTaskLines({ source, tabs }: Cell, solved: string): void {
   if (tabs.isUnfolded.peek()) return;
   const [line = 0] = changedLines(splitFiles(solved).first, splitFiles(source.original).first);

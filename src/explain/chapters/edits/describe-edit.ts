@@ -17,7 +17,10 @@ const groupOf = ({ outcome }: Difference): string =>
     outcome.type === 'fields' ? [...new Set(outcome.changes.map(({ path }) => nounOf(path)))] : outcome,
   );
 
-/** Says "Cause. So outcome", and adds what else the edit does to other Pods, if there's room. */
+/**
+ * Describes an edit by its cause and its outcome, as in "node-2 now gets 70 points. So redis goes to node-2."
+ * If there's room, it adds what the edit does to other Pods.
+ */
 export function describeDifference(
   cause: string,
   difference: Difference,
