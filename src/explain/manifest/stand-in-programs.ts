@@ -104,7 +104,7 @@ export function buildStandInOptions(
     assume,
     'volumes',
     foreign,
-    (names) => `The nodes can mount ${formatNamed('volume', names)}. An empty folder stands in.`,
+    (names) => `The nodes can mount ${formatNamed('volume', names)}. We use an empty folder for each.`,
   );
   const hostPaths = hostPathsOf(volumes);
   const paths = assumeNeeds(

@@ -41,7 +41,7 @@ export const runScript = (address: string): Promise<unknown> | undefined => scri
 /** Replaces `import()` calls whose URL is only known at run time. */
 export const importFile = (address: string): Promise<unknown> =>
   (address.startsWith('blob:') ? import(/* @vite-ignore */ address) : runScript(address)) ??
-  Promise.reject(new Error(`${address} is no script that runs from a file.`));
+  Promise.reject(new Error(`${address} isn’t a script that runs from a file.`));
 
 const pathOf = (address: URL | string): string =>
   decodeURI(new URL(address, document.baseURI).href.slice(BOOK.length).replace(/[?#].*/, ''));

@@ -144,7 +144,7 @@ const fields = new Map(
     issuer: 'The name of the CA that signed this certificate.',
     notBefore: 'The certificate isn’t valid before this time.',
     notAfter: 'The certificate expires at this time.',
-    subject: 'Who the certificate belongs to. For a user, CN is the username, and O is a group.',
+    subject: 'The certificate’s owner. For a user, CN is the username, and O is a group.',
     subjectPublicKeyInfo: 'The owner’s public key. It’s used to check the signature in CertificateVerify.',
     extKeyUsage: 'Whether the certificate is for a server or a client.',
     subjectAltName: 'The server’s names and addresses. The one in your kubeconfig has to be among them.',
