@@ -5,8 +5,11 @@ import { cell } from './cell-card.ts';
 import { desktop, expect, overflow, phone, readingOrder, test } from './fixtures.ts';
 import { byKeyboard, byMouse, doExercise } from './hands.ts';
 
-/** The last match is the text's Next, or the header's if the text has none, as at the end of Part 2. */
-const NEXT = ':is(main, .bar) a[rel="next"]';
+/**
+ * The last match is the text's Next, or the header's if the text has none, as at the end of Part 2. An
+ * exercise's own link is left out, because it's hidden until the exercise is opened.
+ */
+const NEXT = ':is(main, .bar) a[rel="next"]:not(.exercise *)';
 
 test('the footer leads to Part 2, and every page’s Next leads to the page after it', async ({
   page,
