@@ -10,7 +10,6 @@ import { pageProgress } from '../../state/saved-work/progress.ts';
 import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.tsx';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
 import type { TokensByLine } from '../../widgets/cell/code-lines.tsx';
-import { warmProgram } from '../../widgets/close-up/warm-program.ts';
 import { connectSides } from '../workbench/sides.ts';
 import { connectTyping } from '../workbench/typing.ts';
 import { ClusterCard } from './cluster-card.ts';
@@ -36,7 +35,9 @@ export function connectCluster(): void {
     void whileOpening(Promise.all([cell.loadSavedDraft(), views]).then(() => cell.runs.settled()));
   void waitUntilReading()
     .then(() => cell.loadSavedDraft())
-    .then(() => warmProgram(cell))
+    // A static import would load the close-ups' whole chunk when the page opens.
+    .then(() => cell.load('the cluster', () => import('../../widgets/close-up/warm-program.ts')))
+    .then((loaded) => loaded?.warmProgram(cell))
     .then(() =>
       Promise.allSettled([
         import('./download.tsx').then(({ loadZip }) => loadZip()),
