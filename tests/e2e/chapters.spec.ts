@@ -71,7 +71,7 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
       caption,
       card.getByText('redis gets the SSD'),
       log.getByRole('button', { name: 'redis → node-2' }),
-      recordOf(page).locator('dd', { hasText: 'node-2 was node-1' }),
+      recordOf(page).locator('dd', { hasText: 'node-2 instead of node-1' }),
       card.locator('.view-line, .cm-line', { hasText: 'let points' }),
     ])
       await expect(part).toBeInViewport();

@@ -79,7 +79,7 @@ interface ValueProps {
 const Value = ({ entry, was, isNew }: ValueProps): VNode => (
   <dd data-tone={entry?.part} data-new={isNew || undefined}>
     {entry ? <code>{entry.value}</code> : <span class="visually-hidden">empty</span>}
-    {was !== undefined && <mark> {was ? `was ${was}` : 'new'}</mark>}
+    {was !== undefined && <mark> {was ? `instead of ${was}` : 'new'}</mark>}
     {entry && (
       <small>
         <span class="visually-hidden"> written by </span>

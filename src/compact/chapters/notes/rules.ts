@@ -123,7 +123,7 @@ function noteOnContainers(typed: Typed, cluster: CompactCluster): string | undef
     if (!container || (action === 'create' && container.restarts === 0)) continue;
     const { pod, state } = container;
     const stored = cluster.storedPod(name);
-    const outdated = '`report.ts` gets the Pod as it was when its container was made';
+    const outdated = 'The runtime gives `report.ts` an old copy of the Pod';
     if (state !== 'exited' && (!stored || stored.metadata.uid !== pod.metadata.uid))
       return `${outdated}, so it restarted a deleted Pod. A real kubelet wouldn't.`;
     if (!stored) continue;
