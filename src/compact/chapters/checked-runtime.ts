@@ -12,6 +12,13 @@ const CHANGES_PER_COMMAND = 100;
 const KNOWN_IMAGES =
   'We only pretend to have `nginx`, `redis` and `miner`, and some common tags, such as `nginx:1.29`.';
 
+/** Lists the runtime's methods, if an error says that the reader has called one that doesn't exist. */
+export function hintAtMethods(message: string): string | undefined {
+  if (!/\bruntime\.\w+ is not a function/.test(message)) return undefined;
+  const names = Object.getOwnPropertyNames(Runtime.prototype).filter((name) => name !== 'constructor');
+  return `The runtime has these methods: \`${names.join('`, `')}\`.`;
+}
+
 export class CheckedRuntime extends Runtime {
   #node: string;
   #journal: Journal;

@@ -6,6 +6,7 @@ import { CHARS_MAX, nodesOf } from '../driver/log-of.ts';
 import { joinNotes, noteOn } from '../driver/notes.ts';
 import { textOf } from '../driver/store-log.ts';
 import type { ChapterCommand, ChapterLog } from './chapter-log.ts';
+import { hintAtMethods } from './checked-runtime.ts';
 import { CompactCluster } from './cluster.ts';
 import { runChapterLine } from './commands.ts';
 import { buildChapterCommand, COLUMNS } from './event-rows.ts';
@@ -59,6 +60,8 @@ export async function runCluster(files: ReaderFiles, lines: string[], chapter = 
   if (chars > CHARS_MAX || errors.some(({ error }) => error instanceof CutOff)) log.isCutOff = true;
   const { thrown } = terminal.network;
   if (thrown) {
+    const hint = hintAtMethods(thrown.bug.message);
+    if (hint) thrown.bug.hint = hint;
     report(thrown, CHAPTERS);
     log.bug = thrown.bug;
   }

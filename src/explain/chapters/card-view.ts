@@ -9,7 +9,7 @@ import type { Comparison } from './edits/comparison.ts';
 import { describeCause } from './edits/describe-cause.ts';
 import { blameFile, describeDifference, describeNoDifference } from './edits/describe-edit.ts';
 import { type Difference, findDifferences } from './edits/differences.ts';
-import type { ComparedRun } from './edits/history.ts';
+import { type ComparedRun, isRefusal } from './edits/history.ts';
 import { stopsPod } from './edits/outcomes.ts';
 import type { Probe } from './edits/probe.ts';
 import { editedFiles } from './files.ts';
@@ -55,11 +55,12 @@ export function viewCommand(chapter: ClusterChapter, log: ChapterLog, comparison
 
 /** Shows an edit's effect, from its cause to its outcome. */
 export function viewEdit(chapter: ClusterChapter, comparison: Comparison, probe?: Probe): CardView {
-  const { file, now, differences, original } = comparison;
+  const { file, now, original } = comparison;
   if (now.log.isCutOff) return { shot: chapter.shot, caption: describeEnding(now.log) };
+  const differences = comparison.differences.filter((each) => !now.log.bug || followsError(each, now.log));
   const task = findOpenTask(chapter, now.log);
   const own = chooseDifference(differences, task ? findTaskCommands(task, now.log) : []);
-  const other = findOtherCause(comparison, own, probe?.hiddenPod);
+  const other = now.log.bug ? undefined : findOtherCause(comparison, own, probe?.hiddenPod);
   const difference = other?.difference ?? (probe?.unreached ? undefined : own);
   if (!difference) {
     const caption = now.log.bug ? describeEnding(now.log) : describeNoDifference(comparison, probe);
@@ -100,6 +101,12 @@ export function viewEdit(chapter: ClusterChapter, comparison: Comparison, probe?
     },
     original: { moment: originalMoment, shot, caption: originalCaption, pod: pod.book.name, run: pod.book },
   };
+}
+
+/** Whether a run's error explains a difference. What the file's working lines have changed is no result of it. */
+function followsError({ cause, outcome }: Difference, { commands }: ChapterLog): boolean {
+  const hasError = commands[cause.entry.command]?.rows.some(({ kind }) => kind === 'error');
+  return !!hasError && outcome.type !== 'detour' && (cause.type === 'missing' || isRefusal(cause.entry));
 }
 
 /**

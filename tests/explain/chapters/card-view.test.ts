@@ -1,7 +1,7 @@
 /** Tests what a chapter's picture shows and says before an edit, after one, and after a command. */
 import { expect, test } from 'vitest';
 import { viewCommand } from '../../../src/explain/chapters/card-view.ts';
-import { CHAPTER_FILES, type ChapterFile } from '../../../src/explain/chapters/chapters.ts';
+import { CHAPTER_FILES, type ChapterFile, taskWithId } from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
 import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
 import { findDifferingRows } from '../../../src/explain/chapters/edits/differences.ts';
@@ -389,4 +389,25 @@ test.each([
     ],
   ]);
   expect(view.caption).toBe(caption);
+});
+
+test('after an error, the caption leaves out what the file’s working lines have changed', async () => {
+  const { typed, edits } = taskWithId('chapter-4-catch-up');
+  const broken: Edit = ['const mine', 'if (runtime.listSandboxes().length) null.some(); const mine'];
+  const earlier = taskWithId('chapter-4').edits;
+  for (const before of [earlier, [...earlier, ...edits]]) {
+    const { view } = await runEdit(4, [broken], { earlier: before, commands: typed });
+    expect(view.caption).not.toMatch(/^So|blog|curl/);
+  }
+});
+
+test('a caption counts all repeats of its cause', async () => {
+  const commands = ['crash nginx', 'crash nginx', 'crash nginx'];
+  const { view } = await runEdit(5, taskWithId('chapter-5').edits, { commands });
+  expect(view.caption).toMatch(/container for nginx 4 times\. So nginx is running again, after 3 restarts/);
+});
+
+test('a call of a method that the runtime lacks gets a list of its methods', async () => {
+  const { log } = await runEdit(4, [['a sandbox here.', '\nruntime.deleteContainer(pod);']]);
+  expect(log.bug?.hint).toMatch(/`listSandboxes`.*`removePod`/);
 });

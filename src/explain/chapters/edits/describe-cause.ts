@@ -28,8 +28,10 @@ export function describeCause({ cause, outcome, pod: { now, book } }: Difference
   const clause = clauseOf(entry, now);
   let { action } = clause;
   if (cause.type === 'early') action += ` before ${describeLateEntry(clauseOf(cause.late, now), clause)}`;
-  if (cause.type === 'extra' && cause.repeats > 0)
-    action += cause.repeats > 1 ? ' once more' : ' a second time';
+  if (cause.type === 'extra' && cause.repeats > 0) {
+    const times = now.entries.filter(({ kind, row }) => kind === entry.kind && row.words === entry.row.words);
+    action += times.length > 2 ? ` ${times.length} times` : ' a second time';
+  }
   if (isEcho(entry, now)) action += ', because of its own report';
   if (was) action = describeChangedAction(event, was) ?? action;
   const falseStatus =

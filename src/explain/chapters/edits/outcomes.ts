@@ -160,8 +160,8 @@ function compareStatuses({ now, book }: Histories): Outcome | undefined {
 }
 
 function compareAnswers({ now, book }: Histories): Outcome | undefined {
-  const [result, was] = [now.facts.answer?.result, book.facts.answer?.result];
-  return result && result !== was ? { type: 'answer', result } : undefined;
+  const [result, was] = [now.facts.answer?.result, book.entries.findLast(isOfType('curl'))?.event];
+  return result && !(was?.type === 'curl' && was.result === result) ? { type: 'answer', result } : undefined;
 }
 
 function findNewRefusal(own: History, other: History): HistoryEntry | undefined {
