@@ -4,6 +4,7 @@ import type {
   ChapterLog,
   ChapterRow,
   RuntimeContents,
+  Sandbox,
   Sender,
 } from '../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../compact/objects.ts';
@@ -16,6 +17,8 @@ export interface ClusterState {
   readonly nodes: ReadonlyMap<string, KubeObject>;
   /** What each node's runtime has, by the node's name. An unused runtime is missing. */
   readonly runtimes: ReadonlyMap<string, RuntimeContents>;
+  /** The addresses of the sandboxes whose Pod is deleted, even if a new Pod has the same name. */
+  readonly orphans: ReadonlySet<string>;
   readonly stopped: readonly Sender[];
   /** The events so far. */
   readonly events: readonly ChapterEvent[];
@@ -58,19 +61,26 @@ export function clusterAt(log: ChapterLog, moment?: number): ClusterState {
   const pods = new Map<string, KubeObject>();
   const nodes = new Map(log.initialNodes.map((node) => [node.metadata.name, node]));
   const runtimes = new Map<string, RuntimeContents>();
+  const orphans = new Set<string>();
   const stopped = new Map<string, Sender>();
   for (const event of events) {
     if (event.type === 'stopped') stopped.set(event.part.node ?? event.part.part, event.part);
     if (event.type === 'started') stopped.delete(event.part.node ?? event.part.part);
     if (event.type === 'runtime') runtimes.set(event.node, event.contents);
-    if (event.type !== 'stored' && event.type !== 'deleted') continue;
-    const { kind, metadata } = event.object;
-    const objects = { Pod: pods, Node: nodes }[kind];
-    if (event.type === 'stored') objects?.set(metadata.name, event.object);
-    else objects?.delete(metadata.name);
+    if (event.type === 'stored' || event.type === 'deleted') {
+      const { kind, metadata } = event.object;
+      const objects = { Pod: pods, Node: nodes }[kind];
+      if (event.type === 'stored') objects?.set(metadata.name, event.object);
+      else objects?.delete(metadata.name);
+    }
+    if (event.type === 'runtime' || event.type === 'deleted')
+      for (const { pod, address } of listSandboxes(runtimes)) if (!pods.has(pod)) orphans.add(address);
   }
-  return { pods, nodes, runtimes, stopped: [...stopped.values()], events };
+  return { pods, nodes, runtimes, orphans, stopped: [...stopped.values()], events };
 }
+
+export const listSandboxes = (runtimes: ClusterState['runtimes']): Sandbox[] =>
+  [...runtimes.values()].flatMap(({ sandboxes }) => sandboxes);
 
 export const eventsOfType = <Type extends ChapterEvent['type']>(
   { events }: ClusterState,

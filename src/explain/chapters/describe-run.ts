@@ -73,7 +73,7 @@ function describeProgress(cluster: ClusterState): string {
   if (pods.size === 0 && !sandbox && !rejection) return 'The database has no Pods.';
   const leftBehind = findLeftBehind(cluster);
   if (leftBehind.length > 0 && hosts.length === 1 && sandbox?.container === 'created')
-    return describeLeftBehind(leftBehind);
+    return describeLeftBehind(cluster, leftBehind);
   return describePod(cluster, 'nginx');
 }
 
@@ -86,7 +86,8 @@ export function describePod(cluster: ClusterState, name: string): string {
 function describeState(cluster: ClusterState, name: string): string {
   const { stored, node, sandbox, hosts, answer } = readPodFacts(cluster, name);
   if (answer?.result === 'welcome') return `${name} answers from ${answer.node}.`;
-  if (!stored) return sandbox ? describeLeftBehind([name]) : describeAbsence(cluster, name);
+  if (findLeftBehind(cluster).includes(name)) return describeLeftBehind(cluster, [name]);
+  if (!stored) return describeAbsence(cluster, name);
   if (hosts.length > 1) return `${name} has a sandbox on ${formatList(hosts)}.`;
   if (!node) return `${name} is stored, but it has no node.`;
   if (!sandbox) return `${name} belongs on ${node}, but nothing is there yet.`;

@@ -2,7 +2,7 @@
 import type { Sandbox } from '../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../compact/objects.ts';
 import { formatList, withPeriod } from '../words.ts';
-import { type ClusterState, type EventOf, eventsOfType } from './cluster-at.ts';
+import { type ClusterState, type EventOf, eventsOfType, listSandboxes } from './cluster-at.ts';
 
 export interface PodFacts {
   readonly stored: KubeObject | undefined;
@@ -26,12 +26,14 @@ export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
   const own = { ...cluster, events: cluster.events.filter((event) => subjectOf(event) === name) };
   const stored = cluster.pods.get(name);
   const node = stored?.spec?.nodeName;
-  const runtimes = stored ? [cluster.runtimes.get(node ?? '')] : [...cluster.runtimes.values()];
+  const sandboxes = stored
+    ? cluster.runtimes.get(node ?? '')?.sandboxes.filter(({ address }) => !cluster.orphans.has(address))
+    : listSandboxes(cluster.runtimes);
   const last = own.events.at(-1);
   return {
     stored,
     node,
-    sandbox: runtimes.flatMap((runtime) => runtime?.sandboxes ?? []).findLast(({ pod }) => pod === name),
+    sandbox: sandboxes?.findLast(({ pod }) => pod === name),
     hosts: [...cluster.runtimes]
       .flatMap(([host, { sandboxes }]) => (sandboxes.some(({ pod }) => pod === name) ? host : []))
       .sort(),
@@ -60,15 +62,17 @@ export function describeAbsence(cluster: ClusterState, name: string): string {
 }
 
 /** Returns the names of the deleted Pods that still have a sandbox. */
-export function findLeftBehind({ runtimes, pods }: ClusterState): string[] {
-  const names = [...runtimes.values()].flatMap(({ sandboxes }) => sandboxes.map(({ pod }) => pod));
-  return [...new Set(names)].filter((name) => !pods.has(name));
-}
+export const findLeftBehind = ({ runtimes, orphans }: ClusterState): string[] => [
+  ...new Set(listSandboxes(runtimes).flatMap(({ pod, address }) => (orphans.has(address) ? pod : []))),
+];
 
-export const describeLeftBehind = (pods: readonly string[]): string =>
-  pods.length > 1
-    ? `${formatList(pods)} are deleted, but each is still on its node.`
-    : `${pods[0]} is deleted, but it’s still on its node.`;
+export function describeLeftBehind({ pods }: ClusterState, names: readonly string[]): string {
+  const [name = ''] = names;
+  if (names.length > 1) return `${formatList(names)} are deleted, but each is still on its node.`;
+  return pods.has(name)
+    ? `The deleted ${name} is still on its node: the new one has its name, but another \`metadata.uid\`.`
+    : `${name} is deleted, but it’s still on its node.`;
+}
 
 /** A stored status that the Pod's node contradicts. */
 export interface FalseStatus {

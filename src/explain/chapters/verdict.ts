@@ -9,14 +9,14 @@ import { findOpenTask, findTaskCommands } from './tasks.ts';
 
 export type CardVerdict =
   | { readonly isDone: true; readonly task: ChapterTask }
-  /** Backticks mark code. */
-  | { readonly isDone: false; readonly problem: string };
+  /** Backticks mark code. `wasDone` means that the reader had solved the task before the latest edits. */
+  | { readonly isDone: false; readonly problem: string; readonly wasDone?: boolean };
 
 export interface Attempt {
   readonly log: ChapterLog;
   /** The IDs of the tasks that the reader's files do. */
   readonly done: readonly string[];
-  /** The IDs of the tasks that they did before the latest edits. Those stay done, and get no more hints. */
+  /** The IDs of the tasks that they did before the latest edits. Those stay done, and only get hints while they're open. */
   readonly doneBefore?: readonly string[];
   /** Undefined before an edit. */
   readonly comparison?: Comparison | undefined;
@@ -37,7 +37,8 @@ export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVe
   const missed = findNearMiss(chapter, attempt);
   if (missed) return { isDone: false, problem: missed };
   // A task stays done, but its praise would be out of place next to a run that has gone wrong since.
-  const task = chapter.tasks.findLast((each) => done.includes(each.id) && !each.findProblem(cluster));
+  const candidates = shownTask?.typed.length && done.includes(shownTask.id) ? [shownTask] : chapter.tasks;
+  const task = candidates.findLast((each) => done.includes(each.id) && !each.findProblem(cluster));
   return task && !cluster.events.some(isFailure) ? { isDone: true, task } : undefined;
 }
 
@@ -63,13 +64,12 @@ function judgeOpenTask(
   const problem = task.findProblem(cluster);
   if (done.includes(task.id))
     return problem || cluster.events.some(isFailure) ? undefined : { isDone: true, task };
-  if (doneBefore.includes(task.id)) return undefined;
-  if (problem) return { isDone: false, problem };
-  const inTestRun = testProblems[task.id];
-  return inTestRun
-    ? { isDone: false, problem: `this run is right, but not a harder one that we tried. ${inTestRun}` }
-    : undefined;
+  const lack = problem ?? describeTestProblem(testProblems[task.id]);
+  return lack ? { isDone: false, problem: lack, wasDone: doneBefore.includes(task.id) } : undefined;
 }
+
+const describeTestProblem = (problem: string | undefined): string | undefined =>
+  problem && `this run is right, but not a harder one that we tried. ${problem}`;
 
 /** Admission's rejections don't count, because the book's commands cause some. */
 const isFailure = (event: ChapterEvent): boolean =>
@@ -78,7 +78,7 @@ const isFailure = (event: ChapterEvent): boolean =>
 /** Says what's missing for a task that the reader's edit is an attempt at. */
 function findNearMiss(
   { tasks, commands }: ClusterChapter,
-  { log, done, doneBefore = [], comparison }: Attempt,
+  { log, done, doneBefore = [], comparison, testProblems = {} }: Attempt,
 ): string | undefined {
   const task = tasks.find(
     ({ id, file }) => ![...done, ...doneBefore].includes(id) && file === comparison?.file,
@@ -90,5 +90,7 @@ function findNearMiss(
   if (countMentions(comparison.now) <= countMentions(comparison.book)) return undefined;
   // Later commands, such as deleting the task's Pod, don't change what the task lacks.
   const count = Math.max(commands.length, ...findTaskCommands(task, log).map((at) => at + 1));
-  return task.findProblem(clusterAt(log, momentAfter(log, count)));
+  return (
+    task.findProblem(clusterAt(log, momentAfter(log, count))) ?? describeTestProblem(testProblems[task.id])
+  );
 }

@@ -12,7 +12,7 @@ import { compareRuns } from '../../../src/explain/chapters/edits/comparison.ts';
 import type { ComparedRun } from '../../../src/explain/chapters/edits/history.ts';
 import { probeEdit } from '../../../src/explain/chapters/edits/probe.ts';
 import { applyEdits, type ChapterFiles, editedFiles, filesIn } from '../../../src/explain/chapters/files.ts';
-import { doesTask } from '../../../src/explain/chapters/tasks.ts';
+import { doesTask, judgeTestRun } from '../../../src/explain/chapters/tasks.ts';
 import { chooseVerdict } from '../../../src/explain/chapters/verdict.ts';
 import { readChapterCard } from '../../../src/generator/programs/chapter-card.ts';
 import { runChapter } from '../../compact/run-chapter.ts';
@@ -40,9 +40,10 @@ export async function runEdit(number: number, edits: readonly Edit[], options: E
   const chapter = chapterNumbered(number);
   const { file = chapter.file, commands = [], earlier = [], others = {} } = options;
   const bookFiles = readBookFiles(number);
-  const run = (files: ChapterFiles, more: readonly string[] = []): Promise<ChapterLog> =>
-    (logs[JSON.stringify([number, files, commands, more])] ??= runChapter(number, {
-      commands: [...commands, ...more],
+  const run = (files: ChapterFiles, more: readonly string[] = [], isFresh = false): Promise<ChapterLog> =>
+    (logs[JSON.stringify([number, files, commands, more, isFresh])] ??= runChapter(number, {
+      commands: isFresh ? more : [...commands, ...more],
+      isFresh,
       edits: Object.fromEntries(
         editedFiles(files, bookFiles).map((name) => [name, [[bookFiles[name] ?? '', files[name] ?? '']]]),
       ),
@@ -62,7 +63,13 @@ export async function runEdit(number: number, edits: readonly Edit[], options: E
   const comparison = compareRuns(file, now, { ...(await runWith(others)), original }, before?.log);
   const { log } = now;
   const probe = comparison.hasNews || log.bug ? undefined : await probeEdit(comparison, run);
-  const done = chapter.tasks.filter((task) => !task.testCommands && doesTask(task, log)).map(({ id }) => id);
-  const verdict = chooseVerdict(chapter, { log, done, comparison });
+  // To save time, only the warm-up gets its test run.
+  const { warmUp } = chapter;
+  const problem =
+    warmUp.testCommands && judgeTestRun(warmUp, await run(now.files, warmUp.testCommands, true));
+  const done = chapter.tasks
+    .filter((task) => (task.testCommands ? task === warmUp && !problem : doesTask(task, log)))
+    .map(({ id }) => id);
+  const verdict = chooseVerdict(chapter, { log, done, comparison, testProblems: { [warmUp.id]: problem } });
   return { log, comparison, done, verdict, view: viewEdit(chapter, comparison, probe) };
 }

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { taskWithId } from '../../../src/explain/chapters/chapters.ts';
+import { NGINX } from '../../../src/explain/chapters/definitions/commands.ts';
 import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
+import { describeCommand } from '../../../src/explain/chapters/describe-run.ts';
 import { chooseVerdict } from '../../../src/explain/chapters/verdict.ts';
 import { chapterNumbered, runEdit } from './run-edit.ts';
 
@@ -34,6 +36,18 @@ test.each<[string, number, Edit[], string[], string]>([
     [['const { team }', "if (pod.metadata.name === 'miners') throw 1; const { team }"]],
     [],
     'helper gets in',
+  ],
+  [
+    'a ban on the Pod’s name',
+    2,
+    [
+      [
+        'const { team }',
+        "if (pod.metadata.name === 'helper') throw new Status('Forbidden', 'no'); const { team }",
+      ],
+    ],
+    [],
+    'not a harder one that we tried. tool gets in with the image `miner`.',
   ],
   [
     'a call without an effect',
@@ -98,6 +112,37 @@ test('a task that was done before gets no hint when a later experiment undoes it
   expect(
     chooseVerdict(chapterNumbered(3), { log, done, comparison, doneBefore: ['chapter-3'] }),
   ).toBeUndefined();
+});
+
+test('an open task that was done before says what the new code gets wrong', async () => {
+  const { id, typed } = taskWithId('chapter-2-images');
+  const { log, done } = await runEdit(2, taskWithId('chapter-2').edits, { commands: typed });
+  expect(chooseVerdict(chapterNumbered(2), { log, done, doneBefore: [id] })).toEqual({
+    isDone: false,
+    wasDone: true,
+    problem: 'tool gets in with the image `miner:latest`.',
+  });
+});
+
+test('if nginx takes the SSD from redis, the verdict points at the scheduler', async () => {
+  const { verdict } = await runEdit(3, taskWithId('chapter-3-label').edits, {
+    file: 'admission.ts',
+    others: { 'scheduler.ts': [bonus(35)] },
+  });
+  expect(verdict).toMatchObject({ problem: expect.stringMatching(/Your word works, but `scheduler.ts`/) });
+});
+
+test('a kubelet that catches up by name gets no praise next to a recreated Pod’s leftover', async () => {
+  const task = taskWithId('chapter-4-catch-up');
+  const commands = [...task.typed, 'stop kubelet', 'kubectl delete pod nginx', NGINX, 'start kubelet'];
+  const runWith = async (key: string) => {
+    const edits = task.edits.map(([text, answer]): Edit => [text, answer.replaceAll('.uid', key)]);
+    const { log } = await runEdit(4, [...taskWithId('chapter-4').edits, ...edits], { commands });
+    const verdict = chooseVerdict(chapterNumbered(4), { log, done: ['chapter-4', task.id] });
+    return [verdict, describeCommand(log)];
+  };
+  expect(await runWith('.name')).toEqual([undefined, expect.stringContaining('another `metadata.uid`')]);
+  expect(await runWith('.uid')).toEqual([{ isDone: true, task }, expect.not.stringContaining('deleted')]);
 });
 
 test('before chapter 3’s warm-up, admission.ts only gets a hint if it changes nginx', async () => {

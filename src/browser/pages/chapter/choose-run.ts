@@ -165,7 +165,7 @@ export function chooseTaskVerdict(state: PageInputs, previous?: TaskVerdict): Ta
     ? log && chooseExperimentVerdict(experiment, position, { log, done, doneBefore })
     : chooseVerdict(book.chapter, attempt);
   if (!verdict) return undefined;
-  return verdict.isDone
-    ? { isDone: true, text: book.outcomes[verdict.task.id] ?? '' }
-    : { isDone: false, text: `Not yet: ${lowerFirstWord(verdict.problem)}` };
+  if (verdict.isDone) return { isDone: true, text: book.outcomes[verdict.task.id] ?? '' };
+  const start = verdict.wasDone ? 'You solved this earlier. With this code,' : 'Not yet:';
+  return { isDone: false, text: `${start} ${lowerFirstWord(verdict.problem)}` };
 }

@@ -20,6 +20,7 @@ const stopHelper: TaskDefinition = {
   topic: /miner|helper/i,
   commands: [HELPER],
   shot: 'admission',
+  testCommands: [NGINX, REDIS, HELPER, 'kubectl run tool --image miner'],
   findProblem(cluster) {
     const [miner] = [...cluster.pods].findLast(([, pod]) => imageOf(pod) === 'miner') ?? [];
     if (miner) return `${miner} gets in with the image \`miner\`.`;

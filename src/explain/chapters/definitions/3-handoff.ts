@@ -58,9 +58,10 @@ const moveNginx: TaskDefinition = {
   commands: [NGINX],
   shot: 'scheduler',
   findProblem(cluster) {
-    const missed = findMissedSsd(cluster, 'nginx') ?? findMissedSsd(cluster, 'redis');
-    if (missed || isMadeData(cluster)) return missed;
-    return 'nginx has the SSD, but `mutate` hasn’t put it in the data team.';
+    const [nginx, redis] = ['nginx', 'redis'].map((name) => findMissedSsd(cluster, name));
+    if (nginx) return nginx;
+    if (!isMadeData(cluster)) return 'nginx has the SSD, but `mutate` hasn’t put it in the data team.';
+    return redis && `Your word works, but \`scheduler.ts\` has to send both Pods to the SSD. ${redis}`;
   },
 };
 

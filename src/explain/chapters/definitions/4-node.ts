@@ -13,7 +13,9 @@ function findNeglected(cluster: ClusterState): string | undefined {
   for (const name of cluster.pods.keys()) {
     const { node, sandbox } = readPodFacts(cluster, name);
     const history = cluster.events.slice(cluster.events.findLastIndex(happens('sent', { pod: name })));
-    if (history.some(runtimeDoes('remove', name)))
+    // Compare addresses, because the kubelet may remove a deleted Pod of the same name.
+    const first = history.find(runtimeDoes('sandbox', name));
+    if (first?.type === 'runtime' && first.contents.sandboxes.at(-1)?.address !== sandbox?.address)
       return `Your kubelet removes ${name}, which wasn’t deleted.`;
     if (node && !sandbox) return `${name} belongs on ${node}, but has no sandbox there.`;
   }
@@ -23,7 +25,7 @@ function findNeglected(cluster: ClusterState): string | undefined {
 /** Says why a deleted Pod hasn't come to a node and left it again. */
 function findUnremoved(cluster: ClusterState, name: string): string | undefined {
   const leftBehind = findLeftBehind(cluster);
-  if (leftBehind.length > 0) return describeLeftBehind(leftBehind);
+  if (leftBehind.length > 0) return describeLeftBehind(cluster, leftBehind);
   const wasPrepared = eventsOfType(cluster, 'runtime').some(({ pod }) => pod === name);
   return wasPrepared ? undefined : `${name} never reaches a node, so there’s nothing to remove.`;
 }

@@ -113,19 +113,14 @@ function readNode(cluster: ClusterState, name: string): NodeFacts {
   /** The latest sandbox in each place. */
   const places: SandboxFacts[] = [];
   for (const event of cluster.events) {
-    if (event.type === 'deleted' && event.object.kind === 'Pod')
-      sandboxes = sandboxes.map((each) =>
-        each.pod === subjectOf(event) ? { ...each, isOrphan: true } : each,
-      );
     if (event.type !== 'runtime' || event.node !== name) continue;
     const old = sandboxes;
     let free = 0;
     while (old.some(({ place }) => place === free)) free++;
     sandboxes = event.contents.sandboxes.map((sandbox) => {
       // Compare addresses, because a deleted Pod's sandbox has the same name as its replacement's.
-      const { place = free++, isOrphan = false } =
-        old.find(({ address }) => address === sandbox.address) ?? {};
-      return { ...sandbox, place, isOrphan };
+      const { place = free++ } = old.find(({ address }) => address === sandbox.address) ?? {};
+      return { ...sandbox, place, isOrphan: cluster.orphans.has(sandbox.address) };
     });
     for (const sandbox of sandboxes) places[sandbox.place] = sandbox;
   }
@@ -134,7 +129,7 @@ function readNode(cluster: ClusterState, name: string): NodeFacts {
     traits: readTraits(cluster, name),
     isCordoned: cluster.nodes.get(name)?.spec?.unschedulable ?? false,
     images: cluster.runtimes.get(name)?.images ?? [],
-    sandboxes: sandboxes.map((each) => ({ ...each, isOrphan: each.isOrphan || !cluster.pods.has(each.pod) })),
+    sandboxes,
     removed: places.filter(({ place }) => sandboxes.every((each) => each.place !== place)),
     isUsed: cluster.runtimes.has(name),
   };
