@@ -9,7 +9,7 @@ import { codeIn, type Files, isYaml } from '../../../runtime/card-text.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
 import type { Editor, EditorModule, EditorProblem, FileProblem, LineSpan } from '../editor/editor.ts';
 import type { Extensions } from './extensions.ts';
-import { type CellSource, editedPath, fileNameOf, tabsOf } from './source.ts';
+import { type CellSource, canOpen, editedPath, fileNameOf, tabsOf } from './source.ts';
 import type { Tabs } from './tabs.ts';
 import { withTypeAdvice } from './type-advice.ts';
 
@@ -179,7 +179,8 @@ class FileEditor {
   };
 
   #otherTabs(text: string): Files {
-    const tabs = Object.entries(tabsOf(this.#cell.source, text));
+    const { source } = this.#cell;
+    const tabs = Object.entries(tabsOf(source, text)).filter(([name]) => canOpen(source, name));
     return Object.fromEntries(tabs.filter(([name]) => !isYaml(name) && name !== fileNameOf(this.file)));
   }
 
