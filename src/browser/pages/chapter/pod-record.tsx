@@ -79,7 +79,13 @@ interface ValueProps {
 const Value = ({ entry, was, isNew }: ValueProps): VNode => (
   <dd data-tone={entry?.part} data-new={isNew || undefined}>
     {entry ? <code>{entry.value}</code> : <span class="visually-hidden">empty</span>}
-    {was !== undefined && <mark> {was ? `instead of ${was}` : 'new'}</mark>}
+    {was === '' && <mark> new</mark>}
+    {was && (
+      <mark>
+        <span class="visually-hidden"> instead of </span>
+        <s>{was}</s>
+      </mark>
+    )}
     {entry && (
       <small>
         <span class="visually-hidden"> written by </span>
