@@ -30,10 +30,7 @@ test('200 Pods are scheduled on 1,000 nodes, and another score changes the resul
 
 test('a run with 1,000 nodes is shown in parts', async ({ page }) => {
   await page.goto(pageOf('handoff/prefer-quiet-nodes.ts'));
-  const title = await run(
-    page,
-    `${manyNodesProgram('node.pods.length', '', 2)}await cluster.sleep('15s');\n`,
-  );
+  const title = await run(page, `${manyNodesProgram('node.pods.length', 2)}await cluster.sleep('15s');\n`);
   expect(title).toContain('default/web-1: node-');
 
   await test.step('a long table only renders the rows in view, and its columns keep their widths', async () => {

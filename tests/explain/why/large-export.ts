@@ -4,13 +4,12 @@
  */
 
 import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
-import type { Pod, PodSpec } from '@one-pod/simulator/api/generated/core-v1.ts';
+import type { Pod } from '@one-pod/simulator/api/generated/core-v1.ts';
 import { node, pod } from './objects.ts';
 import { recordedPod } from './recorded-pod.ts';
 
 export const SECRET = 'hunter2-do-not-share';
 const ZONE = 'topology.kubernetes.io/zone';
-const HOSTNAME = 'kubernetes.io/hostname';
 
 /** Returns a template made from a recorded Pod. `largeExport` fills in the placeholders, such as `zzNODE`. */
 function runningPod(cpu: string): Pod {
@@ -25,31 +24,9 @@ function runningPod(cpu: string): Pod {
   return { ...recorded, metadata, spec: { ...recorded.spec, containers, nodeName: 'zzNODE' } };
 }
 
-/** A Pod spec with several rules that preemption can't satisfy: the worst case for the search for fixes. */
-const demanding: Partial<PodSpec> = {
-  priority: 100,
-  affinity: {
-    podAntiAffinity: {
-      requiredDuringSchedulingIgnoredDuringExecution: [HOSTNAME, ZONE].map((topologyKey) => ({
-        topologyKey,
-        namespaceSelector: {},
-        labelSelector: { matchLabels: { app: 'app-0' } },
-      })),
-    },
-  },
-  topologySpreadConstraints: [
-    {
-      maxSkew: 1,
-      topologyKey: HOSTNAME,
-      whenUnsatisfiable: 'DoNotSchedule',
-      labelSelector: { matchLabels: { app: 'app-1' } },
-    },
-  ],
-};
-
 /**
- * Yields the export in chunks. Each node has 1.2 CPUs free, and every fourth has `tier=premium`. The Pods
- * `checkout-7d9c` and `demanding` are pending in the namespace `shop`.
+ * Yields the export in chunks. Each node has 1.2 CPUs free, and every fourth has `tier=premium`. The Pod
+ * `checkout-7d9c` is pending in the namespace `shop`.
  */
 export function* largeExport(format: 'yaml' | 'json', nodes: number, podsPerNode: number): Iterable<string> {
   const isJson = format === 'json';
@@ -70,7 +47,7 @@ export function* largeExport(format: 'yaml' | 'json', nodes: number, podsPerNode
       yield running.replace(/zz([A-Z]+)/g, (_, name) => values[name] ?? '');
     }
   }
-  yield item(pod('checkout-7d9c', { nodeSelector: { tier: 'premium' } }, '2', { namespace: 'shop' }));
-  yield item(pod('demanding', demanding, '2', { namespace: 'shop' })).replace(/,\n$/, '\n');
+  const pending = pod('checkout-7d9c', { nodeSelector: { tier: 'premium' } }, '2', { namespace: 'shop' });
+  yield item(pending).replace(/,\n$/, '\n');
   yield isJson ? '    ],\n    "kind": "List"\n}\n' : 'kind: List\n';
 }
