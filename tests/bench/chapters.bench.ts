@@ -1,31 +1,60 @@
 /**
- * Times a keystroke in the scheduler's score until the picture is painted, in chapters 3 and 5. The goal is at
- * most the time of a keystroke on step 14.
+ * Times a keystroke in the scheduler's score until the picture and its caption show the result, in chapters 3
+ * and 5. With `--against`, the two builds alternate every few keystrokes. The goal is at most the time of a
+ * keystroke on step 14.
  */
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { cell } from '../e2e/cell-card.ts';
 import type { Bench } from './bench.ts';
-import { TimedStep, timeTypingInTurns } from './timed-step.ts';
+import { type Change, formatComparison, takeTurns } from './take-turns.ts';
+import { TimedStep } from './timed-step.ts';
+
+/** Rounds per build. */
+const TURNS = 8;
+/** The code to add to `score`, before and after the cursor. Each keystroke replaces the node's number. */
+const [BEFORE_CURSOR, AFTER_CURSOR] = [" if (node.name === 'node-1", "') points += 100;"];
+
+/** Sends the Pods to node-2 and node-3 in turn, so that each keystroke changes the caption. */
+const movePods: Change = (chapter, count) => {
+  const node = 2 + (count % 2);
+  return chapter.type(node, `node-${node}`);
+};
 
 export const bench: Bench = {
   name: 'chapters',
-  async run({ site, browser }) {
-    const open = async (path: string) => TimedStep.open(await browser(), (await site()).url + path);
-    const step = await open('3-handoff/score/');
-    await step.openEditor();
-    const pages = [step];
-    for (const path of ['3-handoff/', '5-first-breath/']) {
-      const chapter = await open(path);
-      const card = cell(chapter.page, CHAPTERS_KEY);
-      await card.getByRole('tab', { name: 'scheduler.ts' }).click();
-      await chapter.openEditorAt('let points', card);
-      // The last digit switches between spreading and packing, so that each keystroke moves Pods.
-      await chapter.page.keyboard.insertText(' points *= (-1) ** 0');
-      pages.push(chapter);
-    }
-    const [step14Ms = 0, chapter3Ms = 0, chapter5Ms = 0] = await timeTypingInTurns(pages);
-    for (const { page } of pages) await page.close();
-    const ratio = Number((Math.max(chapter3Ms, chapter5Ms) / step14Ms).toFixed(2));
-    return { chapter3Ms, chapter5Ms, step14Ms, ratio, goal: 'at most 1' };
+  async run({ books, browser }) {
+    const measure = async (
+      path: string,
+      prepare: (step: TimedStep) => Promise<void>,
+      change: Change,
+    ): Promise<string> => {
+      const steps: TimedStep[] = [];
+      for (const { url } of await books()) {
+        const step = await TimedStep.open(await browser(), url + path);
+        await prepare(step);
+        steps.push(step);
+      }
+      const timings = await takeTurns(steps, TURNS, change);
+      for (const { page } of steps) await page.close();
+      return formatComparison(timings);
+    };
+    return {
+      'chapter 3': await measure('3-handoff/', addBonus, movePods),
+      'chapter 5': await measure('5-first-breath/', addBonus, movePods),
+      'step 14': await measure(
+        '3-handoff/score/',
+        (step) => step.openEditor(),
+        (step, count) => step.type(9 - (count % 9)),
+      ),
+    };
   },
 };
+
+/** Gives one node extra points, and leaves the cursor after that node's number. */
+async function addBonus(chapter: TimedStep): Promise<void> {
+  const card = cell(chapter.page, CHAPTERS_KEY);
+  await card.getByRole('tab', { name: 'scheduler.ts' }).click();
+  await chapter.openEditorAt('let points', card);
+  await chapter.page.keyboard.insertText(BEFORE_CURSOR + AFTER_CURSOR);
+  for (const _ of AFTER_CURSOR) await chapter.page.keyboard.press('ArrowLeft');
+}

@@ -2,10 +2,10 @@
  * Times a step's picture, from moving a control or pressing a key until it's painted. Each result is a
  * median. With `--against`, the two builds alternate every few changes.
  */
-import { setTimeout } from 'node:timers/promises';
 import { type Workbench, workbenches } from '../../src/explain/workbenches.ts';
 import { bookSteps } from '../../src/generator/content/steps.ts';
-import { type Bench, type BenchEnvironment, formatRatio, type Measures, median } from './bench.ts';
+import type { Bench, BenchEnvironment, Measures } from './bench.ts';
+import { type Change, formatComparison, takeTurns } from './take-turns.ts';
 import { TimedStep, type Timing, type VisitOptions } from './timed-step.ts';
 
 const QUICK_STEP = 14;
@@ -14,13 +14,8 @@ const STEP_WITH_MOST_PARTS = 27;
 const DEFAULT_STEPS = [7, 9, 13, 14, 17, 21, 22, 26, 27, 28];
 /** Rounds per build. With fewer, the median varies by a third from run to run. */
 const TURNS = 6;
-const CHANGES_PER_TURN = 5;
 /** Visits per build to time a first change, which can take twice as long on one visit as on another. */
 const VISITS = 5;
-/** A pause that lets one build finish its background work before the other is timed. */
-const REST_MS = 600;
-
-type Change = (step: TimedStep, count: number) => Promise<Timing | undefined>;
 
 type Report = (what: string, timings: readonly Timing[][]) => void;
 
@@ -109,32 +104,4 @@ async function timeFirstChanges(
       await step.page.close();
     }
   return all.map(({ timings }) => timings);
-}
-
-/** Applies `change` to each build in turn, and returns a list of timings per build. */
-async function takeTurns(steps: readonly TimedStep[], turns: number, change: Change): Promise<Timing[][]> {
-  const books = steps.map((step) => ({ step, timings: [] as Timing[] }));
-  for (let turn = 0; turn < turns; turn++)
-    for (const { step, timings } of books) {
-      await setTimeout(REST_MS);
-      for (let count = 0; count < CHANGES_PER_TURN; count++) {
-        const timing = await change(step, timings.length);
-        if (timing) timings.push(timing);
-        await setTimeout(50);
-      }
-    }
-  return books.map(({ timings }) => timings);
-}
-
-/** Formats timings like `48 ms (page CPU 21), against 96 ms (page CPU 50): 50% of the time`. */
-function formatComparison(books: readonly Timing[][]): string {
-  const [current, other] = books.map((timings) => {
-    const [ms, cpu] = [
-      median(timings.map(({ ms }) => ms)),
-      median(timings.map(({ pageCpuMs }) => pageCpuMs)),
-    ];
-    return { ms, text: `${Math.round(ms)} ms (page CPU ${Math.round(cpu)})` };
-  });
-  if (!current || !other) return current?.text ?? '';
-  return `${current.text}, against ${other.text}: ${formatRatio(current.ms, other.ms)}`;
 }

@@ -2,9 +2,9 @@
  * `npm run bench [-- name]` runs the benchmarks, and prints their results as one JSON object, keyed by name.
  * If one fails, its entry is the error, and the exit code is 1. The build's output goes to stderr.
  * - `--book FOLDER` measures an already built book instead of building this checkout.
- * - `--against FOLDER` also measures a second built book, in `busy-day`, `close-up`, `first-edit`, `mutate`,
- * `later-steps`, `step-frames` and `story`.
- * - `--steps 14,27` chooses the steps for `close-up`, `first-edit` and `step-frames`.
+ * - `--against FOLDER` also measures a second built book, in `busy-day`, `chapters`, `close-up`, `first-edit`
+ * and `mutate`.
+ * - `--steps 14,27` chooses the steps for `close-up`, `first-edit` and `what-if`.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
@@ -68,7 +68,11 @@ async function launchBrowser(): Promise<Browser> {
   const { findOrInstallChromium } = await import('../../scripts/chromium.ts');
   return chromium.launch({
     executablePath: findOrInstallChromium(),
-    args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
+    args: [
+      // Block other hosts, so that no page starts a WebContainer, and the times don't depend on the internet.
+      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost',
+      ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+    ],
   });
 }
 

@@ -1,8 +1,7 @@
-/** Drives a step's page or a workbench, and times each change from its input event to the painted picture. */
+/** Drives a step, a chapter or a workbench, and times each change from its input event to the painted picture. */
 import type { Browser, CDPSession, Locator, Page } from '@playwright/test';
 import { type Workbench, workbenchPath } from '../../src/explain/workbenches.ts';
 import { openEditor } from '../e2e/cell-card.ts';
-import { median } from './bench.ts';
 
 export interface Timing {
   readonly ms: number;
@@ -122,14 +121,17 @@ export class TimedStep {
     return /weight:\s\d\s\};/.test(`${await card.textContent()}`) ? ' };'.length : ';'.length;
   }
 
-  /** Replaces the character before the cursor with `digit`, and times the change. */
-  async type(digit: number): Promise<Timing> {
+  /**
+   * Replaces the character before the cursor with `digit`, and times the change.
+   * @param caption text to wait for in the picture's caption. A chapter words that after its run has ended.
+   */
+  async type(digit: number, caption = ''): Promise<Timing> {
     await this.page.keyboard.press('Shift+ArrowLeft');
-    return this.#time(() => this.page.keyboard.press(String(digit)));
+    return this.#time(() => this.page.keyboard.press(String(digit)), caption);
   }
 
-  async #time(change: () => Promise<void>): Promise<Timing> {
-    const stopwatch = await this.#figure.evaluateHandle(startStopwatch);
+  async #time(change: () => Promise<void>, caption = ''): Promise<Timing> {
+    const stopwatch = await this.#figure.evaluateHandle(startStopwatch, caption);
     const before = await this.#pageCpuMs();
     await change();
     const ms = await stopwatch.evaluate(({ painted }) => painted);
@@ -140,24 +142,6 @@ export class TimedStep {
     const { metrics } = await this.#devtools.send('Performance.getMetrics');
     return 1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN);
   }
-}
-
-const TURNS = 4;
-const KEYS_PER_TURN = 5;
-const REST_MS = 600;
-
-/** Types digits into each page's open editor in turn, and returns each page's median time in ms. */
-export async function timeTypingInTurns(steps: readonly TimedStep[]): Promise<number[]> {
-  const pages = steps.map((step) => ({ step, times: [] as number[] }));
-  for (let turn = 0; turn < TURNS; turn++)
-    for (const { step, times } of pages) {
-      await step.page.waitForTimeout(REST_MS);
-      for (let key = 0; key < KEYS_PER_TURN; key++) {
-        times.push((await step.type(9 - (times.length % 8))).ms);
-        await step.page.waitForTimeout(50);
-      }
-    }
-  return pages.map(({ times }) => Math.round(median(times)));
 }
 
 // The functions below run in the page.
@@ -181,18 +165,26 @@ function moveTo(control: HTMLElement, position: number): void {
   } else (control.querySelectorAll('button')[position] ?? control).click();
 }
 
-function startStopwatch(figure: Element): { painted: Promise<number> } {
+function startStopwatch(figure: Element, caption: string): { painted: Promise<number> } {
   let startedAt: number | undefined;
   for (const type of ['keydown', 'input', 'click'])
     addEventListener(type, ({ timeStamp }) => (startedAt ??= timeStamp), { capture: true, once: true });
   const painted = new Promise<number>((resolve, reject) => {
-    const observer = new MutationObserver(() => {
-      if (figure.ariaBusy) return;
+    let hasRun = false;
+    const observer = new MutationObserver((records) => {
+      hasRun ||= records.some(({ type, target }) => type === 'attributes' && target === figure);
+      const shown = figure.querySelector('.close-up-caption')?.textContent ?? '';
+      if (!hasRun || figure.ariaBusy || !shown.includes(caption)) return;
       observer.disconnect();
       // A task that's posted in a frame's callback runs after that frame's layout and paint.
       requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - (startedAt ?? Number.NaN))));
     });
-    observer.observe(figure, { attributeFilter: ['aria-busy'] });
+    observer.observe(figure, {
+      attributeFilter: ['aria-busy'],
+      characterData: true,
+      childList: true,
+      subtree: true,
+    });
     setTimeout(() => reject(new Error('The picture didn’t change within a minute.')), 60_000);
   });
   return { painted };
