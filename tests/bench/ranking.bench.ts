@@ -24,7 +24,7 @@ const plugins = [
 
 export const bench: Bench = {
   name: 'ranking',
-  async run({ site, browser }) {
+  async run({ folder, site, browser }) {
     const contents = await (await fetch(`${(await site()).url}class/contents.json`)).json();
     const store = new ClassStore(new DatabaseSync(':memory:'));
     for (const text of plugins)
@@ -36,7 +36,7 @@ export const bench: Bench = {
       mysteries: { all: [], problems: [] },
     });
     const server = await serve({
-      folder: 'dist',
+      folder: folder(),
       port: 0,
       host: 'localhost',
       base: '/',
