@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { launch } from 'puppeteer-core';
+import { launch, type Page } from 'puppeteer-core';
 import type { DrivenBrowser } from './driven-page.ts';
 import { findExecutable } from './find-executable.ts';
 
@@ -10,6 +10,20 @@ const executablePath = findExecutable('FIREFOX_PATH', 'firefox-esr', 'firefox');
 
 /** Starts the installed Firefox. It's undefined if Firefox isn't installed. */
 export const launchFirefox = executablePath ? () => start(executablePath) : undefined;
+
+/**
+ * Opens `url`, and waits until it has loaded. If the previous page is still loading a frame, such as the sandbox,
+ * Firefox reports that frame's aborted load as an error of the navigation, which continues anyway.
+ */
+async function navigate(page: Page, url: string): Promise<void> {
+  const previous = await page.evaluate('performance.timeOrigin');
+  await page.goto(url).catch((error: Error) => {
+    if (!error.message.includes('NS_BINDING_ABORTED')) throw error;
+    return page.waitForFunction(
+      `performance.timeOrigin !== ${previous} && document.readyState === 'complete'`,
+    );
+  });
+}
 
 async function start(executablePath: string): Promise<DrivenBrowser> {
   // This proxy rejects all traffic that isn't for localhost, so Firefox only reaches the tests' servers.
@@ -37,7 +51,7 @@ async function start(executablePath: string): Promise<DrivenBrowser> {
           dblclick: (x, y) => page.mouse.click(x, y, { count: 2 }),
         },
         keyboard: page.keyboard,
-        goto: (url) => page.goto(url),
+        goto: (url) => navigate(page, url),
         // Pass values as JSON text, because BiDi only sends an object once if it's referenced twice.
         evaluate: async (work, argument) =>
           JSON.parse(
