@@ -82,7 +82,13 @@ test.each(edits)('deferring nginx doesn’t change the Pod’s status with %j', 
 test('deferring nginx doesn’t change the Pod’s status with several random edits', { tags: ['slow'] }, () => {
   const others = edits.filter(({ container, spec }) => !(container && spec));
   const chosen = fc.shuffledSubarray(others, { minLength: 2, maxLength: 3 });
-  return fc.assert(fc.asyncProperty(chosen, expectSameStatus), { numRuns: scaleForSoak(12) });
+  const expectSameIfValid = (some: readonly Edit[]): Promise<void> =>
+    expectSameStatus(some).catch((error) => {
+      // Draw another sample if the API server rejects this one, such as `hostNetwork` without `hostUsers`.
+      fc.pre(error.status?.reason !== 'Invalid');
+      throw error;
+    });
+  return fc.assert(fc.asyncProperty(chosen, expectSameIfValid), { numRuns: scaleForSoak(12) });
 });
 
 test.each([
