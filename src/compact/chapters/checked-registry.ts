@@ -9,6 +9,7 @@ import type { PodWrite } from './chapter-log.ts';
 import { diffFields } from './field-changes.ts';
 import { causeIn, type Journal, senderOf } from './journal.ts';
 import { noteFilledInFields } from './notes/filled-in.ts';
+import { pickPodName } from './pod-name.ts';
 import { callExport, FunctionMistake, type ReaderFiles, refusePromise } from './reader-files.ts';
 
 const FILE = 'admission.ts';
@@ -59,7 +60,7 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
   let sent: Pod;
   let request: PodWrite['request'];
   const nameOf = (pod: Pod): string =>
-    String(pod.metadata.name || sent.metadata.name || Object(sent.metadata).generateName || 'a Pod');
+    pickPodName(pod.metadata.name, sent.metadata.name, Object(sent.metadata).generateName);
 
   /** Runs one stage. If it throws, the Pod is rejected. */
   function pass<Result>(at: keyof Hooks | 'server', pod: Pod, stage: () => Result): Result {

@@ -13,6 +13,7 @@ import type { PodWrite } from './chapter-log.ts';
 import { causeIn, type Journal, type RequestCause, senderOf } from './journal.ts';
 import { noteFilledInFields } from './notes/filled-in.ts';
 import { noteOnRequest } from './notes/requests.ts';
+import { pickPodName } from './pod-name.ts';
 import { expectPod } from './reader-files.ts';
 
 export interface Connection {
@@ -134,7 +135,7 @@ export function readPodWrite(method: string, path: string, body: unknown): PodWr
   const [match, name, part] = /\/pods(?:\/([^/?]+))?(?:\/(\w+))?\/?(?:\?|$)/.exec(path) ?? [];
   if (!match || /^get$/i.test(method)) return undefined;
   const { metadata } = Object(body);
-  const pod = String(name ?? metadata?.name ?? metadata?.generateName ?? 'a Pod');
+  const pod = pickPodName(name, metadata?.name, metadata?.generateName);
   if (part === 'binding' || part === 'status') return { pod, request: part === 'status' ? part : 'bind' };
   if (/^delete$/i.test(method)) return { pod, request: 'delete' };
   return { pod, request: /^post$/i.test(method) ? 'create' : 'update' };

@@ -97,6 +97,12 @@ test.each<[string, number, Edit[], RegExp]>([
     /^kubectl now sends .*generateName.* in place of nginx/,
   ],
   [
+    'an object as the name',
+    1,
+    [['{ name, labels }', '{ name: labels }']],
+    /\. So nginx is never stored, because the API server rejects the Pod\.$/,
+  ],
+  [
     'another team',
     2,
     [["team: 'web'", "team: 'data'"]],

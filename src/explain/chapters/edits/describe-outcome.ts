@@ -1,4 +1,5 @@
 /** Says how Pods end up after an edit. Backticks mark code. */
+import { UNNAMED_POD } from '../../../compact/chapters/pod-name.ts';
 import { capitalized, code, count, formatList } from '../../words.ts';
 import { clusterAt } from '../cluster-at.ts';
 import { buildClause, lowerFirstWord } from '../describe-moment.ts';
@@ -73,7 +74,7 @@ function explainHalt({ outcome, cause, pod }: Difference): string {
   return `, because ${refusal.event.type === 'runtime' ? refusal.event.refusal : describeEntry(refusal, pod.now)}`;
 }
 
-const podNameOf = ({ pod }: Difference): string => pod.now.name;
+const podNameOf = ({ pod }: Difference): string => (pod.now.name === UNNAMED_POD ? pod.book : pod.now).name;
 
 /** Returns a clause without its period, such as "redis goes to node-2". */
 export function summarizeOutcome(difference: Difference, others: readonly Difference[], cause = ''): string {
