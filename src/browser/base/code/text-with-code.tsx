@@ -6,10 +6,16 @@ import { CodeText } from './code-text.tsx';
 const withApostrophes = (text: string): string =>
   text.replace(/((?<!\w)'[^']*'(?!\w))|'/g, (_, quoted?: string) => quoted ?? '’');
 
-export const TextWithCode = ({ of }: { readonly of: string }): ComponentChildren =>
-  of.split('`').map((part, index) =>
+interface Props {
+  readonly of: string;
+  /** Draws a piece of the text that isn't code. */
+  readonly renderText?: (text: string) => ComponentChildren;
+}
+
+export const TextWithCode = ({ of, renderText = (text) => text }: Props): ComponentChildren =>
+  of.split(/`([^`]*)`/).map((part, index) =>
     index % 2 === 0 ? (
-      withApostrophes(part)
+      renderText(withApostrophes(part))
     ) : (
       <code key={index}>
         <CodeText line={part} />

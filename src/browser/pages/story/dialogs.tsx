@@ -11,8 +11,8 @@ import { AuthoredLines } from '../../pictures/output/authored-lines.tsx';
 import type { Tone } from '../../pictures/shapes/tone.ts';
 import { AsCode } from './as-code.tsx';
 import { openManifest, startStory } from './first-screen.tsx';
-import { ProblemNote } from './inline-text.tsx';
 import type { PageProps, StoryPage } from './page.ts';
+import { ProblemNote } from './problem-note.tsx';
 
 /** The longest manifest that the text field shows. A longer one would make the field slow. */
 const EDITABLE_CHARS_MAX = 500_000;

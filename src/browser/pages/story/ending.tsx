@@ -4,11 +4,12 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { CodeText } from '../../base/code/code-text.tsx';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { posterLinesOf } from '../../pictures/world/story/poster-lines.ts';
 import { bookAddress } from './book-address.ts';
 import { deployment } from './examples.ts';
 import { startStory } from './first-screen.tsx';
-import { Code, InlineText } from './inline-text.tsx';
 import type { PageProps } from './page.ts';
 import { takeaway } from './words/describe-run.ts';
 
@@ -42,7 +43,10 @@ export function Poster({ page }: PageProps): ComponentChildren {
   return (
     <>
       <h2>
-        What happens when you run <Code text={story.command} />
+        What happens when you run{' '}
+        <code>
+          <CodeText line={story.command} />
+        </code>
       </h2>
       <ol class="stops">
         {posterLinesOf(story).map(({ number, tone, who, does, scene }) => (
@@ -62,7 +66,7 @@ export function Poster({ page }: PageProps): ComponentChildren {
         ))}
       </ol>
       <p class="moral">
-        <InlineText text={takeaway(story)} />{' '}
+        <TextWithCode of={takeaway(story)} />{' '}
         {isBare && (
           <button type="button" class="link" onClick={() => startStory(page, deployment.input)}>
             Try a Deployment instead

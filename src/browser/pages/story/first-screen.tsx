@@ -3,9 +3,9 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { StoryInput } from '../../../explain/story/input.ts';
 import { exampleOf, examples, switchNames } from './examples.ts';
-import { ProblemNote } from './inline-text.tsx';
 import type { StoryLink } from './link.ts';
 import { type PageProps, runStoryLink, type StoryPage } from './page.ts';
+import { ProblemNote } from './problem-note.tsx';
 
 /** Runs the story for `input`, and scrolls to its first scene if that succeeds. */
 export async function startStory(page: StoryPage, input: StoryInput): Promise<void> {

@@ -5,8 +5,8 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { handlesOf } from '../../pictures/world/story/handles.ts';
-import { InlineText } from './inline-text.tsx';
 import type { PageProps } from './page.ts';
 import { InterventionResult } from './result.tsx';
 import { describeInvitation } from './words/invitations.ts';
@@ -53,7 +53,7 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
         onClick={() => next && storyStore.intervene(next.leadsTo, id)}
       >
         <span>
-          <InlineText text={describeInvitation(story, scene)} />
+          <TextWithCode of={describeInvitation(story, scene)} />
         </span>
       </button>
       <div aria-live="polite" aria-atomic="true">

@@ -6,8 +6,8 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { storyFileOf } from '../../state/saved-work/mirrors.ts';
 import type { SwitchName } from './examples.ts';
-import { ProblemNote } from './inline-text.tsx';
 import { type PageProps, showLinkedProgram } from './page.ts';
+import { ProblemNote } from './problem-note.tsx';
 
 const labels: Readonly<Record<SwitchName, string>> = {
   webhook: 'Add a webhook: your code, which adds a container',

@@ -5,9 +5,9 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { StoryScene } from '../../../explain/story/story.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import type { StoryScript } from '../../pictures/world/story/frame.ts';
 import { stopAfter } from '../../pictures/world/story/timeline.ts';
-import { InlineText } from './inline-text.tsx';
 import type { PageProps } from './page.ts';
 import { describeInterventionResult } from './words/interventions.ts';
 
@@ -30,7 +30,7 @@ export function InterventionResult({ page, script: { story, timeline }, scene }:
           ([beat, text]) =>
             text && (
               <span key={text} class={isUpcoming(beat) ? 'upcoming' : undefined}>
-                <InlineText text={`${text} `} />
+                <TextWithCode of={`${text} `} />
               </span>
             ),
         )}

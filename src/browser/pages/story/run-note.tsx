@@ -2,11 +2,12 @@
 import type { ComponentChildren } from 'preact';
 import type { Story, StoryScene } from '../../../explain/story/story.ts';
 import type { StoryVerdict } from '../../../explain/story/verdict.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { exampleOf, plainPod } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
-import { InlineText, ProblemNote } from './inline-text.tsx';
 import { Invitation } from './invitation.tsx';
 import type { PageProps } from './page.ts';
+import { ProblemNote } from './problem-note.tsx';
 import { ProgramSwitch } from './program-switch.tsx';
 import { describeFailure, describeScene } from './words/describe-run.ts';
 import { describePicture } from './words/descriptions.ts';
@@ -29,7 +30,7 @@ export function RunNote({ page, id }: PageProps & { readonly id: string }): Comp
         {verdict && <Stuck page={page} verdict={verdict} />}
         {description && (
           <p>
-            <InlineText text={description} />
+            <TextWithCode of={description} />
           </p>
         )}
         {printed && (
@@ -75,7 +76,7 @@ function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }
       </p>
       {verdict.quote && <pre>{verdict.quote}</pre>}
       <p>
-        <InlineText text={`${verdict.text} ${verdict.fixes[0] ?? ''}`} />
+        <TextWithCode of={`${verdict.text} ${verdict.fixes[0] ?? ''}`} />
       </p>
       <p class="actions">
         {fixLabel && (
@@ -110,7 +111,7 @@ function Documents({ page: { storyStore } }: PageProps): ComponentChildren {
     <>
       {notes.length > 0 && (
         <p>
-          <InlineText text={notes.join(' ')} />
+          <TextWithCode of={notes.join(' ')} />
         </p>
       )}
       {documents.length > 1 && (

@@ -6,12 +6,12 @@ import './summary.css';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { SummaryLine } from '../../../explain/story/summary.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { saveRehearsalManifest, WITHOUT_MANIFEST } from '../../state/saved-work/rehearsed-manifest.ts';
 import { attachManifestToLink } from '../../state/terminal/playground-manifest.ts';
 import { exampleOf } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
-import { InlineText } from './inline-text.tsx';
 import type { PageProps } from './page.ts';
 
 /** If there are more healthy workloads than this, their list is collapsed. */
@@ -52,9 +52,9 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
       {shown.map((result, index) => (
         <li key={index} data-tone={result.isWell ? 'good' : 'bad'}>
           <b>
-            <InlineText text={result.subject} />:
+            <TextWithCode of={result.subject} />:
           </b>{' '}
-          <InlineText text={result.text} /> <JumpButtons page={page} of={result} />
+          <TextWithCode of={result.text} /> <JumpButtons page={page} of={result} />
         </li>
       ))}
     </ul>
@@ -66,7 +66,7 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
         <ul>
           {lines.map((line, index) => (
             <li key={index} data-tone="reader">
-              <InlineText text={line.text} /> <JumpButtons page={page} of={line} />
+              <TextWithCode of={line.text} /> <JumpButtons page={page} of={line} />
             </li>
           ))}
         </ul>
@@ -103,7 +103,7 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
                   checked={!without.includes(assumption.id)}
                   onChange={() => toggle(assumption.id)}
                 />
-                <InlineText text={assumption.text} />
+                <TextWithCode of={assumption.text} />
               </label>{' '}
               <JumpButtons page={page} of={assumption} />
             </p>

@@ -4,8 +4,8 @@ import type { AnswerNote, NodeReasonRow, PodAnswer } from '../../../explain/why/
 import { NODES_SHOWN, nodeLines } from '../../../explain/why/answer-text.ts';
 import { stepPaths, stepRange, stepTopics } from '../../../explain/why/steps.ts';
 import { count } from '../../../explain/words.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { Command } from './command.tsx';
-import { Sentence } from './sentence.tsx';
 
 /** The most node icons in a row. If a row has more nodes than this, each icon stands for several. */
 const BOXES_MAX = 15;
@@ -22,7 +22,7 @@ export function AnswerView({ answer, book }: AnswerViewProps): VNode {
   return (
     <>
       <h3>
-        <Sentence text={headline} />
+        <TextWithCode of={headline} />
       </h3>
       {rows.length > 0 && (
         <ul class="rows" role="list">
@@ -59,7 +59,7 @@ export function AnswerView({ answer, book }: AnswerViewProps): VNode {
       ))}
       <p class="step">
         <a href={book + stepPaths[step]} target="_blank" rel="noopener">
-          Step {step} explains <Sentence text={stepTopics[step]} />.
+          Step {step} explains <TextWithCode of={stepTopics[step]} />.
         </a>
       </p>
     </>
@@ -67,7 +67,7 @@ export function AnswerView({ answer, book }: AnswerViewProps): VNode {
 }
 
 function NodeRow({ row, nodesPerBox }: { readonly row: NodeReasonRow; readonly nodesPerBox: number }): VNode {
-  const lines = (most: number): VNode => <Sentence text={nodeLines(row, most).join('\n')} />;
+  const lines = (most: number): VNode => <TextWithCode of={nodeLines(row, most).join('\n')} />;
   return (
     <li>
       <span class="boxes" aria-hidden="true">
@@ -77,10 +77,10 @@ function NodeRow({ row, nodesPerBox }: { readonly row: NodeReasonRow; readonly n
       </span>
       <div>
         <p>
-          <b>{count(row.count, 'node')}</b> <Sentence text={row.text} />.{row.also && ' '}
+          <b>{count(row.count, 'node')}</b> <TextWithCode of={row.text} />.{row.also && ' '}
           {row.also && (
             <span class="also">
-              <Sentence text={row.also} />
+              <TextWithCode of={row.also} />
             </span>
           )}
         </p>
@@ -100,7 +100,7 @@ function NodeRow({ row, nodesPerBox }: { readonly row: NodeReasonRow; readonly n
 const NoteView = ({ text, quote, command }: AnswerNote): VNode => (
   <>
     <p>
-      <Sentence text={text} />
+      <TextWithCode of={text} />
     </p>
     {quote && <blockquote>{quote}</blockquote>}
     {command && <Command command={command} />}
@@ -116,16 +116,16 @@ function Suggestions({ suggestions = [], whereToEdit = '' }: PodAnswer): VNode |
         {suggestions.map(({ text, outcome, caveat }) => (
           <li key={text}>
             <span>
-              <Sentence text={text} />
+              <TextWithCode of={text} />
               {caveat && ' '}
               {caveat && (
                 <small>
-                  <Sentence text={caveat} />
+                  <TextWithCode of={caveat} />
                 </small>
               )}
             </span>{' '}
             <span class="outcome">
-              → <Sentence text={outcome} />
+              → <TextWithCode of={outcome} />
             </span>
           </li>
         ))}
@@ -134,7 +134,7 @@ function Suggestions({ suggestions = [], whereToEdit = '' }: PodAnswer): VNode |
         {suggestions.length > 1
           ? 'You only need one of these. We tried each change in a simulated scheduler, and the arrow shows where your Pod would run. The smallest change comes first.'
           : 'This was tested with this page’s scheduler.'}{' '}
-        <Sentence text={whereToEdit} />
+        <TextWithCode of={whereToEdit} />
       </p>
     </>
   );

@@ -5,7 +5,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FILE_MEGABYTES_MAX } from '../../../explain/why/limits.ts';
-import { Sentence } from './sentence.tsx';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import type { WhyStore } from './why-store.ts';
 
 export function FileDrop({ store }: { readonly store?: WhyStore }): VNode {
@@ -88,7 +88,7 @@ export function FileDrop({ store }: { readonly store?: WhyStore }): VNode {
         </p>
       )}
       <p ref={alert} data-part="error" aria-live="assertive" aria-atomic="true">
-        {error ? <Sentence text={error} /> : null}
+        {error ? <TextWithCode of={error} /> : null}
       </p>
     </>
   );

@@ -3,9 +3,9 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { formatAnswer } from '../../../explain/why/answer-text.ts';
 import { count, formatList } from '../../../explain/words.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { AnswerView } from './answer-view.tsx';
 import { CopyButton } from './command.tsx';
-import { Sentence } from './sentence.tsx';
 import type { Overview } from './session.ts';
 import type { PodEntry, PodList, WhyStore } from './why-store.ts';
 
@@ -90,7 +90,7 @@ function PodButton(props: {
         </small>
       </span>{' '}
       <span>
-        <Sentence text={answer.value?.title ?? '…'} />
+        <TextWithCode of={answer.value?.title ?? '…'} />
       </span>
     </button>
   );

@@ -3,6 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import { isObjection } from '../../../explain/questions/rule-verdicts.ts';
 import { count } from '../../../explain/words.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { describeTrialOutcome } from '../../pictures/close-ups/steps/admission/outcome-messages.ts';
 import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
 import {
@@ -11,7 +12,7 @@ import {
   StartupsContext,
 } from '../../pictures/close-ups/steps/admission/startups.ts';
 import { describeChecks, describePodProblems, describeSideEffects } from './describe-pods.ts';
-import { Finding, renderInlineCode } from './finding.tsx';
+import { Finding } from './finding.tsx';
 
 interface Props {
   readonly table: TrialTable;
@@ -28,11 +29,15 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
   return (
     <Finding headline={alarm ?? describeUndone(table) ?? describeTrialOutcome(outcome)}>
       {alarm && outcome.groups.some(isObjection) && <p>{describeTrialOutcome(outcome)}</p>}
-      {asides.length > 0 && <p>{renderInlineCode(asides.join(' '))}</p>}
+      {asides.length > 0 && (
+        <p>
+          <TextWithCode of={asides.join(' ')} />
+        </p>
+      )}
       <p class="caveat">
         {renderProgress(table, startups) ?? (
           <>
-            {renderInlineCode(describeCaveat(table, startups, alarm !== undefined))} {paste}
+            <TextWithCode of={describeCaveat(table, startups, alarm !== undefined)} /> {paste}
           </>
         )}
       </p>

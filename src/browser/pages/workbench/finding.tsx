@@ -3,6 +3,7 @@
  * a caveat.
  */
 import type { ComponentChildren, RenderableProps, VNode } from 'preact';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 
 interface Props {
   readonly headline: string;
@@ -14,7 +15,7 @@ export const Finding = ({ headline, caveat, children }: RenderableProps<Props>):
   <>
     <h2>{headline}</h2>
     {children}
-    {caveat && <p class="caveat">{typeof caveat === 'string' ? renderInlineCode(caveat) : caveat}</p>}
+    {caveat && <p class="caveat">{typeof caveat === 'string' ? <TextWithCode of={caveat} /> : caveat}</p>}
   </>
 );
 
@@ -22,7 +23,3 @@ export const Gain = ({ children }: RenderableProps<object>): VNode => <b class="
 
 /** Highlights a regression in red. Only use it for problems that the reader's code caused. */
 export const Harm = ({ children }: RenderableProps<object>): VNode => <b class="harm">{children}</b>;
-
-/** Formats the parts in backquotes as code. */
-export const renderInlineCode = (text: string): ComponentChildren =>
-  text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));

@@ -1,10 +1,10 @@
 /** Lists the problems in a workbench's program: type errors, runtime errors, and errors in its YAML files. */
 import type { VNode } from 'preact';
 import { chooseFeedback } from '../../../explain/change/run-feedback.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { FileProblem } from '../../widgets/editor/editor.ts';
-import { renderInlineCode } from './finding.tsx';
 
 /** How many log lines from before an error are shown. The "Calls and logs" panel has the rest. */
 const LAST_LINES = 3;
@@ -59,8 +59,16 @@ export function renderProblems(
         onLine={onLine}
         onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
       />
-      {clues && <p>{renderInlineCode(clues)}</p>}
-      {advice && <p class="advice">{renderInlineCode(advice)}</p>}
+      {clues && (
+        <p>
+          <TextWithCode of={clues} />
+        </p>
+      )}
+      {advice && (
+        <p class="advice">
+          <TextWithCode of={advice} />
+        </p>
+      )}
       {lastLines.length > 0 && (
         <div class="last-logs">
           Last logged <pre translate={false}>{lastLines.join('\n')}</pre>

@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { isYaml } from '../../../runtime/card-text.ts';
 import { errorKind, errorSourceLabels } from '../../../runtime/errors/error-kind.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { SpokenPlace } from './spoken-place.tsx';
 import { TraceList } from './trace-list.tsx';
 
@@ -42,7 +43,7 @@ export function ProgramError({
       </p>
       {hint && (
         <p class="hint">
-          {hint.split(/`([^`]+)`/).map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+          <TextWithCode of={hint} />
         </p>
       )}
       {longerMs !== undefined && onLonger && (

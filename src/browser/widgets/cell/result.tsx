@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { chooseFeedback } from '../../../explain/change/run-feedback.ts';
 import { isRule, splitFiles } from '../../../runtime/card-text.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useAnnouncement, useRepairAnnouncement } from '../../base/dom/announce.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
@@ -66,7 +67,7 @@ export function ResultView({
       {cell.extensions.get('resultHint')}
       {feedback.advice && (
         <p class="advice">
-          {feedback.advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+          <TextWithCode of={feedback.advice} />
         </p>
       )}
     </>

@@ -1,6 +1,6 @@
 /** Shows a rehearsal's results: a row per event (such as a drain), and the selected event's findings. */
 import type { ComponentChildren, ComponentProps } from 'preact';
-import { Sentence } from '../../../browser/pages/why/sentence.tsx';
+import { TextWithCode } from '../../../browser/base/code/text-with-code.tsx';
 import { Badge } from '../../../browser/pictures/shapes/process.tsx';
 import { stepPaths } from '../../../explain/why/steps.ts';
 import {
@@ -54,7 +54,7 @@ export function EventRows({ store }: StoreProps): ComponentChildren {
               </small>
               <b>
                 {result ? (
-                  <Sentence text={result.sentence} />
+                  <TextWithCode of={result.sentence} />
                 ) : store.isRunning.value ? (
                   'Running…'
                 ) : (
@@ -83,7 +83,7 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
       {applied && (
         <div class="applied">
           <p>
-            <b>With the fix: {applied.title}.</b> <Sentence text={applied.cost} />
+            <b>With the fix: {applied.title}.</b> <TextWithCode of={applied.cost} />
           </p>
           <CopyButton
             label="Copy the YAML"
@@ -101,10 +101,10 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
       {findings.map((finding) => (
         <article key={finding.id}>
           <h2>
-            <Sentence text={finding.title} />
+            <TextWithCode of={finding.title} />
           </h2>
           <p class="label">
-            <Sentence text={`${finding.text} ${result?.ending === 'ok' ? '' : scope}`} />{' '}
+            <TextWithCode of={`${finding.text} ${result?.ending === 'ok' ? '' : scope}`} />{' '}
             <a href={root + stepPaths[finding.step]}>Step {finding.step} explains</a>
           </p>
           <Code finding={finding} />
@@ -114,7 +114,7 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
                 Try this fix
               </button>
               <span class="label">
-                <Sentence text={finding.fix.cost} />
+                <TextWithCode of={finding.fix.cost} />
               </span>
             </p>
           ) : (
@@ -125,7 +125,7 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
             </p>
           )}
           <p class="label">
-            <Sentence text={acceptHint(workload?.kind ?? 'workload', finding)} />
+            <TextWithCode of={acceptHint(workload?.kind ?? 'workload', finding)} />
           </p>
         </article>
       ))}
@@ -134,12 +134,12 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
           {event === 'node-loss' &&
             result?.ending === 'ok' &&
             'No line of YAML shortens the time until a dead node is noticed. '}
-          <Sentence text={scope} />
+          <TextWithCode of={scope} />
         </p>
       )}
       {workload && (stage === 'fixes' || stage === 'done') && (
         <p class="quiet">
-          <Sentence text={formatFootnote(workload)} />
+          <TextWithCode of={formatFootnote(workload)} />
         </p>
       )}
     </section>

@@ -1,7 +1,7 @@
 /** The rehearsal page's controls: the manifest, the app's assumed behavior, and the number of nodes. */
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { Sentence } from '../../../browser/pages/why/sentence.tsx';
+import { TextWithCode } from '../../../browser/base/code/text-with-code.tsx';
 import { saveRehearsalManifest } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
 import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
 import { NODES_MAX, type RehearsalSetup, sigterms } from '../core/report.ts';
@@ -103,7 +103,7 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
             onInput={({ currentTarget }) => saveRehearsalManifest(currentTarget.value)}
           />
           <div class="problem" role="alert">
-            {problem && <Sentence text={problem.message} />}
+            {problem && <TextWithCode of={problem.message} />}
             {problem?.quote && <pre>{problem.quote}</pre>}
           </div>
           <p class="act">
@@ -184,7 +184,7 @@ export function Assumptions({ store }: StoreProps): ComponentChildren {
         <ul>
           {store.report.value?.assumptions.map((text) => (
             <li key={text}>
-              <Sentence text={text} />
+              <TextWithCode of={text} />
             </li>
           ))}
         </ul>

@@ -5,8 +5,8 @@
 
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { TextWithCode } from '../../../browser/base/code/text-with-code.tsx';
 import { whileOpening } from '../../../browser/base/dom/opening.ts';
-import { Sentence } from '../../../browser/pages/why/sentence.tsx';
 import { storeOf } from '../../../browser/state/run/store-of.ts';
 import {
   loadRehearsalManifest,
@@ -72,7 +72,7 @@ function RehearsalPage({ store, root }: StoreProps & { readonly root: string }):
         <p class="introduction">{INTRODUCTION}</p>
         {problem && (
           <div class="problem" role="alert">
-            <Sentence text={problem.message} />
+            <TextWithCode of={problem.message} />
             {problem.quote && <pre>{problem.quote}</pre>}
           </div>
         )}

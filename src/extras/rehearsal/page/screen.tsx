@@ -1,8 +1,8 @@
 /** The animation of the event that's selected on the rehearsal page. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { TextWithCode } from '../../../browser/base/code/text-with-code.tsx';
 import { useSize } from '../../../browser/base/dom/use-size.ts';
-import { Sentence } from '../../../browser/pages/why/sentence.tsx';
 import { browserDisplay, createClock } from '../../../browser/pictures/clock/clock.ts';
 import { ClockBar } from '../../../browser/pictures/clock/clock-bar.tsx';
 import { FleetPicture } from '../../../browser/pictures/fleet/fleet-picture.tsx';
@@ -36,7 +36,7 @@ export function EventAnimation(props: {
     <>
       <p class="caption">
         <span>
-          <Sentence text={caption} />
+          <TextWithCode of={caption} />
         </span>
         <time>
           {micros > 0 ? formatClusterTime(micros) : '0 s'}

@@ -10,3 +10,9 @@ test.each([
 ])('TextWithCode curls apostrophes, but not single quotes: %s', (of, shown) => {
   expect(renderToString(h(TextWithCode, { of }))).toBe(shown);
 });
+
+test('TextWithCode leaves a backtick without a partner in the text', () => {
+  expect(renderToString(h(TextWithCode, { of: "`'a'` lacks a ` at its end." }))).toBe(
+    "<code>'a'</code> lacks a ` at its end.",
+  );
+});

@@ -70,8 +70,16 @@ const textOf = (html: string): string =>
 const hiddenParts =
   /(?<=<\/svg>)<svg viewBox="0 0 360 .*?<\/svg>|<small>.*?<\/small>|<table aria-label="What.*?<\/table>/gs;
 
+/** Matches a name that's kept on one line, such as `--dry-run`. Unlike other spans, it may end within a word. */
+const unbrokenName = /<span class="unbroken">(.*?)<\/span>/g;
+
 const visibleText = (html: string): string =>
-  textOf(html.replace(hiddenParts, '').replace(/<\/(?:div|p|span|button|text)>/g, ' ')).replace(/\s+/g, ' ');
+  textOf(
+    html
+      .replace(hiddenParts, '')
+      .replace(unbrokenName, '$1')
+      .replace(/<\/(?:div|p|span|button|text)>/g, ' '),
+  ).replace(/\s+/g, ' ');
 
 /** Builds a run's scene and serializes it, as the build does for the page. */
 const sceneJsonOf = (closeUp: CloseUp, run: Run, program: string, subject?: string): string =>

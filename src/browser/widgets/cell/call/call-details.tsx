@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { capitalized, count } from '../../../../explain/words.ts';
 import { placeReaderCode } from '../../../../runtime/errors/reader-code-place.ts';
 import type { CallDetails, CellError } from '../../../../runtime/protocol.ts';
+import { TextWithCode } from '../../../base/code/text-with-code.tsx';
 import type { Cell } from '../cell.ts';
 import { explainMistakes } from '../mistakes.ts';
 import { buildCardProgram } from '../source.ts';
@@ -108,7 +109,7 @@ const ErrorMessage = ({ lines }: { readonly lines: readonly (string | undefined)
       (line) =>
         line && (
           <p key={line}>
-            {line.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+            <TextWithCode of={line} />
           </p>
         ),
     )}

@@ -1,6 +1,7 @@
 /** Components that show an admission result, used by the results table and its expanded rows. */
 import type { ComponentChildren } from 'preact';
 import type { AdmissionResult } from '../../../../../explain/questions/rule-verdicts.ts';
+import { TextWithCode } from '../../../../base/code/text-with-code.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import { formatUnlessClause } from './outcome-messages.ts';
 import type { RowAnswer } from './rows.ts';
@@ -22,7 +23,7 @@ export const toneOfResult: Readonly<Record<AdmissionResult, Tone>> = {
 export const Source = (answer: RowAnswer): ComponentChildren => (
   <>
     {describeSource(answer)}
-    {withCode(formatUnlessClause(answer.unless))}
+    <TextWithCode of={formatUnlessClause(answer.unless)} />
   </>
 );
 
@@ -32,12 +33,9 @@ function describeSource({ result, by, about }: RowAnswer): string {
   return `${result === 'failed' || result === 'ignored' ? 'in' : 'by'} ${by}`;
 }
 
-export const withCode = (text: string): ComponentChildren =>
-  text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));
-
 export const Note = ({ text, tone = 'reader' }: { text: string; tone?: Tone }): ComponentChildren => (
   <p class="request-note" data-tone={tone}>
-    {withCode(text)}
+    <TextWithCode of={text} />
   </p>
 );
 

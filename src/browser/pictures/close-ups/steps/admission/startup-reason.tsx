@@ -7,7 +7,8 @@ import type { SelectorLoss } from '../../../../../explain/admission/selector-los
 import type { StartupDoubt, StartupResult } from '../../../../../explain/admission/startup/check.ts';
 import type { StartFailure } from '../../../../../explain/admission/startup/start-failure.ts';
 import { capitalized, code, formatList, formatNamed } from '../../../../../explain/words.ts';
-import { Message, withCode } from './answer.tsx';
+import { TextWithCode } from '../../../../base/code/text-with-code.tsx';
+import { Message } from './answer.tsx';
 import { formatSymptom } from './startups.ts';
 
 /** The reasons why a Pod can't be checked. Each completes "Whether it runs depends on …". */
@@ -30,14 +31,19 @@ export function StartupReason({ startups }: { startups: readonly StartupResult[]
     return (
       <div>
         <p>
-          <b>{capitalized(formatSymptom(first.symptom))}.</b> {first.message && withCode(`${what}:`)}
+          <b>{capitalized(formatSymptom(first.symptom))}.</b>{' '}
+          {first.message && <TextWithCode of={`${what}:`} />}
         </p>
         {first.message ? (
           <Message text={first.message} />
         ) : (
-          <p class="request-message">{withCode(`${what}.`)}</p>
+          <p class="request-message">
+            <TextWithCode of={`${what}.`} />
+          </p>
         )}
-        <p class="request-label">{withCode(adviceFor(first) ?? code(first.reason))}</p>
+        <p class="request-label">
+          <TextWithCode of={adviceFor(first) ?? code(first.reason)} />
+        </p>
       </div>
     );
   }
@@ -47,7 +53,9 @@ export function StartupReason({ startups }: { startups: readonly StartupResult[]
         <p>
           {isOne ? 'This Pod' : 'Each Pod'} <b>now needs</b>
         </p>
-        <p class="request-message">{withCode(formatList(first.needs, 'and', first.needs.length))}</p>
+        <p class="request-message">
+          <TextWithCode of={formatList(first.needs, 'and', first.needs.length)} />
+        </p>
       </div>
     );
   const causes = new Set(startups.flatMap((each) => (each.kind === 'unknown' ? unknowns[each.why] : [])));
@@ -105,9 +113,11 @@ export function LossReason({ kind, name, labels, isOutdated }: SelectorLoss): Co
     <div>
       <p>
         <b>Loses its {kind === 'Service' ? kind : 'controller'},</b>{' '}
-        {withCode(`because of the change to ${formatNamed('label', labels)}:`)}
+        <TextWithCode of={`because of the change to ${formatNamed('label', labels)}:`} />
       </p>
-      <p class="request-message">{withCode(effect)}</p>
+      <p class="request-message">
+        <TextWithCode of={effect} />
+      </p>
     </div>
   );
 }
@@ -117,7 +127,9 @@ export const LostSettingsReason = ({ settings }: { settings: readonly string[] }
     <p>
       <b>Loses</b>
     </p>
-    <p class="request-message">{withCode(formatList(settings, 'and', 3))}</p>
+    <p class="request-message">
+      <TextWithCode of={formatList(settings, 'and', 3)} />
+    </p>
     {settings.some((setting) => setting.startsWith('the toleration')) && (
       <p class="request-label">Without its toleration, a Pod no longer fits on a node with that taint.</p>
     )}

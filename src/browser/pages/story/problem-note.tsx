@@ -1,32 +1,7 @@
-/**
- * Renders text in which backticks mark code. Nothing else is markup, because the text may quote the reader's
- * input.
- */
+/** Shows what's wrong with the reader's command, manifest or program. */
 import type { ComponentChildren } from 'preact';
 import type { InputProblem } from '../../../explain/manifest/bad-input.ts';
-
-/**
- * Renders inline code, and keeps words such as `--image` from wrapping at their dashes. Words over 24
- * characters may still wrap, so that they fit on a phone.
- */
-export const Code = ({ text }: { readonly text: string }): ComponentChildren => (
-  <code>
-    {text.split(/(\S+)/).map((word, index) =>
-      word.includes('-') && word.length <= 24 ? (
-        <span key={index} class="unbroken">
-          {word}
-        </span>
-      ) : (
-        word
-      ),
-    )}
-  </code>
-);
-
-export const InlineText = ({ text }: { readonly text: string }): ComponentChildren =>
-  text
-    .split('`')
-    .map((part, index) => (index % 2 ? <Code key={index} text={part} /> : part.replaceAll("'", '’')));
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 
 /** Renders a message, and turns its advice to open the Playground into a link. */
 const ProblemMessage = ({ text }: { readonly text: string }): ComponentChildren =>
@@ -36,7 +11,7 @@ const ProblemMessage = ({ text }: { readonly text: string }): ComponentChildren 
         {part}
       </a>
     ) : (
-      <InlineText key={index} text={part} />
+      <TextWithCode key={index} of={part} />
     ),
   );
 
