@@ -4,12 +4,12 @@
  */
 
 import { computed, type Signal, signal } from '@preact/signals';
+import { storedItem } from '../../browser/base/dom/browser-storage.ts';
 import type { Progress } from '../../browser/state/saved-work/progress.ts';
 import type { SubmissionDetails } from '../protocol/shared-code.ts';
 import { readErrorMessage, sendClassRequest } from './class-api.ts';
 import { pageLesson } from './lesson.ts';
 import { loadMember, MEMBER_STORAGE_KEY, type Member } from './saved-member.ts';
-import { storedItem } from './stored-item.ts';
 
 const declinedItem = storedItem('sessionStorage', 'one-pod.class-declined');
 const RETRY_MS_FIRST = 1_000;

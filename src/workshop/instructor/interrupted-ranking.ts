@@ -2,7 +2,7 @@
  * Resumes a ranking after a reload. The note about it is in sessionStorage, so that only the tab that was
  * running the plugins resumes, and the instructor's other windows don't run them too.
  */
-import { storedItem } from '../client/stored-item.ts';
+import { storedItem } from '../../browser/base/dom/browser-storage.ts';
 import type { Instructor } from './instructor.ts';
 
 const note = storedItem('sessionStorage', 'one-pod.ranking');

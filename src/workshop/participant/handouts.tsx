@@ -2,6 +2,7 @@
 
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { storedItem } from '../../browser/base/dom/browser-storage.ts';
 import { reveal } from '../../browser/base/dom/reveal.ts';
 import { FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
 import { owningCardOf } from '../../browser/state/saved-work/owning-card.ts';
@@ -16,7 +17,6 @@ import { chapterTaskKey } from '../../explain/progress-keys.ts';
 import { bookUrl, getJson } from '../client/class-api.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { loadMember } from '../client/saved-member.ts';
-import { storedItem } from '../client/stored-item.ts';
 import { chapterOfCard, draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { Lesson } from '../protocol/lesson.ts';
 import type { Handout, WithText } from '../protocol/shared-code.ts';

@@ -6,7 +6,7 @@
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RenderableProps, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { storedItem } from '../client/stored-item.ts';
+import { storedItem } from '../../browser/base/dom/browser-storage.ts';
 import type { Seat } from '../protocol/room.ts';
 import { watchTyping } from './is-typing.ts';
 

@@ -1,9 +1,9 @@
 /** Saves a presentation's state in localStorage, so that a reload returns to the same slide. */
 
+import { storedItem } from '../../browser/base/dom/browser-storage.ts';
 import { agendaKey, SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
 import { readMarker } from '../../browser/state/saved-work/marker.ts';
 import type { Catalog } from '../agenda/catalog.ts';
-import { storedItem } from '../client/stored-item.ts';
 import { migrateShowState, type ShowStateV1 } from './migrate-state.ts';
 import { createInitialState, type ShowState } from './show-state.ts';
 
@@ -29,4 +29,4 @@ export function loadShowState(catalog: Catalog): ShowState {
 
 export const loadEditedAgendas = (): ShowState['edited'] => readSavedState()?.edited ?? {};
 
-export const saveShowState = (state: ShowState): void => showItem.write(JSON.stringify(state));
+export const saveShowState = (state: ShowState): void => void showItem.write(JSON.stringify(state));

@@ -1,5 +1,5 @@
 /** The interface between a slide and the book page in its iframe. */
-import { type StoredItem, storedItem } from '../client/stored-item.ts';
+import { type StoredItem, storedItem } from '../../browser/base/dom/browser-storage.ts';
 
 /** The frame's name, which tells the page that it's part of a slide. */
 export const SLIDE_FRAME = 'one-pod-slide';

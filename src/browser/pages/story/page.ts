@@ -1,6 +1,7 @@
 /** The state that all components of the title page share: the story, and the controls around it. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
+import { storedItem } from '../../base/dom/browser-storage.ts';
 import { type Clock, createClock } from '../../pictures/clock/clock.ts';
 import { buildScript, type StoryScript } from '../../pictures/world/story/frame.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
@@ -53,27 +54,16 @@ interface TypedManifest {
   set(text: string): void;
 }
 
-const MANIFEST_KEY = 'one-pod.story.manifest';
-
 function createTypedManifest(): TypedManifest {
-  const text = signal('');
+  const item = storedItem('sessionStorage', 'one-pod.story.manifest');
+  const text = signal(item.read() ?? '');
   const isSaved = signal(true);
-  try {
-    text.value = sessionStorage.getItem(MANIFEST_KEY) ?? '';
-  } catch {
-    // sessionStorage is blocked, so start with an empty manifest.
-  }
   return {
     text,
     isSaved,
     set(value) {
       text.value = value;
-      try {
-        sessionStorage.setItem(MANIFEST_KEY, value);
-        isSaved.value = true;
-      } catch {
-        isSaved.value = false;
-      }
+      isSaved.value = item.write(value);
     },
   };
 }

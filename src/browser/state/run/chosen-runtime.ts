@@ -5,15 +5,15 @@
 import type { CellRuntime } from '../../../runtime/protocol.ts';
 import { PACK_ATTRIBUTE, START_MARK } from '../../../runtime/site-marks.ts';
 import { hasPublisherOptedIn, offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
-import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { type StoredItem, storedItem } from '../../base/dom/browser-storage.ts';
 import { hasFailedLately } from './container-failure.ts';
 
 export type RuntimeChoice = CellRuntime['kind'] | 'automatic';
 
-/** The localStorage key for the reader's choice. */
-export const RUNTIME_KEY = 'one-pod.runtime';
+/** The reader's choice. */
+export const runtimeItem: StoredItem = storedItem('localStorage', 'one-pod.runtime');
 
-export const savedRuntime = (): string | undefined => browserStorage()?.getItem(RUNTIME_KEY) ?? undefined;
+export const savedRuntime = (): string | undefined => runtimeItem.read() ?? undefined;
 
 export function chosenRuntime(): RuntimeChoice {
   const saved = savedRuntime();

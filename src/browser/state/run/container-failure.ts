@@ -1,8 +1,8 @@
 /** Remembers a WebContainer's failure for a day, so that later pages use the sandbox and can say why. */
-import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { readJson, storedItem } from '../../base/dom/browser-storage.ts';
 
-const TIME_KEY = 'one-pod.container-failed';
-const DETAILS_KEY = 'one-pod.container-failure';
+const timeItem = storedItem('localStorage', 'one-pod.container-failed');
+const detailsItem = storedItem('localStorage', 'one-pod.container-failure');
 const DAY_MS = 86_400_000;
 
 interface ContainerFailure {
@@ -12,22 +12,23 @@ interface ContainerFailure {
   readonly isBoot: boolean;
 }
 
-export const hasFailedLately = (): boolean =>
-  Math.abs(Date.now() - Number(browserStorage()?.getItem(TIME_KEY))) < DAY_MS;
+/** Stands in for the details, if an earlier release only saved the time. */
+const UNKNOWN_FAILURE: ContainerFailure = {
+  reason: 'A WebContainer failed on an earlier page.',
+  isBoot: false,
+};
+
+export const hasFailedLately = (): boolean => Math.abs(Date.now() - Number(timeItem.read())) < DAY_MS;
 
 /** Saves a failure, unless the reader is offline. */
 export function rememberFailure(failure: ContainerFailure): void {
   if (!navigator.onLine) return;
-  try {
-    localStorage.setItem(TIME_KEY, String(Date.now()));
-    localStorage.setItem(DETAILS_KEY, JSON.stringify(failure));
-  } catch {
-    // Without storage, the next page tries again.
-  }
+  timeItem.write(String(Date.now()));
+  detailsItem.write(JSON.stringify(failure));
 }
 
 export function forgetFailure(): void {
-  for (const key of [TIME_KEY, DETAILS_KEY]) browserStorage()?.removeItem(key);
+  for (const item of [timeItem, detailsItem]) item.write(undefined);
 }
 
 /**
@@ -36,19 +37,9 @@ export function forgetFailure(): void {
  */
 export function restoreFailure(): string | undefined {
   if (!hasFailedLately()) return undefined;
-  const { reason, isBoot } = readDetails();
+  const { reason, isBoot } = readJson<ContainerFailure>(detailsItem) ?? UNKNOWN_FAILURE;
   const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   if (!isBoot || visit?.type !== 'reload') return reason;
   forgetFailure();
   return undefined;
-}
-
-function readDetails(): ContainerFailure {
-  try {
-    const { reason, isBoot } = JSON.parse(localStorage.getItem(DETAILS_KEY) ?? '');
-    return { reason, isBoot };
-  } catch {
-    // Earlier releases only saved the time.
-    return { reason: 'A WebContainer failed on an earlier page.', isBoot: false };
-  }
 }

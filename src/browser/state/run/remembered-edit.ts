@@ -2,9 +2,11 @@
 
 import type { PictureFocus } from '../../../explain/change/later-steps/difference.ts';
 import type { Program } from '../../../runtime/protocol.ts';
+import { readJson, storedItem, writeOrRemove } from '../../base/dom/browser-storage.ts';
 
 /** The key in sessionStorage. The inline script of components/step/EarlierEdit.astro reads it, too. */
 export const REMEMBERED_EDIT_KEY = 'one-pod.edit';
+const editItem = storedItem('sessionStorage', REMEMBERED_EDIT_KEY);
 
 export interface RememberedStep extends PictureFocus {
   /** The words after "With your change in step 7,". */
@@ -37,21 +39,8 @@ export interface RememberedEdit {
   readonly showsEdited: boolean;
 }
 
-export function readRememberedEdit(): RememberedEdit | undefined {
-  try {
-    return JSON.parse(sessionStorage.getItem(REMEMBERED_EDIT_KEY) ?? 'null') ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
+export const readRememberedEdit = (): RememberedEdit | undefined => readJson(editItem);
 
 /** Replaces the remembered edit. Pass undefined to forget it. */
-export function rememberEdit(edit: RememberedEdit | undefined): void {
-  try {
-    // Remove the old edit first, so that it doesn't stay if there's no room for the new one.
-    sessionStorage.removeItem(REMEMBERED_EDIT_KEY);
-    if (edit) sessionStorage.setItem(REMEMBERED_EDIT_KEY, JSON.stringify(edit));
-  } catch {
-    // Without storage, the later steps only show the original run.
-  }
-}
+export const rememberEdit = (edit: RememberedEdit | undefined): void =>
+  writeOrRemove(editItem, edit && JSON.stringify(edit));

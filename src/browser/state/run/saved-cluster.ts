@@ -4,6 +4,7 @@
  */
 import type { Program } from '../../../runtime/protocol.ts';
 import type { CommandSegment } from '../../../runtime/replay/typed-commands.ts';
+import { readJson, storedItem, writeOrRemove } from '../../base/dom/browser-storage.ts';
 import type { RunningCell, RunRequest } from './run.ts';
 
 export interface SavedCluster extends Pick<RunRequest, 'title' | 'isClusterTitle' | 'titleBeforeFork'> {
@@ -33,23 +34,12 @@ const CHARS_MAX = 200_000;
  * cluster.
  */
 export function createClusterStorage(path: string): ClusterStorage {
-  const key = `one-pod.cluster:${path}`;
+  const item = storedItem('sessionStorage', `one-pod.cluster:${path}`);
   return {
-    read() {
-      try {
-        return JSON.parse(sessionStorage.getItem(key) ?? 'null') ?? undefined;
-      } catch {
-        return undefined;
-      }
-    },
+    read: () => readJson(item),
     write(cluster) {
       const text = cluster && JSON.stringify(cluster);
-      try {
-        if (text && text.length <= CHARS_MAX) sessionStorage.setItem(key, text);
-        else sessionStorage.removeItem(key);
-      } catch {
-        // Without storage, a reload starts with a new cluster.
-      }
+      writeOrRemove(item, text && text.length <= CHARS_MAX ? text : undefined);
     },
   };
 }

@@ -3,16 +3,15 @@
  * which would lose the last keystrokes. So each revision first goes to `localStorage`, and the next page
  * copies any leftovers to the database.
  */
+
+import { storedItem } from '../../base/dom/browser-storage.ts';
 import { type Revision, revisionKeyOf } from './revision.ts';
 
 const PREFIX = 'one-pod.unsaved.';
 
 export function addToJournal(revision: Revision): void {
-  try {
-    localStorage.setItem(PREFIX + revisionKeyOf(revision), JSON.stringify(revision));
-  } catch {
-    // localStorage is full or blocked. The write to the database may still succeed.
-  }
+  // If localStorage is full or blocked, the write to the database may still succeed.
+  storedItem('localStorage', PREFIX + revisionKeyOf(revision)).write(JSON.stringify(revision));
 }
 
 /** Removes the entries for revisions that are now in the database, unless an entry is newer. */

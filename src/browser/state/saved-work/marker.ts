@@ -3,8 +3,9 @@
  * database (work.ts): which programs are edited, which exercises are solved, and which steps were read.
  */
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
+import { readJson, storedItem } from '../../base/dom/browser-storage.ts';
 
-const KEY = 'one-pod.kept';
+const markerItem = storedItem('localStorage', 'one-pod.kept');
 
 export interface ProgressMarker {
   /**
@@ -33,18 +34,13 @@ export function readMarker(): ProgressMarker {
       read = [],
       latest,
       warmUps,
-    } = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<ProgressMarker>;
+    } = readJson<Partial<ProgressMarker>>(markerItem) ?? {};
     const moved = texts.flatMap((key) => workbenchAfter(key) ?? []).map(workbenchKey);
     return { texts: [...new Set([...texts, ...moved])], solved, read, latest, warmUps };
   } catch {
-    return { texts: [], solved: {}, read: [] }; // If storage is forbidden, there's no saved work either.
+    return { texts: [], solved: {}, read: [] }; // The item is JSON, but not a marker.
   }
 }
 
-export function writeMarker(marker: ProgressMarker): void {
-  try {
-    localStorage.setItem(KEY, JSON.stringify(marker));
-  } catch {
-    // Without the marker, a saved program only appears once the reader opens its editor.
-  }
-}
+/** Saves the marker. If that fails, a saved program only appears once the reader opens its editor. */
+export const writeMarker = (marker: ProgressMarker): void => void markerItem.write(JSON.stringify(marker));

@@ -4,7 +4,7 @@
  * reader's own troubleshooting exercise (mystery). Only `Draft` writes to a mirror.
  */
 import { joinFiles, splitFiles } from '../../../runtime/card-text.ts';
-import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { readJson, storedItem } from '../../base/dom/browser-storage.ts';
 
 export interface Mirror {
   /** Whether the mirror may only hold the reader's own code, because older releases run it without asking. */
@@ -17,7 +17,7 @@ export interface Mirror {
 
 const STORY_PROGRAMS = ['webhook', 'plugin'];
 const LAB_PREFIX = 'Lab: ';
-const LAB_ITEM = 'one-pod.lab.programs';
+const labItem = storedItem('localStorage', 'one-pod.lab.programs');
 
 export const storyKey = (name: string): string => `story/${name}.ts`;
 export const labKey = (file: string): string => LAB_PREFIX + file;
@@ -59,29 +59,15 @@ function storyMirror(name: string): Mirror {
 const labMirror = (file: string): Mirror => ({
   isTrusted: false,
   read: () => labPrograms().get(file),
-  write: (text) =>
-    itemMirror(LAB_ITEM).write(JSON.stringify({ ...Object.fromEntries(labPrograms()), [file]: text })),
+  write: (text) => labItem.write(JSON.stringify({ ...Object.fromEntries(labPrograms()), [file]: text })),
 });
 
 function labPrograms(): Map<string, string> {
-  try {
-    const entries = Object.entries<string>(JSON.parse(itemMirror(LAB_ITEM).read() ?? '{}'));
-    return new Map(entries.filter(([, text]) => typeof text === 'string'));
-  } catch {
-    return new Map(); // The item isn't a JSON object.
-  }
+  const entries = Object.entries(readJson<Record<string, string>>(labItem) ?? {});
+  return new Map(entries.filter(([, text]) => typeof text === 'string'));
 }
 
-const itemMirror = (name: string): Mirror => ({
-  isTrusted: false,
-  read: () => browserStorage()?.getItem(name) ?? undefined,
-  write(text) {
-    try {
-      if (text === undefined) localStorage.removeItem(name);
-      else localStorage.setItem(name, text);
-      return true;
-    } catch {
-      return false;
-    }
-  },
-});
+function itemMirror(name: string): Mirror {
+  const { read, write } = storedItem('localStorage', name);
+  return { isTrusted: false, read: () => read() ?? undefined, write };
+}

@@ -4,7 +4,7 @@
  */
 import type { CommandResult } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
-import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { browserStorage, readJson, storedItem } from '../../base/dom/browser-storage.ts';
 
 export interface MysteryAttempt {
   /** The commands that the reader has run. Undefined until they press Start. */
@@ -66,17 +66,11 @@ export const currentFilesPrefix = (variant: string): string =>
 
 /** Saves an attempt, and returns whether that succeeded. */
 export function saveAttempt(key: string, seed: number, attempt: MysteryAttempt): boolean {
-  const storage = browserStorage();
-  const name = `${PREFIX}${key}/${seed}`;
-  try {
-    if (storage?.getItem(name) === null)
-      for (const [old] of newestFirst().slice(ATTEMPTS_MAX - 1))
-        remove((each) => each === old || each.startsWith(old + FILES));
-    storage?.setItem(name, JSON.stringify({ ...attempt, version: 2, at: Date.now() } satisfies SavedAttempt));
-    return storage !== undefined;
-  } catch {
-    return false;
-  }
+  const item = storedItem('localStorage', `${PREFIX}${key}/${seed}`);
+  if (item.read() === null)
+    for (const [old] of newestFirst().slice(ATTEMPTS_MAX - 1))
+      remove((each) => each === old || each.startsWith(old + FILES));
+  return item.write(JSON.stringify({ ...attempt, version: 2, at: Date.now() } satisfies SavedAttempt));
 }
 
 /** Returns the seed of each mystery's latest attempt, by the mystery's key, if it's still in progress. */
@@ -110,11 +104,7 @@ const newestFirst = (): (readonly [name: string, attempt: SavedAttempt])[] =>
     .sort(([, a], [, b]) => b.at - a.at);
 
 function read(name: string): SavedAttempt | undefined {
-  try {
-    const saved = JSON.parse(browserStorage()?.getItem(name) ?? 'null') as SavedAttempt | null;
-    if (saved?.version === 1) return { ...saved, withoutKubeSystem: Boolean(saved.commands?.length) };
-    return saved?.version === 2 ? saved : undefined;
-  } catch {
-    return undefined;
-  }
+  const saved = readJson<SavedAttempt>(storedItem('localStorage', name));
+  if (saved?.version === 1) return { ...saved, withoutKubeSystem: Boolean(saved.commands?.length) };
+  return saved?.version === 2 ? saved : undefined;
 }

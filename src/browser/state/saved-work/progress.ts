@@ -1,8 +1,9 @@
 /** The reader's progress as signals, which follow changes in this page and in other tabs. */
 import { type Signal, signal } from '@preact/signals';
+import { browserStorage, readJson, storedItem } from '../../base/dom/browser-storage.ts';
 import { type ProgressMarker, readMarker, writeMarker } from './marker.ts';
 
-const USED_SOLUTIONS = 'one-pod.used-solutions';
+const usedSolutionsItem = storedItem('localStorage', 'one-pod.used-solutions');
 
 export interface Progress {
   /** The summary of what's edited, solved and read. Change it with `updateMarker`. */
@@ -44,20 +45,10 @@ export function updateMarker(marker: ProgressMarker): void {
 const differ = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
 
 /** Loads the list of opened solutions. Returns undefined if storage is blocked. */
-function loadUsedSolutions(): readonly string[] | undefined {
-  try {
-    return JSON.parse(localStorage.getItem(USED_SOLUTIONS) ?? '[]') as string[];
-  } catch {
-    return undefined;
-  }
-}
+const loadUsedSolutions = (): readonly string[] | undefined =>
+  browserStorage() && (readJson<string[]>(usedSolutionsItem) ?? []);
 
 export function saveUsedSolutions(cells: readonly string[]): void {
   pageProgress().usedSolutions.value = cells;
-  try {
-    if (cells.length > 0) localStorage.setItem(USED_SOLUTIONS, JSON.stringify(cells));
-    else localStorage.removeItem(USED_SOLUTIONS);
-  } catch {
-    // Without storage, the list lasts as long as the page.
-  }
+  usedSolutionsItem.write(cells.length > 0 ? JSON.stringify(cells) : undefined);
 }

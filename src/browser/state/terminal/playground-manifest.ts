@@ -3,11 +3,11 @@
  * only stored in sessionStorage.
  */
 import type { ClusterFit } from '../../../explain/manifest/fit.ts';
-import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { browserStorage, readJson, storedItem } from '../../base/dom/browser-storage.ts';
 import { createClusterStorage } from '../run/saved-cluster.ts';
 import { loadTerminalFiles } from './page-files.ts';
 
-const KEY = 'one-pod.playground.brought';
+const manifestItem = storedItem('sessionStorage', 'one-pod.playground.brought');
 const HASH = '#your-manifest';
 
 export interface PlaygroundManifest extends Pick<ClusterFit, 'options' | 'objects'> {
@@ -25,13 +25,10 @@ export function attachManifestToLink(
   let name = 'your.yaml';
   for (let count = 2; name in existingFiles; count++) name = `your-${count}.yaml`;
   link.hash = HASH;
-  try {
-    sessionStorage.removeItem(KEY);
-    sessionStorage.setItem(KEY, JSON.stringify({ ...manifest, name }));
+  if (manifestItem.write(JSON.stringify({ ...manifest, name })))
     createClusterStorage(link.pathname).write(undefined);
-  } catch {
-    // Storage is full or blocked. The Playground will say that the manifest is missing.
-  }
+  // Remove any older manifest, so that the Playground says that this one is missing.
+  else manifestItem.write(undefined);
 }
 
 /**
@@ -40,9 +37,5 @@ export function attachManifestToLink(
  */
 export function loadPlaygroundManifest(): PlaygroundManifest | null | undefined {
   if (location.hash !== HASH) return undefined;
-  try {
-    return JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
-  } catch {
-    return null;
-  }
+  return readJson<PlaygroundManifest>(manifestItem) ?? null;
 }

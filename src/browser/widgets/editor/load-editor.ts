@@ -3,11 +3,13 @@
  * A book that's opened from a file always gets CodeMirror, because browsers don't start Monaco's workers there.
  * So does YAML.
  */
+
+import { storedItem } from '../../base/dom/browser-storage.ts';
 import type { DiffModule, EditorModule } from './editor.ts';
 
 export type EditorKind = 'monaco' | 'codemirror';
 
-const KEY = 'one-pod.editor';
+const choiceItem = storedItem('localStorage', 'one-pod.editor');
 
 /** The reader's choice on this page, if it couldn't be saved. */
 let unsavedChoice: EditorKind | undefined;
@@ -23,23 +25,13 @@ export const canChooseEditor = ({ yaml }: FileLanguage = {}): boolean =>
 
 export function editorKind(edited?: FileLanguage): EditorKind {
   if (!canChooseEditor(edited)) return 'codemirror';
-  if (unsavedChoice) return unsavedChoice;
-  try {
-    const chosen = localStorage.getItem(KEY);
-    if (chosen === 'monaco' || chosen === 'codemirror') return chosen;
-  } catch {
-    // Storage is unavailable, so use the device's default.
-  }
+  const chosen = unsavedChoice ?? choiceItem.read();
+  if (chosen === 'monaco' || chosen === 'codemirror') return chosen;
   return matchMedia('(pointer: coarse)').matches ? 'codemirror' : 'monaco';
 }
 
 export function chooseEditor(kind: EditorKind): void {
-  try {
-    localStorage.setItem(KEY, kind);
-    unsavedChoice = undefined;
-  } catch {
-    unsavedChoice = kind;
-  }
+  unsavedChoice = choiceItem.write(kind) ? undefined : kind;
 }
 
 export const loadEditor = async (kind = editorKind()): Promise<EditorModule> =>

@@ -1,4 +1,6 @@
 /** The button that cycles through the system's theme, light and dark. The choice is saved for other pages. */
+import { storedItem } from '../../base/dom/browser-storage.ts';
+
 const themes = ['system', 'light', 'dark'] as const;
 type Theme = (typeof themes)[number];
 
@@ -12,11 +14,7 @@ const chosen = (): Theme => (root.dataset.theme as Theme | undefined) ?? 'system
 function choose(theme: Theme) {
   if (theme === 'system') delete root.dataset.theme;
   else root.dataset.theme = theme;
-  try {
-    localStorage.setItem('one-pod.theme', theme);
-  } catch {
-    // Storage is forbidden here: the choice lasts for this page.
-  }
+  storedItem('localStorage', 'one-pod.theme').write(theme);
   show();
 }
 

@@ -1,5 +1,5 @@
 /** Changes where programs run: from a card's menu, or from a link that asks for a WebContainer. */
-import { RUNTIME_KEY, type RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
+import { type RuntimeChoice, runtimeItem } from '../../../state/run/chosen-runtime.ts';
 import { forgetFailure } from '../../../state/run/container-failure.ts';
 import type { PageStore } from '../../../state/run/page-store.ts';
 
@@ -13,10 +13,6 @@ export function chooseRuntime(store: PageStore, kind: RuntimeChoice): void {
 
 /** Saves the runtime choice for later page loads. Choosing WebContainer also clears any saved failure. */
 export function rememberRuntime(kind: RuntimeChoice): void {
-  try {
-    if (kind === 'webcontainer') forgetFailure();
-    localStorage.setItem(RUNTIME_KEY, kind);
-  } catch {
-    // Without storage, the choice only holds for this page.
-  }
+  if (kind === 'webcontainer') forgetFailure();
+  runtimeItem.write(kind);
 }
