@@ -3,6 +3,7 @@
  * After that run, the map jumps to the point in the trace that the link refers to.
  */
 
+import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { effect } from '@preact/signals';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
@@ -144,13 +145,12 @@ function describeLink(
     ...(place === undefined ? [] : ['a moment on the map']),
     ...(runtime === 'webcontainer' ? ['a run in a WebContainer'] : []),
   ];
-  const list = what.length === 1 ? what[0] : `${what.slice(0, -1).join(', ')} and ${what.at(-1)}`;
   const saved = code !== undefined && hasSavedText ? ' Your own program is saved.' : '';
   const missing = leftOut ? ` ${describeOmittedFiles(leftOut, 'the sender’s')}` : '';
   const network =
     code !== undefined && runtime === 'webcontainer' ? ' A WebContainer lets it use the internet.' : '';
   const waiting = waits ? ' It doesn’t run until you press Run.' : '';
-  return `This link contains ${list}.${missing}${waiting}${network}${saved}`;
+  return `This link contains ${formatList(what)}.${missing}${waiting}${network}${saved}`;
 }
 
 function goToAfterRun(cell: Cell, place: TraceBookmark): void {

@@ -69,13 +69,10 @@ export function GoalRow({
  * Tracks whether the reader has edited the program since the goal appeared, which enables hints. Call
  * `startOver` when the goal changes.
  */
-export function useAttempt(
-  original: string,
-  program: string,
-): { isAttempt: boolean; startOver(text?: string): void } {
+export function useAttempt(original: string, program: string): { isAttempt: boolean; startOver(): void } {
   const [untried, setUntried] = useState(original);
   return {
     isAttempt: program !== untried && program !== original,
-    startOver: (text = program) => setUntried(text),
+    startOver: () => setUntried(program),
   };
 }

@@ -3,6 +3,7 @@
  * the original program.
  */
 
+import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
 import { storeLogIn } from '../../../compact/driver/check.ts';
@@ -140,7 +141,7 @@ export async function revealFailedCall(cell: Cell, run: PageRun): Promise<void> 
 function describeSwapped(names: readonly string[]): string | undefined {
   if (names.length === 0) return undefined;
   if (names.length === 1) return `${names[0]} is your version in this run.`;
-  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)} are your versions in this run.`;
+  return `${formatList(names, 'and', names.length)} are your versions in this run.`;
 }
 
 /** Marks the lines of the card's YAML files that got a warning, or that kubectl rejected. */

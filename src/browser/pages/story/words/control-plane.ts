@@ -3,8 +3,10 @@
  * binding.
  */
 import type { Passage, Story, StoryNode, StoryScene } from '../../../../explain/story/story.ts';
+import { formatCount } from '../../../../explain/wording/format-count.ts';
+import { code } from '../../../../explain/words.ts';
 import { formatClusterTime } from '../../../../runtime/format-time.ts';
-import { code, count, followedKind, formatNumber, joinSentences, list } from './phrases.ts';
+import { count, followedKind, formatNumber, joinSentences, list } from './phrases.ts';
 
 export function describeSend(story: Story): string {
   const { documents, followed, passage } = story;
@@ -112,7 +114,7 @@ function describeWin(winner: StoryNode, second: StoryNode): string {
   const because = best?.weight
     ? `your plugin's ${best.points / best.weight} points count ${best.weight === 1 ? 'once' : `${formatNumber(best.weight)} times`}`
     : advantages[best?.plugin ?? ''];
-  return `${winner.name} beat ${second.name} by ${lead} point${lead === 1 ? '' : 's'}${because ? `, because ${because}` : ''}.`;
+  return `${winner.name} beat ${second.name} by ${formatCount(lead, 'point')}${because ? `, because ${because}` : ''}.`;
 }
 
 export function describeBind(story: Story): string {

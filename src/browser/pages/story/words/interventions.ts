@@ -3,8 +3,9 @@
  */
 import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
 import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
+import { code } from '../../../../explain/words.ts';
 import { formatClusterTime } from '../../../../runtime/format-time.ts';
-import { code, followedKind, joinSentences, list } from './phrases.ts';
+import { followedKind, joinSentences, list } from './phrases.ts';
 
 /**
  * Sentences in display order, keyed by when the animation reaches them: at the scene's `start`, after a named

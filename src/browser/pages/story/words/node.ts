@@ -3,8 +3,9 @@
  * request.
  */
 import type { Story, StoryContainer } from '../../../../explain/story/story.ts';
+import { code } from '../../../../explain/words.ts';
 import { formatClusterTime } from '../../../../runtime/format-time.ts';
-import { code, joinSentences, list } from './phrases.ts';
+import { joinSentences, list } from './phrases.ts';
 
 export function describeSandbox({ pods: [pod] }: Story): string {
   return pod?.usesHostNetwork

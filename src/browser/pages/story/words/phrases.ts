@@ -1,7 +1,7 @@
 /** Formats numbers, lists and names for the story's sentences, in which backticks mark code. */
-import type { Story } from '../../../../explain/story/story.ts';
 
-export const code = (text: string | number = ''): string => `\`${text}\``;
+import { formatList } from '@one-pod/simulator/display/listed.ts';
+import type { Story } from '../../../../explain/story/story.ts';
 
 const numberWords = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
@@ -10,8 +10,8 @@ export const formatNumber = (amount: number): string => numberWords[amount] ?? a
 export const count = (amount: number, noun: string): string =>
   `${formatNumber(amount)} ${noun}${amount === 1 ? '' : 's'}`;
 
-export const list = (items: readonly string[]): string =>
-  items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+/** Lists all items, however many there are. */
+export const list = (items: readonly string[]): string => formatList(items, 'and', items.length);
 
 export const followedKind = ({ documents, followed }: Story): string =>
   documents[followed]?.kind ?? 'document';

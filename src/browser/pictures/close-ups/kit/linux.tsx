@@ -38,24 +38,21 @@ interface TrayProps {
   readonly width: number;
   /** The height of the tray's walls. */
   readonly height: number;
-  readonly tone?: Tone;
-  /** Draws the tray in a lighter color, for a namespace that the process shares with others. */
-  readonly isPale?: boolean;
 }
 
 /**
  * Draws a Linux namespace as a tray. To nest trays, make the inner one `TRAY_FLOOR` higher and 14 units
  * narrower.
  */
-export function Tray({ name, width, height, tone = 'runtime', isPale }: TrayProps): ComponentChildren {
+export function Tray({ name, width, height }: TrayProps): ComponentChildren {
   const [side, top, floor] = [rounded(width / 2), rounded(-height), 1 - TRAY_FLOOR];
   const outside = `M${-side} ${top}V-12q0 12 12 12H${side - 12}q12 0 12-12V${top}`;
   const inside = `a2.5 2.5 0 0 0-5 0V${floor - 8}q0 8-8 8H${13 - side}q-8 0-8-8V${top}a2.5 2.5 0 0 0-5 0`;
   return (
-    <g data-tone={tone}>
-      <path d={outside + inside} fill={isPale ? 'var(--body-top)' : 'var(--body-left)'} />
+    <g data-tone="runtime">
+      <path d={outside + inside} fill="var(--body-left)" />
       {name && (
-        <Text y={-8} color={isPale ? 'var(--deep)' : '#fff'}>
+        <Text y={-8} color="#fff">
           {name}
         </Text>
       )}

@@ -3,15 +3,12 @@
  * over. The grace period is drawn as a burning fuse.
  */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Slider } from '../kit/controls.tsx';
+import { Choice, type ControlOption, inSeconds, Slider } from '../kit/controls.tsx';
 import { Drawing } from './deleting/drawing.tsx';
 import { deletedPods, type Facts, formatWholeSeconds, read } from './deleting/facts.ts';
 import { settings } from './deleting/settings.ts';
 import { findStopEvents } from './deleting/stop-events.ts';
 import { stops } from './deleting/stops.tsx';
-
-const inSeconds = (...values: readonly number[]): ControlOption[] =>
-  values.map((value) => [value, `${value}\u00a0s`]);
 
 const handlers: readonly ControlOption[] = [
   ['', 'none'],

@@ -1,14 +1,11 @@
 /** Step 23: the kubelet's patch turns the Pod Ready, and kubectl says so, whether nginx can answer or not. */
 import type { CloseUp } from '../close-up.ts';
-import { type ControlOption, Slider } from '../kit/controls.tsx';
+import { type ControlOption, inSeconds, Slider } from '../kit/controls.tsx';
 import { Drawing } from './status-patch/drawing.tsx';
 import { type Facts, failedWhileReady, read } from './status-patch/facts.ts';
 import { settings } from './status-patch/settings.ts';
 import { findStopEvents } from './status-patch/stop-events.ts';
 import { stops } from './status-patch/stops.tsx';
-
-const inSeconds = (...values: readonly number[]): ControlOption[] =>
-  values.map((value) => [value, `${value} s`]);
 
 const probes = [0, 10, 5, 2, 1].map(
   (seconds): ControlOption => [seconds, seconds ? `every ${seconds} s` : 'none'],

@@ -1,11 +1,8 @@
 /** Step 25's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Slider } from '../kit/controls.tsx';
+import { Choice, type ControlOption, inSeconds, Slider } from '../kit/controls.tsx';
 import { deletedPods, type Facts, formatWholeSeconds } from '../steps/deleting/facts.ts';
 import { closeUp as current } from '../steps/deleting.tsx';
-
-const inSeconds = (...values: readonly number[]): ControlOption[] =>
-  values.map((value) => [value, `${value}\u00a0s`]);
 
 const handlers: readonly ControlOption[] = [
   ['', 'none'],

@@ -1,11 +1,8 @@
 /** Step 27's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { type ControlOption, Slider, Switch } from '../kit/controls.tsx';
+import { inSeconds, Slider, Switch } from '../kit/controls.tsx';
 import { countLostRequests, type Facts, stopsTooSoon } from '../steps/rollout/facts.ts';
 import { closeUp as current } from '../steps/rollout.tsx';
-
-const seconds = (...values: readonly number[]): ControlOption[] =>
-  values.map((value) => [value, `${value}\u00a0s`]);
 
 export const closeUp: CloseUp<Facts> = {
   ...current,
@@ -14,8 +11,8 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Switch setting="probe" label="readiness probe" />
-      <Slider setting="preStopSeconds" label="preStop" options={seconds(0, 1, 2, 3, 5)} />
-      <Slider setting="startSeconds" label="nginx starts in" options={seconds(0, 1, 2, 3)} />
+      <Slider setting="preStopSeconds" label="preStop" options={inSeconds(0, 1, 2, 3, 5)} />
+      <Slider setting="startSeconds" label="nginx starts in" options={inSeconds(0, 1, 2, 3)} />
     </>
   ),
   goals: [

@@ -1,12 +1,9 @@
 /** Step 23's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { type ControlOption, Slider, Switch } from '../kit/controls.tsx';
+import { inSeconds, Slider, Switch } from '../kit/controls.tsx';
 import { answeredWhileNotReady, type Facts, failedWhileReady } from '../steps/status-patch/facts.ts';
 import { reportStops } from '../steps/status-patch/stops.tsx';
 import { closeUp as current } from '../steps/status-patch.tsx';
-
-const inSeconds = (...values: readonly number[]): ControlOption[] =>
-  values.map((value) => [value, `${value} s`]);
 
 export const closeUp: CloseUp<Facts> = {
   ...current,

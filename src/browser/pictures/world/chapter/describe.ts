@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../../compact/objects.ts';
 import type { EventOf } from '../../../../explain/chapters/cluster-at.ts';
 import { nameOfPart } from '../../../../explain/chapters/describe-moment.ts';
 import { imageOf, statusOf, teamOf } from '../../../../explain/chapters/pod-facts.ts';
+import { formatCount } from '../../../../explain/wording/format-count.ts';
 import type { ChapterFacts, SandboxFacts } from './facts.ts';
 import type { ChapterFrame } from './frame.ts';
 import type { ChapterStage } from './stage.ts';
@@ -32,7 +33,7 @@ export const formatImage = (pod: KubeObject): string => `${imageOf(pod) ?? 'miss
 export const formatNode = ({ spec }: KubeObject): string => `${spec?.nodeName ?? 'no node'}`;
 
 export const formatContainer = ({ container, restarts }: SandboxFacts): string =>
-  `${container ?? 'no container'}${restarts ? `, ${restarts} restart${restarts > 1 ? 's' : ''}` : ''}`;
+  `${container ?? 'no container'}${restarts ? `, ${formatCount(restarts, 'restart')}` : ''}`;
 
 export const describeAnswer = ({ pod, result }: EventOf<'curl'>): string =>
   ({

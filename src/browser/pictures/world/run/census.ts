@@ -1,6 +1,7 @@
 /** Summarizes the cluster at one moment: its nodes, Pods, workloads, disruption budgets and Services. */
 import type { KubeObject, Pod } from '#engine';
 import { isPod, isReady, type PodState, stateOf } from '../../../../explain/questions/pod-state.ts';
+import { formatCount } from '../../../../explain/wording/format-count.ts';
 
 /** The cluster's raw state. */
 export interface ClusterSnapshot {
@@ -144,7 +145,7 @@ export function buildCensus({ objects, faults, requests }: ClusterSnapshot): Cen
       .filter(({ kind }) => kind === 'PodDisruptionBudget')
       .map((budget) => {
         const allowed = budget.status?.disruptionsAllowed ?? 0;
-        return rowOf(budget, `${allowed} eviction${allowed === 1 ? '' : 's'} allowed`, {
+        return rowOf(budget, `${formatCount(allowed, 'eviction')} allowed`, {
           kind: 'Budget',
           isBad: allowed === 0,
         });

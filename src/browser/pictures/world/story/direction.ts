@@ -48,5 +48,3 @@ export function verdictLabel(
   const probeText = verdict.obstacle === 'probe' ? 'Running, but not ready' : undefined;
   return { tone: 'bad', text: probeText ?? verdict.label, note, at, offset, look: 'loud' };
 }
-
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,5 +1,6 @@
 /** The camera and labels for the story's scenes on the Pod's node: sandbox, image pull and process. */
 import type { StoryContainer, StoryWrite } from '../../../../explain/story/story.ts';
+import { formatCount } from '../../../../explain/wording/format-count.ts';
 import { between, ease } from '../../clock/motion.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { blockCorners } from '../camera.ts';
@@ -10,7 +11,7 @@ import { arcBetween } from '../way.ts';
 import { containerBeatKey, reportsIn } from './beats.ts';
 import { containerStateOf, currentRunOf, EXEC_AT, setupProgressOf } from './containers.ts';
 import { leaveSlip } from './control-plane.ts';
-import { counted, type Direction, type SceneContext, verdictLabel } from './direction.ts';
+import { type Direction, type SceneContext, verdictLabel } from './direction.ts';
 import { isToken, sandboxIn, visibleVolumesOf } from './on-nodes.ts';
 import { kubeletsWithPods } from './watcher-scenes.ts';
 
@@ -147,7 +148,7 @@ export function image(context: SceneContext, plot: Plot): Direction {
   const result = container?.isStandIn
     ? { text: 'a stand-in', note: 'We don’t have this image.' }
     : layers.length
-      ? { text: counted(layers.length, 'layer'), note: `${megabytes} MB` }
+      ? { text: formatCount(layers.length, 'layer'), note: `${megabytes} MB` }
       : { text: 'already here' };
   return {
     shot: [...shot, inPlot(plot, [0, 20, 110]), inPlot(plot, [10, 215, -20]), shifted(registry, 200, 100)],
@@ -182,7 +183,7 @@ export function image(context: SceneContext, plot: Plot): Direction {
         !container?.isStandIn &&
         layers.length > 1 && {
           tone: 'runtime',
-          text: `${landed} of ${counted(layers.length, 'layer')}`,
+          text: `${landed} of ${formatCount(layers.length, 'layer')}`,
           at: inPlot(plot, shifted(imageAt(place), 0, 0, 56)),
           offset: [-60, -66],
           look: 'loud',

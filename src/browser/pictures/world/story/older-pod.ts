@@ -1,11 +1,13 @@
 /** Shows that a Pod which was running before the reader stopped the scheduler still answers requests. */
+
+import { formatCount } from '../../../../explain/wording/format-count.ts';
 import { between, ease } from '../../clock/motion.ts';
 import { shifted } from '../../shapes/projection.ts';
 import { networkBetween } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
 import { plotOf } from '../layout.ts';
 import { wayThrough } from '../way.ts';
-import { counted, type SceneContext } from './direction.ts';
+import type { SceneContext } from './direction.ts';
 import { drawExtraPod } from './on-nodes.ts';
 
 /** Draws the Pod and its requests, and returns its label. */
@@ -36,7 +38,8 @@ export function drawOlderPod({ cast, moment, state }: SceneContext): Label | und
   return {
     tone: 'good',
     text: 'an older Pod',
-    note: served > 0 ? `answers ${answered} of ${counted(requests.length, 'request')}` : 'is already running',
+    note:
+      served > 0 ? `answers ${answered} of ${formatCount(requests.length, 'request')}` : 'is already running',
     at: shifted(pod.at, -22, 30),
     offset: [90, 110],
     look: 'loud',

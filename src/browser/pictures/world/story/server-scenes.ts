@@ -1,4 +1,6 @@
 /** The camera and labels for the story's first three scenes, from kubectl to etcd. */
+
+import { formatCount } from '../../../../explain/wording/format-count.ts';
 import { shifted } from '../../shapes/projection.ts';
 import { blockCorners } from '../camera.ts';
 import type { Label } from '../labels.ts';
@@ -6,7 +8,7 @@ import { DECK, ETCD, GATES, TOWER } from '../layout.ts';
 import { signAt, WEBHOOK } from '../scenery/api-server.tsx';
 import type { Cast } from './cast.ts';
 import { CHECKED_U, originalAt } from './control-plane.ts';
-import { counted, type Direction, type SceneContext, serverLabel, verdictLabel } from './direction.ts';
+import { type Direction, type SceneContext, serverLabel, verdictLabel } from './direction.ts';
 
 const kindOf = ({ story }: Cast): string => story.documents[story.followed]?.kind ?? 'document';
 
@@ -56,7 +58,7 @@ export function webhookLabel({ story: { passage, podPassage } }: Cast, isOwnPod:
   const webhook = passage?.webhook ?? podPassage?.webhook;
   if (!webhook) return undefined;
   const added = webhook.added.length
-    ? `adds ${counted(webhook.added.length, 'container')}`
+    ? `adds ${formatCount(webhook.added.length, 'container')}`
     : 'changes the Pod';
   const does = { changed: added, unchanged: 'changes nothing', rejected: 'says no' }[webhook.outcome];
   return {
@@ -137,7 +139,8 @@ export function store(context: SceneContext): Direction {
       {
         tone: 'server',
         text: 'etcd',
-        note: running < etcd.length ? `${running} of ${etcd.length} running` : counted(etcd.length, 'member'),
+        note:
+          running < etcd.length ? `${running} of ${etcd.length} running` : formatCount(etcd.length, 'member'),
         at: [ETCD - 10, 24 + 32 * Math.min(3, etcd.length), 6],
         offset: [6, 50],
         ...(running < etcd.length && { tone: 'reader', look: 'loud' }),

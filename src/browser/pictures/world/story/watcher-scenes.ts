@@ -2,6 +2,7 @@
 
 import type { StoryNode } from '../../../../explain/story/story.ts';
 import { insufficientResources } from '../../../../explain/why/messages/refusals.ts';
+import { formatCount } from '../../../../explain/wording/format-count.ts';
 import { formatClusterTime } from '../../../../runtime/format-time.ts';
 import { type Point, shifted, sideways } from '../../shapes/projection.ts';
 import { clusterShot } from '../camera.ts';
@@ -12,7 +13,7 @@ import { topOfStack } from '../scenery/deciders.tsx';
 import { creationOf, decisionOf } from './beats.ts';
 import { type Cast, controllerOf, rejectingGateOf } from './cast.ts';
 import { actorFor, leaveSlip, slipOn } from './control-plane.ts';
-import { counted, type Direction, type SceneContext, serverLabel, verdictLabel } from './direction.ts';
+import { type Direction, type SceneContext, serverLabel, verdictLabel } from './direction.ts';
 import { listedNodes } from './scores.ts';
 import { webhookLabel } from './server-scenes.ts';
 import { TOGETHER_MICROS } from './timeline.ts';
@@ -88,7 +89,7 @@ export function owners(context: SceneContext): Direction {
       creation &&
         moment.share(creation) >= 1 && {
           tone: 'server',
-          text: `+ ${counted(count, creation.kind)}`,
+          text: `+ ${formatCount(count, creation.kind)}`,
           at: [ETCD + 50, 37, 190],
           offset: [0, -14],
           look: 'loud',

@@ -7,8 +7,6 @@ import { indexRequestsByLabel } from '../gate/requests.ts';
 export interface Certificate {
   readonly commonName: string;
   readonly organizations: readonly string[];
-  readonly issuer?: string;
-  readonly notAfter?: string;
   readonly verdict: 'valid' | 'unknown authority' | 'expired';
 }
 

@@ -2,6 +2,7 @@
 
 import type { Service } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { EndpointSlice } from '@one-pod/simulator/api/generated/discovery-v1.ts';
+import { objectKey } from '@one-pod/simulator/api/object.ts';
 import type { RuleEndpoint, ServiceRule } from '@one-pod/simulator/internal/kube-proxy/rules.ts';
 import type { Pod, TraceEvent } from '#engine';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
@@ -84,12 +85,11 @@ export interface Facts {
 
 const REQUESTS_MAX = 12;
 
-const keyOf = ({ metadata }: Service | Pod): string => `${metadata.namespace}/${metadata.name}`;
-const subjectOf = (service: Service): string => `Service ${keyOf(service).replace(/^default\//, '')}`;
+const subjectOf = (service: Service): string => `Service ${objectKey(service).replace(/^default\//, '')}`;
 
 const servicesOf = (run: Run): Service[] =>
   objectsOf<Service>(run, 'Service').filter(
-    (service) => keyOf(service) !== 'default/kubernetes' && /^\d/.test(service.spec?.clusterIP ?? ''),
+    (service) => objectKey(service) !== 'default/kubernetes' && /^\d/.test(service.spec?.clusterIP ?? ''),
   );
 
 export const subjects = (run: Run): string[] => servicesOf(run).map(subjectOf);
@@ -107,7 +107,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   const lookup = ofKind(run.events, 'dns.answered').at(-1)?.data;
   const failedLookup = !last && lookup?.addresses.length === 0 ? lookup : undefined;
   const client = last?.client ?? failedLookup?.client;
-  const clientPod = objectsOf<Pod>(run, 'Pod').find((pod) => keyOf(pod) === failedLookup?.client);
+  const clientPod = objectsOf<Pod>(run, 'Pod').find((pod) => objectKey(pod) === failedLookup?.client);
 
   const allSyncs = ofKind(run.events, 'proxy.synced');
   const node =
@@ -117,7 +117,7 @@ export function read(run: Run, subject: string): Facts | undefined {
     'a node';
   const syncs = allSyncs.filter(({ data }) => data.node === node);
   const ruleIn = (sync: Sync | undefined): ServiceRule | undefined =>
-    sync?.data.rules.find((rule) => rule.service === keyOf(service) && rule.port === port);
+    sync?.data.rules.find((rule) => rule.service === objectKey(service) && rule.port === port);
   const rule = ruleIn(syncs.at(-1));
   const endpoints = endpointsOf(rule);
   // Find when the rules last changed, to leave out the requests that followed older rules.
@@ -130,7 +130,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   const requests = current.slice(-REQUESTS_MAX);
 
   return {
-    service: nameOf(keyOf(service)),
+    service: nameOf(objectKey(service)),
     selector: Object.entries(selector)
       .map((pair) => pair.join('='))
       .join(', '),
@@ -157,7 +157,7 @@ export function read(run: Run, subject: string): Facts | undefined {
     distribution: service.spec?.trafficDistribution,
     rules: rule && summarizeRule(rule),
     hasOtherTraffic: ofKind(run.events, 'traffic.sent').some(
-      ({ data }) => data.service === keyOf(service) && data.to !== clusterIP,
+      ({ data }) => data.service === objectKey(service) && data.to !== clusterIP,
     ),
     requests: requests.map(({ endpoint, outcome }) => ({
       address: endpoint?.address,
@@ -203,7 +203,7 @@ function readUnselectedPods(run: Run, service: Service, client: string | undefin
     selector.find(([key, value]) => metadata.labels?.[key] !== value)?.[0];
   const imageOf = ({ spec }: Pod): string | undefined => spec.containers[0]?.image;
   const pods = objectsOf<Pod>(run, 'Pod').filter(
-    (pod) => pod.metadata.namespace === service.metadata.namespace && keyOf(pod) !== client,
+    (pod) => pod.metadata.namespace === service.metadata.namespace && objectKey(pod) !== client,
   );
   const images = pods.filter((pod) => !findWrongKey(pod)).map(imageOf);
   // A Pod that has just been relabeled can still be in the EndpointSlice.

@@ -1,5 +1,6 @@
 /** What the API server says about a failed node and its Pods, and what really runs. Times are in milliseconds since the failure. */
 
+import { objectKey } from '@one-pod/simulator/api/object.ts';
 import type { Node, Pod, ReplicaSet, TraceEvent } from '#engine';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { isReady } from '../../../../../explain/questions/pod-state.ts';
@@ -93,8 +94,6 @@ export const failedNodes = (run: Run): string[] => nodeNames(run).filter((node) 
 const evictingTaintsOf = (node: Node | undefined): string[] =>
   node?.spec.taints?.flatMap(({ key, effect }) => (effect === 'NoExecute' ? key : [])) ?? [];
 
-const keyOf = ({ metadata }: Pod): string => `${metadata.namespace}/${metadata.name}`;
-
 /** Lists the failed node's Pods. Those that are never evicted, such as a DaemonSet's, come last. */
 function listAffectedPods(run: Run, node: string, fault: TraceEvent): Pod[] {
   const remaining = objectsOf<Pod>(run, 'Pod').filter(({ metadata }) => !metadata.deletionTimestamp);
@@ -121,7 +120,7 @@ export function read(run: Run, node: string): Facts | undefined {
         evictingTaintsOf(data.value as Node).includes(UNREACHABLE),
     ),
   );
-  const podKey = pod && `/registry/pods/${keyOf(pod)}`;
+  const podKey = pod && `/registry/pods/${objectKey(pod)}`;
   const removal = ofKind(later, 'etcd.deleted').find(({ data }) => data.key === podKey);
   const eviction =
     writes.find(({ data }) => data.key === podKey && (data.value as Pod).metadata.deletionTimestamp) ??
@@ -194,7 +193,7 @@ function createSnapshotReader(
 ): (name: OutageSnapshot['name'], at: number) => OutageSnapshot {
   const [before, after] = [objectsOf<Pod>(whole, 'Pod', fault.id), objectsOf<Pod>(whole, 'Pod')];
   const oldUids = new Set(before.map(({ metadata }) => metadata.uid));
-  const keys = [...new Set([...listAffectedPods(whole, failed, fault), ...before, ...after].map(keyOf))];
+  const keys = [...new Set([...listAffectedPods(whole, failed, fault), ...before, ...after].map(objectKey))];
   const numberOf = (key: string): number => (keys.includes(key) ? keys.indexOf(key) + 1 : keys.push(key));
   // The neighbor is the node that ends up with the newest Pod, or else the last one.
   const other = [...nodeNames(whole), ...after.map(({ spec }) => spec.nodeName)].findLast(
@@ -224,7 +223,7 @@ function createSnapshotReader(
         isTainted: evictingTaintsOf(node).length > 0,
         pods: pods
           .filter(({ spec }) => spec.nodeName === name)
-          .map((pod) => ({ number: numberOf(keyOf(pod)), status: columnsOf(pod, fault.at).status })),
+          .map((pod) => ({ number: numberOf(objectKey(pod)), status: columnsOf(pod, fault.at).status })),
         running: podsOf(running.filter(({ actor }) => actor === `containerd/${name}`)),
       };
     };
@@ -234,7 +233,7 @@ function createSnapshotReader(
       nodes: [stateOf(failed), ...(other ? [stateOf(other)] : [])],
       pending: pods
         .filter(({ metadata, spec }) => !spec.nodeName && !oldUids.has(metadata.uid))
-        .map((pod) => numberOf(keyOf(pod))),
+        .map((pod) => numberOf(objectKey(pod))),
       running: podsOf(running).length,
       isControllerManagerOff: isOff(run, 'kube-controller-manager'),
       isApiServerOff: isOff(run, 'kube-apiserver') || isOff(run, 'control-plane'),
