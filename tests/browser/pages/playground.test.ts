@@ -12,6 +12,7 @@ import { PlayerPlayback } from '../../../src/browser/widgets/player/playback.ts'
 import { fleetsAt } from '../../../src/explain/questions/fleet.ts';
 import { appendCommands } from '../../../src/runtime/replay/typed-program.ts';
 import { runText } from '../../content/run-cell.ts';
+import { captionsOf } from '../pictures/film-captions.ts';
 import { nodeStore } from '../state/run/node-sandbox.ts';
 
 let terminal: Terminal;
@@ -34,7 +35,7 @@ async function runExperiment(playground: PlaygroundController, experiment: Exper
   await playground.queueExperiment(experiment);
   await terminal.submit('sleep 10s');
   const { stops } = buildFilm(terminal.store.run.value ?? { events: [], untraced: [] }, from);
-  return stops.map(({ caption }) => caption).join('\n');
+  return captionsOf({ stops }).join('\n');
 }
 
 test('the Playground’s experiments run one after the other on the sample app', async () => {

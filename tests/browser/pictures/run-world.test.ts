@@ -9,6 +9,7 @@ import { buildWorldLayout, DISK, TOWER, TOWER_RADIUS } from '../../../src/browse
 import { buildFilm, type Film, positionAt, timeAt } from '../../../src/browser/pictures/world/run/film.ts';
 import { frameAt } from '../../../src/browser/pictures/world/run/frame.ts';
 import { WorldAt } from '../../../src/browser/pictures/world/run/world-at.tsx';
+import { captionsOf } from './film-captions.ts';
 
 /** Runs `act` on a cluster with a three-replica Deployment, and returns the resulting animation ("film"). */
 async function filmAfter(
@@ -24,7 +25,6 @@ async function filmAfter(
   return buildFilm(cluster.trace, from);
 }
 
-const captionsOf = ({ stops }: Film): string[] => stops.slice(1).map(({ caption }) => caption);
 const rowsAt = (film: Film, time: number): string[] =>
   frameAt(film, time).census.rows.map(({ kind, says }) => `${kind}: ${says}`);
 const podsAt = (film: Film, time: number) =>
@@ -158,7 +158,7 @@ test('a caption about several components has a plural verb', async () => {
     await cluster.sleep('10s');
     await cluster.setFaults([]);
   });
-  const captions = stops.map(({ caption }) => caption);
+  const captions = captionsOf({ stops });
   expect(captions).toContain('2 components stop.');
   expect(captions).toContain('2 components are back.');
 });

@@ -9,6 +9,7 @@ import {
   summarizeChange,
 } from '../../../src/explain/change/change-summary.ts';
 import type { Output } from '../../../src/runtime/protocol.ts';
+import { captionsOf } from '../../browser/pictures/film-captions.ts';
 
 interface Program {
   readonly options?: ClusterOptions;
@@ -224,7 +225,7 @@ test('the summary reports that an added command is rejected', async () => {
 
 test('the map says why a Pod is not starting', async () => {
   const { events } = await runScenario(pod({ envFrom: [{ configMapRef: { name: 'none' } }] }));
-  expect(buildFilm({ events, untraced: [] }).stops.at(-1)?.caption).toBe(
+  expect(captionsOf(buildFilm({ events, untraced: [] })).at(-1)).toBe(
     'The kubelet reports CreateContainerConfigError.',
   );
 });

@@ -7,6 +7,7 @@ import type { PageRun } from '../../../../src/browser/state/run/run.ts';
 import { positionsMatching } from '../../../../src/browser/widgets/player/event-list.tsx';
 import { PlayerPlayback } from '../../../../src/browser/widgets/player/playback.ts';
 import { EVENTS_UNASKED } from '../../../../src/runtime/host/trace-sender.ts';
+import { captionsOf as describeStops } from '../../pictures/film-captions.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 
 const programOf = (name: string) => ({
@@ -52,8 +53,7 @@ async function startPlayer(): Promise<{ store: PageStore; playback: PlayerPlayba
   return { store, playback };
 }
 
-const captionsOf = ({ film }: PlayerPlayback): string[] =>
-  film.value.stops.slice(1).map(({ caption }) => caption);
+const captionsOf = ({ film }: PlayerPlayback): string[] => describeStops(film.value);
 const podsOf = ({ film }: PlayerPlayback): string[] | undefined =>
   film.value.stops.at(-1)?.census.pods.map(({ id }) => id);
 

@@ -9,14 +9,12 @@ import type { Stop } from '../../clock/clock.ts';
 import { between, clamp, mix } from '../../clock/motion.ts';
 import { buildWorldLayout, type WorldLayout } from '../layout.ts';
 import { buildCensus, type Census, type ClusterSnapshot, type CountedPod } from './census.ts';
-import { type ClusterChange, describeChanges, isNoise, readChange } from './changes.ts';
+import { type ClusterChange, isNoise, readChange } from './changes.ts';
 
 export interface FilmStop extends Stop {
   /** The number of trace events up to this stop. `at` is the simulated time, in microseconds. */
   readonly position: number;
   readonly at: number;
-  /** What has just happened, as a sentence. */
-  readonly caption: string;
   readonly changes: readonly ClusterChange[];
   readonly census: Census;
   /** Each Pod's slot number on its node, by `namespace/name`. A Pod keeps its slot until it's deleted. */
@@ -82,18 +80,8 @@ export function buildFilm(run: Run, from = 0): Film {
     const batch = batches[index]?.map((change) => (namesPods ? withPodName(change) : change)) ?? [];
     places = assignPlaces(census.pods, places, censuses[index - 1]?.pods ?? []);
     const position = positions[index] ?? 0;
-    const caption = index ? `${describeChanges(batch).join(' ').trim()}.` : '';
     const at = batch.at(-1)?.at ?? run.events[position]?.at ?? 0;
-    return {
-      name: batch.at(-1)?.name ?? 'Start',
-      seconds,
-      position,
-      at,
-      caption,
-      changes: batch,
-      census,
-      places,
-    };
+    return { name: batch.at(-1)?.name ?? 'Start', seconds, position, at, changes: batch, census, places };
   });
   const nodes = new Map(censuses.flatMap((census) => census.nodes).map((node) => [node.name, node]));
   const owners = [...new Set(pods.map(({ owner }) => owner))];
