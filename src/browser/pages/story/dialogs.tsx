@@ -105,12 +105,11 @@ function Manifest({ page }: PageProps): ComponentChildren {
         <button type="submit" class="main-button">
           {storyStore.pending.value ? 'Running…' : 'Run it'}
         </button>
-        <label class="file">
+        <label class="open-file">
           Choose files
           <input
             type="file"
             multiple
-            class="visually-hidden"
             onChange={({ currentTarget }) => runFiles(page, [...(currentTarget.files ?? [])])}
           />
         </label>

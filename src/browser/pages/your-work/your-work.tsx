@@ -89,7 +89,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
         <button type="button" class="main-button" onClick={() => queueAction(saveFile)}>
           Save as a file, with its history
         </button>
-        <label class="file plain-button">
+        <label class="open-file plain-button">
           Open a file <input type="file" accept="application/json,.json" onChange={open} />
         </label>
       </ButtonsWithDeleteAll>

@@ -47,7 +47,7 @@ export function ProgramError({
         </p>
       )}
       {longerMs !== undefined && onLonger && (
-        <button type="button" onClick={() => onLonger(longerMs)}>
+        <button type="button" class="plain-button" onClick={() => onLonger(longerMs)}>
           Run it for up to {longerMs / 1000} s
         </button>
       )}

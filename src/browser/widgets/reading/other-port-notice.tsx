@@ -11,7 +11,7 @@ export function showWhereWorkIs(port: string): void {
     <p class="other-port" aria-live="polite" aria-atomic="true">
       Missing your work? Your browser saved it for port {port}, and this book is on port {location.port}. It
       comes back when the book’s server is restarted with --port {port}.{' '}
-      <button type="button" onClick={close}>
+      <button type="button" class="plain-button" onClick={close}>
         Close
       </button>
     </p>,
