@@ -4,7 +4,7 @@ import { indentUnit } from '@codemirror/language';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { baseEditorTheme } from '../../widgets/editor/codemirror-base-theme.ts';
-import { manifestSupport } from '../../widgets/editor/yaml.ts';
+import { manifestSupport, syncWith } from '../../widgets/editor/yaml.ts';
 import type { PlaygroundController } from './playground-controller.ts';
 
 /** Replaces the contents of `parent` with an editor that stays in sync with `controller.text`. */
@@ -14,7 +14,7 @@ export function showManifestEditor(controller: PlaygroundController, parent: HTM
     return true;
   };
   parent.replaceChildren();
-  const view = new EditorView({
+  return new EditorView({
     parent,
     doc: controller.text.peek(),
     extensions: [
@@ -27,16 +27,7 @@ export function showManifestEditor(controller: PlaygroundController, parent: HTM
       search({ top: true }),
       indentUnit.of('  '),
       EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': controller.name }),
-      EditorView.updateListener.of(({ docChanged, state }) => {
-        if (docChanged && !state.toText(controller.text.peek()).eq(state.doc))
-          controller.write(state.doc.toString());
-      }),
+      syncWith(controller.text, (text) => controller.write(text)),
     ],
   });
-  controller.text.subscribe((text) => {
-    const { doc } = view.state;
-    if (!view.state.toText(text).eq(doc))
-      view.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
-  });
-  return view;
 }

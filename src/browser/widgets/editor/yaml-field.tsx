@@ -6,7 +6,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { YamlProblem } from '../../../explain/yaml-file/file-format.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import { indentPastedCode } from './indent-paste.ts';
-import { yamlSupport } from './yaml.ts';
+import { syncWith, yamlSupport } from './yaml.ts';
 
 interface FieldProps {
   readonly draft: Draft;
@@ -42,15 +42,7 @@ export function YamlField({
         effects: EditorView.scrollIntoView(from, { y: 'center' }),
       });
     }
-    const unsubscribe = draft.text.subscribe((text) => {
-      const { doc } = view.state;
-      if (!view.state.toText(text).eq(doc))
-        view.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
-    });
-    return () => {
-      unsubscribe();
-      view.destroy();
-    };
+    return () => view.destroy();
   }, [draft, label, startLine, editor, onCursor]);
   return (
     <div class="yaml-field">
@@ -126,9 +118,8 @@ const openEditor = (
         indentPastedCode(text, state.sliceDoc(0, state.selection.main.from)),
       ),
       EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': label }),
+      syncWith(draft.text, (text) => draft.write(text, 'typed')),
       EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
-        if (docChanged && !state.toText(draft.text.peek()).eq(state.doc))
-          draft.write(state.doc.toString(), 'typed');
         if (docChanged || selectionSet) onCursor?.(state.doc.lineAt(state.selection.main.head).number);
       }),
     ],

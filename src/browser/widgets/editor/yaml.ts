@@ -1,9 +1,10 @@
-/** YAML in CodeMirror: the page's colors, and indentation that follows the line above. */
+/** YAML in CodeMirror: the page's colors, indentation that follows the line above, and a text to stay in sync with. */
 import { yaml } from '@codemirror/lang-yaml';
 import { indentService, syntaxHighlighting } from '@codemirror/language';
 import { Compartment, type Extension } from '@codemirror/state';
-import { EditorView } from '@codemirror/view';
+import { EditorView, ViewPlugin } from '@codemirror/view';
 import { type Highlighter, tagHighlighter, tags } from '@lezer/highlight';
+import type { ReadonlySignal } from '@preact/signals';
 
 /** Maps YAML tokens to the highlighting classes in src/browser/base/styles/code.css. */
 export const yamlColors: Highlighter = tagHighlighter([
@@ -67,3 +68,16 @@ export function manifestSupport(options?: YamlOptions): Extension {
   });
   return [yamlSupport(options), fields.of(loader)];
 }
+
+/** Calls `write` after each edit, and updates the editor if `text` changes elsewhere, such as in another tab. */
+export const syncWith = (text: ReadonlySignal<string>, write: (edited: string) => void): Extension => [
+  EditorView.updateListener.of(({ docChanged, state }) => {
+    if (docChanged && !state.toText(text.peek()).eq(state.doc)) write(state.doc.toString());
+  }),
+  ViewPlugin.define((view) => ({
+    destroy: text.subscribe((insert) => {
+      const { doc } = view.state;
+      if (!view.state.toText(insert).eq(doc)) view.dispatch({ changes: { from: 0, to: doc.length, insert } });
+    }),
+  })),
+];

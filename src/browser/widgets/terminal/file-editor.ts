@@ -4,7 +4,7 @@ import { indentUnit } from '@codemirror/language';
 import { search, searchKeymap } from '@codemirror/search';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { OpenFile } from '../../state/terminal/open-file.ts';
-import { manifestSupport } from '../editor/yaml.ts';
+import { manifestSupport, syncWith } from '../editor/yaml.ts';
 import { startVi, type ViMode, viKeys } from './vi.ts';
 
 export type Mode = ViMode | 'plain';
@@ -66,21 +66,10 @@ export function openFileEditor(
         autocorrect: 'off',
         spellcheck: 'false',
       }),
-      EditorView.updateListener.of(({ docChanged, state }) => {
-        if (docChanged && state.doc.toString() !== file.text.peek()) file.handleInput(state.doc.toString());
-      }),
+      syncWith(file.text, (text) => file.handleInput(text)),
     ],
   });
-  // Keep the editor in sync with changes from another browser tab.
-  const unsubscribe = file.text.subscribe((text) => {
-    const { doc } = view.state;
-    if (!view.state.toText(text).eq(doc))
-      view.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
-  });
-  signal.addEventListener('abort', () => {
-    unsubscribe();
-    view.destroy();
-  });
+  signal.addEventListener('abort', () => view.destroy());
   if (hasViKeys) startVi(view, file, { onMode, showMessage });
   else onMode('plain');
   view.focus();

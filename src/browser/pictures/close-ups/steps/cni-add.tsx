@@ -1,6 +1,6 @@
 /** Step 18: a CNI plugin lays a cable from the node's network into the Pod's, and a packet travels along it. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf } from '../kit/controls.tsx';
 import { Drawing } from './cni-add/drawing.tsx';
 import { type Facts, read } from './cni-add/facts.ts';
 import { settings } from './cni-add/settings.ts';
@@ -11,14 +11,8 @@ const tools: readonly ControlOption[] = [
   ['curl -sSI', 'curl'],
   ['ping -c 1', 'ping'],
 ];
-const images: readonly ControlOption[] = [
-  ['nginx', 'nginx'],
-  ['nginx:typo', 'nginx:typo'],
-];
-const links: readonly ControlOption[] = [
-  ['up', 'up'],
-  ['down', 'down'],
-];
+const images = optionsOf('nginx', 'nginx:typo');
+const links = optionsOf('up', 'down');
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/cni-add.ts',

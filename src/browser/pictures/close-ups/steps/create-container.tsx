@@ -1,16 +1,13 @@
 /** Step 20: containerd has two slots for the command line. The image fills them, unless the Pod does. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf, Switch } from '../kit/controls.tsx';
 import { Drawing } from './create-container/drawing.tsx';
 import { type Facts, read } from './create-container/facts.ts';
 import { settings } from './create-container/settings.ts';
 import { findStopEvents } from './create-container/stop-events.ts';
 import { reason, stops } from './create-container/stops.tsx';
 
-const images: readonly ControlOption[] = [
-  ['nginx', 'nginx'],
-  ['busybox', 'busybox'],
-];
+const images = optionsOf('nginx', 'busybox');
 const argsOptions: readonly ControlOption[] = [
   [[], 'unset'],
   [['nginx', '-v'], 'nginx -v'],

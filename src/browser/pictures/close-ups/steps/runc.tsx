@@ -1,7 +1,7 @@
 /** Step 21: one process becomes a container, one system call at a time. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf } from '../kit/controls.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
 import { listChanges } from './runc/changes.tsx';
 import { describeDifferences } from './runc/differences.ts';
@@ -11,10 +11,7 @@ import { settings } from './runc/settings.ts';
 import { findStopEvents } from './runc/stop-events.ts';
 import { stops } from './runc/stops.tsx';
 
-const images: readonly ControlOption[] = [
-  ['nginx', 'nginx'],
-  ['busybox', 'busybox'],
-];
+const images = optionsOf('nginx', 'busybox');
 const commands: readonly ControlOption[] = [
   [[], 'unset'],
   [['ngnix'], 'ngnix'],

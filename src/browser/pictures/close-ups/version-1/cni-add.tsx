@@ -1,17 +1,11 @@
 /** Step 18's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, optionsOf, Switch } from '../kit/controls.tsx';
 import type { Facts } from '../steps/cni-add/facts.ts';
 import { closeUp as current } from '../steps/cni-add.tsx';
 
-const tools: readonly ControlOption[] = [
-  ['curl', 'curl'],
-  ['ping', 'ping'],
-];
-const images: readonly ControlOption[] = [
-  ['nginx', 'nginx'],
-  ['nginx:typo', 'nginx:typo'],
-];
+const tools = optionsOf('curl', 'ping');
+const images = optionsOf('nginx', 'nginx:typo');
 
 export const closeUp: CloseUp<Facts> = {
   ...current,

@@ -1,13 +1,10 @@
 /** Step 20's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf, Switch } from '../kit/controls.tsx';
 import type { Facts } from '../steps/create-container/facts.ts';
 import { closeUp as current } from '../steps/create-container.tsx';
 
-const images: readonly ControlOption[] = [
-  ['nginx', 'nginx'],
-  ['busybox', 'busybox'],
-];
+const images = optionsOf('nginx', 'busybox');
 const argsOptions: readonly ControlOption[] = [
   [[], 'unset'],
   [['hello'], 'hello'],

@@ -1,6 +1,6 @@
 /** Step 28's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Slider } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf, Slider } from '../kit/controls.tsx';
 import {
   type Facts,
   failedNodes,
@@ -9,11 +9,7 @@ import {
 } from '../steps/node-dies/facts.ts';
 import { closeUp as current } from '../steps/node-dies.tsx';
 
-const failures: readonly ControlOption[] = [
-  ['power', 'power'],
-  ['network', 'network'],
-  ['kubelet', 'kubelet'],
-];
+const failures = optionsOf('power', 'network', 'kubelet');
 const outages: readonly ControlOption[] = [
   ...[30, 120, 240, 380].map((seconds): ControlOption => [seconds, formatMinutesAndSeconds(seconds * 1000)]),
   [3600, '1 hour'],

@@ -1,6 +1,6 @@
 /** Step 22's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, useSettings } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf, useSettings } from '../kit/controls.tsx';
 import type { Facts } from '../steps/pleg/facts.ts';
 import { closeUp as current } from '../steps/pleg.tsx';
 
@@ -10,11 +10,7 @@ const failureModes: readonly ControlOption[] = [
   ['slow', 'loads 10 s'],
   ['slower', 'loads 20 s'],
 ];
-const probes: readonly ControlOption[] = [
-  ['none', 'none'],
-  ['readiness', 'readiness'],
-  ['liveness', 'liveness'],
-];
+const probes = optionsOf('none', 'readiness', 'liveness');
 
 const hasCrashed = ({ lives }: Facts): boolean => lives.some(({ exit }) => exit && !exit.wasStopped);
 

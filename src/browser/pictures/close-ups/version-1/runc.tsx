@@ -1,13 +1,10 @@
 /** Step 21's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf } from '../kit/controls.tsx';
 import type { Facts } from '../steps/runc/facts.ts';
 import { closeUp as current } from '../steps/runc.tsx';
 
-const images: readonly ControlOption[] = [
-  ['nginx', 'nginx'],
-  ['busybox', 'busybox'],
-];
+const images = optionsOf('nginx', 'busybox');
 const commands: readonly ControlOption[] = [
   [[], 'unset'],
   [['ngnix'], 'ngnix (typo)'],

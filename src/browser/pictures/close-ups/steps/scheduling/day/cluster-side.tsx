@@ -3,7 +3,6 @@
  * column as tall as its capacity, and Pods fall into it as blocks.
  */
 
-import type { Side } from '@one-pod/simulator/workbench/comparison/figures.ts';
 import type { ComponentChildren } from 'preact';
 import { between, mix } from '../../../../clock/motion.ts';
 import { Box } from '../../../kit/basic-shapes.tsx';
@@ -11,8 +10,8 @@ import { Openable } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
 import { Text, widthOf } from '../../../kit/text.tsx';
 import { COLUMNS_MAX, type NodeColumn, shortenNames, sum } from './columns.ts';
-import { type ChartBlock, type DayFacts, unscheduledLabels } from './facts.ts';
-import { Tiles } from './tiles.tsx';
+import { type ChartBlock, unscheduledLabels } from './facts.ts';
+import { type SideProps, Tiles } from './tiles.tsx';
 
 const TOP = 28;
 const PADDING = 3;
@@ -35,16 +34,6 @@ export const PodBlock = ({
   width: number;
   height: number;
 }): ComponentChildren => <Box {...size} radius={2.5} fill={colorOfApp(app)} />;
-
-interface Props {
-  readonly day: DayFacts;
-  readonly side: Side;
-  readonly width: number;
-  readonly top: number;
-  readonly bottom: number;
-  /** The progress of the Pods' arrival, from 0 to 1. */
-  readonly arrived: number;
-}
 
 interface Layout {
   readonly pitch: number;
@@ -72,7 +61,7 @@ function truncate(value: string, width: number): string {
   return value.length > 1 && widthOf(value) > width + 3 ? truncate(value.slice(0, -1), width) : value;
 }
 
-function computeLayout({ day: { columns }, width, top, bottom }: Props): Layout {
+function computeLayout({ day: { columns }, width, top, bottom }: SideProps): Layout {
   const lanes = width >= TWO_LANES_MIN_WIDTH ? 2 : 1;
   const zones = [...new Set(columns.map(({ zone }) => zone))];
   const gap = columns.length > 8 ? 1 : width / 50;
@@ -95,7 +84,7 @@ function computeLayout({ day: { columns }, width, top, bottom }: Props): Layout 
   return { pitch, ceiling, floor, scale, zones, turned, notesOf, lanes, xOf };
 }
 
-export function ClusterSide(props: Omit<Props, 'top'>): ComponentChildren {
+export function ClusterSide(props: Omit<SideProps, 'top'>): ComponentChildren {
   const { day, side, width, bottom } = props;
   const isYours = side === 'with';
   return (
@@ -117,7 +106,7 @@ export function ClusterSide(props: Omit<Props, 'top'>): ComponentChildren {
   );
 }
 
-export function NodesAndPods(props: Props): ComponentChildren {
+export function NodesAndPods(props: SideProps): ComponentChildren {
   if (props.day.columns.length > COLUMNS_MAX) return <Tiles {...props} />;
   const layout = computeLayout(props);
   return (
@@ -140,7 +129,7 @@ function Nodes({
   notesOf,
   lanes,
   xOf,
-}: Props & Layout): ComponentChildren {
+}: SideProps & Layout): ComponentChildren {
   const notes = columns.map(notesOf);
   const spans = zones.map((zone) => columns.flatMap((column, at) => (column.zone === zone ? xOf(at) : [])));
   const zoneNames = spans.every((xs, at) => widthOf(zones[at] ?? '') <= xs.length * pitch)
@@ -192,7 +181,7 @@ function Nodes({
   );
 }
 
-function Pods(props: Props & Layout): ComponentChildren {
+function Pods(props: SideProps & Layout): ComponentChildren {
   const { day, side, top, arrived, pitch, ceiling, floor, scale, lanes, xOf } = props;
   const blocks = day.blocks[side];
   const unplaced = blocks.filter(({ column }) => typeof column !== 'number');

@@ -9,7 +9,7 @@ import { formatResourceName, type NodeColumn, shortenNames } from './columns.ts'
 import { type DayFacts, unscheduledLabels } from './facts.ts';
 import type { LabelCounts } from './labels.ts';
 
-interface Props {
+export interface SideProps {
   readonly day: DayFacts;
   readonly side: Side;
   readonly width: number;
@@ -30,7 +30,7 @@ const ZONES_MAX = 6;
 export const findGroupingLabel = ({ labels }: Pick<DayFacts, 'labels'>): LabelCounts | undefined =>
   labels.find(({ label, values }) => label !== ZONE_LABEL && values.length > 1 && values.length <= ZONES_MAX);
 
-export function Tiles({ day, side, width, top, bottom, arrived }: Props): ComponentChildren {
+export function Tiles({ day, side, width, top, bottom, arrived }: SideProps): ComponentChildren {
   const { columns, resource } = day;
   const label = findGroupingLabel(day);
   const rowOf = ({ zone, node }: NodeColumn): string => label?.ofNodes[node] ?? zone;
@@ -109,7 +109,7 @@ function Footer({
   side,
   width,
   y,
-}: Pick<Props, 'day' | 'side' | 'width'> & { y: number }): ComponentChildren {
+}: Pick<SideProps, 'day' | 'side' | 'width'> & { y: number }): ComponentChildren {
   const { emptyNodes = 0, pending = 0, waiting = 0 } = day.figures[side][day.number - 1] ?? {};
   return (
     <>
