@@ -8,6 +8,4 @@ export interface EmitCall {
   readonly line: number;
   /** The name of the enclosing function, such as `schedulePod` or `#exit`. */
   readonly functionName: string;
-  readonly functionLine: number;
-  readonly functionEndLine: number;
 }

@@ -14,30 +14,14 @@ export interface StepRule {
   readonly file: string;
   /** The name of that file's copy on the other cards. */
   readonly copy: string;
-  /** The chapter's file that does the same job. */
-  readonly chapterFile?: 'admission.ts' | 'scheduler.ts';
 }
 
 /** The rules, in the order in which a Pod meets them. */
 export const stepRules: readonly StepRule[] = [
-  {
-    kind: 'webhook',
-    step: 7,
-    key: 'steps/mutating-admission.ts',
-    file: 'webhook.ts',
-    copy: 'webhook.ts',
-    chapterFile: 'admission.ts',
-  },
+  { kind: 'webhook', step: 7, key: 'steps/mutating-admission.ts', file: 'webhook.ts', copy: 'webhook.ts' },
   { kind: 'policy', step: 9, key: 'steps/validating-admission.ts', file: 'policy.yaml', copy: 'policy.yaml' },
   { kind: 'filter', step: 13, key: 'steps/filter.ts', file: 'plugin.ts', copy: 'filter-plugin.ts' },
-  {
-    kind: 'score',
-    step: 14,
-    key: 'steps/score.ts',
-    file: 'plugin.ts',
-    copy: 'score-plugin.ts',
-    chapterFile: 'scheduler.ts',
-  },
+  { kind: 'score', step: 14, key: 'steps/score.ts', file: 'plugin.ts', copy: 'score-plugin.ts' },
 ];
 
 /** The names that a program gives to ticked plugins, because the book calls both plugins `Yours`. */

@@ -266,12 +266,6 @@ export interface RunningProgram {
 
 export interface CellRuntime {
   readonly kind: 'sandbox' | 'webcontainer';
-  /** What a program may use beside '#engine'. */
-  readonly can: {
-    readonly node: boolean;
-    readonly http: boolean;
-    readonly npm: boolean;
-  };
   /**
    * Prepares for the first run, or rejects with a message for the reader. A second call waits for the same boot.
    * `run` boots by itself, so this only saves time.

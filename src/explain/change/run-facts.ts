@@ -89,7 +89,6 @@ const bookkeeping =
 
 interface OpenRequest {
   readonly actor: string;
-  method: string;
   verb: string;
   resource: string;
   name: string;
@@ -108,7 +107,6 @@ export function readRunFacts(events: readonly TraceEvent[]): RunFacts {
         if (event.actor === 'kubectl' || event.actor === 'program')
           openRequests.set(event.data.request, {
             actor: event.actor,
-            method: event.data.method,
             verb: '',
             resource: '',
             name: '',

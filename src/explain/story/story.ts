@@ -45,8 +45,8 @@ export interface Story {
   readonly passage?: Passage;
   /** The Pod's own way through the API server, if a controller sent it. */
   readonly podPassage?: Passage;
-  /** When each etcd member had the followed document on its disk. */
-  readonly etcd: readonly { readonly name: string; readonly savedAt?: number }[];
+  /** The members of etcd. */
+  readonly etcd: readonly { readonly name: string }[];
   /** The Pod's owners, the outermost first: a Deployment, then its ReplicaSet. Empty for a bare Pod. */
   readonly owners: readonly StoryOwner[];
   readonly nodes: readonly StoryNode[];
@@ -115,7 +115,6 @@ export interface SentDocument {
 export interface Passage {
   readonly kind: string;
   readonly name: string;
-  readonly user: string;
   readonly sentAt: number;
   /** The outcome at each of the five checks, in the order of `gateNames`. */
   readonly gates: readonly {
@@ -153,7 +152,6 @@ export interface StoryNode {
   readonly name: string;
   readonly isControlPlane: boolean;
   readonly cpu: string;
-  readonly memory: string;
   /**
    * The effect of the node's taint. `NoSchedule` keeps Pods away, and `PreferNoSchedule` only costs points.
    */
@@ -175,8 +173,6 @@ export interface StoryWatcher {
   /** The component's name, such as `scheduler`, `deployment-controller` or `kubelet/node-1`. */
   readonly name: string;
   readonly role: 'scheduler' | 'controller' | 'kubelet';
-  /** What the component watches, such as `Pods on node-1`. */
-  readonly watches: string;
   /** The watch events that the component received. `write` is an index into `Story.writes`. */
   readonly copies: readonly { readonly at: number; readonly write: number }[];
 }
@@ -220,7 +216,7 @@ export interface StoryPod {
   readonly boundAt?: number;
   /** When the kubelet learned of the Pod. */
   readonly heardAt?: number;
-  readonly volumes: readonly { readonly name: string; readonly type: string; readonly mountedAt?: number }[];
+  readonly volumes: readonly { readonly name: string; readonly mountedAt?: number }[];
   /** When the kubelet asked for the sandbox, when it got its address, and when `pause` ran. */
   readonly sandbox: { readonly askedAt?: number; readonly cabledAt?: number; readonly readyAt?: number };
   readonly ip?: string;
@@ -250,7 +246,7 @@ export interface StoryContainer {
     readonly from: number;
     readonly to: number;
     readonly failed: boolean;
-    readonly layers: readonly { readonly bytes: number; readonly at: number }[];
+    readonly layers: readonly { readonly bytes: number }[];
   };
   /** The container's first few runs. */
   readonly runs: readonly {

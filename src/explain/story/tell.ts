@@ -36,7 +36,7 @@ import { builtObjects, type CreateAttempt, readAttempts } from './read/documents
 import { ownersOf } from './read/family.ts';
 import { buildYamlLines } from './read/lines.ts';
 import { readStoryNodes } from './read/nodes.ts';
-import { readEtcdSaveTimes, readPassage } from './read/passage.ts';
+import { readPassage } from './read/passage.ts';
 import { definedOnly, formatPodTable, readStoryPod, statusesOf } from './read/pods.ts';
 import { RunIndex, type StoredObject } from './read/run.ts';
 import { buildScenes } from './read/scenes.ts';
@@ -226,7 +226,7 @@ function readStory(
     followed: attempts.indexOf(followed),
     passage,
     podPassage,
-    etcd: readEtcdSaveTimes(run, ETCD_MEMBERS, followed.stored?.first),
+    etcd: ETCD_MEMBERS.map((name) => ({ name })),
     owners,
     nodes,
     watchers: readWatchers(

@@ -147,8 +147,6 @@ function callsIn(file: string, code: string): EmittingFile['calls'] {
         call: calls.filter((other) => other.kind === kind).length,
         line: lineAt(start),
         functionName: enclosing.name,
-        functionLine: lineAt(enclosing.start),
-        functionEndLine: lineAt(enclosing.end),
         argument: args.at(-1) as Span,
       });
     },

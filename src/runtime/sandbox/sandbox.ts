@@ -4,6 +4,7 @@
  * and works over plain HTTP and offline.
  */
 
+import { jsonIfValid } from '@one-pod/simulator/api/encoding/json-if-valid.ts';
 import type { LoadAsset } from '../assets.ts';
 import { failureMessage, failureOf, SandboxError, type SandboxFailure } from '../failure.ts';
 import type { CellError, CellRuntime, Program, RunningProgram, RunOptions } from '../protocol.ts';
@@ -13,8 +14,6 @@ import type { FrameToPage, PageToFrame } from './messages.ts';
 
 export interface SandboxOptions {
   load: LoadAsset;
-  /** Where the hidden frame goes; the page's body by default. */
-  parent?: HTMLElement;
 }
 
 export function createSandbox(options: SandboxOptions): CellRuntime {
@@ -64,7 +63,8 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
         state.message(message.message);
         return;
       case 'trace':
-        state.message(tryParseJson(message.json));
+        // A program can post anything, even invalid JSON.
+        state.message(jsonIfValid(message.json));
         return;
       case 'stopped':
         states.delete(message.run);
@@ -129,7 +129,6 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
 
   return {
     kind: 'sandbox',
-    can: { node: false, http: false, npm: false },
     boot: (signal) =>
       abortable(
         openedFrame().then((opened) => opened.ready),
@@ -148,15 +147,6 @@ const isTransient = ({ reason }: SandboxFailure): boolean => reason === 'timeout
 
 function errorOf(failure: SandboxFailure): CellError {
   return { name: 'BrowserError', message: failureMessage(failure), failure };
-}
-
-/** Parses JSON, or returns undefined if it's invalid. A program can post anything. */
-function tryParseJson(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Swallows the error of a frame that failed to open, because `begin` or `boot` reports it. */
@@ -243,7 +233,7 @@ async function openFrame(options: SandboxOptions, receive: (message: FrameToPage
       }
     };
   });
-  (options.parent ?? document.body).append(element);
+  document.body.append(element);
   return { ready, send, close };
 }
 

@@ -170,7 +170,6 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
 
   const runtime: WebContainerRuntime = {
     kind: 'webcontainer',
-    can: { node: true, http: true, npm: true },
     get whyPlain() {
       return whyPlain;
     },

@@ -127,7 +127,7 @@ export function withFallback(
       },
     };
   };
-  return { ...container, can: sandbox.can, run };
+  return { ...container, run };
 }
 
 const hasError = ({ held }: Attempt, name: string): boolean =>

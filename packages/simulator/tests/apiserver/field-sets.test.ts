@@ -45,7 +45,8 @@ describe('sets', () => {
         same(a.difference(b).intersection(b), new FieldSet());
         same(a.difference(b.union(c)), a.difference(b).difference(c));
         expect(a.difference(a).isEmpty).toBe(true);
-        expect(a.union(b).equals(b.union(a))).toBe(true);
+        expect(a.union(b).difference(b.union(a)).isEmpty).toBe(true);
+        expect(b.union(a).difference(a.union(b)).isEmpty).toBe(true);
         for (const path of a.paths()) {
           expect(a.has(path)).toBe(true);
           expect(a.difference(b).has(path)).toBe(!b.has(path));

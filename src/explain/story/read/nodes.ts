@@ -35,7 +35,6 @@ export function readStoryNodes(
         name,
         isControlPlane: spec?.taints?.some(isControlPlaneTaint) ?? false,
         cpu: String(status?.allocatable?.['cpu'] ?? ''),
-        memory: String(status?.allocatable?.['memory'] ?? ''),
         ...(taint && { taint }),
         ...(refusal && { refused: { plugin: refusal.plugin, reason: refusal.reasons.join(', ') } }),
         points: points.filter((each) => each.points > 0),

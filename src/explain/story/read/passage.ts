@@ -5,7 +5,7 @@ import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import type { TraceEvent } from '#engine';
 import { gatesOf } from '../../questions/requests.ts';
 import { ofKind } from '../../questions/run.ts';
-import type { Passage, Story } from '../story.ts';
+import type { Passage } from '../story.ts';
 import type { ObjectVersion, RunIndex } from './run.ts';
 
 export type SentRequest = TraceEvent<'request.sent'>;
@@ -37,7 +37,6 @@ export function readPassage(
   return {
     kind,
     name: metadata?.name ?? `${metadata?.generateName ?? ''}…`,
-    user: ofKind(events, 'request.authenticated')[0]?.data.user ?? '',
     sentAt: run.since(sent.at),
     gates: gatesOf(events).map(({ name, outcome, end = sent }) => ({
       name,
@@ -71,22 +70,4 @@ function outcomeOfWebhook(
 function containerNames(object: unknown): string[] {
   const { initContainers = [], containers = [] } = (object as Partial<Pod>).spec ?? {};
   return [...initContainers, ...containers].map(({ name }) => name);
-}
-
-/** Returns when each etcd member synced a write's Raft entry to disk. */
-export function readEtcdSaveTimes(
-  run: RunIndex,
-  members: readonly string[],
-  stored: ObjectVersion | undefined,
-): Story['etcd'] {
-  const call = stored && run.causeOf(stored.put, 'etcd.requested')?.data.call;
-  return members.map((name) => {
-    const saved = run
-      .ofKind('raft.state')
-      .find(
-        ({ data }) =>
-          data.name === name && data.tail.some((entry) => entry.call === call && entry.index <= data.synced),
-      );
-    return { name, ...(call !== undefined && saved && { savedAt: run.since(saved.at) }) };
-  });
 }

@@ -43,10 +43,9 @@ export function readStoryPod(
     decidedAt: run.timeOf(decision?.selected ?? decision?.failed),
     boundAt: versions.find(({ object }) => object.spec.nodeName)?.at,
     heardAt: run.timeOf(ofKind(events, 'kubelet.pod')[0]),
-    volumes: volumes.map(({ name, ...source }) =>
+    volumes: volumes.map(({ name }) =>
       definedOnly({
         name,
-        type: Object.keys(source)[0] ?? '',
         mountedAt: run.timeOf(ofKind(events, 'volume.mounted').find(({ data }) => data.volume === name)),
       }),
     ),
@@ -136,10 +135,7 @@ function pullOf(run: RunIndex, [pull]: ContainerLife['pulls']): StoryContainer['
     from: run.since(pull.called.at),
     to: run.since(pull.answeredAt),
     failed: pull.answer?.error !== undefined,
-    layers: ofKind(pull.events, 'layer.unpacked').map(({ at, data }) => ({
-      bytes: data.bytes,
-      at: run.since(at),
-    })),
+    layers: ofKind(pull.events, 'layer.unpacked').map(({ data }) => ({ bytes: data.bytes })),
   };
 }
 

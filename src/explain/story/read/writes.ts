@@ -121,23 +121,16 @@ export function readWatchers(
     return {
       name,
       role: 'controller',
-      watches: `${kind}s and ${makes}s`,
       copies: listed ? [{ at: listed.storedAt, write }, ...copies] : copies,
     };
   };
   return [
-    {
-      name: 'scheduler',
-      role: 'scheduler',
-      watches: 'Pods',
-      copies: copiesFor('system:kube-scheduler', ['Pod']),
-    },
+    { name: 'scheduler', role: 'scheduler', copies: copiesFor('system:kube-scheduler', ['Pod']) },
     ...(ownerKindNames.length > 0 ? ownerKindNames : ['Deployment', 'ReplicaSet']).map(controller),
     ...nodes.map(
       ({ name }): StoryWatcher => ({
         name: `kubelet/${name}`,
         role: 'kubelet',
-        watches: `Pods on ${name}`,
         copies: copiesFor(`system:node:${name}`, ['Pod']),
       }),
     ),

@@ -15,7 +15,6 @@ export function nodeStore(storage?: ClusterStorage): { store: PageStore; started
   let turn: Promise<unknown> = Promise.resolve();
   const sandbox: CellRuntime = {
     kind: 'sandbox',
-    can: { node: false, http: false, npm: false },
     boot: async () => {},
     dispose() {},
     run(program, options) {

@@ -35,7 +35,6 @@ export interface GoField {
    * It's '' if the items are plain values, which are merged as a set.
    */
   readonly mergeKey: string | undefined;
-  readonly retainKeys: boolean;
   /** The fields that identify a list item in server-side apply. Empty if items are plain values. */
   readonly listMapKeys: readonly string[] | undefined;
   /** Whether server-side apply replaces this field instead of merging it. If undefined, the type decides. */
@@ -158,10 +157,9 @@ function embeddedFields(from: string, text: string): readonly FieldLine[] {
 
 function fieldOf(from: string, text: string): FieldLine {
   const part =
-    /^([\w$-]+)(?::(\*?)([\w.[\]*]+?))?(!?)(0?)(?:~(\w*))?(\^?)(?:#([\w,]*))?([%&]?)(?:@(\w+))?$/.exec(text);
+    /^([\w$-]+)(?::(\*?)([\w.[\]*]+?))?(!?)(0?)(?:~(\w*))?\^?(?:#([\w,]*))?([%&]?)(?:@(\w+))?$/.exec(text);
   if (!part) throw new Error(`${text}: no field that go-types.ts can read`);
-  const [, name = '', pointer, type = 'string', always, zero, mergeKey, retain, keys, relation, initial] =
-    part;
+  const [, name = '', pointer, type = 'string', always, zero, mergeKey, keys, relation, initial] = part;
   return {
     name,
     typeName: inPackage(from, type),
@@ -170,7 +168,6 @@ function fieldOf(from: string, text: string): FieldLine {
     omitZero: zero !== '',
     embedded: [],
     mergeKey,
-    retainKeys: retain !== '',
     listMapKeys: keys === undefined ? undefined : keys.split(',').filter((key) => key !== ''),
     atomic: relation === '' ? undefined : relation === '%',
     initial,

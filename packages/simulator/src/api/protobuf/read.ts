@@ -10,8 +10,6 @@ export interface WireField {
   readonly valueOffset: number;
   readonly end: number;
   readonly number: number;
-  /** The encoding: 0 is a varint, 1 is eight bytes, 2 is length-prefixed bytes, and 5 is four bytes. */
-  readonly wireType: number;
   /** The field's description, or undefined if the schema doesn't know its number. */
   readonly field?: MessageField;
   /** The value, if the field is a scalar. */
@@ -63,7 +61,8 @@ export function readMessage(
     const field = message.find((known) => known.number === number);
     if (field && wireType !== wireTypeOf(field))
       throw new ProtobufError(`proto: wrong wireType = ${wireType} for field ${goName(field.name)}`);
-    const place = { offset: at, number, wireType, ...(field && { field }) };
+    const place = { offset: at, number, ...(field && { field }) };
+    // Wire type 0 is a varint, 1 is eight bytes, 2 is length-prefixed bytes, and 5 is four bytes.
     if (wireType === 0) {
       const valueOffset = offset;
       const value = varint();

@@ -37,7 +37,6 @@ function fieldOf(name: string, schema: Schema): GoField {
     omitZero: false,
     embedded: [],
     mergeKey: undefined,
-    retainKeys: false,
     listMapKeys: keys,
     atomic: schema['x-kubernetes-map-type'] === 'atomic' ? true : undefined,
     initial: typeof schema.default === 'string' ? schema.default : undefined,

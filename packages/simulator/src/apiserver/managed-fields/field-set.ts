@@ -152,10 +152,6 @@ export class FieldSet {
     );
   }
 
-  equals(other: FieldSet): boolean {
-    return this.difference(other).isEmpty && other.difference(this).isEmpty;
-  }
-
   #node(element: string): FieldNode {
     return this.#nodes.get(element) ?? { isMember: false, children: new FieldSet() };
   }

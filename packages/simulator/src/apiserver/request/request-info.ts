@@ -12,8 +12,6 @@ export interface RequestInfo {
   readonly path: string;
   /** A Kubernetes verb such as `list` or `create`. For non-resource paths, it's the lowercase method. */
   readonly verb: string;
-  /** `api` for the core group, `apis` for the others. */
-  readonly apiPrefix: string;
   readonly group: string;
   readonly version: string;
   /** Empty for cluster-scoped resources, and for requests across all namespaces. */
@@ -69,7 +67,6 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
     isResourceRequest: true,
     path,
     verb,
-    apiPrefix,
     group,
     version,
     namespace,
@@ -89,7 +86,6 @@ const nonResource = (method: string, path: string): RequestInfo => ({
   isResourceRequest: false,
   path,
   verb: method.toLowerCase(),
-  apiPrefix: '',
   group: '',
   version: '',
   namespace: '',

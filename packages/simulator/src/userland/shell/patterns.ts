@@ -7,18 +7,15 @@ export const escapePattern = (text: string): string => text.replaceAll(/[\\*?[\]
 
 export const unescapePattern = (pattern: string): string => pattern.replaceAll(/\\(.)/gs, '$1');
 
-/**
- * Converts a glob pattern to the source of a regular expression. `any` is the character class that `*` and
- * `?` match.
- */
-export function globToRegexSource(pattern: string, any = '[\\s\\S]'): string {
+/** Converts a glob pattern to the source of a regular expression. */
+export function globToRegexSource(pattern: string): string {
   return pattern.replaceAll(
     /\\([\s\S])|\[([!^]?)(\]?(?:\[:\w+:\]|[^\]])*)\]|([\s\S])/g,
     (_, escaped, not, set, plain) => {
       if (escaped !== undefined) return escapeRegexSource(escaped);
       if (set !== undefined) return `[${not ? '^' : ''}${classSource(set)}]`;
-      if (plain === '*') return `${any}*`;
-      return plain === '?' ? any : escapeRegexSource(plain);
+      if (plain === '*') return '[\\s\\S]*';
+      return plain === '?' ? '[\\s\\S]' : escapeRegexSource(plain);
     },
   );
 }
