@@ -1,4 +1,6 @@
 /** Parsers for command-line values. Each throws a UsageError if the value is invalid. */
+
+import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { UsageError } from './user-error.ts';
 
 export function requireOneFile([file, ...others]: readonly string[]): string {
@@ -19,9 +21,7 @@ export function parseChoice<const Choice extends string>(
 ): Choice {
   const choice = choices.find((each) => each === text);
   if (choice) return choice;
-  throw new UsageError(
-    `${flag} must be ${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}, not "${text}".`,
-  );
+  throw new UsageError(`${flag} must be ${formatList(choices, 'or', Infinity)}, not "${text}".`);
 }
 
 export const parsePort = (text: string): number => parseWholeNumber('--port', text, 0, 65_535);

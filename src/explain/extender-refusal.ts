@@ -2,6 +2,8 @@
  * Checks whether `one-pod extender` can serve a file's scheduler plugins. Shared by that command and the
  * workbench, so that they agree.
  */
+
+import { formatList } from '@one-pod/simulator/display/listed.ts';
 import type { PluginUses } from '@one-pod/simulator/workbench/comparison/plugin-uses.ts';
 
 const SERVED_POINTS = ['PreFilter', 'Filter', 'PreScore', 'Score'];
@@ -17,7 +19,7 @@ export const describeInvalidWeight = (file: string, weight: string): string =>
 export function describeExtenderRefusal(plugins: PluginUses, file: string): string | undefined {
   const mistakes = plugins.flatMap(({ name, points }) => {
     const others = points.filter((point) => !SERVED_POINTS.includes(point));
-    return others.length > 0 ? `${name} uses ${new Intl.ListFormat('en').format(others)}.` : [];
+    return others.length > 0 ? `${name} uses ${formatList(others, 'and', Infinity)}.` : [];
   });
   if (mistakes.length > 0)
     return `${mistakes.join(' ')} This extender can only serve PreFilter, Filter, PreScore, Score and NormalizeScore. Remove the other methods, or build your plugin into kube-scheduler.`;

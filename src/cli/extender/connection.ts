@@ -4,8 +4,9 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest, type RequestOptions } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { readBody } from '@one-pod/simulator/api/client/local-server.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import { RequestError } from '../server/body.ts';
-import { isObject, truncateForLog } from '../service/json.ts';
+import { truncateForLog } from '../service/json.ts';
 import { type CurrentContext, loadCurrentContext } from './kubeconfig.ts';
 import { Login } from './login.ts';
 
@@ -51,7 +52,7 @@ export function connect(credentials: Credentials): Connection {
       const body = readBody(await text(response));
       throw new RequestError(
         statusCode,
-        truncateForLog(isObject(body) ? body['message'] : body) || `status ${statusCode}`,
+        truncateForLog(isJsonObject(body) ? body['message'] : body) || `status ${statusCode}`,
       );
     },
   };

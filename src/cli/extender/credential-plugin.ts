@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { isatty } from 'node:tty';
+import { jsonIfValid } from '@one-pod/simulator/api/encoding/json-if-valid.ts';
 import type { ClusterEntry, ExecEntry } from './kubeconfig.ts';
 
 /** The `status` of an ExecCredential. */
@@ -38,17 +39,10 @@ export async function runCredentialPlugin(exec: ExecEntry, cluster: ClusterEntry
     },
   );
   if (exitCode !== 0) throw new Error(`the credential plugin ${command} exited with code ${exitCode}`);
-  const credential = parseCredential(output);
+  // Don't report a syntax error, because its message would quote the secret.
+  const credential = (jsonIfValid(output) as { status?: Credential } | null | undefined)?.status;
   if (credential?.token || credential?.clientCertificateData) return credential;
   throw new Error(`the credential plugin ${command} didn't print a token or a certificate`);
-}
-
-function parseCredential(output: string): Credential | undefined {
-  try {
-    return JSON.parse(output).status;
-  } catch {
-    return undefined; // The parser's message would quote the secret.
-  }
 }
 
 function clusterInfo({ extensions, 'certificate-authority': file, ...cluster }: ClusterEntry): object {

@@ -1,9 +1,9 @@
 /** Reads what kube-scheduler sends an extender. Source: k8s.io/kube-scheduler/extender/v1, `ExtenderArgs`. */
 
-import { deepFreeze } from '@one-pod/simulator/api/object.ts';
+import { deepFreeze, isJsonObject } from '@one-pod/simulator/api/object.ts';
 import type { Node, Pod } from '#engine';
 import { RequestError } from '../server/body.ts';
-import { isObject, isStringList, type JsonObject, parseObject } from '../service/json.ts';
+import { isStringList, type JsonObject, parseObject } from '../service/json.ts';
 
 export interface ParsedExtenderArgs {
   readonly pod: Pod;
@@ -20,10 +20,10 @@ export function parseExtenderArgs(body: string): ParsedExtenderArgs {
     Object.entries(parseObject(body)).map(([name, value]) => [name.toLowerCase(), value]),
   );
   const [rawPod, nodeNames, list] = ['pod', 'nodenames', 'nodes'].map((name) => fields.get(name));
-  if (!hasName(rawPod) || !isObject(rawPod['spec']))
+  if (!hasName(rawPod) || !isJsonObject(rawPod['spec']))
     throw new RequestError(400, 'The body needs a Pod with a name and a spec.');
   const pod = withTypeMeta<Pod>('Pod', rawPod);
-  const items = isObject(list) ? (list['items'] ?? []) : undefined;
+  const items = isJsonObject(list) ? (list['items'] ?? []) : undefined;
   if (Array.isArray(items) && items.every(hasName)) {
     const nodes = items.map((item) => withTypeMeta<Node>('Node', item));
     return { pod, nodes, nodeNames: nodes.map(({ metadata }) => metadata.name ?? '') };
@@ -33,7 +33,7 @@ export function parseExtenderArgs(body: string): ParsedExtenderArgs {
 }
 
 const hasName = (value: unknown): value is JsonObject =>
-  isObject(value) && isObject(value['metadata']) && typeof value['metadata']['name'] === 'string';
+  isJsonObject(value) && isJsonObject(value['metadata']) && typeof value['metadata']['name'] === 'string';
 
 /** Adds `kind` and `apiVersion`, which the scheduler leaves out, and freezes the object. */
 function withTypeMeta<T>(kind: string, object: JsonObject): T {

@@ -4,6 +4,7 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
 import { readYaml } from '@one-pod/simulator/api/go-yaml/read-yaml.ts';
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import { loadConfiguration } from '@one-pod/simulator/internal/scheduler/configuration/configuration.ts';
 import { loadConfigurationText } from '@one-pod/simulator/internal/scheduler/configuration/configuration-text.ts';
 import { makeProfiles } from '@one-pod/simulator/internal/scheduler/configuration/configured-profiles.ts';
@@ -22,7 +23,6 @@ import { ApiClient, type ClusterOptions, type Handle, type PluginOrFactory, pars
 import { describeExtenderRefusal, describeInvalidWeight, isWeight } from '../../explain/extender-refusal.ts';
 import type { ProgramRun } from '../program.ts';
 import { RequestError } from '../server/body.ts';
-import { isObject } from '../service/json.ts';
 import { selectExports } from '../service/select-exports.ts';
 import { UserError } from '../user-error.ts';
 import type { ClusterView } from './cluster-view.ts';
@@ -122,7 +122,7 @@ function findSchedulerOptions(program: ProgramRun, file: string): SchedulerOptio
 }
 
 export const isPlugin = (value: unknown): value is PluginOrFactory =>
-  isObject(value) &&
+  isJsonObject(value) &&
   'name' in value &&
   ['create', ...extensionPoints.map(([, , method]) => method)].some(
     (method) => typeof value[method] === 'function',

@@ -5,7 +5,13 @@
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { deepFreeze, type KubeList, type KubeObject, objectKey } from '@one-pod/simulator/api/object.ts';
+import {
+  deepFreeze,
+  type KubeList,
+  type KubeObject,
+  objectKey,
+  withoutManagedFields,
+} from '@one-pod/simulator/api/object.ts';
 import { RequestError } from '../server/body.ts';
 import { log } from '../service/log.ts';
 import type { Connection } from './connection.ts';
@@ -103,15 +109,10 @@ export class Reflector<T extends KubeObject> {
 
   #set(key: string, object: T | undefined): void {
     const before = this.store.get(key);
+    // Strip `managedFields` to save memory. kube-scheduler does the same with its Pods.
     const after = object && deepFreeze(withoutManagedFields(object));
     if (after) this.store.set(key, after);
     else this.store.delete(key);
     this.#collection.changed?.(before, after);
   }
-}
-
-/** Strips `managedFields` to save memory. kube-scheduler does the same with its Pods. */
-function withoutManagedFields<T extends KubeObject>(object: T): T {
-  const { managedFields: _, ...metadata } = object.metadata;
-  return { ...object, metadata };
 }

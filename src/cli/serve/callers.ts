@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { TLSSocket } from 'node:tls';
-import type { ClientCertificate, IdentifyCaller } from '../../runtime/bridge/caller.ts';
+import type { ClientCertificate } from '@one-pod/simulator/api/client/client.ts';
+import type { IdentifyCaller } from '../../runtime/bridge/caller.ts';
 import { decodeLikeKubectl } from '../../runtime/bridge/decoded-text.ts';
 import { UserError } from '../user-error.ts';
 

@@ -1,10 +1,9 @@
 /** Helpers for checking untrusted JSON from a client. */
+
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import { RequestError } from '../server/body.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
-
-export const isObject = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const isStringList = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'string');
@@ -17,7 +16,7 @@ export function parseObject(body: string): JsonObject {
   } catch {
     throw new RequestError(400, "The request's body isn't JSON.");
   }
-  if (isObject(value)) return value;
+  if (isJsonObject(value)) return value;
   throw new RequestError(400, "The request's body must be a JSON object.");
 }
 

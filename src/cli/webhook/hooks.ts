@@ -1,6 +1,6 @@
 /** Finds the hooks in a program, and calls them as the book's API server does. */
 
-import { deepFreeze } from '@one-pod/simulator/api/object.ts';
+import { deepFreeze, isJsonObject } from '@one-pod/simulator/api/object.ts';
 import {
   decodeHookResponse,
   ignoredField,
@@ -11,7 +11,6 @@ import {
 } from '@one-pod/simulator/internal/apiserver/admission/response-advice.ts';
 import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from '#engine';
 import type { ProgramRun } from '../program.ts';
-import { isObject } from '../service/json.ts';
 import { selectExports } from '../service/select-exports.ts';
 import { UserError } from '../user-error.ts';
 
@@ -85,7 +84,7 @@ export function findHooks(
 }
 
 export const isHook = (value: unknown): value is Hook =>
-  isObject(value) && typeof value['review'] === 'function';
+  isJsonObject(value) && typeof value['review'] === 'function';
 
 function settingsOf(hook: Hook, mutates: boolean, onlyNamespace?: string): HookSettings {
   const { name, rules, failurePolicy = 'Fail', timeoutSeconds = 10, sideEffects = 'None' } = hook;

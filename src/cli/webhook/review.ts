@@ -1,6 +1,8 @@
 /** Answers an AdmissionReview (admission.k8s.io/v1). If the hook fails, its failure policy decides the answer. */
+
+import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import { RequestError } from '../server/body.ts';
-import { isObject, parseObject, truncateForLog } from '../service/json.ts';
+import { parseObject, truncateForLog } from '../service/json.ts';
 import type { ProgramThread } from '../service/program-thread.ts';
 import type { Route } from '../service/service.ts';
 import type { HookSettings, WireResponse } from './hooks.ts';
@@ -17,7 +19,7 @@ export const reviewRoute =
     const { apiVersion, kind, request } = parseObject(body);
     if (apiVersion !== API_VERSION || kind !== 'AdmissionReview')
       throw new RequestError(400, `The body must be an AdmissionReview of ${API_VERSION}.`);
-    if (!isObject(request) || typeof request['uid'] !== 'string')
+    if (!isJsonObject(request) || typeof request['uid'] !== 'string')
       throw new RequestError(400, 'The AdmissionReview needs a request with a uid.');
     const outcome = await thread.call(
       { path: hook.path, body },

@@ -1,6 +1,6 @@
 /** Extracts the Pod templates from a manifest's objects, which haven't been validated yet. */
 import type { Container, PodSpec } from '@one-pod/simulator/api/generated/core-v1.ts';
-import { isJsonObject, type KubeObject } from '@one-pod/simulator/api/object.ts';
+import { isJsonObject, type KubeObject, withoutNulls } from '@one-pod/simulator/api/object.ts';
 import type { FieldPlace } from './lines.ts';
 import type { FieldPath } from './read.ts';
 import { desiredPodCount, makesPods, templateOf, templatePath, type Workload } from './workloads.ts';
@@ -84,11 +84,4 @@ function hasRightTypes(value: unknown): boolean {
     if (listsOfObjects.has(key) && !(Array.isArray(field) && field.every(isJsonObject))) return false;
     return hasRightTypes(field);
   });
-}
-
-function withoutNulls(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutNulls);
-  if (!isJsonObject(value)) return value;
-  const fields = Object.entries(value).filter(([, field]) => field !== null);
-  return Object.fromEntries(fields.map(([key, field]) => [key, withoutNulls(field)]));
 }

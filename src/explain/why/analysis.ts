@@ -1,5 +1,5 @@
 /** "Why is my Pod pending?" for one cluster: which Pods are waiting, and the answer for each. */
-import { objectKey } from '@one-pod/simulator/api/object.ts';
+import { controllerOf, objectKey } from '@one-pod/simulator/api/object.ts';
 import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { groupBy } from '../group-by.ts';
 import { conditionOf } from '../questions/pod-state.ts';
@@ -9,7 +9,7 @@ import type { ClusterExport } from './cluster-export.ts';
 import { DryRun } from './dry-run.ts';
 import { explainFromEvents, showsNode } from './from-events.ts';
 import { explainScheduledPod } from './on-node.ts';
-import { controllerOf, hasFinished } from './pods.ts';
+import { hasFinished } from './pods.ts';
 import { explainUnscheduledPod } from './without-node.ts';
 
 export interface ListedPod {

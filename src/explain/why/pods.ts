@@ -1,6 +1,6 @@
 /** Constants and small accessors for Pods and nodes, shared by the code of `one-pod why`. */
 import type { Node, NodeSelectorRequirement } from '@one-pod/simulator/api/generated/core-v1.ts';
-import type { DeepReadonly } from '@one-pod/simulator/api/object.ts';
+import { controllerOf, type DeepReadonly } from '@one-pod/simulator/api/object.ts';
 import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 
 export type Requirement = DeepReadonly<NodeSelectorRequirement>;
@@ -23,9 +23,6 @@ export const readinessOf = (node: DeepReadonly<Node> | undefined): string | unde
 
 export const containerOf = ({ spec }: ReadonlyPod, name: string | undefined) =>
   [...(spec.initContainers ?? []), ...spec.containers].find((each) => each.name === name);
-
-export const controllerOf = ({ metadata }: ReadonlyPod) =>
-  metadata.ownerReferences?.find(({ controller }) => controller);
 
 /** Whether a Pod belongs to one specific node, because it's a DaemonSet's Pod or a static Pod. */
 export const isTiedToNode = (pod: ReadonlyPod): boolean =>

@@ -2,6 +2,7 @@
 
 import type { NodeRefusal } from '@one-pod/simulator/internal/scheduler/trace-events.ts';
 import type { TraceEvent } from '#engine';
+import { groupBy } from '../group-by.ts';
 import { insufficientResources } from '../why/messages/refusals.ts';
 
 /** A reason in the singular and the plural, such as "is full" and "are full". */
@@ -27,18 +28,12 @@ function formsOf({ plugin, reasons: [reason = ''] }: NodeRefusal): Forms {
  * control-plane has a taint".
  */
 export function describeNodeRefusals(refusals: readonly NodeRefusal[]): string {
-  const groups = new Map<string, { readonly forms: Forms; readonly nodes: string[] }>();
-  for (const refusal of refusals) {
-    const forms = formsOf(refusal);
-    const group = groups.get(forms[0]) ?? { forms, nodes: [] };
-    group.nodes.push(refusal.node);
-    groups.set(forms[0], group);
-  }
-  return [...groups.values()]
-    .sort((a, b) => b.nodes.length - a.nodes.length)
-    .map(({ forms: [one, several], nodes }) =>
-      nodes.length === 1 ? `${nodes[0]} ${one}` : `${nodes.length} nodes ${several}`,
-    )
+  return groupBy(refusals, (refusal) => formsOf(refusal)[0])
+    .sort((a, b) => b.length - a.length)
+    .map((group) => {
+      const [one, several] = formsOf(group[0]);
+      return group.length === 1 ? `${group[0].node} ${one}` : `${group.length} nodes ${several}`;
+    })
     .join(', ');
 }
 

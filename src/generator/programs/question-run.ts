@@ -1,15 +1,11 @@
 /** Runs a chapter question's commands, so that the page quotes what they really print. */
 import { joinFiles } from '../../runtime/card-text.ts';
+import type { PrintedCommand } from '../../workshop/agenda/catalog.ts';
 import type { ChapterQuestion, QuestionLine } from '../content/chapter-questions.ts';
 import { readText } from '../content/read-text.ts';
 import { prerender } from './prerender.ts';
 
 const PROGRAM = 'content/questions/run.ts';
-
-export interface CommandOutput {
-  readonly command: string;
-  readonly output: string;
-}
 
 const inputOf = (line: QuestionLine): string | object =>
   typeof line === 'object' && 'run' in line ? line.run : line;
@@ -20,13 +16,13 @@ const inputOf = (line: QuestionLine): string | object =>
  */
 export async function runQuestion(
   question: ChapterQuestion,
-): Promise<Record<'commands' | 'proof', CommandOutput[]>> {
+): Promise<Record<'commands' | 'proof', PrintedCommand[]>> {
   const { key, manifests, setup, commands, proof } = question;
   const lines = [...setup, ...commands, ...proof];
   const others = { 'question.yaml': JSON.stringify({ manifests, lines: lines.map(inputOf) }) };
   const { outputs } = await prerender(PROGRAM, { text: joinFiles({ first: readText(PROGRAM), others }) });
   const results = outputs.flatMap((output) => (output.kind === 'view' ? [output.text] : []));
-  const printed = lines.map((line, index): CommandOutput[] => {
+  const printed = lines.map((line, index): PrintedCommand[] => {
     const command = inputOf(line);
     if (typeof command !== 'string') return [];
     const { output, exitCode } = JSON.parse(results[index] ?? '') as { output: string; exitCode: number };

@@ -4,15 +4,9 @@
  * TLS server supplies the subject of the client's certificate instead.
  * Source: k8s.io/kubectl/pkg/proxy/proxy_server.go, `FilterServer`.
  */
-import type { IncomingRequest } from './request.ts';
 
-export interface ClientCertificate {
-  readonly commonName: string;
-  readonly organizations: readonly string[];
-  /** Set if the certificate isn't from the cluster's CA. */
-  readonly issuer?: string;
-  readonly notAfter?: string;
-}
+import type { ClientCertificate } from '@one-pod/simulator/api/client/client.ts';
+import type { IncomingRequest } from './request.ts';
 
 export type Caller =
   | { readonly allowed: true; readonly certificate?: ClientCertificate }

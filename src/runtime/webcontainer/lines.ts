@@ -3,6 +3,8 @@
  * followed by JSON and a `~`. The terminal may deliver text in pieces, split a character, break a long line, drop control
  * characters, and echo what the page sends. So a message is printable ASCII, and only the `~` ends it.
  */
+
+import { jsonIfValid } from '@one-pod/simulator/api/encoding/json-if-valid.ts';
 import type { CommandRequest, RunMessage } from '../protocol.ts';
 import type { Activity } from '../run/run-state.ts';
 
@@ -88,7 +90,7 @@ function readLines<Message>(
     if (!line.endsWith(END)) return;
     open.pop();
     if (last.mark !== wanted) return;
-    const message = tryParseJson<Message>(last.json.slice(0, -END.length));
+    const message = jsonIfValid(last.json.slice(0, -END.length)) as Message | undefined;
     if (message) receive(message);
     else other('The terminal has damaged a message.');
   };
@@ -98,12 +100,4 @@ function readLines<Message>(
     rest = lines.pop() ?? '';
     for (const line of lines) read(line.replace(CONTROLS, ''));
   };
-}
-
-function tryParseJson<Message>(json: string): Message | undefined {
-  try {
-    return JSON.parse(json) as Message;
-  } catch {
-    return undefined;
-  }
 }

@@ -3,6 +3,7 @@
  * Each request has all the results, so a lost request loses nothing.
  */
 
+import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { computed, type Signal, signal } from '@preact/signals';
 import { storedItem } from '../../browser/base/dom/browser-storage.ts';
 import type { Progress } from '../../browser/state/saved-work/progress.ts';
@@ -127,6 +128,9 @@ export class Membership {
 
 async function describeMissingMysteries(response: Response): Promise<string> {
   const { missing = [] } = (await response.json().catch(() => ({}))) as { missing?: string[] };
-  const names = new Intl.ListFormat('en', { type: 'disjunction' }).format(missing.map((id) => `“${id}”`));
+  const names = formatList(
+    missing.map((id) => `“${id}”`),
+    'or',
+  );
   return `The class has no mystery ${names} right now. Your results are saved here, and will be sent later.`;
 }

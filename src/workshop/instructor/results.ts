@@ -2,6 +2,7 @@
  * Computes the data for the instructor's Results tab: table columns, a summary, and groups of submissions.
  */
 
+import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { clusterChapters } from '../../explain/chapters/chapters.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
 import { formatCount } from '../../explain/wording/format-count.ts';
@@ -135,8 +136,7 @@ export function describeResults(plan: ClassPlan, participants: readonly Particip
     if (count === 0) return [];
     return kind === 'mystery' && count > 1 ? `${count} mysteries` : formatCount(count, kind);
   });
-  const solved =
-    counts.length > 0 ? `${new Intl.ListFormat('en').format(counts)} solved` : 'nothing solved yet';
+  const solved = counts.length > 0 ? `${formatList(counts)} solved` : 'nothing solved yet';
   return `${formatCount(participants.length, 'participant')}, ${solved}`;
 }
 

@@ -1,4 +1,6 @@
 /** Labels and formatting for the contest's bills, shared by the participants' and the instructor's pages. */
+
+import { formatList } from '@one-pod/simulator/display/listed.ts';
 import type { Bill } from '../protocol/bill.ts';
 
 export const billParts: readonly { readonly part: keyof Bill; readonly label: string }[] = [
@@ -21,7 +23,7 @@ export const formatOrdinal = (place: number): string =>
 
 /** Describes a bill's parts, such as "$14.00 for nodes in use and $4.50 for apps in one zone". */
 export const describeBill = (bill: Bill): string =>
-  new Intl.ListFormat('en').format(
+  formatList(
     billParts
       .filter(({ part }) => part === 'nodes' || bill[part] > 0)
       .map(({ part, label }) => `${formatDollars(bill[part])} for ${label}`),

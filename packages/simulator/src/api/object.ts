@@ -120,3 +120,20 @@ export function objectKey(object: { readonly metadata: DeepReadonly<ObjectMeta> 
 
 export const isJsonObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** An object's one owner reference with `controller: true`. Source: metav1 `GetControllerOf`. */
+export const controllerOf = ({ metadata }: DeepReadonly<KubeObject>): OwnerReference | undefined =>
+  metadata.ownerReferences?.find(({ controller }) => controller);
+
+/** Removes null fields recursively. In a patch, null deletes a field, but in a new object it has no meaning. */
+export function withoutNulls<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(withoutNulls) as T;
+  const entries = Object.entries(value).filter(([, each]) => each !== null);
+  return Object.fromEntries(entries.map(([key, each]) => [key, withoutNulls(each)])) as T;
+}
+
+export function withoutManagedFields<T extends KubeObject>(object: T): T {
+  const { managedFields: _, ...metadata } = object.metadata;
+  return { ...object, metadata };
+}

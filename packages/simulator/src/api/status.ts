@@ -125,11 +125,15 @@ export const badRequest = (why: string): StatusError => new StatusError(400, 'Ba
 export const internalError = (why: string): StatusError =>
   new StatusError(500, 'InternalError', `Internal error occurred: ${why}`, { causes: [{ message: why }] });
 
-/** Joins the errors of several fields into one message. */
-export function causesText(causes: readonly ReasonCause[]): string {
-  const lines = [...new Set(causes.map((cause) => `${cause.field}: ${cause.message}`))];
-  return lines.length === 1 ? lines.join() : `[${lines.join(', ')}]`;
+/** Combines several errors into one. Source: k8s.io/apimachinery/pkg/util/errors `NewAggregate`. */
+export function joinErrors(errors: readonly string[]): string {
+  const distinct = [...new Set(errors)];
+  return distinct.length === 1 ? distinct.join() : `[${distinct.join(', ')}]`;
 }
+
+/** Joins the errors of several fields into one message. */
+export const causesText = (causes: readonly ReasonCause[]): string =>
+  joinErrors(causes.map((cause) => `${cause.field}: ${cause.message}`));
 
 /** 422 `Invalid`: the object has mistakes. The message lists them. */
 export function invalid(
@@ -153,16 +157,20 @@ export const success = (code: number): KubeObject =>
 export const isNotFound = (error: unknown): boolean =>
   error instanceof StatusError && error.status.code === 404;
 
-/** Waits for a request, and returns whether the API server accepted it. */
-export async function succeeds(request: Promise<unknown>): Promise<boolean> {
+/** Waits for a request. Returns the HTTP status code if the API server rejects it, and undefined otherwise. */
+export async function errorCodeOf(request: Promise<unknown>): Promise<number | undefined> {
   try {
     await request;
-    return true;
+    return undefined;
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
-    return false;
+    return error.status.code;
   }
 }
+
+/** Waits for a request, and returns whether the API server accepted it. */
+export const succeeds = async (request: Promise<unknown>): Promise<boolean> =>
+  (await errorCodeOf(request)) === undefined;
 
 /** Awaits a request, and returns undefined instead of throwing if the response is a 404. */
 export async function ifFound<T>(work: Promise<T>): Promise<T | undefined> {

@@ -1,16 +1,11 @@
 /** Decodes CEL's string and bytes literals. Source: parser/unescape.go, cel-go 0.26.0. */
 
+import { controlEscapes } from '../api/encoding/control-escapes.ts';
 import { utf8 } from '../api/encoding/utf8.ts';
 import { ESCAPE } from './tokens.ts';
 
 const simpleEscapes: Readonly<Record<string, string>> = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
+  ...controlEscapes,
   '\\': '\\',
   "'": "'",
   '"': '"',

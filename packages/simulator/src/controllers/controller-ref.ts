@@ -4,14 +4,11 @@
  */
 import type { ApiClient } from '../api/client/client.ts';
 import type { LabelSelector } from '../api/generated/core-v1.ts';
-import type { DeepReadonly, KubeObject, OwnerReference } from '../api/object.ts';
+import { controllerOf, type KubeObject, type OwnerReference } from '../api/object.ts';
 import { type Labels, labelSelector, selectorFromSet } from '../api/selectors.ts';
 import { StatusError } from '../api/status.ts';
 import { pathOf } from './object-requests.ts';
 import { Retry } from './work-queue.ts';
-
-export const controllerOf = ({ metadata }: DeepReadonly<KubeObject>): OwnerReference | undefined =>
-  metadata.ownerReferences?.find(({ controller }) => controller);
 
 export const isControlledBy = (object: KubeObject, owner: KubeObject): boolean =>
   controllerOf(object)?.uid === owner.metadata.uid;

@@ -1,29 +1,18 @@
 /** The types that a Pod's processes use to listen on ports, look up names and open connections. */
 
-import type { OpenBody } from '../api/client/open-body.ts';
+import type { TextRequest, TextResponse } from '../api/client/http-text.ts';
 import type { DnsAnswer, DnsRecord, DnsServer, RecordType } from '../api/dns.ts';
 import { type PerSimulation, perSimulation } from '../sim/per-simulation.ts';
 import type { NetworkStack } from './network-stack.ts';
 import type { Wait } from './streams.ts';
 
-export interface HttpRequest {
-  readonly method: string;
-  /** The path, including the query. */
-  readonly path: string;
-  /** The headers, with their names in lower case. */
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: string;
+/** A request to a Pod. The names of its headers are in lower case. */
+export interface HttpRequest extends TextRequest {
   /** The address that the request comes from. */
   readonly client: string;
 }
 
-export interface HttpResponse {
-  readonly status: number;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: string;
-  /** The rest of the body, if the response stays open. */
-  readonly open?: OpenBody | undefined;
-}
+export type HttpResponse = TextResponse;
 
 /** A program that listens on a port. */
 export interface Listener {

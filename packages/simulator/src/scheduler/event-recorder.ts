@@ -12,7 +12,7 @@ import type { ApiClient } from '../api/client/client.ts';
 import type { ObjectReference } from '../api/generated/core-v1.ts';
 import { type DeepReadonly, type KubeObject, type MicroTime, objectKey } from '../api/object.ts';
 import { objectReference } from '../api/object-reference.ts';
-import { StatusError } from '../api/status.ts';
+import { errorCodeOf } from '../api/status.ts';
 import { perSimulation } from '../sim/per-simulation.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { EPOCH_SECONDS, type Micros, micros, rfc3339Micro, seconds } from '../sim/time.ts';
@@ -107,10 +107,10 @@ export class EventRecorder {
     if (event.series) {
       const patch = { series: event.series };
       const type = 'application/strategic-merge-patch+json';
-      const code = await errorCodeOf(() => client.patch(`${path}/${event.metadata.name}`, type, patch));
+      const code = await errorCodeOf(client.patch(`${path}/${event.metadata.name}`, type, patch));
       if (code !== 404) return 'done';
     }
-    const code = await errorCodeOf(() => client.create(path, event));
+    const code = await errorCodeOf(client.create(path, event));
     return code === 409 && event.series ? 'retry' : 'done';
   }
 
@@ -131,16 +131,5 @@ export class EventRecorder {
         if (this.#cache.size > 0) this.#tick();
       });
     });
-  }
-}
-
-/** Runs a write. Returns the HTTP status code if the API server rejects it, and undefined otherwise. */
-export async function errorCodeOf(write: () => Promise<unknown>): Promise<number | undefined> {
-  try {
-    await write();
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof StatusError)) throw error;
-    return error.status.code;
   }
 }

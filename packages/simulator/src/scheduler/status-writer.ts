@@ -6,10 +6,10 @@ import type { ApiClient } from '../api/client/client.ts';
 import type { PodCondition, PodStatus } from '../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { createStatusPatch } from '../api/patch/strategic-patch.ts';
+import { errorCodeOf } from '../api/status.ts';
 import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { rfc3339 } from '../sim/time.ts';
-import { errorCodeOf } from './event-recorder.ts';
 
 export class StatusWriter {
   readonly #sim: Simulation;
@@ -23,14 +23,12 @@ export class StatusWriter {
   /** Sets PodScheduled=False, and the nominated node if given. Like kube-scheduler, it ignores API errors. */
   async markUnscheduled(pod: ReadonlyPod, reason: string, message: string, nodeName?: string): Promise<void> {
     const status = this.withCondition(pod, { type: 'PodScheduled', status: 'False', reason, message });
-    await errorCodeOf(() =>
-      this.patch(pod, nodeName === undefined ? status : withNominatedNode(status, nodeName)),
-    );
+    await errorCodeOf(this.patch(pod, nodeName === undefined ? status : withNominatedNode(status, nodeName)));
   }
 
   /** Sets the Pod's `nominatedNodeName`. An empty name removes it. */
   async nominate(pod: ReadonlyPod, nominatedNodeName: string): Promise<void> {
-    await errorCodeOf(() => this.patch(pod, withNominatedNode(pod.status ?? {}, nominatedNodeName)));
+    await errorCodeOf(this.patch(pod, withNominatedNode(pod.status ?? {}, nominatedNodeName)));
   }
 
   /** The pod's status with a condition added or changed. Source: pkg/api/v1/pod/util.go, `UpdatePodCondition`. */

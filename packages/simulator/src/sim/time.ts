@@ -60,7 +60,8 @@ export function formatDuration(span: Micros): string {
   if (span === 0) return '0s';
   const sign = span < 0 ? '-' : '';
   const all = Math.abs(span);
-  if (all < 1_000) return `${sign}${all}µs`;
+  if (all < 1) return `${sign}${decimal(all * 1_000)}ns`;
+  if (all < 1_000) return `${sign}${decimal(all)}µs`;
   if (all < 1_000_000) return `${sign}${decimal(all / 1_000)}ms`;
   const hours = Math.floor(all / 3_600_000_000);
   const minutes = Math.floor((all % 3_600_000_000) / 60_000_000);
@@ -69,7 +70,7 @@ export function formatDuration(span: Micros): string {
   return minutes > 0 ? `${sign}${minutes}m${rest}` : `${sign}${rest}`;
 }
 
-const decimal = (value: number): string => String(Math.round(value * 1e6) / 1e6);
+const decimal = (value: number): string => String(Math.round(value * 1e9) / 1e9);
 
 /** The Unix time when every simulation starts: 2026-11-23T21:24:28Z, when we recorded the real cluster. */
 export const EPOCH_SECONDS = 1_795_469_068;

@@ -1,3 +1,5 @@
+import { controlEscapes } from '../api/encoding/control-escapes.ts';
+
 /**
  * Formats values like the shell's `printf`, reusing the format until all are consumed. Source: POSIX.1-2024,
  * XCU printf.
@@ -13,17 +15,7 @@ export function printf(format: string, values: readonly string[]): string {
   return text;
 }
 
-const escapes: Readonly<Record<string, string>> = {
-  n: '\n',
-  t: '\t',
-  r: '\r',
-  a: '\u0007',
-  b: '\b',
-  f: '\f',
-  v: '\v',
-  e: '\u001b',
-  '\\': '\\',
-};
+const escapes: Readonly<Record<string, string>> = { ...controlEscapes, e: '\u001b', '\\': '\\' };
 
 const expandEscapes = (text: string): string =>
   text.replaceAll(/\\(0?[0-7]{1,3}|x[0-9a-fA-F]{1,2}|.)/gs, (whole, code: string) => {

@@ -1,6 +1,6 @@
 /** JSON values as jq compares and prints them. */
 import { sortedKeys } from '../api/encoding/go-values.ts';
-import { withSortedKeys } from '../kubectl/printers/sorted-entries.ts';
+import { withSortedKeys } from '../api/sorted-keys.ts';
 
 export type Json = unknown;
 

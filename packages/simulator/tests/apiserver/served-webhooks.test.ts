@@ -134,14 +134,18 @@ test.each([
   );
 });
 
-test('a webhook’s HTTP error gets the same message as in Kubernetes', async () => {
+test.each([
+  [500, 'an error on the server ("no database") has prevented the request from succeeding'],
+  [403, 'no database'],
+  [404, 'the server could not find the requested resource'],
+  [410, 'the server responded with the status code 410 but did not return more information'],
+  [415, 'no database'],
+])('a webhook’s HTTP error %i gets the same message as in Kubernetes', async (status, message) => {
   const fail = (_asked: ReceivedRequest, response: ServerResponse) =>
-    void response.writeHead(500).end('no database');
+    void response.writeHead(status).end('no database');
   await withServer(fail, async (url) => {
     const { stderr } = await run(new Cluster({ admission: { mutating: [hook(url)] } }));
-    expect(stderr).toContain(
-      'failed to call webhook: an error on the server ("no database") has prevented the request from succeeding',
-    );
+    expect(stderr).toContain(`failed to call webhook: ${message}`);
   });
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { printDuration } from '../../src/scheduler/configuration/duration.ts';
 import {
   EPOCH_SECONDS,
   formatDuration,
@@ -23,6 +24,14 @@ describe('durations', () => {
   ])('%s is parsed as %i microseconds, and formatted as %s', (text, count, printed) => {
     expect(parseDuration(text)).toBe(count);
     expect(formatDuration(micros(count))).toBe(printed);
+  });
+
+  it.each([
+    [500, '500ns'],
+    [1_500, '1.5µs'],
+    [90_000_000_001, '1m30.000000001s'],
+  ])('the scheduler’s configuration prints %i nanoseconds as %s', (nanos, printed) => {
+    expect(printDuration(nanos)).toBe(printed);
   });
 
   it.each(['', 'soon', '5', '5 s', '1s2', 'ms'])(

@@ -1,9 +1,11 @@
 /** The sentences about an unscheduled Pod and its PersistentVolumeClaims. */
+
+import { controllerOf } from '@one-pod/simulator/api/object.ts';
 import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
 import { code, count, formatList, formatNamed } from '../../words.ts';
 import type { AnswerNote } from '../answer.ts';
 import { formatRequirement, kubectl, podName, podNames, someNode } from '../format.ts';
-import { controllerOf, schedulerNameOf } from '../pods.ts';
+import { schedulerNameOf } from '../pods.ts';
 import { refusalTitle } from './node-text.ts';
 import type { ClaimProblem, Remark, SchedulingWait } from './unscheduled.ts';
 

@@ -1,5 +1,5 @@
 /** Fixes that make room for a pending Pod by taking other Pods off a node. */
-import { objectKey } from '@one-pod/simulator/api/object.ts';
+import { controllerOf, objectKey } from '@one-pod/simulator/api/object.ts';
 import { labelSelector } from '@one-pod/simulator/api/selectors.ts';
 import { podRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '@one-pod/simulator/plugin-api/scheduling/readonly-pod.ts';
@@ -10,7 +10,7 @@ import type { DryRun } from '../dry-run.ts';
 import { podNames } from '../format.ts';
 import { refusalOf } from '../messages/refusals.ts';
 import { type Obstacle, repellingPods } from '../obstacle.ts';
-import { controllerOf, isTiedToNode, priorityOf } from '../pods.ts';
+import { isTiedToNode, priorityOf } from '../pods.ts';
 import { shortagesOf } from '../resources.ts';
 import { type SchedulingFix, withSpec } from './fix.ts';
 

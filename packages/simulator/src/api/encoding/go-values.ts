@@ -51,22 +51,21 @@ export function goJson(value: unknown, indent: string, sorted: boolean): string 
       const elements = item.map((element) => write(element, inner));
       return wrap('[', elements, ']');
     }
-    if (!isJsonObject(item)) return jsonScalar(item);
+    if (!isJsonObject(item)) return item === undefined ? 'null' : goJsonText(item);
     // Go sorts a map's keys, but not a struct's fields. Only a map can have a key that starts with a digit.
     // JavaScript lists integer keys first, so we check the first key.
     const itemKeys = Object.keys(item);
     const keys = sorted || /^\d/.test(itemKeys[0] ?? '') ? itemKeys.sort() : itemKeys;
     const colon = indent ? ': ' : ':';
-    const fields = keys.map((key) => `${jsonScalar(key)}${colon}${write(item[key], inner)}`);
+    const fields = keys.map((key) => `${goJsonText(key)}${colon}${write(item[key], inner)}`);
     return wrap('{', fields, '}');
   };
   return write(value, '');
 }
 
-function jsonScalar(value: unknown): string {
-  if (typeof value !== 'string') return value === undefined ? 'null' : JSON.stringify(value);
-  return JSON.stringify(value).replace(
+/** Like `JSON.stringify`, but also escapes `<`, `>`, `&`, U+2028 and U+2029, as Go does. */
+export const goJsonText = (value: unknown): string =>
+  JSON.stringify(value).replace(
     /[<>&\u2028\u2029]/g,
-    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
-}

@@ -1,5 +1,6 @@
 /** Archives in the ustar format, as text: `kubectl cp` and `tar` exchange them. Source: POSIX.1-2024, pax. */
 import { utf8 } from './utf8.ts';
+import { firstBytes, utf8Length } from './utf8-length.ts';
 
 export interface TarEntry {
   /** The path, without a trailing slash. */
@@ -20,8 +21,8 @@ export function packTar(entries: Iterable<TarEntry>): string {
     const path = kind === 'directory' ? `${name}/` : name;
     const target = kind === 'link' ? text : '';
     // GNU tar puts a name that doesn't fit into an entry of its own.
-    if (byteLength(path) > NAME_BYTES) archive += record('././@LongLink', 0, 'L', '', `${path}\0`);
-    if (byteLength(target) > NAME_BYTES) archive += record('././@LongLink', 0, 'K', '', `${target}\0`);
+    if (utf8Length(path) > NAME_BYTES) archive += record('././@LongLink', 0, 'L', '', `${path}\0`);
+    if (utf8Length(target) > NAME_BYTES) archive += record('././@LongLink', 0, 'K', '', `${target}\0`);
     archive += record(path, mode, typeFlags[kind], target, kind === 'file' ? text : '');
   }
   return archive + '\0'.repeat(2 * BLOCK);
@@ -32,7 +33,7 @@ export function unpackTar(archive: string): TarEntry[] | undefined {
   const entries: TarEntry[] = [];
   let at = 0;
   const take = (bytes: number): string => {
-    const text = leading(archive, bytes, at);
+    const text = firstBytes(archive.slice(at, at + bytes), bytes);
     at += text.length;
     return text;
   };
@@ -44,7 +45,7 @@ export function unpackTar(archive: string): TarEntry[] | undefined {
     ].map((bytes) => untilNul(take(bytes)));
     const bytes = Number.parseInt(size, 8);
     const text = take(bytes);
-    if (!magic.startsWith('ustar') || byteLength(text) !== bytes) return undefined;
+    if (!magic.startsWith('ustar') || utf8Length(text) !== bytes) return undefined;
     take(padding(bytes));
     if (type === 'L' || type === 'K') long.set(type === 'L' ? 'path' : 'linkpath', untilNul(text));
     else if (type === 'x' || type === 'g')
@@ -64,7 +65,7 @@ export function unpackTar(archive: string): TarEntry[] | undefined {
 }
 
 function record(name: string, mode: number, type: string, target: string, text: string): string {
-  const size = byteLength(text);
+  const size = utf8Length(text);
   const [owner, group, modified] = [octal(0, 8), octal(0, 8), octal(0, 12)];
   const before = [field(name, NAME_BYTES), octal(mode, 8), owner, group, octal(size, 12), modified];
   const after = [type, field(target, NAME_BYTES), field('ustar  ', 255)];
@@ -73,23 +74,10 @@ function record(name: string, mode: number, type: string, target: string, text: 
 }
 
 function field(text: string, bytes: number): string {
-  const fitting = leading(text, bytes);
-  return fitting + '\0'.repeat(bytes - byteLength(fitting));
-}
-
-/** The longest part of the text from `start` on that fits into `bytes` bytes of UTF-8. */
-function leading(text: string, bytes: number, start = 0): string {
-  let end = start;
-  for (let left = bytes; end < text.length; ) {
-    const code = text.codePointAt(end) ?? 0;
-    left -= code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-    if (left < 0) break;
-    end += code < 0x10000 ? 1 : 2;
-  }
-  return text.slice(start, end);
+  const fitting = firstBytes(text, bytes);
+  return fitting + '\0'.repeat(bytes - utf8Length(fitting));
 }
 
 const octal = (value: number, bytes: number): string => `${value.toString(8).padStart(bytes - 1, '0')}\0`;
 const untilNul = (text: string): string => text.split('\0', 1)[0] ?? '';
-const byteLength = (text: string): number => utf8(text).length;
 const padding = (bytes: number): number => (BLOCK - (bytes % BLOCK)) % BLOCK;

@@ -2,6 +2,7 @@
 import { NumberText } from '../go-json/json-values.ts';
 import { deepEqual, isJsonObject } from '../object.ts';
 import { ownValue, setOwn } from '../own-value.ts';
+import { sortedRecord } from '../sorted-keys.ts';
 import { PatchError } from './patch-error.ts';
 
 /** One operation of a JSON Patch (RFC 6902). */
@@ -89,12 +90,9 @@ function change(
   if (rest.length > 0) setOwn(copy, part, change(copy[part], rest, op, value));
   else if (op === 'remove') delete copy[part];
   else setOwn(copy, part, value);
-  return asGoMap(copy);
+  // Go turns a patched object into a map, and error messages show it sorted.
+  return sortedRecord(copy);
 }
-
-/** Sorts an object's keys. Go turns a patched object into a map, and error messages show it sorted. */
-const asGoMap = (map: Record<string, unknown>): Record<string, unknown> =>
-  Object.fromEntries(Object.entries(map).sort(([a], [b]) => (a < b ? -1 : 1)));
 
 /** Parses a list index from 0 to `last`. A negative index counts from the end, as in evanphx/json-patch. */
 function index(part: string, last: number): number {
@@ -112,5 +110,5 @@ export function applyMergePatch(target: unknown, patch: unknown): unknown {
     if (value === null) delete merged[key];
     else setOwn(merged, key, applyMergePatch(ownValue(merged, key), value));
   }
-  return asGoMap(merged);
+  return sortedRecord(merged);
 }

@@ -3,6 +3,7 @@
  * Source: k8s.io/apimachinery/pkg/util/strategicpatch, `CreateTwoWayMergePatch`.
  */
 import { deepEqual, isJsonObject } from '../object.ts';
+import { sortedRecord } from '../sorted-keys.ts';
 import { statusMergeKeys } from './status-merge-keys.ts';
 
 type Json = Record<string, unknown>;
@@ -26,7 +27,7 @@ function difference(before: Json, after: Json): Json {
     else if (isJsonObject(old) && isJsonObject(wanted)) patch[key] = difference(old, wanted);
     else patch[key] = wanted;
   }
-  return sorted(patch);
+  return sortedRecord(patch);
 }
 
 /** Adds a list's changed, new and deleted items to the patch. `$setElementOrder` records the list's order. */
@@ -40,16 +41,10 @@ function patchList(patch: Json, key: string, mergeKey: string, before: Json[], a
     const old = before.find((candidate) => candidate[mergeKey] === item[mergeKey]);
     const changes = old && difference(old, item);
     if (!changes) items.push(item);
-    else if (Object.keys(changes).length > 0) items.push(sorted(named(item, changes)));
+    else if (Object.keys(changes).length > 0) items.push(sortedRecord(named(item, changes)));
   }
   for (const old of before)
     if (!after.some((item) => item[mergeKey] === old[mergeKey])) items.push(named(old, { $patch: 'delete' }));
   patch[`$setElementOrder/${key}`] = after.map((item) => named(item));
   if (items.length > 0) patch[key] = items;
-}
-
-function sorted(object: Json): Json {
-  const copy: Json = {};
-  for (const key of Object.keys(object).sort()) copy[key] = object[key];
-  return copy;
 }

@@ -3,6 +3,7 @@
  * Source: k8s.io/apiserver/pkg/util/webhook/client.go; k8s.io/client-go/rest/request.go.
  */
 
+import { describeGenericError } from '../../api/client/generic-errors.ts';
 import {
   callLocalServer,
   describeCallFailure,
@@ -131,34 +132,11 @@ export function checkAnswerStatus(answer: WebhookAnswer, refuse: (why: string) =
   if (status < 200 || status > 206) refuse(describeHttpError(status, body));
 }
 
-/**
- * Returns the error message for an HTTP response with a failure status.
- * Source: k8s.io/apimachinery/pkg/api/errors `NewGenericServerResponse`.
- */
+/** Returns the error message for an HTTP response with a failure status. */
 function describeHttpError(status: number, body: unknown): string {
   const value = typeof body === 'string' ? readBody(body) : body;
   if ((value as { kind?: unknown } | null)?.kind === 'Status')
     return String((value as { message?: unknown }).message ?? '');
   const text = typeof body === 'string' ? body : JSON.stringify(body);
-  const known = statusMessages[status];
-  if (known) return known;
-  if (status >= 500)
-    return `an error on the server (${goQuote(text)}) has prevented the request from succeeding`;
-  return `the server responded with the status code ${status} but did not return more information`;
+  return describeGenericError(status, text)[1];
 }
-
-const statusMessages: Readonly<Record<number, string>> = {
-  400: 'the server rejected our request for an unknown reason',
-  401: 'the server has asked for the client to provide credentials',
-  403: 'the server does not allow access to the requested resource',
-  404: 'the server could not find the requested resource',
-  405: 'the server does not allow this method on the requested resource',
-  406: 'the server was unable to respond with a content type that the client supports',
-  409: 'the server reported a conflict',
-  410: 'the requested resource is no longer available',
-  415: 'the server was unable to process the request body because of its media type',
-  422: 'the server rejected our request due to an error in our request',
-  429: 'the server has received too many requests and has asked us to try again later',
-  503: 'the server is currently unable to handle the request',
-  504: 'the server was unable to return a response in the time allotted, but may still be processing the request',
-};

@@ -5,7 +5,7 @@
  */
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import { type DeepReadonly, deepEqual, type KubeObject } from '../../api/object.ts';
-import { forbidden, notFound, StatusError } from '../../api/status.ts';
+import { forbidden, joinErrors, notFound, StatusError } from '../../api/status.ts';
 import type { ClusterRole, PolicyRule, Role, RoleBinding } from '../../api/types/rbac-v1.ts';
 import { findRole, rulesGranted } from '../../plugin-api/authorization/rbac-rules.ts';
 import { buildPermissionCheck } from '../authorization.ts';
@@ -107,9 +107,6 @@ function confirmNoEscalation(
     `user ${goQuote(user.name)} (groups=[${groups}]) is attempting to grant RBAC permissions not currently held:\n${lines.join('\n')}${unresolved}`,
   );
 }
-
-const joinErrors = (errors: readonly string[]): string =>
-  errors.length === 1 ? (errors[0] as string) : `[${[...new Set(errors)].join(', ')}]`;
 
 /** Splits a rule into rules that each have one verb, and one resource and name or one URL. */
 function breakDownRule(rule: DeepReadonly<PolicyRule>): PolicyRule[] {

@@ -4,12 +4,13 @@
  * Source: k8s.io/apiserver/pkg/cel/common/{schemas,values}.go, pkg/cel/escaping.go.
  */
 import { fromBase64 } from '../../api/encoding/base64-text.ts';
+import { isJsonObject } from '../../api/object.ts';
 import * as cel from '../../cel/cel-type.ts';
 import type { StructTypes } from '../../cel/environment.ts';
 import { parseTimestamp } from '../../cel/library/time.ts';
 import { CelError, CelMap, type CelValue, Duration, fromJson, unorderedLists } from '../../cel/values.ts';
 import { durationNanos } from './formats.ts';
-import { additionalOf, isEmbedded, isObject, itemsOf, propertyOf, type Schema } from './schema.ts';
+import { additionalOf, isEmbedded, itemsOf, propertyOf, type Schema } from './schema.ts';
 
 const scalars: Readonly<Record<string, cel.CelType>> = {
   boolean: cel.BOOL,
@@ -75,7 +76,7 @@ export function celValueOf(value: unknown, schema: Schema): CelValue {
   }
   if (typeof value === 'number' && schema.type === 'number') return value;
   if (typeof value === 'string') return parseByFormat(value, schema.format);
-  if (!isObject(value)) return fromJson(value);
+  if (!isJsonObject(value)) return fromJson(value);
   const additional = additionalOf(schema);
   // A field that's null counts as missing, but an entry of a map doesn't.
   const names = Object.keys(value).filter((name) => additional || value[name] !== null);

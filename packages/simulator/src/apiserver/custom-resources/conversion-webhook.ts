@@ -6,12 +6,11 @@
 import { readBody } from '../../api/client/local-server.ts';
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1.ts';
-import type { DeepReadonly, KubeObject } from '../../api/object.ts';
+import { type DeepReadonly, isJsonObject, type KubeObject } from '../../api/object.ts';
 import { StatusError } from '../../api/status.ts';
 import { checkAnswerStatus, postReview } from '../admission/webhook-transport.ts';
 import type { Server } from '../request/request-context.ts';
 import { metadataInOrder } from '../storage/metadata.ts';
-import { isObject } from './schema.ts';
 
 const TIMEOUT_SECONDS = 30;
 
@@ -46,7 +45,7 @@ export async function convertByWebhook(
   const answer = await postReview(call, [], server, refuse);
   checkAnswerStatus(answer, refuse);
   const body = typeof answer.body === 'string' ? readBody(answer.body) : answer.body;
-  const { kind = '', apiVersion = '/', response }: ConversionReview = isObject(body) ? body : {};
+  const { kind = '', apiVersion = '/', response }: ConversionReview = isJsonObject(body) ? body : {};
   // Only a v1 response has to echo the request's kind, apiVersion and uid.
   if (version === 'v1' && (kind !== typeMeta.kind || apiVersion !== typeMeta.apiVersion))
     refuse(

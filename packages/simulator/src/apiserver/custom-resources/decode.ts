@@ -5,7 +5,7 @@ import { goJson } from '../../api/encoding/go-values.ts';
 import { decodeAs } from '../../api/go-json/go-decoder.ts';
 import { goType } from '../../api/go-types/go-types.ts';
 import { groupVersion } from '../../api/group-version.ts';
-import type { KubeObject, ObjectMeta } from '../../api/object.ts';
+import { isJsonObject, type KubeObject, type ObjectMeta } from '../../api/object.ts';
 import { invalid } from '../../api/status.ts';
 import type { ExpectedKind, Fail } from '../decoding/codec.ts';
 import { decodeOrFail } from '../decoding/decode.ts';
@@ -14,7 +14,7 @@ import type { FieldValidation } from '../decoding/options.ts';
 import { versionMismatch } from '../decoding/wrong-kind.ts';
 import { metadataInOrder } from '../storage/metadata.ts';
 import { prune } from './prune.ts';
-import { childPath, childrenOf, isEmbedded, isObject, type Json, type Schema } from './schema.ts';
+import { childPath, childrenOf, isEmbedded, type Json, type Schema } from './schema.ts';
 
 /** Decodes a custom resource. Unknown fields are dropped, and reported as `validation` specifies. */
 export function decodeCustom(
@@ -56,7 +56,7 @@ function decodeMetadata(input: unknown, path: string, errors: string[], fail: Fa
 
 /** Decodes the metadata of embedded resources, in place. Source: schema/objectmeta/algorithm.go. */
 function decodeEmbedded(value: unknown, schema: Schema, path: string, errors: string[], fail: Fail): void {
-  if (path && isEmbedded(schema) && isObject(value)) {
+  if (path && isEmbedded(schema) && isJsonObject(value)) {
     const refuse = (field: string, why: string): never =>
       fail(`${path}.${field}: Invalid value: ${goJson(value[field], '', true)}: ${why}`);
     for (const field of ['apiVersion', 'kind'])

@@ -4,8 +4,9 @@
  * Source: k8s.io/client-go/util/jsonpath.
  */
 
+import { isJsonObject } from '../../api/object.ts';
 import { ownValue, setOwn } from '../../api/own-value.ts';
-import { additionalOf, childPath, isObject, type Json, propertyOf, type Schema } from './schema.ts';
+import { additionalOf, childPath, type Json, propertyOf, type Schema } from './schema.ts';
 
 /** Returns all values that the path matches, in order. */
 export function valuesAt(value: unknown, path: string): unknown[] {
@@ -13,8 +14,10 @@ export function valuesAt(value: unknown, path: string): unknown[] {
   for (const [, name, quoted, index, star, filter] of path.matchAll(pathSegment)) {
     const key = (name ?? quoted)?.replace(/\\(.)/g, '$1');
     matches = matches.flatMap((each) => {
-      if (key !== undefined) return isObject(each) && ownValue(each, key) !== undefined ? [each[key]] : [];
-      if (star !== undefined) return isObject(each) ? Object.values(each) : Array.isArray(each) ? each : [];
+      if (key !== undefined)
+        return isJsonObject(each) && ownValue(each, key) !== undefined ? [each[key]] : [];
+      if (star !== undefined)
+        return isJsonObject(each) ? Object.values(each) : Array.isArray(each) ? each : [];
       if (!Array.isArray(each)) return [];
       if (index !== undefined) return each.slice(Number(index)).slice(0, 1);
       return each.filter((item) => matchesFilter(item, filter ?? ''));
@@ -40,7 +43,7 @@ export function setAt(object: Json, path: string, value: unknown): void {
   const names = path.split('.').slice(1);
   let at = object;
   for (const name of names.slice(0, -1)) {
-    const next = isObject(at[name]) ? { ...at[name] } : {};
+    const next = isJsonObject(at[name]) ? { ...at[name] } : {};
     setOwn(at, name, next);
     at = next;
   }

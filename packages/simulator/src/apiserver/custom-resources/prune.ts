@@ -2,13 +2,12 @@
  * Drops the fields that a schema doesn't have, and fills in its defaults.
  * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{pruning,defaulting}.
  */
-import { deepCopy } from '../../api/object.ts';
+import { deepCopy, isJsonObject } from '../../api/object.ts';
 import { ownValue, setOwn } from '../../api/own-value.ts';
 import {
   additionalOf,
   childPath,
   isEmbedded,
-  isObject,
   itemsOf,
   type Json,
   keepsUnknown,
@@ -24,7 +23,7 @@ export function prune(value: unknown, schema: Schema, path = '', isResource = pa
     const items = itemsOf(schema);
     return items ? value.flatMap((item, i) => prune(item, items, `${path}[${i}]`, isEmbedded(items))) : [];
   }
-  if (!isObject(value)) return [];
+  if (!isJsonObject(value)) return [];
   const dropped: string[] = [];
   const additional = additionalOf(schema);
   for (const key of Object.keys(value)) {
@@ -51,7 +50,7 @@ export function applySchemaDefaults(value: unknown, schema: Schema): void {
     });
     return;
   }
-  if (!isObject(value)) return;
+  if (!isJsonObject(value)) return;
   for (const key of new Set([...Object.keys(value), ...Object.keys(schema.properties ?? {})])) {
     const fieldSchema = propertyOf(schema, key) ?? additionalOf(schema);
     if (!fieldSchema) continue;

@@ -3,9 +3,11 @@
  * limit in the schema, it's what fits in a request. Source: k8s.io/apiserver/pkg/cel/common/schemas.go,
  * pkg/cel/limits.go.
  */
+
+import { isJsonObject } from '../../api/object.ts';
 import type { SizeAt } from '../../cel/estimate.ts';
 import { fieldOf, unescapeField } from './cel-schema.ts';
-import { isObject, itemsOf, type Schema } from './schema.ts';
+import { itemsOf, type Schema } from './schema.ts';
 
 const REQUEST_BYTES_MAX = 3 * 1_024 * 1_024;
 /** The size limit for a value's content, without the two brackets or quotes around it. */
@@ -20,7 +22,7 @@ const formats = new Map<string | undefined, readonly [least: number, most: numbe
 ]);
 
 const valuesOf = ({ additionalProperties: values }: Schema): Schema | undefined =>
-  isObject(values) ? values : undefined;
+  isJsonObject(values) ? values : undefined;
 
 /** The length of the shortest JSON value that satisfies the schema. */
 function minJsonBytes(schema: Schema): number {

@@ -4,22 +4,19 @@
  */
 
 import type { JSONSchemaProps } from '../../api/generated/apiextensions-v1.ts';
-import type { DeepReadonly } from '../../api/object.ts';
+import { type DeepReadonly, isJsonObject } from '../../api/object.ts';
 import { ownValue } from '../../api/own-value.ts';
 
 export type Schema = DeepReadonly<JSONSchemaProps>;
 
 export type Json = Record<string, unknown>;
 
-export const isObject = (value: unknown): value is Json =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-export const itemsOf = ({ items }: Schema): Schema | undefined => (isObject(items) ? items : undefined);
+export const itemsOf = ({ items }: Schema): Schema | undefined => (isJsonObject(items) ? items : undefined);
 
 /** The schema for fields that aren't listed in `properties`, if there is one. */
 export function additionalOf({ additionalProperties: additional }: Schema): Schema | undefined {
   if (additional === true) return { 'x-kubernetes-preserve-unknown-fields': true };
-  return isObject(additional) ? additional : undefined;
+  return isJsonObject(additional) ? additional : undefined;
 }
 
 export const keepsUnknown = (schema: Schema): boolean =>
@@ -61,14 +58,14 @@ export function childrenOf(value: unknown, schema: Schema, path: string, old?: u
       return { key, value: item, old: was, schema: items, path: `${path}[${key}]` };
     });
   }
-  if (!isObject(value)) return [];
+  if (!isJsonObject(value)) return [];
   return Object.keys(value)
     .sort()
     .flatMap((key) => {
       const property = propertyOf(schema, key);
       const childSchema = property ?? additionalOf(schema);
       const at = property ? childPath(path, key) : `${path}[${key}]`;
-      const was = isObject(old) ? ownValue(old, key) : undefined;
+      const was = isJsonObject(old) ? ownValue(old, key) : undefined;
       return childSchema ? { key, value: value[key], old: was, schema: childSchema, path: at } : [];
     });
 }

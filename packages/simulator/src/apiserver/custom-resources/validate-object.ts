@@ -2,7 +2,7 @@
 
 import { goJson, goText, goType } from '../../api/encoding/go-values.ts';
 import type { CustomResourceDefinitionVersion } from '../../api/generated/apiextensions-v1.ts';
-import type { DeepReadonly, KubeObject, ObjectMeta } from '../../api/object.ts';
+import { type DeepReadonly, isJsonObject, type KubeObject, type ObjectMeta } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
 import { label1035Errors, pathSegmentErrors, qualifiedNameErrors } from '../../api/validation/names.ts';
@@ -10,16 +10,7 @@ import type { Validation } from '../resource.ts';
 import { validateMetadata } from '../validation/metadata.ts';
 import { valuesAt } from './field-path.ts';
 import { validateRules } from './rules.ts';
-import {
-  asResource,
-  childrenOf,
-  isEmbedded,
-  isObject,
-  itemKey,
-  type Json,
-  propertyOf,
-  type Schema,
-} from './schema.ts';
+import { asResource, childrenOf, isEmbedded, itemKey, type Json, propertyOf, type Schema } from './schema.ts';
 import { validateValue } from './validate-value.ts';
 
 type Version = DeepReadonly<CustomResourceDefinitionVersion>;
@@ -63,7 +54,7 @@ export const causesBelow = (path: string, { causes }: ErrorList): ReasonCause[] 
   }));
 
 const hasRules = (part: unknown): boolean =>
-  isObject(part) && ('x-kubernetes-validations' in part || Object.values(part).some(hasRules));
+  isJsonObject(part) && ('x-kubernetes-validations' in part || Object.values(part).some(hasRules));
 
 /**
  * Checks that lists of the types `set` and `map` have no duplicates.
@@ -113,7 +104,8 @@ function validateReplicas(object: Custom, path: string | undefined, errors: Erro
  * Source: pkg/apiserver/schema/objectmeta/validation.go.
  */
 function validateEmbedded(value: unknown, schema: Schema, path: string, errors: ErrorList): void {
-  if (isEmbedded(schema) && isObject(value)) errors.causes.push(...causesBelow(path, resourceErrors(value)));
+  if (isEmbedded(schema) && isJsonObject(value))
+    errors.causes.push(...causesBelow(path, resourceErrors(value)));
   for (const child of childrenOf(value, schema, path))
     validateEmbedded(child.value, child.schema, child.path, errors);
 }
@@ -127,7 +119,7 @@ function resourceErrors({ apiVersion, kind, metadata }: Json): ErrorList {
   }
   const wrong = typeof kind === 'string' && kind ? label1035Errors(kind.toLowerCase()).join(',') : '';
   if (wrong) errors.invalid('kind', kind, `may have mixed case, but should otherwise match: ${wrong}`);
-  if (isObject(metadata)) {
+  if (isJsonObject(metadata)) {
     const named = { ...(metadata as ObjectMeta), name: String(metadata['name'] || 'any') };
     validateMetadata(named, pathSegmentErrors, errors, true);
   }

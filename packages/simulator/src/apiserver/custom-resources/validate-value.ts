@@ -4,11 +4,11 @@
  * k8s.io/apiextensions-apiserver/pkg/apiserver/validation.
  */
 
-import { deepEqual } from '../../api/object.ts';
+import { deepEqual, isJsonObject } from '../../api/object.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
 import { compileRegex } from '../../cel/library/regex.ts';
 import { formatMatches } from './formats.ts';
-import { childPath, childrenOf, isObject, type Json, type Schema } from './schema.ts';
+import { childPath, childrenOf, type Json, type Schema } from './schema.ts';
 
 /**
  * Validates a value and adds its errors to `errors`. `path` is empty for the root. Parts that are unchanged
@@ -32,7 +32,7 @@ export function validateValue(
     const supported = schema.enum.map((each) => (typeof each === 'string' ? each : JSON.stringify(each)));
     errors.notSupported(path || '<nil>', value, supported);
   }
-  if (isObject(value)) validateObject(value, schema, path, errors, old);
+  if (isJsonObject(value)) validateObject(value, schema, path, errors, old);
 }
 
 function typeOf(value: unknown): string {

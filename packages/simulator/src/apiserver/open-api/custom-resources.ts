@@ -4,13 +4,13 @@
  */
 
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1.ts';
+import type { GroupVersionKind } from '../../api/group-version.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { keepsUnknown } from '../custom-resources/schema.ts';
 import type { ServedResource } from '../discovery/discovery.ts';
 import { patchTypes } from '../endpoints/patch.ts';
 import { toOpenApiV2Schema } from './custom-version-2.ts';
 import {
-  type GroupVersionKind,
   META,
   type Operation,
   operationsOf,

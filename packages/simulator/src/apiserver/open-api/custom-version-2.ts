@@ -3,13 +3,15 @@
  * kubectl's validation doesn't reject valid objects.
  * Source: k8s.io/apiextensions-apiserver/pkg/controller/openapi/v2.
  */
-import { isObject, itemsOf, type Json, keepsUnknown, type Schema } from '../custom-resources/schema.ts';
+
+import { isJsonObject } from '../../api/object.ts';
+import { itemsOf, type Json, keepsUnknown, type Schema } from '../custom-resources/schema.ts';
 
 export function toOpenApiV2Schema(schema: Schema): Schema {
   const { properties, additionalProperties, nullable, type } = schema;
   const result: Json = { ...schema };
   const items = itemsOf(schema);
-  const values = isObject(additionalProperties) ? (additionalProperties as Schema) : undefined;
+  const values = isJsonObject(additionalProperties) ? (additionalProperties as Schema) : undefined;
   if (items) result['items'] = toOpenApiV2Schema(items);
   if (values) result['additionalProperties'] = toOpenApiV2Schema(values);
   if (properties)

@@ -2,15 +2,11 @@
  * Derives the OpenAPI paths and operations from the resources that discovery lists.
  * Source: k8s.io/apiserver/pkg/endpoints/{installer.go,openapi}.
  */
+
+import type { GroupVersionKind } from '../../api/group-version.ts';
 import type { ServedResource } from '../discovery/discovery.ts';
 import { patchTypes } from '../endpoints/patch.ts';
 import { parameters as parameterTable } from './generated/parameters.ts';
-
-export interface GroupVersionKind {
-  readonly group: string;
-  readonly version: string;
-  readonly kind: string;
-}
 
 export interface Parameter {
   readonly name: string;

@@ -5,9 +5,10 @@
 
 import { base64OfBytes } from '../../api/encoding/base64.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
+import type { GroupVersionKind } from '../../api/group-version.ts';
 import { KUBERNETES_RELEASE } from '../../api/kubernetes-version.ts';
 import type { Json } from './messages.ts';
-import { codeNames, type GroupVersionKind, type Operation, type Parameter, type Path } from './operations.ts';
+import { codeNames, type Operation, type Parameter, type Path } from './operations.ts';
 import { PREFIX, type Schema, type Schemas } from './schemas.ts';
 
 const DEFINITIONS = '#/definitions/';

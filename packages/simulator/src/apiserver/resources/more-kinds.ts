@@ -11,6 +11,7 @@ import { buildCustomResource } from '../custom-resources/custom-resource.ts';
 import { startDefinitionController } from '../custom-resources/definition-controller.ts';
 import { sortByVersionPriority } from '../custom-resources/version-priority.ts';
 import { hasWebhook } from '../custom-resources/versions.ts';
+import { perObject } from '../per-object.ts';
 import type { RequestContext, RequestStorage, Server } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 import { metadataInOrder } from '../storage/metadata.ts';
@@ -49,20 +50,13 @@ export const findMoreKind = (
     (known) => known.kind === kind && groupVersion(known) === apiVersion,
   );
 
-const versionCache = new WeakMap<object, readonly Resource[]>();
-
 /** The resources of a definition, one for each version that is served, the preferred one first. */
-function versionsOf(definition: Definition): readonly Resource[] {
-  let versions = versionCache.get(definition);
-  if (!versions) {
-    const served = definition.spec?.versions.filter((version) => version.served) ?? [];
-    versions = sortByVersionPriority(served).map((version) =>
-      buildCustomResource(definition, version, () => versionsOf(definition)),
-    );
-    versionCache.set(definition, versions);
-  }
-  return versions;
-}
+const versionsOf: (definition: Definition) => readonly Resource[] = perObject((definition) => {
+  const served = definition.spec?.versions.filter((version) => version.served) ?? [];
+  return sortByVersionPriority(served).map((version) =>
+    buildCustomResource(definition, version, () => versionsOf(definition)),
+  );
+});
 
 /** One API server's state for the kinds outside registry.ts. The first request for such a kind creates it. */
 class MoreKinds {

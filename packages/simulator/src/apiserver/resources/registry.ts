@@ -3,7 +3,7 @@
  * The remaining kinds are in built-in-kinds.ts.
  */
 
-import { groupVersion } from '../../api/group-version.ts';
+import { groupVersion, pluralOf } from '../../api/group-version.ts';
 import type { Resource } from '../resource.ts';
 import { events, newEvents } from './core/events.ts';
 import { leases } from './core/leases.ts';
@@ -49,12 +49,6 @@ export const resources: readonly Resource[] = [
     });
   }),
 ];
-
-/** Guesses the plural of a kind's name. Source: k8s.io/apimachinery/pkg/api/meta/restmapper.go `UnsafeGuessKindToResource`. */
-function pluralOf(singular: string): string {
-  if (singular.endsWith('s')) return `${singular}es`;
-  return singular.endsWith('y') ? `${singular.slice(0, -1)}ies` : `${singular}s`;
-}
 
 const byPlural = new Map<string, Resource[]>();
 for (const known of resources) byPlural.set(known.resource, [...(byPlural.get(known.resource) ?? []), known]);

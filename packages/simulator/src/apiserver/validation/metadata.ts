@@ -1,5 +1,6 @@
 /** Validates an object's metadata. Source: k8s.io/apimachinery/pkg/api/validation/objectmeta.go. */
 
+import { utf8Length } from '../../api/encoding/utf8-length.ts';
 import type { DeepReadonly, ObjectMeta } from '../../api/object.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
 import { dnsSubdomainErrors, labelValueErrors, qualifiedNameErrors } from '../../api/validation/names.ts';
@@ -79,14 +80,4 @@ export function validateAnnotations(
     size += utf8Length(key) + utf8Length(value);
   }
   if (size > ANNOTATIONS_BYTES_MAX) errors.tooLong(field, ANNOTATIONS_BYTES_MAX);
-}
-
-/** Counts a text's UTF-8 bytes without encoding it, which would be slow for a huge annotation. */
-function utf8Length(text: string): number {
-  let bytes = 0;
-  for (const character of text) {
-    const code = character.codePointAt(0) ?? 0;
-    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-  }
-  return bytes;
 }

@@ -6,6 +6,7 @@
 import { ApiClient } from '../../api/client/client.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { isReady } from '../../api/pod-state.ts';
 import { nodeNameOf, runtimes } from '../../containerd/tasks/task.ts';
 import { prefixEnd } from '../../etcd/etcd.ts';
 import { resolveEtcdSettings } from '../../etcd/members/settings.ts';
@@ -111,6 +112,3 @@ function layoutOf({ kubelets: [first], options }: ClusterParts): ControlPlaneLay
     etcdMachines: Array.from({ length: members }, (_, index) => `etcd-${index + 1}`),
   };
 }
-
-const isReady = ({ status }: Pod): boolean =>
-  status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;

@@ -6,9 +6,9 @@
 
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { ownValue } from '../../api/own-value.ts';
+import { isReady, timeOf } from '../../api/pod-state.ts';
 import { quantityMillis } from '../../api/quantities.ts';
 import { type Micros, seconds } from '../../sim/time.ts';
-import { isReady, timeOf } from '../pod-state.ts';
 
 /** Usage within 10 percent of the target doesn't cause scaling. */
 const TOLERANCE = 0.1;

@@ -11,10 +11,10 @@
  */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
-import { deepCopy, deepEqual } from '../../api/object.ts';
+import { controllerOf, deepCopy, deepEqual } from '../../api/object.ts';
 import type { Deployment, ReplicaSet } from '../../api/types/apps-v1.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
-import { claimObjects, controllerOf, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
+import { claimObjects, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
 import { isNamespaceTerminating } from '../pod-control.ts';
 import { syncReplicaSets, wasScaled } from './deployment-replica-sets.ts';
 import { scale } from './deployment-scale.ts';

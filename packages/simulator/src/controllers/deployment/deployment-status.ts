@@ -4,9 +4,9 @@
  */
 
 import { deepEqual, objectKey } from '../../api/object.ts';
+import { timeOf } from '../../api/pod-state.ts';
 import type { Deployment, DeploymentStatus, ReplicaSet } from '../../api/types/apps-v1.ts';
 import { type Micros, micros, rfc3339, seconds } from '../../sim/time.ts';
-import { timeOf } from '../pod-state.ts';
 import {
   deploymentCondition,
   hasProgressDeadline,

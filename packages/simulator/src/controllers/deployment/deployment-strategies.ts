@@ -4,8 +4,8 @@
  */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { isTerminal } from '../../api/pod-state.ts';
 import type { ReplicaSet } from '../../api/types/apps-v1.ts';
-import { isTerminal } from '../pod-state.ts';
 import {
   activeSets,
   allSets,

@@ -11,8 +11,8 @@ import type {
   EndpointSlice,
 } from '../../api/generated/discovery-v1.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
+import { isReady } from '../../api/pod-state.ts';
 import { controllerRef } from '../controller-ref.ts';
-import { isReady } from '../pod-state.ts';
 import { HEADLESS, hasEndpoint, hostnameOf, isHeadless, targetPort } from './service-pods.ts';
 
 export const SERVICE_NAME = 'kubernetes.io/service-name';

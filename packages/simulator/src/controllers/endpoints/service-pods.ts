@@ -5,10 +5,10 @@
 
 import type { Pod, Service, ServicePort } from '../../api/generated/core-v1.ts';
 import { deepEqual, type ObjectMeta, objectKey } from '../../api/object.ts';
+import { isReady, isTerminal, timeOf } from '../../api/pod-state.ts';
 import { selectorFromSet } from '../../api/selectors.ts';
 import { type Micros, micros, rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
-import { isReady, isTerminal, timeOf } from '../pod-state.ts';
 import type { WorkQueue } from '../work-queue.ts';
 
 /** The annotation with the time of the change that caused a write. It's used to measure propagation delay. */

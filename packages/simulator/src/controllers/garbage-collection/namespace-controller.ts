@@ -6,11 +6,11 @@
 
 import type { Namespace, NamespaceCondition, Pod } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { isTerminal, timeOf } from '../../api/pod-state.ts';
 import { ifFound, StatusError } from '../../api/status.ts';
 import { rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { updateStatus } from '../object-requests.ts';
-import { isTerminal, timeOf } from '../pod-state.ts';
 import { collectionPath, discoverDeletableResources, type ServedResource } from '../served-resources.ts';
 import { Retry } from '../work-queue.ts';
 

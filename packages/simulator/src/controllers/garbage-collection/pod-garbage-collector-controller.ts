@@ -5,13 +5,13 @@
  */
 
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
-import { StatusError, succeeds } from '../../api/status.ts';
+import { isTerminal } from '../../api/pod-state.ts';
+import { errorCodeOf, succeeds } from '../../api/status.ts';
 import { type Micros, seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
 import { readyConditionOf } from '../node-lifecycle/node-health.ts';
 import { pathOf } from '../object-requests.ts';
 import { markForDisruption } from '../pod-conditions.ts';
-import { isTerminal } from '../pod-state.ts';
 import { repeat } from '../repeat.ts';
 
 const CHECK_PERIOD = seconds(20);
@@ -44,13 +44,7 @@ export function startController({ sim, client, watch }: ControllerContext): void
   });
 
   async function isGone(node: string): Promise<boolean> {
-    try {
-      await client.get(`/api/v1/nodes/${node}`);
-      return false;
-    } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
-      return error.status.code === 404;
-    }
+    return (await errorCodeOf(client.get(`/api/v1/nodes/${node}`))) === 404;
   }
 
   /** Fails the Pod and force-deletes it. */

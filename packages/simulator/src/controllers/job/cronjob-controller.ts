@@ -4,13 +4,13 @@ import { type CronSchedule, nextTime, parseCronSchedule } from '../../api/cron-s
 import type { CronJob, CronJobStatus, Job } from '../../api/generated/batch-v1.ts';
 import { deepCopy, deepEqual } from '../../api/object.ts';
 import { objectReference } from '../../api/object-reference.ts';
+import { timeOf } from '../../api/pod-state.ts';
 import { StatusError } from '../../api/status.ts';
 import { EPOCH_SECONDS, type Micros, millis, rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate, onAnyChange } from '../controller-context.ts';
 import { controllerRef, isControlledBy, ownerOf } from '../controller-ref.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
 import { isNamespaceTerminating } from '../pod-control.ts';
-import { timeOf } from '../pod-state.ts';
 import { findLastDueRun, formatZonedTime } from './cron-times.ts';
 import { isFinished, trueJobCondition } from './job-sync.ts';
 

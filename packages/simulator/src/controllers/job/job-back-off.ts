@@ -3,8 +3,8 @@
  * minutes. A successful Pod resets it. Source: pkg/controller/job/backoff_utils.go, 1.36.4.
  */
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { timeOf } from '../../api/pod-state.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
-import { timeOf } from '../pod-state.ts';
 
 const INITIAL_BACKOFF = seconds(10);
 const MAX_BACKOFF = seconds(600);

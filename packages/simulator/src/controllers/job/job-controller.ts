@@ -10,14 +10,14 @@
 
 import type { Job } from '../../api/generated/batch-v1.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
-import { deepCopy, deepEqual, objectKey } from '../../api/object.ts';
+import { controllerOf, deepCopy, deepEqual, objectKey } from '../../api/object.ts';
+import { isActive, isReady, isTerminating, timeOf } from '../../api/pod-state.ts';
 import { type Micros, micros, rfc3339, seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
-import { claimObjects, controllerOf, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
+import { claimObjects, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
 import { Expectations } from '../expectations.ts';
 import { inParallel } from '../in-parallel.ts';
 import { PodControl } from '../pod-control.ts';
-import { isActive, isReady, isTerminating, timeOf } from '../pod-state.ts';
 import { type BackoffRecord, finishedAt, noFailures, updateBackoffRecord } from './job-back-off.ts';
 import { indexOf, isIndexed, parseIndexes } from './job-indexes.ts';
 import { allFailures, countDeletion, countedFailures, managePods, stopTracking } from './job-pods.ts';

@@ -4,10 +4,10 @@
  */
 
 import type { Job } from '../../api/generated/batch-v1.ts';
+import { timeOf } from '../../api/pod-state.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { pathOf } from '../object-requests.ts';
-import { timeOf } from '../pod-state.ts';
 import { trueJobCondition } from './job-sync.ts';
 
 export function startController({ sim, client, watch, queue }: ControllerContext): void {

@@ -5,7 +5,7 @@
  */
 import { ApiClient } from '../../api/client/client.ts';
 import type { InformerHandlers } from '../../api/client/informer.ts';
-import { deepCopy, isJsonObject, type KubeObject, objectKey } from '../../api/object.ts';
+import { controllerOf, deepCopy, isJsonObject, type KubeObject, objectKey } from '../../api/object.ts';
 import { selectorFromSet } from '../../api/selectors.ts';
 import { duration, options } from '../../api/validation/shapes.ts';
 import type { Controller, Named } from '../../plugin-api/controllers/controller.ts';
@@ -14,7 +14,6 @@ import type { ProcessError, Simulation } from '../../sim/simulation.ts';
 import { STEP } from '../../sim/step.ts';
 import { type Duration, formatDuration, type Micros, parseDuration } from '../../sim/time.ts';
 import type { Emit, Trace } from '../../trace/trace.ts';
-import { controllerOf } from '../controller-ref.ts';
 import { DEFAULT_RATE_LIMIT, withRateLimit } from '../rate-limit.ts';
 import { collectionPath, type ServedResource } from '../served-resources.ts';
 import { SharedInformers } from '../shared-informers.ts';

@@ -5,6 +5,7 @@
  */
 
 import { type ApiClient, statusError } from '../../api/client/client.ts';
+import { apiPathOf } from '../../api/group-version.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { type CelType, DYN } from '../../cel/cel-type.ts';
 import { compile } from '../../cel/compile.ts';
@@ -100,7 +101,7 @@ async function resolveKinds(client: ApiClient, rules: Rules): Promise<readonly K
     for (const group of named.length > 0 ? apiGroups : [])
       for (const version of apiVersions) {
         const groupVersion = group ? `${group}/${version}` : version;
-        const list = await getIfServed<ResourceList>(client, `/${rootOf(groupVersion)}`);
+        const list = await getIfServed<ResourceList>(client, `/${apiPathOf(groupVersion)}`);
         for (const { name, kind } of list?.resources ?? [])
           if (named.includes(name)) kinds.set(`${group}/${version}, Kind=${kind}`, { groupVersion, kind });
       }
@@ -127,9 +128,6 @@ async function getIfServed<T>({ transport, userAgent }: ApiClient, path: string)
   return body as T;
 }
 
-const rootOf = (groupVersion: string): string =>
-  `${groupVersion.includes('/') ? 'apis' : 'api'}/${groupVersion}`;
-
 /**
  * Builds a kind's CEL type from the API server's OpenAPI document. Returns undefined if it has no schema.
  * @param documents a cache of OpenAPI documents, by path
@@ -140,7 +138,7 @@ async function loadKindType(
   documents: Map<string, OpenApiDocument | undefined>,
   isOpen: (schema: OpenApiSchema) => boolean,
 ): Promise<TypedKind | undefined> {
-  const path = `/openapi/v3/${rootOf(groupVersion)}`;
+  const path = `/openapi/v3/${apiPathOf(groupVersion)}`;
   if (!documents.has(path)) documents.set(path, await getIfServed<OpenApiDocument>(client, path));
   const { schemas = {} } = documents.get(path)?.components ?? {};
   const [version, group = ''] = groupVersion.split('/').reverse();

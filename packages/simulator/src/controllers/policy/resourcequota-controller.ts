@@ -9,6 +9,7 @@ import type { ResourceQuota } from '../../api/generated/core-v1.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
 import { addTo, type ResourceList } from '../../api/pod-totals.ts';
 import { compareQuantities } from '../../api/quantities.ts';
+import { sortedRecord } from '../../api/sorted-keys.ts';
 import { evaluatorOf, type QuotaEvaluator } from '../../plugin-api/admission/quota-evaluators.ts';
 import { seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
@@ -42,13 +43,15 @@ export function startController(context: ControllerContext): void {
   async function sync(key: string): Promise<void> {
     const quota = quotas.get(key);
     if (!quota) return;
-    const hard = sorted(quota.spec?.hard ?? {});
+    const hard = sortedRecord(quota.spec?.hard ?? {});
     const names = Object.keys(hard);
     await watchCounted(names);
     const used = { ...quota.status?.used, ...usageOf(quota, names) };
     const status = {
       hard,
-      used: sorted(Object.fromEntries(names.flatMap((name) => (used[name] ? [[name, used[name]]] : [])))),
+      used: sortedRecord(
+        Object.fromEntries(names.flatMap((name) => (used[name] ? [[name, used[name]]] : []))),
+      ),
     };
     if (
       hasSameQuantities(status.hard, quota.status?.hard) &&
@@ -103,9 +106,6 @@ export function startController(context: ControllerContext): void {
     return used;
   }
 }
-
-const sorted = (list: Readonly<ResourceList>): ResourceList =>
-  Object.fromEntries(Object.entries(list).sort(([a], [b]) => (a < b ? -1 : 1)));
 
 /** Whether both lists have equal quantities in any notation, such as `1` and `1000m`. */
 function hasSameQuantities(a: Readonly<ResourceList>, b: Readonly<ResourceList> | undefined): boolean {

@@ -9,12 +9,12 @@ import { attachableName } from '../../api/attachable-volumes.ts';
 import { sha256 } from '../../api/encoding/sha256.ts';
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
 import { deepEqual } from '../../api/object.ts';
+import { isTerminal } from '../../api/pod-state.ts';
 import type { CSIDriver, VolumeAttachment } from '../../api/types/storage-v1.ts';
 import { claimNameOf } from '../../plugin-api/scheduling/volume-claims.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
 import { readyConditionOf } from '../node-lifecycle/node-health.ts';
-import { isTerminal } from '../pod-state.ts';
 
 const ATTACHMENTS = '/apis/storage.k8s.io/v1/volumeattachments';
 /** How long a node that isn't ready gets to unmount a disk (`ReconcilerMaxWaitForUnmountDuration`). */

@@ -6,6 +6,7 @@
 
 import { isDefaultClass } from '../../api/default-class.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
+import { isTerminal } from '../../api/pod-state.ts';
 import { quantityValue } from '../../api/quantities.ts';
 import { ifFound } from '../../api/status.ts';
 import type { StorageClass } from '../../api/types/storage-v1.ts';
@@ -25,7 +26,6 @@ import { classAnnotation, classOfClaim, usesClaim } from '../../plugin-api/sched
 import { seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { NewestVersions } from '../newest-versions.ts';
-import { isTerminal } from '../pod-state.ts';
 import { repeat } from '../repeat.ts';
 import { createVolumeLinks } from './volume-links.ts';
 import { createVolumeReclaimer, wasProvisionedForClaim } from './volume-reclaim.ts';

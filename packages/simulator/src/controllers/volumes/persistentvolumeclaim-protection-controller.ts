@@ -4,10 +4,10 @@
  */
 
 import type { PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
+import { isTerminal } from '../../api/pod-state.ts';
 import { claimNameOf, foreignClaim, usesClaim } from '../../plugin-api/scheduling/volume-claims.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { pathOf } from '../object-requests.ts';
-import { isTerminal } from '../pod-state.ts';
 import { needsFinalizerChange, syncFinalizer } from './in-use-protection.ts';
 
 const FINALIZER = 'kubernetes.io/pvc-protection';

@@ -6,10 +6,10 @@
 
 import type { PersistentVolume, Pod } from '../../api/generated/core-v1.ts';
 import { objectKey } from '../../api/object.ts';
+import { isTerminal } from '../../api/pod-state.ts';
 import { migratedVolume } from '../../plugin-api/scheduling/csi-migration.ts';
 import type { ControllerContext } from '../controller-context.ts';
 import { pathOf } from '../object-requests.ts';
-import { isTerminal } from '../pod-state.ts';
 import type { VolumeLinks } from './volume-links.ts';
 
 /** The annotation with the provisioner that has created the volume. */

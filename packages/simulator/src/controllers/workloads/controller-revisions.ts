@@ -32,20 +32,6 @@ export function withRevision<T extends Revisioned>(object: T, { data }: Controll
   return { ...object, spec: { ...object.spec, template } };
 }
 
-/** Formats JSON as Go does, with sorted keys and with HTML's special characters escaped. */
-export function formatGoJson(value: unknown): string {
-  const sorted = (part: unknown): unknown => {
-    if (typeof part !== 'object' || part === null) return part;
-    if (Array.isArray(part)) return part.map(sorted);
-    const entries = Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1));
-    return Object.fromEntries(entries.map(([key, item]) => [key, sorted(item)]));
-  };
-  return JSON.stringify(sorted(value)).replace(
-    /[<>&\u2028\u2029]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
-}
-
 export const byRevision = (a: ControllerRevision, b: ControllerRevision): number =>
   a.revision - b.revision || (sortKey(a) < sortKey(b) ? -1 : 1);
 

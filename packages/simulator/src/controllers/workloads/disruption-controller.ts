@@ -5,17 +5,23 @@
  */
 
 import type { Condition, Pod } from '../../api/generated/core-v1.ts';
-import { deepEqual, type KubeObject, type OwnerReference, objectKey } from '../../api/object.ts';
+import {
+  controllerOf,
+  deepEqual,
+  type KubeObject,
+  type OwnerReference,
+  objectKey,
+} from '../../api/object.ts';
 import { ownValue } from '../../api/own-value.ts';
+import { isReady, timeOf } from '../../api/pod-state.ts';
 import { selectorGoString } from '../../api/selector-text.ts';
 import { isNotFound } from '../../api/status.ts';
 import type { PodDisruptionBudget } from '../../api/types/policy-v1.ts';
 import { micros, rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate, onAnyChange } from '../controller-context.ts';
-import { controllerOf, ownerOf, selects } from '../controller-ref.ts';
+import { ownerOf, selects } from '../controller-ref.ts';
 import { resolveIntOrPercent } from '../deployment/rolling-limits.ts';
 import { updateStatus } from '../object-requests.ts';
-import { isReady, timeOf } from '../pod-state.ts';
 import { collectionPath, discoverDeletableResources } from '../served-resources.ts';
 
 /** How long a Pod counts as disrupted after its eviction is accepted, if it isn't deleted. */

@@ -3,8 +3,8 @@
  * Source: pkg/controller/controller_utils.go, `ActivePodsWithRanks`, 1.36.4.
  */
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { isActive, isReady, readySince, timeOf } from '../../api/pod-state.ts';
 import type { Micros } from '../../sim/time.ts';
-import { isActive, isReady, readySince, timeOf } from '../pod-state.ts';
 
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 

@@ -1,18 +1,18 @@
 /** Keeps each ReplicaSet at its desired number of Pods. Source: pkg/controller/replicaset, 1.36.4. */
 
 import type { Condition, Pod } from '../../api/generated/core-v1.ts';
-import { deepEqual, objectKey } from '../../api/object.ts';
+import { controllerOf, deepEqual, objectKey } from '../../api/object.ts';
+import { isActive, isReady, isTerminating, timeUntilAvailable } from '../../api/pod-state.ts';
 import { selectorFromSet } from '../../api/selectors.ts';
 import { isNotFound, succeeds } from '../../api/status.ts';
 import type { ReplicaSet, ReplicationController } from '../../api/types/apps-v1.ts';
 import { type Micros, rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
-import { claimObjects, controllerOf, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
+import { claimObjects, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
 import { Expectations } from '../expectations.ts';
 import { inParallel, slowStart } from '../in-parallel.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
 import { buildPodFromTemplate, isNamespaceTerminating, PodControl } from '../pod-control.ts';
-import { isActive, isReady, isTerminating, timeUntilAvailable } from '../pod-state.ts';
 import { podsToDelete } from './pods-to-delete.ts';
 
 /** The most Pods that one sync creates or deletes. */

@@ -4,22 +4,23 @@
  * Source: pkg/controller/statefulset, 1.36.4.
  */
 
+import { goJsonText } from '../../api/encoding/go-values.ts';
 import type { PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
-import { deepEqual, objectKey } from '../../api/object.ts';
+import { controllerOf, deepEqual, objectKey } from '../../api/object.ts';
+import { isReady, isTerminal, timeUntilAvailable } from '../../api/pod-state.ts';
+import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { StatusError } from '../../api/status.ts';
 import type { StatefulSet, StatefulSetStatus } from '../../api/types/apps-v1.ts';
 import type { ControllerRevision } from '../../api/types/daemonsets-v1.ts';
 import type { Micros } from '../../sim/time.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
-import { claimObjects, controllerOf, ownerOf } from '../controller-ref.ts';
+import { claimObjects, ownerOf } from '../controller-ref.ts';
 import { revisionHash } from '../deployment/pod-template-hash.ts';
 import { slowStart } from '../in-parallel.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
-import { isReady, isTerminal, timeUntilAvailable } from '../pod-state.ts';
 import {
   byRevision,
   createRevision,
-  formatGoJson,
   hasTemplateOf,
   nextRevision,
   renumberRevision,
@@ -119,7 +120,7 @@ export function startController(context: ControllerContext): void {
           owner: set,
           number,
           label: 'controller.kubernetes.io/hash',
-          hash: (collisions) => revisionHash(formatGoJson(templatePatch(set)), collisions),
+          hash: (collisions) => revisionHash(goJsonText(withSortedKeys(templatePatch(set))), collisions),
           collisionCount,
         });
     const current = all.find(({ metadata }) => metadata.name === currentRevision) ?? latest.revision;

@@ -2,9 +2,11 @@
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { groupVersion } from '../../api/group-version.ts';
+import { type KubeObject, withoutNulls } from '../../api/object.ts';
 import { applyMergePatch } from '../../api/patch/json-patch.ts';
 import type { PatchSchema } from '../../api/patch/strategic-merge.ts';
+import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { ifFound, StatusError } from '../../api/status.ts';
 import { deleteOptions } from '../cmd/delete-options.ts';
 import type { StringMap } from '../cmd/records.ts';
@@ -17,7 +19,6 @@ import { logVerbose } from '../errors/klog.ts';
 import { isConflict } from '../errors/printed-error.ts';
 import { cacheOpenApi, cacheOpenApiV2 } from '../explain/open-api-client.ts';
 import { createReporterWithDryRun, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { withSortedKeys } from '../printers/sorted-entries.ts';
 import { infoOf } from '../resource/builder.ts';
 import { withChangeCause } from '../resource/change-cause.ts';
 import { forEachCollectingErrors } from '../resource/for-each.ts';
@@ -32,7 +33,7 @@ import {
 } from '../resource/manifests.ts';
 import { getNamed } from '../resource/named-object.ts';
 import { patchObject } from '../resource/patch-objects.ts';
-import { apiVersionOf, resourcePath } from '../resource/resources.ts';
+import { resourcePath } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import { LAST_APPLIED, lastApplied, withLastApplied } from './last-applied.ts';
 import { patchesConflict, threeWayPatch } from './three-way-patch.ts';
@@ -162,16 +163,6 @@ async function applyOne(session: Session, manifest: Manifest, dryRun: DryRun): P
   return patchFromManifest(session, manifest, current, withLastApplied(object), dryRun);
 }
 
-/**
- * Removes null fields recursively. In a patch, null deletes a field, but in a new object it has no meaning.
- */
-function withoutNulls<T>(value: T): T {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(withoutNulls) as T;
-  const entries = Object.entries(value).filter(([, each]) => each !== null);
-  return Object.fromEntries(entries.map(([key, each]) => [key, withoutNulls(each)])) as T;
-}
-
 export const getLiveObject = async (session: Session, manifest: Manifest): Promise<KubeObject | undefined> =>
   ifFound(getNamed<KubeObject>(session, { method: 'GET', path: pathOf(manifest) }, manifest.namespace));
 
@@ -226,7 +217,7 @@ async function patchFromManifest(
   const { sim } = session.environment;
   const { type, source } = manifest;
   if (!flags.changed('openapi-patch') || flags.on('openapi-patch'))
-    await cacheOpenApi(session, apiVersionOf(type));
+    await cacheOpenApi(session, groupVersion(type));
   const { patchSchema } = await sim.load(() => import('../../api/patch/patch-schema.ts'));
   const schema = patchSchema(type.group, type.kind);
   const patch = threeWayPatch(lastApplied(current), modified, current, schema);

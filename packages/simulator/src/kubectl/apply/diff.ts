@@ -5,7 +5,7 @@
 
 import { unifiedDiff } from '../../api/encoding/unified-diff.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, withoutManagedFields } from '../../api/object.ts';
 import { ownValue } from '../../api/own-value.ts';
 import { rfc3339Micro } from '../../sim/time.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
@@ -99,11 +99,6 @@ function wholeFileDiff(before: string, after: string): string {
   const lines = (before || after).split('\n');
   const range = before ? `-1,${lines.length} +0,0` : `-0,0 +1,${lines.length}`;
   return `@@ ${range} @@\n${lines.map((line) => `${before ? '-' : '+'}${line}\n`).join('')}`;
-}
-
-function withoutManagedFields({ metadata, ...object }: KubeObject): unknown {
-  const { managedFields: _, ...rest } = metadata;
-  return { ...object, metadata: rest };
 }
 
 type Secret = KubeObject & { readonly data?: Readonly<Record<string, string>> };

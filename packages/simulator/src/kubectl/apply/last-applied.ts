@@ -6,8 +6,8 @@
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { withSortedKeys } from '../../api/sorted-keys.ts';
 import type { Json } from '../cmd/records.ts';
-import { withSortedKeys } from '../printers/sorted-entries.ts';
 import { parseJsonOrThrow } from '../resource/json-input.ts';
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

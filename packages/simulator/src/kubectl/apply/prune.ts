@@ -1,5 +1,6 @@
 /** `--prune` finds applied objects that no manifest has anymore. Source: k8s.io/kubectl/pkg/cmd/apply/prune.go. */
 
+import { groupVersion } from '../../api/group-version.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -8,13 +9,7 @@ import { withErrorPrefix } from '../errors/printed-error.ts';
 import { infoOf, type ResourceInfo } from '../resource/builder.ts';
 import { withTypes } from '../resource/discovery.ts';
 import { listAllPages } from '../resource/lists.ts';
-import {
-  apiVersionOf,
-  findType,
-  type ResourceType,
-  resourcePath,
-  UnknownTypeError,
-} from '../resource/resources.ts';
+import { findType, type ResourceType, resourcePath, UnknownTypeError } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import { LAST_APPLIED } from './last-applied.ts';
 
@@ -44,7 +39,7 @@ export async function* findPrunable(
       );
       for (const item of items)
         if (item.metadata.annotations?.[LAST_APPLIED] !== undefined && !appliedUids.has(item.metadata.uid))
-          yield infoOf(type, { ...item, apiVersion: apiVersionOf(type), kind });
+          yield infoOf(type, { ...item, apiVersion: groupVersion(type), kind });
     }
 }
 
@@ -66,7 +61,7 @@ function typeNamed(text: string, types: readonly ResourceType[]): ResourceType {
   if (!apiVersion)
     throw new CommandError(`invalid GroupVersionKind format: ${text}, please follow <group/version/kind>`);
   const version = apiVersion.replace(/^(core)?\//, '');
-  const type = types.find((each) => apiVersionOf(each) === version && each.kind === kind);
+  const type = types.find((each) => groupVersion(each) === version && each.kind === kind);
   if (type) return type;
   throw new UnknownTypeError(`no matches for kind ${quote(kind)} in version ${quote(version)}`);
 }

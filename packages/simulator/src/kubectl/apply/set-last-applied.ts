@@ -4,6 +4,7 @@
  */
 
 import { goJson } from '../../api/encoding/go-values.ts';
+import { groupVersion } from '../../api/group-version.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
 import { sendGet } from '../cmd/requests.ts';
 import { withoutFlags } from '../cmd/shared-flags.ts';
@@ -16,7 +17,7 @@ import { fetchInfos, fileFlags, infoOf } from '../resource/builder.ts';
 import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { fieldValidation, manifestFlags, readManifests } from '../resource/manifests.ts';
 import { patchObject } from '../resource/patch-objects.ts';
-import { apiVersionOf, resourcePath } from '../resource/resources.ts';
+import { resourcePath } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import { LAST_APPLIED, lastApplied } from './last-applied.ts';
 
@@ -68,7 +69,7 @@ export async function editLastApplied(session: Session): Promise<void> {
         'no last-applied-configuration annotation found on resources, to create the annotation, use command `kubectl apply set-last-applied --create-annotation`',
       );
     const after = await editOnce(session, before);
-    await cacheOpenApi(session, apiVersionOf(info.type));
+    await cacheOpenApi(session, groupVersion(info.type));
     if (deepEqual(before, after)) {
       session.stderr += 'Edit cancelled, no changes made.\n';
       return;

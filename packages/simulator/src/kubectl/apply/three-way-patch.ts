@@ -6,7 +6,8 @@
 import { deepEqual, isJsonObject } from '../../api/object.ts';
 import { ownValue, setOwn } from '../../api/own-value.ts';
 import type { PatchSchema } from '../../api/patch/strategic-merge.ts';
-import { type Json, sortedEntries } from '../cmd/records.ts';
+import { sortedRecord } from '../../api/sorted-keys.ts';
+import type { Json } from '../cmd/records.ts';
 
 /**
  * Returns the patch with sorted keys. It's empty if nothing has to change. For a two-way patch, as in `kubectl edit`,
@@ -31,10 +32,9 @@ function patchMap(original: Json, modified: Json, current: Json, schema: PatchSc
       setOwn(patch, key, wanted);
     }
   }
-  return withSortedKeys(patch);
+  return sortedRecord(patch);
 }
 
-const withSortedKeys = (patch: Json): Json => Object.fromEntries(sortedEntries(patch));
 const isEmpty = (patch: Json): boolean => Object.keys(patch).length === 0;
 
 /**
@@ -98,7 +98,7 @@ function patchList(
         live,
         schema,
       );
-      return isEmpty(change) ? [] : [withSortedKeys({ ...change, [mergeKey]: item[mergeKey] })];
+      return isEmpty(change) ? [] : [sortedRecord({ ...change, [mergeKey]: item[mergeKey] })];
     });
     // As in kubectl, a change is merged into the first deletion with the same key. If that's a `$patch:
     // delete` directive, the change is lost.
@@ -106,7 +106,7 @@ function patchList(
     const losesNoField = (item: Json, position: number) =>
       isEmpty(patchMap(before[position] ?? {}, item, item, below));
     if (!directive || original === current || !withSameKey(wanted, first).every(losesNoField)) return changes;
-    removed[removed.indexOf(directive)] = withSortedKeys(Object.assign({}, directive, ...changes));
+    removed[removed.indexOf(directive)] = sortedRecord(Object.assign({}, directive, ...changes));
     return [];
   };
   const changes = wanted.filter((item) => withSameKey(wanted, item).at(-1) === item).flatMap(changesTo);

@@ -1,5 +1,6 @@
 /** `kubectl api-resources` and `api-versions`. Source: k8s.io/kubectl/pkg/cmd/apiresources. */
 
+import { sortByKey } from '../../api/sorted-keys.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
 import { withErrorPrefix } from '../errors/printed-error.ts';
@@ -13,7 +14,7 @@ import {
   servedTypes,
 } from '../resource/discovery.ts';
 import type { Session } from '../session.ts';
-import { omitEmpty, sortByKey } from './records.ts';
+import { omitEmpty } from './records.ts';
 import { listFlag } from './shared-flags.ts';
 
 export const apiResourcesFlags: FlagSpecs = {

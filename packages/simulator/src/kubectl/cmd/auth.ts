@@ -1,20 +1,21 @@
 /** `kubectl auth can-i` and `kubectl auth whoami`. Source: k8s.io/kubectl/pkg/cmd/auth/{cani,whoami}.go. */
 
+import { apiPathOf, groupVersion } from '../../api/group-version.ts';
+import { sortByKey, sortedEntries } from '../../api/sorted-keys.ts';
 import { isNotFound, StatusError } from '../../api/status.ts';
 import type { PolicyRule } from '../../api/types/rbac-v1.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { outputFlags } from '../command-line/global-flags.ts';
 import { CommandError, ExitError } from '../errors/errors.ts';
 import { isFailure, unlessFailed } from '../errors/printed-error.ts';
-import { apiPathOf } from '../explain/open-api-client.ts';
 import { loadPrinter } from '../printers/output.ts';
 import { alignColumns } from '../printers/table.ts';
 import { readKubeconfig, withTypes } from '../resource/discovery.ts';
-import { apiVersionOf, findType, type ResourceType } from '../resource/resources.ts';
+import { findType, type ResourceType } from '../resource/resources.ts';
 import { warnIfAmbiguous } from '../resource/targets.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
-import { omitEmpty, type StringMap, sortByKey, sortedEntries } from './records.ts';
+import { omitEmpty, type StringMap } from './records.ts';
 import { sendGet, sendPost } from './requests.ts';
 
 export const canIFlags: FlagSpecs = {
@@ -77,7 +78,7 @@ async function resourceAttributes(session: Session, verb: string, what: string):
   const allNamespaces = session.flags.on('all-namespaces');
   // kubectl repeats discovery to check whether the type is namespaced, and continues if that fails.
   if (type && !allNamespaces) {
-    const path = `/${apiPathOf(apiVersionOf(type))}`;
+    const path = `/${apiPathOf(groupVersion(type))}`;
     await unlessFailed(sendGet(session, path, { accept: accept.any, client: 'discovery' }));
   }
   if (type && !type.namespaced && !allNamespaces) {

@@ -1,5 +1,6 @@
 /** `kubectl autoscale`. Source: k8s.io/kubectl/pkg/cmd/autoscale/autoscale.go. */
 
+import { groupVersion } from '../../api/group-version.ts';
 import { isQuantity } from '../../api/quantities.ts';
 import { StatusError } from '../../api/status.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
@@ -8,7 +9,7 @@ import { CommandError } from '../errors/errors.ts';
 import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
 import { fileFlags, readOrFetchInfos } from '../resource/builder.ts';
 import { forEachCollectingErrors } from '../resource/for-each.ts';
-import { apiVersionOf, findType, resourcePath } from '../resource/resources.ts';
+import { findType, resourcePath } from '../resource/resources.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { omitEmpty } from './records.ts';
@@ -59,7 +60,7 @@ export async function autoscale(session: Session): Promise<void> {
     const namespace = flags.get('namespace');
     const metadata = { name: flags.get('name') || name, ...(namespace && { namespace }) };
     const spec = {
-      scaleTargetRef: { kind: target.kind, name, apiVersion: apiVersionOf(target) },
+      scaleTargetRef: { kind: target.kind, name, apiVersion: groupVersion(target) },
       ...(min > 0 && { minReplicas: min }),
       maxReplicas: max,
     };

@@ -8,11 +8,11 @@ import type { ObjectLister } from '../../api/client/object-lister.ts';
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { ownValue } from '../../api/own-value.ts';
+import { sortByKey } from '../../api/sorted-keys.ts';
 import { kubeconfig } from '../clientcmd/kubeconfig.ts';
 import { type FlagHelp, loadFlagHelp } from '../help/flag-help.ts';
 import { subcommands } from '../help/help.ts';
 import { findType, type ResourceType, resourceTypes } from '../resource/resources.ts';
-import { sortByKey } from './records.ts';
 
 /** What Tab suggests at the end of a line. */
 export interface Completions {

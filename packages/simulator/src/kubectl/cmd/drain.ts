@@ -4,7 +4,8 @@
  */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
-import { type KubeList, objectKey } from '../../api/object.ts';
+import { controllerOf, type KubeList, objectKey } from '../../api/object.ts';
+import { isTerminal } from '../../api/pod-state.ts';
 import { ifFound, StatusError } from '../../api/status.ts';
 import { seconds } from '../../sim/time.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
@@ -15,7 +16,7 @@ import { createReporter } from '../printers/reporting.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { cordonFlags, fetchSelectedNodes, setUnschedulable } from './cordon.ts';
-import { controllerOf, hasEnded, podPath } from './pods.ts';
+import { podPath } from './pods.ts';
 import { omitEmpty } from './records.ts';
 import { sendDelete, sendGet, sendPost } from './requests.ts';
 
@@ -147,7 +148,7 @@ async function listPodsToEvict(session: Session, node: string): Promise<PodsToEv
   };
   const pods = items.filter((pod) => {
     if (pod.metadata.annotations?.['kubernetes.io/config.mirror']) return false;
-    const matching = hasEnded(pod) ? [] : obstacles.filter((one) => one.is(pod));
+    const matching = isTerminal(pod) ? [] : obstacles.filter((one) => one.is(pod));
     // kubectl stops checking a Pod once it has decided to leave it on the node.
     if (matching[0]?.stays) matching.length = 1;
     const refused = matching.find(({ flag }) => !session.flags.on(flag));

@@ -1,7 +1,9 @@
 /** `kubectl events`. Source: k8s.io/kubectl/pkg/cmd/events. */
 
 import type { Event } from '../../api/generated/core-v1.ts';
+import { groupVersion } from '../../api/group-version.ts';
 import type { KubeList, KubeObject } from '../../api/object.ts';
+import { sortByKey } from '../../api/sorted-keys.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { outputFlags } from '../command-line/global-flags.ts';
 import { formatEventAge, sortableTime } from '../describe/describe-object.ts';
@@ -11,10 +13,9 @@ import type { Printable } from '../printers/printable.ts';
 import { alignColumns } from '../printers/table.ts';
 import { rethrowWithoutPrefix } from '../resource/discovery.ts';
 import { listAllPages, withListContext } from '../resource/lists.ts';
-import { apiVersionOf } from '../resource/resources.ts';
 import { resolveTargets } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
-import { type StringMap, sortByKey } from './records.ts';
+import type { StringMap } from './records.ts';
 
 export const eventsFlags: FlagSpecs = {
   ...outputFlags,
@@ -108,7 +109,7 @@ async function selectorOf(session: Session): Promise<StringMap> {
   const [target] = await resolveTargets(session, [text], 2).catch(rethrowWithoutPrefix);
   if (!target) return {};
   const { type, name } = target;
-  const terms = [`kind=${type.kind}`, `apiVersion=${apiVersionOf(type)}`, `name=${name}`];
+  const terms = [`kind=${type.kind}`, `apiVersion=${groupVersion(type)}`, `name=${name}`];
   return { fieldSelector: terms.map((term) => `involvedObject.${term}`).join(',') };
 }
 

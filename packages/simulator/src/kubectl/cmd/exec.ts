@@ -2,6 +2,7 @@
 
 import type { ProcessStream } from '../../api/client/pod-streams.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { isTerminal } from '../../api/pod-state.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError, ExitError, usageError } from '../errors/errors.ts';
 import { withErrorPrefix } from '../errors/printed-error.ts';
@@ -10,7 +11,7 @@ import { upgrade } from '../rest/upgrade.ts';
 import type { Session } from '../session.ts';
 import { pollTerminal } from '../terminal/pacing.ts';
 import { showStream } from '../terminal/streaming.ts';
-import { hasEnded, podPath } from './pods.ts';
+import { podPath } from './pods.ts';
 
 const commonFlags: FlagSpecs = {
   container: { kind: 'string', short: 'c' },
@@ -62,7 +63,7 @@ export async function attach(session: Session): Promise<void> {
 }
 
 export function throwIfPodEnded(pod: Pod, action: 'exec into' | 'attach'): void {
-  if (!hasEnded(pod)) return;
+  if (!isTerminal(pod)) return;
   const { phase } = pod.status;
   throw new CommandError(`cannot ${action} a container in a completed pod; current phase is ${phase}`);
 }

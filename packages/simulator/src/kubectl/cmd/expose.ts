@@ -6,11 +6,11 @@
 
 import type { Container, LabelSelector } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { withSortedKeys } from '../../api/sorted-keys.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { finalizeObject } from '../create/generator.ts';
 import { CommandError } from '../errors/errors.ts';
 import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { withSortedKeys } from '../printers/sorted-entries.ts';
 import { fileFlags, type ResourceInfo, readOrFetchInfos } from '../resource/builder.ts';
 import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { findType, resourcePath } from '../resource/resources.ts';

@@ -3,6 +3,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import { setOwn } from '../../api/own-value.ts';
 import { applyMergePatch } from '../../api/patch/json-patch.ts';
+import { sortedEntries, withSortedKeys } from '../../api/sorted-keys.ts';
 import { labelValueErrors } from '../../api/validation/names.ts';
 import { parseDryRun } from '../command-line/dry-run.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
@@ -10,7 +11,6 @@ import { type Pairs, parsePairs } from '../command-line/pairs.ts';
 import { splitResourcesAndPairs } from '../command-line/resources-and-pairs.ts';
 import { aggregate, CommandError } from '../errors/errors.ts';
 import { createReporterWithDryRun, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { withSortedKeys } from '../printers/sorted-entries.ts';
 import {
   fileFlags,
   hasFileFlags,
@@ -22,7 +22,7 @@ import { CHANGE_CAUSE, withChangeCause } from '../resource/change-cause.ts';
 import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { patchObject } from '../resource/patch-objects.ts';
 import type { Session } from '../session.ts';
-import { type StringMap, sortedEntries } from './records.ts';
+import type { StringMap } from './records.ts';
 
 const flags = (manager: string): FlagSpecs => ({
   ...writingFlags(manager),

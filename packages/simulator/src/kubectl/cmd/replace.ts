@@ -1,6 +1,7 @@
 /** `kubectl replace`. Source: k8s.io/kubectl/pkg/cmd/replace/replace.go, cli-runtime/pkg/resource/helper.go, `Replace`. */
 
 import type { KubeObject } from '../../api/object.ts';
+import { sortedEntries } from '../../api/sorted-keys.ts';
 import { ifFound, StatusError } from '../../api/status.ts';
 import { seconds } from '../../sim/time.ts';
 import { withLastApplied } from '../apply/last-applied.ts';
@@ -25,7 +26,7 @@ import {
 import { kindName, resourcePath } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import { deleteOptions } from './delete-options.ts';
-import { omitEmpty, sortedEntries } from './records.ts';
+import { omitEmpty } from './records.ts';
 import { sendGet, sendPost } from './requests.ts';
 import { deletionFlags } from './shared-flags.ts';
 import { waitUntilGone } from './wait.ts';

@@ -4,6 +4,7 @@
  */
 
 import { deepEqual, type KubeList, type KubeObject } from '../../api/object.ts';
+import { withSortedKeys } from '../../api/sorted-keys.ts';
 import type { PodTemplateSpec } from '../../api/types/apps-v1.ts';
 import { LAST_APPLIED } from '../apply/last-applied.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
@@ -14,7 +15,6 @@ import { CommandError } from '../errors/errors.ts';
 import { loadPrinter } from '../printers/output.ts';
 import { type Printable, printedName } from '../printers/printable.ts';
 import { createReporter, writingFlags } from '../printers/reporting.ts';
-import { withSortedKeys } from '../printers/sorted-entries.ts';
 import type { ResourceInfo } from '../resource/builder.ts';
 import { CHANGE_CAUSE } from '../resource/change-cause.ts';
 import { forEachCollectingErrors } from '../resource/for-each.ts';

@@ -5,6 +5,7 @@
 
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { isReady, isTerminal } from '../../api/pod-state.ts';
 import { isNotFound, StatusError } from '../../api/status.ts';
 import { typedWithLastApplied } from '../apply/last-applied.ts';
 import { type DryRun, dryRunNote } from '../command-line/dry-run.ts';
@@ -19,7 +20,7 @@ import { escapePathSegment } from '../rest/path-segment.ts';
 import type { Session } from '../session.ts';
 import { parseCascadeFlag } from './delete-options.ts';
 import { attachTo } from './exec.ts';
-import { hasEnded, podPath } from './pods.ts';
+import { podPath } from './pods.ts';
 import { sendDelete, sendGet, sendPost } from './requests.ts';
 import { printResult } from './result-lines.ts';
 import { parseLabels, parsePort } from './run-values.ts';
@@ -84,19 +85,17 @@ async function expose(session: Session, dryRun: DryRun): Promise<KubeObject> {
   return sendPost(session, path, body, { query: writeQuery(session, dryRun) });
 }
 
-const isReady = ({ status }: Pod): boolean =>
-  status?.phase === 'Running' &&
-  (status.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') ?? false);
+const isRunningAndReady = (pod: Pod): boolean => pod.status?.phase === 'Running' && isReady(pod);
 
 async function follow(session: Session, { metadata }: Pod): Promise<void> {
   const { flags } = session;
-  const pod = await waitForPod(session, metadata, (now) => hasEnded(now) || isReady(now));
+  const pod = await waitForPod(session, metadata, (now) => isTerminal(now) || isRunningAndReady(now));
   const container = pickContainer(session, pod, '');
   const printLog = async (): Promise<void> => {
     const text = await sendGet(session, `${podPath(pod)}/log`, { query: { container }, client: 'stream' });
     if (typeof text === 'string') session.stdout += text;
   };
-  if (hasEnded(pod)) await printLog();
+  if (isTerminal(pod)) await printLog();
   else {
     await printLog().catch((error: unknown) => {
       if (!(error instanceof StatusError)) throw error;
@@ -112,7 +111,7 @@ async function follow(session: Session, { metadata }: Pod): Promise<void> {
   }
   const restart = flags.get('restart') || (flags.on('stdin') ? 'OnFailure' : 'Always');
   if (flags.on('leave-stdin-open') || !['Never', 'OnFailure'].includes(restart)) return;
-  const isDone = (now: Pod) => (restart === 'Never' ? hasEnded(now) : now.status?.phase === 'Succeeded');
+  const isDone = (now: Pod) => (restart === 'Never' ? isTerminal(now) : now.status?.phase === 'Succeeded');
   exitWithContainerCode(session, await waitForPod(session, metadata, isDone));
 }
 

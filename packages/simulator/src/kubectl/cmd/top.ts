@@ -3,12 +3,13 @@
 import type { Node } from '../../api/generated/core-v1.ts';
 import type { KubeList, KubeObject } from '../../api/object.ts';
 import { quantityMillis, quantityValue } from '../../api/quantities.ts';
+import { sortByKey } from '../../api/sorted-keys.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { alignColumns } from '../printers/table.ts';
 import { discoverGroups } from '../resource/discovery.ts';
 import type { Session } from '../session.ts';
-import { omitEmpty, sortByKey } from './records.ts';
+import { omitEmpty } from './records.ts';
 import { sendGet } from './requests.ts';
 import { printNoResourcesFound } from './result-lines.ts';
 

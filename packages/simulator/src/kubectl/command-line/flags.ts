@@ -3,6 +3,8 @@
  * checked but not converted. A flag declared with `kind: 'strings'` can be given more than once.
  * Source: github.com/spf13/pflag, `FlagSet.parseArgs`.
  */
+
+import { goQuote } from '../../api/encoding/go-quote.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { type Micros, parseDuration } from '../../sim/time.ts';
 import { UsageError } from '../errors/errors.ts';
@@ -170,10 +172,4 @@ export const bareValueOf = (spec: FlagSpec): string | undefined =>
   spec.kind === 'bool' ? 'true' : spec.bare;
 
 /** Quotes a string like Go's `%q`. */
-export const quote = (text: string): string => `"${Array.from(text, goEscape).join('')}"`;
-
-function goEscape(char: string): string {
-  if ('"\\\n\t\r'.includes(char)) return JSON.stringify(char).slice(1, -1);
-  const code = char.codePointAt(0) as number;
-  return code < 0x20 || code === 0x7f ? `\\x${code.toString(16).padStart(2, '0')}` : char;
-}
+export const quote: (text: string) => string = goQuote;

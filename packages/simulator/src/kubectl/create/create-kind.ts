@@ -3,13 +3,14 @@
  * Source: k8s.io/kubectl/pkg/cmd/create.
  */
 
+import { groupVersion } from '../../api/group-version.ts';
 import { prefixServerError, sendPost } from '../cmd/requests.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import type { Verb } from '../command-line/verb.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
 import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
 import { fieldValidation } from '../resource/manifests.ts';
-import { apiVersionOf, findType, resourcePath } from '../resource/resources.ts';
+import { findType, resourcePath } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import type { Creatable } from './creatable.ts';
 import { asGoPrints, finalizeObject, type ObjectGenerator, withEmptyFields } from './generator.ts';
@@ -72,7 +73,7 @@ async function create(session: Session, generator: ObjectGenerator, kind: Creata
     : '';
   const built = asGoPrints(type.group, {
     kind: type.kind,
-    apiVersion: apiVersionOf(type),
+    apiVersion: groupVersion(type),
     metadata: { name: name + suffix, ...namespaceField, ...metadata },
     ...content,
   });

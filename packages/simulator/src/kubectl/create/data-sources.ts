@@ -4,8 +4,8 @@
  */
 
 import { setOwn } from '../../api/own-value.ts';
+import { sortedEntries } from '../../api/sorted-keys.ts';
 import { configKeyErrors } from '../../api/validation/text-formats.ts';
-import { sortedEntries } from '../cmd/records.ts';
 import { isVariableName } from '../cmd/run-values.ts';
 import { listFlag } from '../cmd/shared-flags.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';

@@ -15,8 +15,9 @@ import type {
   TopologySpreadConstraint,
 } from '../../api/generated/core-v1.ts';
 import { selectorText } from '../../api/selector-text.ts';
+import { sortByKey, sortedEntries } from '../../api/sorted-keys.ts';
 import type { PodTemplateSpec } from '../../api/types/apps-v1.ts';
-import { omitEmpty, type StringMap, sortByKey, sortedEntries } from '../cmd/records.ts';
+import { omitEmpty, type StringMap } from '../cmd/records.ts';
 import { escapePathSegment } from '../rest/path-segment.ts';
 import { writeEnvVar } from './describe-environment.ts';
 import { formatLongTime, writeAnnotations, writeLabels } from './describe-object.ts';

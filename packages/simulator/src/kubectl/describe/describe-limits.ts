@@ -6,8 +6,9 @@ import { canonicalQuantity } from '../../api/canonical-quantities.ts';
 import type { LimitRange, LimitRangeItem, Namespace, ResourceQuota } from '../../api/generated/core-v1.ts';
 import { binaryMultiples, quantityValue } from '../../api/quantities.ts';
 import { selectorText } from '../../api/selector-text.ts';
+import { sortByKey, sortedEntries } from '../../api/sorted-keys.ts';
 import type { PodDisruptionBudget } from '../../api/types/policy-v1.ts';
-import { type StringMap, sortByKey, sortedEntries } from '../cmd/records.ts';
+import type { StringMap } from '../cmd/records.ts';
 import { writeConditionTable } from './describe-object.ts';
 import type { ObjectDescription } from './describer.ts';
 

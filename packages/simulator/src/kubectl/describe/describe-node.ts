@@ -3,9 +3,10 @@
 import type { Node, Pod, Taint } from '../../api/generated/core-v1.ts';
 import type { KubeObject, Quantity, Time } from '../../api/object.ts';
 import { quantityMillis } from '../../api/quantities.ts';
+import { sortByKey } from '../../api/sorted-keys.ts';
 import { StatusError } from '../../api/status.ts';
 import { age } from '../../api/tables.ts';
-import { type StringMap, sortByKey } from '../cmd/records.ts';
+import type { StringMap } from '../cmd/records.ts';
 import { unlessFailed } from '../errors/printed-error.ts';
 import { writeQuantities } from './describe-containers.ts';
 import { formatLongTime } from './describe-object.ts';

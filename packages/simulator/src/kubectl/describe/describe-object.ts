@@ -7,10 +7,11 @@ import { goText } from '../../api/encoding/go-values.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
 import type { Condition, Event } from '../../api/generated/core-v1.ts';
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
+import { sortByKey, sortedEntries } from '../../api/sorted-keys.ts';
 import { age } from '../../api/tables.ts';
-import { monthName } from '../../sim/months.ts';
+import { monthName, weekdayOf } from '../../sim/months.ts';
 import { type Micros, parseRfc3339 } from '../../sim/time.ts';
-import { type Json, type StringMap, sortByKey, sortedEntries } from '../cmd/records.ts';
+import type { Json, StringMap } from '../cmd/records.ts';
 import { truncateUtf8 } from '../printers/cut-text.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
@@ -38,16 +39,12 @@ function truncate(line: string): string {
   return bytes.length > max ? `${truncateUtf8(bytes, max)}...` : line;
 }
 
-const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-
 /** Formats a timestamp like Go's RFC1123Z: `Mon, 23 Nov 2026 21:20:09 +0000`. */
 export function formatLongTime(time: string | null | undefined): string {
   const seconds = time ? parseRfc3339(time) : undefined;
   if (!time || seconds === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000';
   const [, year, month, day, clock] = /^(\d+)-(\d+)-(\d+)T([\d:]{8})/.exec(time) ?? [];
-  // The Unix epoch was on a Thursday, which has index 4.
-  const weekday = weekdays[(Math.floor(seconds / 86_400) + 4) % 7];
-  return `${weekday}, ${day} ${monthName(month)} ${year} ${clock} +0000`;
+  return `${weekdayOf(seconds).slice(0, 3)}, ${day} ${monthName(month)} ${year} ${clock} +0000`;
 }
 
 export function writeConditionTable(

@@ -1,9 +1,9 @@
 /** `kubectl describe pod`. Source: k8s.io/kubectl/pkg/describe/describe.go, `describePod`. */
 
 import type { Container, ContainerStatus, Pod } from '../../api/generated/core-v1.ts';
+import { isTerminal } from '../../api/pod-state.ts';
 import { qosClass } from '../../api/qos-class.ts';
 import { age } from '../../api/tables.ts';
-import { hasEnded } from '../cmd/pods.ts';
 import {
   writeContainers,
   writeResources,
@@ -30,7 +30,7 @@ export async function describePod(description: ObjectDescription): Promise<void>
   line('Node', spec.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : '<none>');
   if (status.startTime) line('Start Time', formatLongTime(status.startTime));
   description.writeLabelsAndAnnotations();
-  if (metadata.deletionTimestamp && !hasEnded(pod)) {
+  if (metadata.deletionTimestamp && !isTerminal(pod)) {
     line('Status', `Terminating (lasts ${age(metadata.deletionTimestamp, now)})`);
     line('Termination Grace Period', `${metadata.deletionGracePeriodSeconds}s`);
   } else {

@@ -1,7 +1,7 @@
 /** `kubectl describe` for roles and their bindings. Source: k8s.io/kubectl/pkg/describe/describe.go and util/rbac. */
 
+import { sortByKey } from '../../api/sorted-keys.ts';
 import type { PolicyRule, Role, RoleBinding } from '../../api/types/rbac-v1.ts';
-import { sortByKey } from '../cmd/records.ts';
 import type { ObjectDescription } from './describer.ts';
 
 interface Row {

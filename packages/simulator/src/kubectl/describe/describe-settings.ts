@@ -5,8 +5,8 @@
 import { fromBase64, fromUtf8 } from '../../api/encoding/base64-text.ts';
 import type { ConfigMap, Secret, ServiceAccount } from '../../api/generated/core-v1.ts';
 import { labelsText } from '../../api/selector-text.ts';
+import { sortedEntries } from '../../api/sorted-keys.ts';
 import type { PriorityClass } from '../../api/types/scheduling-v1.ts';
-import { sortedEntries } from '../cmd/records.ts';
 import type { ObjectDescription } from './describer.ts';
 
 export function describeConfigMap(description: ObjectDescription): void {

@@ -1,7 +1,8 @@
 /** A Pod's volumes in `kubectl describe`. Source: k8s.io/kubectl/pkg/describe/describe.go, `describeVolumes`. */
 
 import type { Volume } from '../../api/generated/core-v1.ts';
-import { type StringMap, sortedEntries } from '../cmd/records.ts';
+import { sortedEntries } from '../../api/sorted-keys.ts';
+import type { StringMap } from '../cmd/records.ts';
 import { driverSourceOf } from './describe-drivers.ts';
 import { writeAnnotations, writeLabels } from './describe-object.ts';
 import { TabbedText } from './tabbed-text.ts';

@@ -4,8 +4,10 @@
  */
 
 import type { Condition, PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
+import { controllerOf } from '../../api/object.ts';
 import { labelsText, selectorText } from '../../api/selector-text.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
+import { sortByKey } from '../../api/sorted-keys.ts';
 import type {
   Deployment,
   PodTemplateSpec,
@@ -14,8 +16,6 @@ import type {
   StatefulSet,
 } from '../../api/types/apps-v1.ts';
 import type { DaemonSet } from '../../api/types/daemonsets-v1.ts';
-import { controllerOf } from '../cmd/pods.ts';
-import { sortByKey } from '../cmd/records.ts';
 import { writePodTemplate } from './describe-containers.ts';
 import { formatLongTime, writeLabels } from './describe-object.ts';
 import type { ObjectDescription } from './describer.ts';

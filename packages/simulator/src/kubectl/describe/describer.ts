@@ -4,9 +4,8 @@
  */
 
 import type { Event } from '../../api/generated/core-v1.ts';
-import type { KubeList, KubeObject } from '../../api/object.ts';
+import { controllerOf, type KubeList, type KubeObject } from '../../api/object.ts';
 import type { Micros } from '../../sim/time.ts';
-import { controllerOf } from '../cmd/pods.ts';
 import type { StringMap } from '../cmd/records.ts';
 import { sendGet } from '../cmd/requests.ts';
 import { unlessFailed } from '../errors/printed-error.ts';

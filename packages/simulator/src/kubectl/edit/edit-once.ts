@@ -5,8 +5,8 @@
 
 import { toYaml } from '../../api/encoding/yaml.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { ExitError } from '../errors/errors.ts';
-import { withSortedKeys } from '../printers/sorted-entries.ts';
 import type { Session } from '../session.ts';
 import { parseEditedObjects, preserveEdits } from './edit.ts';
 import { formatEditHeader } from './edited-text.ts';

@@ -6,7 +6,9 @@
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
-import { deepEqual, type KubeObject } from '../../api/object.ts';
+import { groupVersion } from '../../api/group-version.ts';
+import { deepEqual, type KubeObject, withoutManagedFields } from '../../api/object.ts';
+import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { StatusError } from '../../api/status.ts';
 import { withLastApplied } from '../apply/last-applied.ts';
 import { printResult } from '../cmd/result-lines.ts';
@@ -16,14 +18,12 @@ import { aggregate, CommandError, ExitError } from '../errors/errors.ts';
 import { cacheOpenApi, cacheOpenApiV2 } from '../explain/open-api-client.ts';
 import { loadPrinter } from '../printers/output.ts';
 import { type Printable, type Printer, printedName } from '../printers/printable.ts';
-import { withSortedKeys } from '../printers/sorted-entries.ts';
 import { fetchInfos, type ResourceInfo } from '../resource/builder.ts';
 import { withChangeCause } from '../resource/change-cause.ts';
 import { parseDocuments } from '../resource/documents.ts';
 import { checkKind, checkMetadata } from '../resource/manifest-checks.ts';
 import { fieldValidation, manifestFlags } from '../resource/manifests.ts';
 import { calculatePatch, patchObject } from '../resource/patch-objects.ts';
-import { apiVersionOf } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import { type EditReason, formatEditHeader, normalizeEditedText, withoutComments } from './edited-text.ts';
 import { type EditedFile, openInEditor } from './editor.ts';
@@ -73,7 +73,7 @@ export async function edit(session: Session): Promise<void> {
     const [only] = infos;
     if (fieldValidation(session) !== 'Ignore')
       await (only && infos.length === 1
-        ? cacheOpenApi(session, apiVersionOf(only.type))
+        ? cacheOpenApi(session, groupVersion(only.type))
         : cacheOpenApiV2(session));
     if (last && normalizeEditedText(edited.text) === normalizeEditedText(last.text))
       throw preserveEdits(session, edited, new CommandError('Edit cancelled, no valid changes were saved.'));
@@ -90,11 +90,6 @@ export async function edit(session: Session): Promise<void> {
     last = edited;
     text = withoutComments(edited.text);
   }
-}
-
-function withoutManagedFields(object: KubeObject): KubeObject {
-  const { managedFields: _, ...metadata } = object.metadata;
-  return { ...object, metadata };
 }
 
 function formatObjects(infos: readonly ResourceInfo[], print: Printer): string {

@@ -3,13 +3,14 @@
  * k8s.io/kubectl/pkg/cmd/explain/explain.go.
  */
 
+import { apiPathOf, groupVersion } from '../../api/group-version.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { rethrowWithoutPrefix, withTypes } from '../resource/discovery.ts';
-import { apiVersionOf, findType, type ResourceType } from '../resource/resources.ts';
+import { findType, type ResourceType } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import { explainResource, type OpenApiDocument } from './open-api.ts';
-import { apiPathOf, fetchOpenApiDocument, fetchOpenApiV2, servesOpenApiV3 } from './open-api-client.ts';
+import { fetchOpenApiDocument, fetchOpenApiV2, servesOpenApiV3 } from './open-api-client.ts';
 
 export const explainFlags: FlagSpecs = {
   'api-version': { kind: 'string' },
@@ -29,7 +30,7 @@ export async function explain(session: Session): Promise<void> {
     rethrowWithoutPrefix,
   );
   const { plural } = type;
-  const apiVersion = flags.get('api-version') || apiVersionOf(type);
+  const apiVersion = flags.get('api-version') || groupVersion(type);
   const output = flags.get('output');
   const options = { fields, isRecursive: flags.on('recursive') };
   if (output === 'plaintext-openapiv2' || (output === 'plaintext' && !(await servesOpenApiV3(session)))) {

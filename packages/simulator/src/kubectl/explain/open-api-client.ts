@@ -1,5 +1,6 @@
 /** Gets the server's OpenAPI documents. Source: k8s.io/client-go/openapi, cli-runtime's query_param_verifier_v3.go. */
 
+import { apiPathOf } from '../../api/group-version.ts';
 import { isFailure } from '../errors/printed-error.ts';
 import { cacheOf } from '../rest/local-machine.ts';
 import { accept } from '../rest/media-types.ts';
@@ -28,9 +29,6 @@ async function fetchOnce<T>(session: Session, url: string, mediaType: string): P
   }
   return known.get(url) as T;
 }
-
-export const apiPathOf = (apiVersion: string): string =>
-  `${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}`;
 
 async function urlOf(session: Session, apiVersion: string): Promise<string | undefined> {
   const index = await fetchOnce<{ paths?: Index } | undefined>(session, '/openapi/v3', accept.any);

@@ -3,6 +3,7 @@
  * Source: k8s.io/kubectl/pkg/explain/v2/templates/plaintext.tmpl.
  */
 
+import type { GroupVersionKind } from '../../api/group-version.ts';
 import { ownValue } from '../../api/own-value.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -19,12 +20,6 @@ interface Schema {
   readonly enum?: readonly unknown[];
   readonly externalDocs?: { readonly description?: string; readonly url?: string };
   readonly 'x-kubernetes-group-version-kind'?: readonly GroupVersionKind[];
-}
-
-interface GroupVersionKind {
-  readonly group: string;
-  readonly version: string;
-  readonly kind: string;
 }
 
 interface Operation {

@@ -4,6 +4,7 @@
  * Source: k8s.io/client-go/util/jsonpath, `parser.go` and `jsonpath.go`.
  */
 
+import { controlEscapes } from '../../api/encoding/control-escapes.ts';
 import { goJson, goText, goType, sortedKeys } from '../../api/encoding/go-values.ts';
 import { isJsonObject } from '../../api/object.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -333,19 +334,11 @@ function parseFilter(text: string): Step {
   return { kind: 'filter', left: parsePath(left), operator, right: parsePath(right) };
 }
 
-const escapes: Readonly<Record<string, string>> = {
-  n: '\n',
-  t: '\t',
-  r: '\r',
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  v: '\v',
-};
-
 const unquote = (text: string): string =>
   text.replace(/\\(u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)/gs, (_, code: string) =>
-    code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : (escapes[code] ?? code),
+    code.length > 1
+      ? String.fromCharCode(Number.parseInt(code.slice(1), 16))
+      : (controlEscapes[code] ?? code),
   );
 
 /** A character as Go's `%#U` prints it. */

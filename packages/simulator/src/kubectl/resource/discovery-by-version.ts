@@ -2,9 +2,10 @@
  * Legacy API discovery, which fetches each API version's resource types with a separate request.
  * Source: k8s.io/client-go/discovery/cached/memory/memcache.go, `refreshLocked`.
  */
+
+import { apiPathOf } from '../../api/group-version.ts';
 import { formatLogValue, klog } from '../errors/klog.ts';
 import { isFailure } from '../errors/printed-error.ts';
-import { apiPathOf } from '../explain/open-api-client.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 

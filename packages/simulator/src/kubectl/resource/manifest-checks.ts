@@ -6,6 +6,7 @@
 import { goJson } from '../../api/encoding/go-values.ts';
 import { DecodeError, decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts';
 import { goType } from '../../api/go-types/go-types.ts';
+import { groupVersion } from '../../api/group-version.ts';
 import type { KubeList, KubeObject } from '../../api/object.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -14,7 +15,7 @@ import { isFailure, withErrorPrefix } from '../errors/printed-error.ts';
 import { cacheOpenApi, cacheOpenApiV2, fetchOpenApiV2 } from '../explain/open-api-client.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
-import { apiVersionOf, resourceTypes } from './resources.ts';
+import { resourceTypes } from './resources.ts';
 
 const hint = 'if you choose to ignore these errors, turn validation off with --validate=false';
 
@@ -96,7 +97,7 @@ export async function checkFields(
 }
 
 async function canServerValidate(session: Session, { apiVersion, kind }: KubeObject): Promise<boolean> {
-  const builtIn = resourceTypes.filter((type) => apiVersionOf(type) === apiVersion);
+  const builtIn = resourceTypes.filter((type) => groupVersion(type) === apiVersion);
   const isBuiltIn = builtIn.some((type) => type.kind === kind);
   const isServed = await cacheOpenApi(session, apiVersion);
   if (isServed && (builtIn.length === 0 || isBuiltIn)) return true;

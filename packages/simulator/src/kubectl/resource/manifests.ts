@@ -5,13 +5,13 @@
 
 import type { KubeObject } from '../../api/object.ts';
 import { type Selector, SelectorError } from '../../api/selectors.ts';
+import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { StatusError } from '../../api/status.ts';
 import { isFolder } from '../clientcmd/missing-files.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { isFailure, PrintedError, withErrorPrefix } from '../errors/printed-error.ts';
 import { absolutePath, Files } from '../load-kubeconfig.ts';
-import { withSortedKeys } from '../printers/sorted-entries.ts';
 import type { Session } from '../session.ts';
 import { knownTypes, withTypes } from './discovery.ts';
 import { forEachCollectingErrors } from './for-each.ts';

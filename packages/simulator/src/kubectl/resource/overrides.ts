@@ -8,6 +8,7 @@ import { jsonIfValid } from '../../api/encoding/json-if-valid.ts';
 import { DecodeError, decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts';
 import { printedAs } from '../../api/go-json/go-printer.ts';
 import { type GoType, kindType } from '../../api/go-types/go-types.ts';
+import { groupVersion } from '../../api/group-version.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { applyMergePatch } from '../../api/patch/json-patch.ts';
 import { PatchError } from '../../api/patch/patch-error.ts';
@@ -19,7 +20,7 @@ import { CommandError } from '../errors/errors.ts';
 import { withFineQuantities } from './fine-quantities.ts';
 import { parseJsonOrThrow } from './json-input.ts';
 import { applyClientJsonPatch } from './json-patched.ts';
-import { apiVersionOf, resourceTypes } from './resources.ts';
+import { resourceTypes } from './resources.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -71,7 +72,7 @@ function structOf(object: Partial<KubeObject>): GoType {
     );
   if (String(apiVersion).split('/').length > 2)
     throw new CommandError(`unexpected GroupVersion string: ${apiVersion}`);
-  const type = resourceTypes.find((each) => each.kind === kind && apiVersionOf(each) === apiVersion);
+  const type = resourceTypes.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
   const struct = type && kindType(type.group, kind);
   if (struct) return struct;
   throw unregisteredKindError(kind, apiVersion, 'pkg/scheme/scheme.go:28');

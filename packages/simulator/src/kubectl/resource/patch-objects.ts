@@ -4,11 +4,11 @@
  */
 
 import type { KubeObject } from '../../api/object.ts';
+import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { StatusError } from '../../api/status.ts';
 import { threeWayPatch } from '../apply/three-way-patch.ts';
 import { CommandError } from '../errors/errors.ts';
 import { createReporter, writeQuery } from '../printers/reporting.ts';
-import { withSortedKeys } from '../printers/sorted-entries.ts';
 import type { Session } from '../session.ts';
 import type { ResourceInfo, ResourceInfos } from './builder.ts';
 import { withChangeCause } from './change-cause.ts';

@@ -5,6 +5,7 @@
  * Source: k8s.io/cli-runtime/pkg/resource, `builder.go`.
  */
 
+import { pluralOf } from '../../api/group-version.ts';
 import { CommandError } from '../errors/errors.ts';
 import { checkSegment, escapePathSegment } from '../rest/path-segment.ts';
 
@@ -56,13 +57,6 @@ export const resourceTypes: readonly ResourceType[] = table
     });
   });
 
-function pluralOf(singular: string): string {
-  if (singular === 'endpoints') return singular;
-  return singular.endsWith('y')
-    ? `${singular.slice(0, -1)}ies`
-    : `${singular}${singular.endsWith('s') ? 'es' : 's'}`;
-}
-
 /** An object that a command acts on. Without `name`, the target is all objects of the type. */
 export interface ResourceTarget {
   readonly type: ResourceType;
@@ -106,6 +100,3 @@ export function resourcePath({ type, name }: ResourceTarget, namespace: string):
 /** The TYPE in `TYPE/NAME`, such as `pod` or `lease.coordination.k8s.io`. */
 export const kindName = ({ kind, group }: { readonly kind: string; readonly group: string }): string =>
   kind.toLowerCase() + (group ? `.${group}` : '');
-
-export const apiVersionOf = ({ group, version }: ResourceType): string =>
-  group ? `${group}/${version}` : version;

@@ -4,6 +4,7 @@
  */
 
 import type { ApiRequest, ApiResponse } from '../../api/client/client.ts';
+import { describeGenericError } from '../../api/client/generic-errors.ts';
 import { requestTarget } from '../../api/client/request-text.ts';
 import { TransportError } from '../../api/client/transport-error.ts';
 import { type ApiStatus, StatusError } from '../../api/status.ts';
@@ -24,22 +25,6 @@ export const refused = (server: string, message?: string): CommandError =>
 const RETRIES_MAX = 10;
 /** How much of a response that isn't a Status goes into an error. */
 const TEXT_CHARS_MAX = 2_048;
-
-const genericErrors: Readonly<Record<number, readonly [reason: string, message: string]>> = {
-  400: ['BadRequest', 'the server rejected our request for an unknown reason'],
-  401: ['Unauthorized', 'the server has asked for the client to provide credentials'],
-  404: ['NotFound', 'the server could not find the requested resource'],
-  405: ['MethodNotAllowed', 'the server does not allow this method on the requested resource'],
-  406: ['NotAcceptable', 'the server was unable to respond with a content type that the client supports'],
-  409: ['Conflict', 'the server reported a conflict'],
-  422: ['Invalid', 'the server rejected our request due to an error in our request'],
-  429: ['TooManyRequests', 'the server has received too many requests and has asked us to try again later'],
-  503: ['ServiceUnavailable', 'the server is currently unable to handle the request'],
-  504: [
-    'Timeout',
-    'the server was unable to return a response in the time allotted, but may still be processing the request',
-  ],
-};
 
 /** Returns how long to wait before retrying the request, or undefined if it shouldn't be retried. */
 export function retryAfter(
@@ -95,16 +80,7 @@ export async function errorFromResponse(request: KubectlRequest, response: ApiRe
 }
 
 function genericError({ method, path, client }: KubectlRequest, status: number, text: string): StatusError {
-  const known: typeof genericErrors = {
-    ...genericErrors,
-    403: ['Forbidden', text],
-    415: ['UnsupportedMediaType', text],
-  };
-  const [reason, message] =
-    known[status] ??
-    (status >= 500
-      ? ['InternalError', `an error on the server (${quote(text)}) has prevented the request from succeeding`]
-      : ['', `the server responded with the status code ${status} but did not return more information`]);
+  const [reason, message] = describeGenericError(status, text);
   const [, group = '', kind = '', name = ''] =
     /^\/(?:api|apis\/([^/]+))\/[^/]+(?:\/namespaces\/[^/]+(?=\/))?\/([^/]+)(?:\/([^/]+))?/.exec(path) ?? [];
   const what = [method.toLowerCase(), group ? `${kind}.${group}` : kind, name].filter(Boolean);

@@ -4,6 +4,7 @@
  */
 
 import { deepEqual } from '../../api/object.ts';
+import { causesText } from '../../api/status.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
 import { qualifiedNameErrors } from '../../api/validation/names.ts';
 import { isExtendedResource } from '../../plugin-api/scheduling/pod-requests.ts';
@@ -66,9 +67,7 @@ export function validatePluginCreation({ profiles }: CompleteConfiguration): voi
 
 /** Throws the errors in the format of Go's aggregate: without duplicates, and in brackets if several. */
 function throwErrors({ causes }: ErrorList, before = ''): void {
-  const messages = [...new Set(causes.map(({ field, message }) => `${field}: ${message}`))];
-  if (messages.length === 0) return;
-  throw new Error(before + (messages.length === 1 ? messages[0] : `[${messages.join(', ')}]`));
+  if (causes.length > 0) throw new Error(before + causesText(causes));
 }
 
 function validateLeaderElection(election: Json, errors: ErrorList): void {

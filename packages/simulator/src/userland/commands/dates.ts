@@ -1,23 +1,8 @@
 /** Formats dates and parses durations for simulated programs. Containers always use UTC. */
 import type { LinuxProcess } from '../../linux/process.ts';
 import { civilDate } from '../../sim/civil-date.ts';
+import { months, weekdayOf } from '../../sim/months.ts';
 import { EPOCH_SECONDS, type Micros } from '../../sim/time.ts';
-
-const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
-const months = [
-  'January',
-  'February',
-  'March',
-  'April',
-  'May',
-  'June',
-  'July',
-  'August',
-  'September',
-  'October',
-  'November',
-  'December',
-];
 
 /**
  * Formats a virtual time with a strftime format, such as `%Y-%m-%d`. Unknown specifiers are left as they are.
@@ -26,8 +11,7 @@ export function formatDate(now: Micros, format: string): string {
   const total = EPOCH_SECONDS + Math.floor(now / 1_000_000);
   const sinceEpoch = Math.floor(total / 86_400);
   const { year, month, day } = civilDate(sinceEpoch);
-  // January 1, 1970 was a Thursday, which has index 4.
-  const weekday = days[(sinceEpoch + 4) % 7] ?? '';
+  const weekday = weekdayOf(total);
   const inDay = total % 86_400;
   const [hours, minutes, seconds] = [Math.floor(inDay / 3_600), Math.floor((inDay % 3_600) / 60), inDay % 60];
   const two = (value: number, fill = '0'): string => String(value).padStart(2, fill);

@@ -1,32 +1,20 @@
-/** Serializes JSON bodies as Go does, and labels their bytes for the byte viewer. */
+/** Labels the bytes of a JSON body for the byte viewer. */
+
+import { goJsonText } from '../../api/encoding/go-values.ts';
+import { jsonIfValid } from '../../api/encoding/json-if-valid.ts';
 import { bytesOf, field, group, type LabeledBytes, textOf } from '../capture/fields.ts';
 
 /** The largest body whose JSON properties are labeled individually. */
 const LABELED_BYTES_MAX = 4096;
 const DEPTH_MAX = 4;
 
-/** Like `JSON.stringify`, but also escapes `<`, `>`, `&`, U+2028 and U+2029, as Go does. */
-export const goJsonText = (value: unknown): string =>
-  JSON.stringify(value).replace(
-    /[<>&\u2028\u2029]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
-
 /** Labels bytes as the field `body`. In a short JSON object, each property gets a label, too. */
 export function labeledBody(bytes: Uint8Array): LabeledBytes {
   const json = bytes.length <= LABELED_BYTES_MAX ? textOf(bytes) : '';
-  const value = tryParseObject(json);
+  const value = json.startsWith('{') && jsonIfValid(json);
   if (!value || goJsonText(value) !== json.trimEnd()) return field('body', bytes);
   const body = group('body', [...labelMembers(value, 1), unlabeled(json.slice(json.trimEnd().length))]);
   return body.bytes.length === bytes.length ? body : field('body', bytes);
-}
-
-function tryParseObject(json: string): object | undefined {
-  try {
-    return json.startsWith('{') ? JSON.parse(json) : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 function labelMembers(container: object, depth: number): LabeledBytes[] {

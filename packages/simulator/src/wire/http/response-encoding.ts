@@ -1,8 +1,8 @@
 /** How the API server writes objects and watch events for a request: as lines of JSON, or as protobuf. */
 import type { ApiRequest } from '../../api/client/client.ts';
+import { goJsonText } from '../../api/encoding/go-values.ts';
 import type { KubeObject, WatchEvent } from '../../api/object.ts';
 import { bytesOf, textOf } from '../capture/fields.ts';
-import { goJsonText } from './json-body.ts';
 
 export interface ResponseEncoding {
   readonly watchType: string;

@@ -6,14 +6,14 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { ApiResponse } from '../../api/client/client.ts';
+import { goJsonText } from '../../api/encoding/go-values.ts';
 import { createBootstrapObjects } from '../../apiserver/resources/bootstrap-objects.ts';
-import { monthName } from '../../sim/months.ts';
+import { monthName, weekdayOf } from '../../sim/months.ts';
 import { RandomStream } from '../../sim/random.ts';
 import { EPOCH_SECONDS, type Micros, rfc3339 } from '../../sim/time.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { Exchange } from '../capture/connection-log.ts';
 import { bytesOf } from '../capture/fields.ts';
-import { goJsonText } from './json-body.ts';
 
 export class ResponseHeaders {
   readonly #seed: number;
@@ -80,11 +80,9 @@ function etag(body: unknown): string {
   return `"${bytesToHex(sha512(bytesOf(goJsonText(rest)))).toUpperCase()}"`;
 }
 
-const weekdaysFrom1970 = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
-
 /** Formats a time for the Date header, such as `Mon, 23 Nov 2026 21:24:28 GMT`. */
 export function httpDate(at: Micros): string {
   const [year, month, day, time] = rfc3339(at).split(/[-TZ]/);
-  const days = Math.floor((EPOCH_SECONDS + at / 1_000_000) / 86_400);
-  return `${weekdaysFrom1970[days % 7]}, ${day} ${monthName(month)} ${year} ${time} GMT`;
+  const weekday = weekdayOf(EPOCH_SECONDS + at / 1_000_000).slice(0, 3);
+  return `${weekday}, ${day} ${monthName(month)} ${year} ${time} GMT`;
 }

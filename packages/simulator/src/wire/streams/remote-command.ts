@@ -1,8 +1,9 @@
 /** exec and attach, over a WebSocket or SPDY. Source: k8s.io/client-go/tools/remotecommand, k8s.io/apiserver/pkg/util/proxy. */
 import type { ProcessStream } from '../../api/client/pod-streams.ts';
+import { goJsonText } from '../../api/encoding/go-values.ts';
 import { bytesOf, join, type LabeledBytes, type Side, uint } from '../capture/fields.ts';
 import type { Write } from '../http/http-steps.ts';
-import { goJsonText, labeledBody } from '../http/json-body.ts';
+import { labeledBody } from '../http/json-body.ts';
 import type { SpdySession } from './spdy.ts';
 import { type StreamStep, textPieces } from './stream-parts.ts';
 import type { WebSocketFrames } from './websocket.ts';

@@ -1,6 +1,7 @@
 /** Sends a trial's requests, and marks each one in the trace. */
 import type { ApiRequest, Transport } from '../../api/client/client.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
+import { groupVersion } from '../../api/group-version.ts';
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
 import { patchSchema } from '../../api/patch/patch-schema.ts';
 import type { ApiStatus } from '../../api/status.ts';
@@ -9,7 +10,6 @@ import { threeWayPatch } from '../../kubectl/apply/three-way-patch.ts';
 import { impersonationHeaders } from '../../kubectl/clientcmd/identity.ts';
 import { CommandError } from '../../kubectl/errors/errors.ts';
 import {
-  apiVersionOf,
   kindName,
   type ResourceType,
   resourcePath,
@@ -112,7 +112,7 @@ export class Sender {
     const type = this.typeOf(manifest.object);
     if (!type) {
       const other = resourceTypes.find((each) => each.kind === kind);
-      const advice = other ? `Use ${apiVersionOf(other)}.` : 'Check the spelling of both.';
+      const advice = other ? `Use ${groupVersion(other)}.` : 'Check the spelling of both.';
       throw errorIn(manifest, 'kind', `This cluster has no kind ${kind} in ${apiVersion}. ${advice}`);
     }
     const namespace = type.namespaced ? metadata.namespace || 'default' : '';
@@ -125,7 +125,7 @@ export class Sender {
   }
 
   typeOf({ apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>): ResourceType | undefined {
-    const builtIn = resourceTypes.find((type) => type.kind === kind && apiVersionOf(type) === apiVersion);
+    const builtIn = resourceTypes.find((type) => type.kind === kind && groupVersion(type) === apiVersion);
     const custom = builtIn ? undefined : this.parts.server.moreKinds?.findKind(apiVersion, kind);
     if (!custom) return builtIn;
     const { group, version, resource: plural, namespaced } = custom;

@@ -3,6 +3,7 @@
  * Source: pkg/apis/autoscaling/v1/conversion.go.
  */
 
+import { jsonIfValid } from '../../../api/encoding/json-if-valid.ts';
 import type * as v1 from '../../../api/generated/autoscaling-v1.ts';
 import type {
   HorizontalPodAutoscaler,
@@ -70,12 +71,8 @@ export function fromVersion1(object: DeepReadonly<HorizontalPodAutoscalerV1>): H
     const text = metadata.annotations?.[HPA_ANNOTATION_PREFIX + name];
     if (text === undefined) return undefined;
     delete metadata.annotations?.[HPA_ANNOTATION_PREFIX + name];
-    try {
-      return JSON.parse(text);
-    } catch {
-      // As in Kubernetes, an annotation that isn't valid JSON is ignored.
-      return undefined;
-    }
+    // As in Kubernetes, an annotation that isn't valid JSON is ignored.
+    return jsonIfValid(text);
   };
   const [behavior, conditions, currentMetrics, others] = [
     ...['behavior', 'conditions', 'current-metrics', 'metrics'].map(extractAnnotation),

@@ -1,5 +1,6 @@
 import type { Job, JobSpec } from '../../../api/generated/batch-v1.ts';
 import { type DeepReadonly, deepCopy } from '../../../api/object.ts';
+import { sortedRecord } from '../../../api/sorted-keys.ts';
 import { humanDuration } from '../../../api/tables.ts';
 import { EPOCH_SECONDS, type Micros, parseRfc3339 } from '../../../sim/time.ts';
 import type { Resource } from '../../resource.ts';
@@ -87,7 +88,7 @@ export function defaultJobTemplate(spec: JobSpec): void {
 /** Adds the Job's uid to its Pod labels and its selector, so that the Job only selects its own Pods. */
 function generateSelector({ metadata: { name = '', uid = '' } }: Job, spec: JobSpec): void {
   spec.template.metadata ??= {};
-  spec.template.metadata.labels = sortByKey({
+  spec.template.metadata.labels = sortedRecord({
     'job-name': name,
     'batch.kubernetes.io/job-name': name,
     'controller-uid': uid,
@@ -95,14 +96,11 @@ function generateSelector({ metadata: { name = '', uid = '' } }: Job, spec: JobS
     ...spec.template.metadata.labels,
   });
   spec.selector ??= {};
-  spec.selector.matchLabels = sortByKey({
+  spec.selector.matchLabels = sortedRecord({
     'batch.kubernetes.io/controller-uid': uid,
     ...spec.selector.matchLabels,
   });
 }
-
-const sortByKey = (labels: Record<string, string>): Record<string, string> =>
-  Object.fromEntries(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
 
 function statusOf({ metadata, status }: DeepReadonly<Job>): string {
   const has = (type: string): boolean =>

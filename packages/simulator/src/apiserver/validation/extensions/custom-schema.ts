@@ -3,13 +3,12 @@
  * Source: k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation, pkg/apiserver/schema/defaulting/validation.go.
  */
 
-import { deepCopy } from '../../../api/object.ts';
+import { deepCopy, isJsonObject } from '../../../api/object.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { prune } from '../../custom-resources/prune.ts';
 import {
   asResource,
   isEmbedded,
-  isObject,
   itemsOf,
   type Json,
   propertyOf,
@@ -45,7 +44,7 @@ function* walkSchema(part: SchemaNode): Generator<SchemaNode> {
     unmatchedIn,
     count: count === undefined || maxChildren === undefined ? undefined : count * maxChildren,
   };
-  if (isObject(additionalProperties))
+  if (isJsonObject(additionalProperties))
     yield* walkSchema({ ...inner, schema: additionalProperties, field: `${field}.additionalProperties` });
   for (const [name, property] of Object.entries(properties))
     yield* walkSchema({ ...inner, schema: property, field: `${field}.properties[${name}]` });

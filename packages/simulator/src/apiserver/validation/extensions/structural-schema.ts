@@ -4,18 +4,11 @@
  * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{validation,complete}.go.
  */
 
-import { deepEqual } from '../../../api/object.ts';
+import { deepEqual, isJsonObject } from '../../../api/object.ts';
 import type { ReasonCause } from '../../../api/status.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { compileRegex } from '../../../cel/library/regex.ts';
-import {
-  isEmbedded,
-  isObject,
-  itemsOf,
-  keepsUnknown,
-  propertyOf,
-  type Schema,
-} from '../../custom-resources/schema.ts';
+import { isEmbedded, itemsOf, keepsUnknown, propertyOf, type Schema } from '../../custom-resources/schema.ts';
 import type { Check } from '../checks.ts';
 
 type Level = 'root' | 'item' | 'field';
@@ -66,7 +59,7 @@ function validateStructure(schema: Schema, field: string, errors: ErrorList, lev
     validateStructure(property, `${field}.properties[${name}]`, errors, 'field');
   if (additionalProperties !== undefined && level === 'root')
     errors.forbidden(`${field}.additionalProperties`, 'must not be used at the root');
-  if (isObject(additionalProperties))
+  if (isJsonObject(additionalProperties))
     validateStructure(additionalProperties, `${field}.additionalProperties`, errors, 'field');
   const isIntOrString = schema['x-kubernetes-int-or-string'];
   for (const keyword of ['x-kubernetes-preserve-unknown-fields', 'x-kubernetes-embedded-resource'] as const)

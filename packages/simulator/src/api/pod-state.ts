@@ -2,8 +2,9 @@
  * Helpers that classify a Pod as active, ready, available and so on.
  * Source: pkg/controller/controller_utils.go and pkg/api/v1/pod/util.go, 1.36.4.
  */
-import type { Pod, PodCondition } from '../api/generated/core-v1.ts';
+
 import { EPOCH_SECONDS, type Micros, parseRfc3339, seconds } from '../sim/time.ts';
+import type { Pod, PodCondition } from './generated/core-v1.ts';
 
 /** Whether the Pod has succeeded or failed, so that none of its containers will run again. */
 export const isTerminal = ({ status }: Pod): boolean =>
