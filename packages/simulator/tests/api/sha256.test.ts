@@ -1,4 +1,4 @@
-/** Compares our SHA-256 and HMAC with those of node:crypto. */
+/** Compares the engine's SHA-256 and HMAC with those of node:crypto. */
 import { createHash, createHmac } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
