@@ -284,6 +284,13 @@ test.describe('in Monaco', () => {
     await page.keyboard.press('ArrowDown');
     await expect.poll(() => coveredPixels('return points')).toBeLessThanOrEqual(0);
     await expect(result).toBeInViewport();
+
+    await test.step('a task’s button goes to its code, also if that file’s editor was closed', async () => {
+      await press(page, 'Edit admission.ts');
+      await expect(lineWith('validate').first()).toBeVisible();
+      await press(page, 'Edit the scheduler, with nine web Pods');
+      await expect(lineWith('oops')).toBeInViewport();
+    });
   });
 });
 

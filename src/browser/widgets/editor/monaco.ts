@@ -59,7 +59,8 @@ export function createEditor(options: EditorOptions): Editor {
   const settings = editor.createDecorationsCollection();
 
   const fit = (): void => {
-    options.parent.style.blockSize = `${editor.getContentHeight()}px`;
+    // A closed tab's editor has no width, so it wraps after each character, and would come back far too tall.
+    if (options.parent.isConnected) options.parent.style.blockSize = `${editor.getContentHeight()}px`;
   };
   editor.onDidContentSizeChange(fit);
   fit();
