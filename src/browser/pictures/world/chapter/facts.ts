@@ -58,7 +58,8 @@ export interface ChapterFacts {
 
 const MAX_STACKS = 3;
 
-export function readFacts(log: ChapterLog, moment: number): ChapterFacts {
+/** @param scoredBy an earlier moment, whose scoreboard to show */
+export function readFacts(log: ChapterLog, moment: number, scoredBy = moment): ChapterFacts {
   const cluster = clusterAt(log, moment);
   const rejected = new Map<string, EventOf<'rejected'>>();
   const rejectedImages = new Map<string, string>();
@@ -77,7 +78,7 @@ export function readFacts(log: ChapterLog, moment: number): ChapterFacts {
     rejectedImages,
     hasDroppedStatus: cluster.events.some(({ type }) => type === 'status-dropped'),
     stopped: cluster.stopped,
-    scoring: readScoring(log, moment, cluster),
+    scoring: readScoring(log, scoredBy, cluster),
   };
 }
 

@@ -14,6 +14,7 @@ import { arcBetween, wayThrough } from '../way.ts';
 import { type ChapterFacts, readFacts, type ScoreFacts } from './facts.ts';
 import { buildNodeState, sandboxAt } from './runtimes.ts';
 import { type ChapterStage, rejectedAt, stationOf } from './stage.ts';
+import { EFFECT_SHARE } from './timing.ts';
 import { barsOf, drawWrite, REJECTED_BARS } from './writes.ts';
 
 export interface ChapterFrame {
@@ -60,10 +61,8 @@ export function buildChapterFrame(
   const next = row ? event : rows.find(isShown)?.event;
   const outgoing = next?.type === 'sent' ? next : undefined;
   const [before, now] = [readFacts(log, Math.max(0, moment - 1)), readFacts(log, moment)];
-  // The scoreboard belongs to the event.
-  const after = factsAt ? { ...readFacts(log, factsAt), scoring: now.scoring } : now;
-  // A row takes effect before its end, which leaves time for reading the result.
-  const effectAt = event?.type === 'runtime' || event?.type === 'scored' ? 0.3 : 0.75;
+  const after = factsAt ? readFacts(log, factsAt, moment) : now;
+  const effectAt = event?.type === 'runtime' || event?.type === 'scored' ? 0.3 : EFFECT_SHARE;
   const hasEffect = share >= effectAt;
   const facts = hasEffect || factsAt ? after : before;
   const played = command?.rows.slice(0, row ? command.rows.indexOf(row) + Number(hasEffect) : 0) ?? [];

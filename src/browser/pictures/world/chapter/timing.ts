@@ -1,5 +1,8 @@
 import type { ChapterRow } from '../../../../compact/chapters/chapter-log.ts';
 
+/** A write takes effect after this share of its row's time, which leaves time for reading the result. */
+export const EFFECT_SHARE = 0.75;
+
 /** Returns how long a row of a chapter's log takes to play. */
 export function rowDurationMs({ event }: ChapterRow): number {
   switch (event?.type) {
