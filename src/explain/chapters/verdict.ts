@@ -3,6 +3,7 @@ import type { ChapterEvent, ChapterLog } from '../../compact/chapters/chapter-lo
 import { type ChapterTask, type ClusterChapter, clusterChapters, taskWithId } from './chapters.ts';
 import { clusterAt, momentAfter } from './cluster-at.ts';
 import type { Experiment } from './definitions/definition.ts';
+import { lowerFirstWord } from './describe-moment.ts';
 import type { Comparison } from './edits/comparison.ts';
 import type { ComparedRun } from './edits/history.ts';
 import { findOpenTask, findTaskCommands } from './tasks.ts';
@@ -69,7 +70,7 @@ function judgeOpenTask(
 }
 
 const describeTestProblem = (problem: string | undefined): string | undefined =>
-  problem && `this run is right, but not a harder one that we tried. ${problem}`;
+  problem && `this run is right, but we also tried other Pods. There, ${lowerFirstWord(problem)}`;
 
 /** Admission's rejections don't count, because the book's commands cause some. */
 const isFailure = (event: ChapterEvent): boolean =>

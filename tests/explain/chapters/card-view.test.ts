@@ -44,7 +44,7 @@ test.each([
     1,
     'sends nginx',
     'stores nginx',
-    /^kubectl now sends nginx with the status `Running`\. So .* drops .*`Pending`\.$/,
+    /^kubectl now sends nginx with the status `Running`\. But .* drops .*`Pending`\.$/,
   ],
   [
     2,

@@ -189,6 +189,16 @@ describe('a second task', () => {
   test.each<[string, readonly Edit[], string]>([
     ['the book’s answer', taskWithId('chapter-2-images').edits, 'done'],
     ['a pattern that allows tags', rejectIf('!/^(nginx|redis)(:[\\w.-]+)?$/.test(image)'), 'done'],
+    [
+      'replacing each other image',
+      [
+        [
+          '// This is',
+          "if (pod.spec.containers[0].image !== 'redis') pod.spec.containers[0].image = 'nginx'; //",
+        ],
+      ],
+      'done',
+    ],
     ['the warm-up alone', [], '`miner:latest`'],
     ['a list of forbidden words', rejectIf('/miner|evil/.test(image)'), '`redis-coins`'],
     ['a prefix', rejectIf('!/^(nginx|redis)/.test(image)'), '`nginx-miner`'],
@@ -202,8 +212,9 @@ describe('a second task', () => {
     [
       'a comparison by name',
       removeIf('!pods.some((each) => each.metadata.name === pod.metadata.name)'),
-      'done',
+      'The deleted cache is still on its node: the new one has its name',
     ],
+    ['a comparison by UID', removeIf('!pods.some((each) => each.metadata.uid === pod.metadata.uid)'), 'done'],
     ['the warm-up alone', [], 'redis and cache are deleted'],
     ['removing everything', removeIf('true'), 'removes nginx'],
     ['only removing redis', removeIf("pod.metadata.name === 'redis'"), 'cache'],

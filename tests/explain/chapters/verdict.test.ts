@@ -47,7 +47,7 @@ test.each<[string, number, Edit[], string[], string]>([
       ],
     ],
     [],
-    'not a harder one that we tried. tool gets in with the image `miner`.',
+    'we also tried other Pods. There, tool gets in with the image `miner`.',
   ],
   [
     'a call without an effect',
@@ -132,7 +132,7 @@ test('if nginx takes the SSD from redis, the verdict points at the scheduler', a
   expect(verdict).toMatchObject({ problem: expect.stringMatching(/Your word works, but `scheduler.ts`/) });
 });
 
-test('a kubelet that catches up by name gets no praise next to a recreated Pod’s leftover', async () => {
+test('a recreated Pod’s leftover gets explained, and no praise', async () => {
   const task = taskWithId('chapter-4-catch-up');
   const commands = [...task.typed, 'stop kubelet', 'kubectl delete pod nginx', NGINX, 'start kubelet'];
   const runWith = async (key: string) => {

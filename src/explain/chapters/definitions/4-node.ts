@@ -6,6 +6,7 @@ import { type ChapterDefinition, contributionOf, type TaskDefinition } from './d
 import { kubeletsBreak } from './kubelets-break.ts';
 import { happens, isPlaced, reaches, runtimeDoes, writes } from './matchers.ts';
 
+const CACHE = 'kubectl run cache --image redis';
 const DELETE_BLOG = 'kubectl delete pod blog';
 
 /** Says which Pod that wasn't deleted has been removed from its node, or has never got there. */
@@ -57,9 +58,10 @@ const catchUp: TaskDefinition = {
   testCommands: [
     NGINX,
     REDIS,
-    'kubectl run cache --image redis',
+    CACHE,
     'stop kubelet',
     'kubectl delete pod redis cache',
+    CACHE,
     'start kubelet',
     SHOP,
   ],

@@ -174,10 +174,11 @@ function describeRefusal(
     'on a second copy': `it only works when the kubelet gets ${pod.now.name} a second time`,
     never: `in the end, ${standing}`,
   }[worked ?? 'never'];
+  const start = entry?.event.type === 'status-dropped' ? 'But' : 'So';
   const sentence =
     entry === cause.entry
       ? capitalized(aftermath)
-      : `So ${summarizeOutcome(difference, others)}, ${worked ? `but ${aftermath}` : `and ${standing}`}`;
+      : `${start} ${summarizeOutcome(difference, others)}, ${worked ? `but ${aftermath}` : `and ${standing}`}`;
   return others.length > 0
     ? `${sentence}, and the same goes for ${new Pods(others.map(podNameOf)).names}`
     : sentence;
