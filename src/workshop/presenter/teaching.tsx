@@ -8,11 +8,11 @@ import type { Slide } from '../agenda/slides.ts';
 import { bookUrl } from '../client/class-api.ts';
 import { buildBoard } from '../instructor/board.ts';
 import type { Instructor } from '../instructor/instructor.ts';
-import { slideEdits } from '../projector/frame-messages.ts';
 import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { RoomCounts, SlideProps } from '../slides/slide-props.ts';
 import { withMysteries } from './own-mysteries.ts';
 import { withRecalledVotes } from './recalled-votes.ts';
+import { rememberEdits } from './remember-edits.ts';
 import { secondsLeft } from './schedule.ts';
 import { SharedState } from './shared-state.ts';
 import { Slideshow } from './show.ts';
@@ -55,10 +55,7 @@ export class TeachingSession {
       if (instructor.value) instructor.value.preferredAddress.value = this.show.state.joinAddress;
     });
     effect(() => this.#showRound());
-    // The row is empty after Start over, so the class doesn't see the edits from a rehearsal.
-    effect(() => {
-      if (!this.show.state.row) slideEdits.write(undefined);
-    });
+    rememberEdits(this.show);
   }
 
   /** The client for the class server, but only if the server has accepted the key. */

@@ -1,11 +1,16 @@
 /** The interface between a slide and the book page in its iframe. */
-import { type StoredItem, storedItem } from '../../browser/base/dom/browser-storage.ts';
 
 /** The frame's name, which tells the page that it's part of a slide. */
 export const SLIDE_FRAME = 'one-pod-slide';
 
-/** The instructor's edits to the slides' code, as JSON, by the frame's URL. Leaving a slide closes its frame. */
-export const slideEdits: StoredItem = storedItem('sessionStorage', 'one-pod.slide-edits');
+/** The BroadcastChannel on which the frames of the presenter and the projector share the instructor's edits. */
+export const CODE_CHANNEL = 'one-pod.slide-code';
+
+/** Updates the card in each frame with this URL. Without `card`, a new frame asks for the edits so far. */
+export interface CodeMessage {
+  readonly url: string;
+  readonly card?: { readonly text: string };
+}
 
 /** What the page tells the slide: that it has switched to the projector view, or that a key was pressed. */
 export type FrameMessage =

@@ -2,6 +2,7 @@
 import { batch, computed } from '@preact/signals';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
+import { CODE_CHANNEL, type CodeMessage } from './frame-messages.ts';
 import { mirrorScroll } from './mirror-scroll.ts';
 
 interface CardSnapshot {
@@ -11,37 +12,35 @@ interface CardSnapshot {
   readonly waitsForRun: boolean;
 }
 
-/** The message with which a newly opened iframe asks the other window's iframe for its edits. */
-const HELLO = 'hello';
-
 /**
  * Syncs a card with the iframes that have the same URL. Call this once the card shows the slide's program
  * instead of the instructor's saved draft.
  */
 export function mirrorCard(cell: Cell): void {
-  const channel = new BroadcastChannel(`one-pod.slide-code ${location.href}`);
-  const snapshotJson = computed(() =>
-    JSON.stringify({
-      text: cell.text.value,
-      tab: cell.tabs.open.value,
-      isUnfolded: cell.tabs.isUnfolded.value,
-      waitsForRun: cell.origin.value.waitsForRun,
-    } satisfies CardSnapshot),
-  );
+  const [channel, url] = [new BroadcastChannel(CODE_CHANNEL), location.href];
+  const readSnapshot = (): CardSnapshot => ({
+    text: cell.text.value,
+    tab: cell.tabs.open.value,
+    isUnfolded: cell.tabs.isUnfolded.value,
+    waitsForRun: cell.origin.value.waitsForRun,
+  });
+  const share = (): void => channel.postMessage({ url, card: readSnapshot() } satisfies CodeMessage);
+  const snapshotJson = computed(() => JSON.stringify(readSnapshot()));
   let sharedJson = snapshotJson.peek();
   snapshotJson.subscribe((json) => {
-    if (json !== sharedJson) channel.postMessage(json);
+    if (json !== sharedJson) share();
     sharedJson = json;
   });
-  channel.addEventListener('message', ({ data }: MessageEvent<string>) => {
-    if (data === HELLO) return channel.postMessage(sharedJson);
+  channel.addEventListener('message', ({ data }: MessageEvent<CodeMessage>) => {
+    if (data.url !== url) return;
+    if (!data.card) return share();
     batch(() => {
-      applySnapshot(cell, JSON.parse(data));
+      applySnapshot(cell, { ...readSnapshot(), ...data.card });
       // Don't echo the snapshot, which could overwrite the other frame's next keystroke.
       sharedJson = snapshotJson.peek();
     });
   });
-  channel.postMessage(HELLO);
+  channel.postMessage({ url } satisfies CodeMessage);
   mirrorScroll(document.getElementById(cell.source.key) as HTMLElement);
 }
 

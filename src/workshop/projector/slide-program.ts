@@ -4,7 +4,7 @@ import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { WhatIf } from '../../browser/widgets/close-up/step-runs.ts';
-import { type SlideMessage, slideEdits } from './frame-messages.ts';
+import type { SlideMessage } from './frame-messages.ts';
 import { mirrorCard } from './mirror-card.ts';
 import { scrollToChange } from './scroll-to-change.ts';
 import { showFunction } from './show-function.ts';
@@ -21,27 +21,21 @@ export async function showSlideProgram(cell: Cell, hash: string): Promise<void> 
   });
   // Detach the card from the saved draft right away, because applying a what-if has to load code.
   if (whatIf) cell.draft.show(original, SUBMITTED);
-  const program = whatIf ? await applyWhatIf(original, Number(whatIf)) : original;
-  const { href } = location;
-  const edits: Record<string, string> = JSON.parse(slideEdits.read() ?? '{}');
-  const text = edits[href] ?? program;
+  const text = whatIf ? await applyWhatIf(original, Number(whatIf)) : original;
   // While the room is still guessing, running the program would give away the answer.
   const waitsForRun = slideKind === 'guess';
-  const show = (shown = text): void => cell.draft.show(shown, { ...SUBMITTED, waitsForRun });
+  const show = (): void => cell.draft.show(text, { ...SUBMITTED, waitsForRun });
   const reset = async (): Promise<void> => {
-    cell.swapText(() => show(program));
+    cell.swapText(show);
     if (!waitsForRun) await cell.run({ trigger: 'typing' });
   };
+  cell.extensions.add({
+    resetSlide: () => (cell.text.value === text ? undefined : { label: 'Reset', press: reset }),
+  });
   const isAlreadyShown = !whatIf && cell.text.peek() === text && !cell.store.latest.peek();
   if (isAlreadyShown) show();
   else cell.swapText(show);
-  cell.text.subscribe((edited) =>
-    slideEdits.write(JSON.stringify({ ...edits, [href]: edited === program ? undefined : edited })),
-  );
-  cell.extensions.add({
-    resetSlide: () => (cell.text.value === program ? undefined : { label: 'Reset', press: reset }),
-  });
-  cell.tabs.pickChanged(original, program);
+  cell.tabs.pickChanged(original, text);
   scrollToChange(cell, original);
   mirrorCard(cell);
   if (waitsForRun) cell.showStatusText('Not run yet', 'done');
