@@ -1,18 +1,20 @@
 const CHECK_INTERVAL_MS = 2_000;
 
-/**
- * Loads `url` in a popup or a frame whenever that shows the browser's error page, and the server responds again.
- * An error page runs none of our code, so another page has to do this.
- */
+/** Loads `url` in a popup or a frame whenever that has failed to load, and the server responds again. */
 export function reloadAfterOutage(target: Window, url: string): void {
   const timer = setInterval(async () => {
     if (target.closed) return clearInterval(timer);
-    try {
-      void target.document;
-    } catch {
-      // An error page has another origin, so reading its document throws.
-      const response = await fetch(url, { method: 'HEAD' }).catch(() => undefined);
-      if (response?.ok) target.location.replace(url);
-    }
+    if (!hasFailed(target)) return;
+    const response = await fetch(url, { method: 'HEAD' }).catch(() => undefined);
+    if (response?.ok) target.location.replace(url);
   }, CHECK_INTERVAL_MS);
+}
+
+function hasFailed({ location }: Window): boolean {
+  try {
+    // The service worker redirects here if it hasn't saved the page yet.
+    return location.pathname.endsWith('/offline/');
+  } catch {
+    return true; // The browser's error page has another origin.
+  }
 }
