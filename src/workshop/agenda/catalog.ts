@@ -3,6 +3,7 @@
  * In all of its texts, backticks mark code, and an empty line ends a paragraph.
  */
 import type { ChapterFile } from '../../explain/chapters/chapters.ts';
+import type { ChangeFate, Experiment } from '../../explain/chapters/definitions/definition.ts';
 import type { Places } from '../../explain/chapters/places.ts';
 
 export interface Catalog {
@@ -65,18 +66,18 @@ export interface CatalogPassage extends CatalogStop {
 }
 
 /** A chapter's experiment, run on the book's files with the chapter's warm-up. */
-export interface CatalogExperiment {
+export interface CatalogExperiment extends Pick<Experiment, 'title' | 'label' | 'max' | 'changes'> {
   /** The experiment's ID, such as `experiment/chapter-3`. */
   readonly id: string;
-  readonly title: string;
   readonly path: string;
   readonly question: string;
   readonly notes: string;
-  /** The slider's label, and its last position. */
-  readonly label: string;
-  readonly max: number;
   /** The result for each position of the slider. */
-  readonly results: readonly { readonly caption: string; readonly places: Places }[];
+  readonly results: readonly {
+    readonly caption: string;
+    readonly places: Places;
+    readonly fates?: readonly ChangeFate[] | undefined;
+  }[];
 }
 
 export interface CatalogStep {

@@ -36,6 +36,7 @@ export function MomentColumn({ teaching }: Props): VNode {
         <ExperimentSlider
           experiment={row.experiment}
           position={show.slide.part}
+          fates={row.experiment.results[show.slide.part]?.fates}
           onMove={teaching.slideProps(false).onMoveInRow}
         />
       )}

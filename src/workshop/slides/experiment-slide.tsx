@@ -13,11 +13,11 @@ import '../../browser/pages/chapter/experiment.css';
 
 export function ExperimentSlide(props: SlideProps & { readonly experiment: CatalogExperiment }): VNode {
   const { title, experiment, slide, onMoveInRow } = props;
-  const { caption = '', places } = experiment.results[slide.part] ?? {};
+  const { caption = '', places, fates } = experiment.results[slide.part] ?? {};
   const picture = (
     <div class="slide-picture" data-tone="quiet">
       <div class="slide-experiment">
-        <ExperimentSlider experiment={experiment} position={slide.part} onMove={onMoveInRow} />
+        <ExperimentSlider {...{ experiment, fates }} position={slide.part} onMove={onMoveInRow} />
         <Paragraphs text={caption} />
       </div>
       <Scaled>{places && <Stage places={places} />}</Scaled>

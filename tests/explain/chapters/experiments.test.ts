@@ -170,6 +170,6 @@ describe('the kubelets’ break', () => {
     [4, { 'sync.ts': answer }, 'done, done, caught up, caught up, caught up, caught up'],
   ])('at position %i, the tiles say what became of each change', async (position, edits, fates) => {
     const { cluster } = await runExperiment('sync.ts', position, edits);
-    expect(experimentOfFile('sync.ts').changes?.judge(cluster, position).join(', ')).toBe(fates);
+    expect(experimentOfFile('sync.ts').judgeChanges?.(cluster, position).join(', ')).toBe(fates);
   });
 });

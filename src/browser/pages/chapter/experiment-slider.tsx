@@ -21,7 +21,7 @@ export const ExperimentSlider = ({
     <span aria-hidden="true">{label}</span>
     {changes && (
       <ol class="change-tiles" role="list" aria-label="The changes" data-break={position > 0 || undefined}>
-        {changes.list.map(({ action, pod }, at) => (
+        {changes.map(({ action, pod }, at) => (
           <li key={at} data-fate={fates?.[at]}>
             {action} <b translate={false}>{pod}</b> <small>{fates?.[at]}</small>
           </li>

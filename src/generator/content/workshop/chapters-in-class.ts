@@ -78,14 +78,15 @@ export function buildCatalogChapter(chapter: ClusterChapter): CatalogChapter {
 export async function buildCatalogExperiments(chapter: ClusterChapter): Promise<CatalogExperiment[]> {
   const [{ experiment }, text] = [chapter, readChapterText(chapter).experiment];
   if (!experiment || !text) return [];
-  const { title, label, max, describe } = experiment;
+  const { title, label, max, changes, describe, judgeChanges } = experiment;
   const results = Array.from({ length: max + 1 }, async (_, position) => {
     const cluster = clusterAt(await prerenderExperiment(chapter, position));
-    return { caption: describe(cluster, position), places: readPlaces(cluster) };
+    const fates = judgeChanges?.(cluster, position);
+    return { caption: describe(cluster, position), places: readPlaces(cluster), fates };
   });
   return [
     {
-      ...{ id: `experiment/chapter-${chapter.number}`, title, label, max },
+      ...{ id: `experiment/chapter-${chapter.number}`, title, label, max, changes },
       path: `${chapter.slug}/#${text.anchor}`,
       // In a class, the instructor moves the slider.
       question: text.question.replace(/ Drag the slider.*/, ''),

@@ -118,6 +118,8 @@ test('an experiment has a result for each position, and links to its heading', a
   expect(rush?.results[10]?.caption).toContain('redis is left waiting');
   expect(pause).toMatchObject({ path: '4-node/#a-kubelet-takes-a-break', results: { length: 7 } });
   expect(pause?.results[4]?.caption).toContain('redis and docs are left behind');
+  expect(pause?.changes?.[2]).toEqual({ action: 'delete', pod: 'redis' });
+  expect(pause?.results[4]?.fates).toEqual(['done', 'done', 'lost', 'caught up', 'lost', 'caught up']);
 });
 
 test.for([
