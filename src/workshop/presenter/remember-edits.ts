@@ -8,8 +8,9 @@ export function rememberEdits(show: Slideshow): void {
   const channel = new BroadcastChannel(CODE_CHANNEL);
   channel.addEventListener('message', ({ data: { url, card } }: MessageEvent<CodeMessage>) => {
     const text = texts.get(url);
-    if (card) texts.set(url, card.text);
-    else if (text !== undefined) channel.postMessage({ url, card: { text } } satisfies CodeMessage);
+    if (!card && text !== undefined) channel.postMessage({ url, card: { text } } satisfies CodeMessage);
+    // A submission isn't remembered, because its author can send a newer version.
+    if (card && !url.includes('#submission/')) texts.set(url, card.text);
   });
   // The row is empty after Start over, so the class doesn't see the edits from a rehearsal.
   effect(() => {

@@ -30,6 +30,8 @@ test('a new frame gets the latest text of its own slide, until Start over', () =
   show.move(1);
   expect(send({ url: 'score' })).toEqual({ url: 'score', card: { text: 'second' } });
   expect(send({ url: 'filter' })).toBeUndefined();
+  send({ url: 'score/#submission/1', card: { text: 'old' } });
+  expect(send({ url: 'score/#submission/1' })).toBeUndefined();
   show.start(show.file.id);
   expect(send({ url: 'score' })).toBeUndefined();
 });
