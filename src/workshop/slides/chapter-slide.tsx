@@ -1,8 +1,7 @@
 /** The slides with a chapter's picture: a passage with its lines, or the answer to the chapter's guess. */
 import type { VNode } from 'preact';
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
-import { useSize } from '../../browser/base/dom/use-size.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
 import { ChapterWorld } from '../../browser/pictures/world/chapter/chapter-world.tsx';
 import { rowDurationMs } from '../../browser/pictures/world/chapter/timing.ts';
@@ -40,9 +39,7 @@ export function ChapterSlide(props: Props): VNode {
   const picture = (
     <div class="slide-picture" data-tone="quiet">
       {logs ? (
-        <Scaled>
-          <Player {...selectClip(props, logs)} chapter={chapter.number} />
-        </Scaled>
+        <Player {...selectClip(props, logs)} chapter={chapter.number} />
       ) : (
         <p class="slide-caption">{error}</p>
       )}
@@ -78,8 +75,6 @@ function selectClip({ chapter: { file }, passage }: Props, { log, without, guess
 }
 
 function Player({ log, from, to, shot, chapter }: Clip & { readonly chapter: number }): VNode {
-  const box = useRef<HTMLDivElement>(null);
-  const size = useSize(box);
   const clock = useMemo(() => {
     const stops = rowsOf(log).map((row) => ({ name: '', seconds: rowDurationMs(row) / 1000 }));
     return createClock([{ name: '' }, ...stops]);
@@ -89,9 +84,8 @@ function Player({ log, from, to, shot, chapter }: Clip & { readonly chapter: num
     clock.goTo(to, CLIP_SECONDS_MAX);
     return clock.pause;
   }, [clock, from, to]);
+  const time = clock.time.value;
   return (
-    <div ref={box} class="slide-stage">
-      {size && <ChapterWorld {...{ log, chapter, shot }} {...size} time={clock.time.value} edited={[]} />}
-    </div>
+    <Scaled>{(size) => <ChapterWorld {...{ log, chapter, shot, time }} {...size} edited={[]} />}</Scaled>
   );
 }

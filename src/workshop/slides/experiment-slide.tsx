@@ -1,10 +1,7 @@
 /** The slide with a chapter's experiment. Each position of its slider is a part of the row, so Next moves it. */
 import type { VNode } from 'preact';
-import { useRef } from 'preact/hooks';
-import { useSize } from '../../browser/base/dom/use-size.ts';
 import { ExperimentSlider } from '../../browser/pages/chapter/experiment-slider.tsx';
 import { PlacesWorld } from '../../browser/pictures/world/chapter/places-world.tsx';
-import type { Places } from '../../explain/chapters/places.ts';
 import type { CatalogExperiment } from '../agenda/catalog.ts';
 import { Scaled } from './scaled.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
@@ -20,7 +17,7 @@ export function ExperimentSlide(props: SlideProps & { readonly experiment: Catal
         <ExperimentSlider {...{ experiment, fates }} position={slide.part} onMove={onMoveInRow} />
         <Paragraphs text={caption} />
       </div>
-      <Scaled>{places && <Stage places={places} />}</Scaled>
+      <Scaled>{(size) => places && <PlacesWorld places={places} {...size} />}</Scaled>
     </div>
   );
   return (
@@ -28,15 +25,5 @@ export function ExperimentSlide(props: SlideProps & { readonly experiment: Catal
       <Title text={title} />
       <Paragraphs text={experiment.question} />
     </SlideFrame>
-  );
-}
-
-function Stage({ places }: { readonly places: Places }): VNode {
-  const box = useRef<HTMLDivElement>(null);
-  const size = useSize(box);
-  return (
-    <div ref={box} class="slide-stage">
-      {size && <PlacesWorld places={places} {...size} />}
-    </div>
   );
 }
