@@ -74,6 +74,7 @@ test('the projector shows one function in large type, and follows the instructor
     await expect(projector.locator('.slide-code')).toHaveCount(0);
     await presenter.keyboard.press('PageUp');
     await expect(projected).toContainText('// far below');
+    await expect(projected).toContainText('Ran');
     await projected.getByRole('button', { name: 'Reset' }).click();
     await expect(projected.locator('.run')).toHaveCSS('opacity', '1');
     await expect(projected).not.toContainText('// far below');
@@ -85,5 +86,8 @@ test('the projector shows one function in large type, and follows the instructor
     await projector.getByRole('slider').press('End');
     await expect(projector.locator('.slide')).toContainText('redis is left waiting');
     await expect(presenter.locator('.moment-column > .experiment-slider input')).toHaveValue('10');
+    await presenter.getByRole('button', { name: /The kubelets’ break/ }).click();
+    await pageDownTo('Move the slider to 2');
+    await expect(projector.locator('.change-tiles [data-fate="lost"]')).toHaveText('delete docs lost');
   });
 });

@@ -1,9 +1,8 @@
 /** The presenter's middle column: the slide's preview, the overlay buttons, the notes, and Back and Next. */
-import type { ComponentChildren, VNode } from 'preact';
+import type { RenderableProps, VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { ExperimentSlider } from '../../browser/pages/chapter/experiment-slider.tsx';
 import { savedImages } from '../../browser/state/saved-work/images.ts';
-import type { CatalogTask } from '../agenda/catalog.ts';
 import { listRowWarnings } from '../agenda/warnings.ts';
 import { Paragraphs } from '../slides/slide-frame.tsx';
 import type { SlideOverlay } from '../slides/slide-props.ts';
@@ -50,7 +49,7 @@ export function MomentColumn({ teaching }: Props): VNode {
         {row.kind === 'join' && <JoinLineField show={show} />}
         <Paragraphs text={collectNotes(show.agenda, show.slide)} />
         {show.slide.row === 0 && <Preparation teaching={teaching} />}
-        {row.kind === 'task' && <Hints show={show} task={row.task} />}
+        <Hints show={show} />
       </section>
       <p class="back-and-next">
         <button
@@ -122,16 +121,13 @@ function Actions({ show }: { readonly show: Slideshow }): VNode {
   );
 }
 
-/** A button that shows its keyboard shortcut, which is the first letter of `shortcut`. */
-function Action({
-  shortcut,
-  onClick,
-  children,
-}: {
+interface ActionProps {
   readonly shortcut: string;
   onClick(): void;
-  readonly children: ComponentChildren;
-}): VNode {
+}
+
+/** A button that shows its keyboard shortcut, which is the first letter of `shortcut`. */
+function Action({ shortcut, onClick, children }: RenderableProps<ActionProps>): VNode {
   const key = shortcut.charAt(0).toUpperCase();
   return (
     <button type="button" class="plain-button" aria-keyshortcuts={key} onClick={onClick}>
@@ -162,14 +158,9 @@ const JoinLineField = ({ show }: { readonly show: Slideshow }): VNode => (
   </label>
 );
 
-function Hints({
-  show,
-  task: { hints },
-}: {
-  readonly show: Slideshow;
-  readonly task: CatalogTask;
-}): VNode | null {
-  const { hintsShown } = show;
+function Hints({ show }: { readonly show: Slideshow }): VNode | null {
+  const { row, hintsShown } = show;
+  const hints = row.kind === 'task' ? row.task.hints : [];
   if (hints.length === 0) return null;
   const nextHint = hints[hintsShown];
   return (

@@ -27,19 +27,18 @@ export async function showSlideProgram(cell: Cell, hash: string): Promise<void> 
   const show = (): void => cell.draft.show(text, { ...SUBMITTED, waitsForRun });
   const reset = async (): Promise<void> => {
     cell.swapText(show);
-    if (!waitsForRun) await cell.run({ trigger: 'typing' });
+    if (waitsForRun) cell.showStatusText('Not run yet', 'done');
+    else await cell.run({ trigger: 'typing' });
   };
   cell.extensions.add({
     resetSlide: () => (cell.text.value === text ? undefined : { label: 'Reset', press: reset }),
   });
   const isAlreadyShown = !whatIf && cell.text.peek() === text && !cell.store.latest.peek();
   if (isAlreadyShown) show();
-  else cell.swapText(show);
+  else void reset();
   cell.tabs.pickChanged(original, text);
   scrollToChange(cell, original);
   mirrorCard(cell);
-  if (waitsForRun) cell.showStatusText('Not run yet', 'done');
-  else if (!isAlreadyShown) await cell.run({ trigger: 'typing' });
 }
 
 async function applyWhatIf(program: string, index: number): Promise<string> {
