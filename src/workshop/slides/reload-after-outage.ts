@@ -1,6 +1,6 @@
 const CHECK_INTERVAL_MS = 2_000;
 
-/** Loads `url` in a popup or a frame whenever that has failed to load, and the server responds again. */
+/** Loads `url` in a window or a frame whenever that has failed to load, and the server responds again. */
 export function reloadAfterOutage(target: Window, url: string): void {
   const timer = setInterval(async () => {
     if (target.closed) return clearInterval(timer);
