@@ -2,7 +2,6 @@
  * The reader's side of a class: joining, leaving, and sending results to the instructor's computer.
  * Each request has all the results, so a lost request loses nothing.
  */
-
 import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { computed, type Signal, signal } from '@preact/signals';
 import { storedItem } from '../../browser/base/dom/browser-storage.ts';

@@ -1,5 +1,4 @@
 /** Offers a participant the files that the instructor has handed out. A card only changes if they open them. */
-
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { storedItem } from '../../browser/base/dom/browser-storage.ts';

@@ -2,7 +2,6 @@
  * A participant's modal dialog for a question, a task's hints or the end of the workshop. Hints wait for a
  * click. The others open when the class gets there, unless the reader is typing.
  */
-
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RenderableProps, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';

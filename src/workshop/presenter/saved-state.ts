@@ -1,5 +1,4 @@
 /** Saves a presentation's state in localStorage, so that a reload returns to the same slide. */
-
 import { storedItem } from '../../browser/base/dom/browser-storage.ts';
 import { agendaKey, SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
 import { readMarker } from '../../browser/state/saved-work/marker.ts';
