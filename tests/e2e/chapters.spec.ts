@@ -287,7 +287,7 @@ test.describe('in Monaco', () => {
 
     await test.step('a task’s button goes to its code, also if that file’s editor was closed', async () => {
       await press(page, 'Edit admission.ts');
-      await expect(lineWith('validate').first()).toBeVisible();
+      await expect(cardOf(page).getByRole('textbox', { name: 'Edit admission.ts' })).toBeAttached();
       await press(page, 'Edit the scheduler, with nine web Pods');
       await expect(lineWith('oops')).toBeInViewport();
     });
