@@ -29,10 +29,11 @@ export function drawChapter(model: PageModel, cell: Cell, playback: ChapterPlayb
   const recordedPod = computed(() =>
     isNarrow.value ? undefined : recordedPodOf(model.state.value, playback.current.value),
   );
-  const [hasClock, showsEdited, finished] = [
+  const [hasClock, showsEdited, finished, cardLog] = [
     model.select((state) => state.picked.hasClock),
     model.select((state) => state.showsEdited),
     model.select((state) => state.runs),
+    model.select((state) => state.runs.card.own.log),
   ];
 
   /** Offers the book's run, if the one in the picture differs from it. */
@@ -66,7 +67,7 @@ export function drawChapter(model: PageModel, cell: Cell, playback: ChapterPlayb
       <ChapterTerminal
         {...{ chapter, playback }}
         run={useRunOrPlaceholder(cell, model.shown)}
-        cardLog={(model.commandTarget.value === 'card' ? finished.value.card.own : model.shown.value).log}
+        cardLog={model.commandTarget.value === 'card' ? cardLog.value : model.shown.value.log}
         hasClock={hasClock.value}
         recordedPod={recordedPod.value}
         onChoosePod={(pod) => model.dispatch({ type: 'picked', picked: { pod } })}

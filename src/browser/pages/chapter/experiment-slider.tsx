@@ -18,7 +18,9 @@ export const ExperimentSlider = ({
   onMove,
 }: Props): VNode => (
   <div class="experiment-slider" style={{ '--share': position / max }}>
-    <span aria-hidden="true">{label}</span>
+    <span class="slider-label" aria-hidden="true">
+      {label}
+    </span>
     {changes && (
       <ol class="change-tiles" role="list" aria-label="The changes" data-break={position > 0 || undefined}>
         {changes.map(({ action, pod }, at) => (

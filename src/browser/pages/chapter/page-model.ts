@@ -136,8 +136,16 @@ function leaveExperiment({ book, experiment, taskId }: PageInputs): Partial<Page
   };
 }
 
+const hasSameCard = (a: PageInputs, b: PageInputs): boolean =>
+  a.runs.card === b.runs.card &&
+  a.runs.draft === b.runs.draft &&
+  a.showsEdited === b.showsEdited &&
+  a.followsCommand === b.followsCommand;
+
 function derive(inputs: PageInputs, previous?: PageState): PageState {
-  const atCard = chooseCardRun(inputs, previous?.atCard);
+  // Keep the same object if only other runs have changed, so that the picture and the log aren't drawn again.
+  const atCard =
+    previous && hasSameCard(inputs, previous) ? previous.atCard : chooseCardRun(inputs, previous?.atCard);
   const shown = chooseRun(inputs, atCard);
   // A run's notes can arrive later, in a second log with the same rows. That mustn't restart the picture.
   const rows = shown.log.commands.map((command) => command.rows.map(({ words }) => words));
