@@ -16,7 +16,7 @@ const scripts: readonly ControlOption[] = [
   ['nginx; sleep 5; nginx -s stop; sleep 1h', 'hangs'],
   ['sleep 20; nginx; sleep 1h', 'loads 20 s'],
 ];
-const policies = optionsOf('Always', 'OnFailure', 'Never');
+const policies = optionsOf('Always', 'OnFailure');
 
 const exitsByItself = ({ lives }: Facts): boolean => lives.some(({ exit }) => exit && !exit.wasStopped);
 

@@ -1,7 +1,7 @@
 /** Step 21: one process becomes a container, one system call at a time. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, optionsOf } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf, Slider } from '../kit/controls.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
 import { listChanges } from './runc/changes.tsx';
 import { describeDifferences } from './runc/differences.ts';
@@ -20,8 +20,9 @@ const commands: readonly ControlOption[] = [
   [['tail', '/dev/zero'], 'tail /dev/zero'],
 ];
 const memoryLimits: readonly ControlOption[] = [
-  ['', 'none'],
   ['64Mi', '64Mi'],
+  ['256Mi', '256Mi'],
+  ['', 'none'],
 ];
 
 /** The most characters of a log line that the card quotes. The program's output has the whole line. */
@@ -63,7 +64,7 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice setting="image" label="image" options={images} />
       <Choice setting="command" label="command" options={commands} />
-      <Choice setting="memory" label="memory limit" options={memoryLimits} />
+      <Slider setting="memory" label="memory limit" options={memoryLimits} />
     </>
   ),
   Drawing,
