@@ -106,8 +106,10 @@ async function expectFewControls(page: Page, { number }: BookStep): Promise<void
   const controls = await page.locator(`${links}, button, input, select, summary, textarea`).evaluateAll(
     (all) =>
       all.filter((control) => {
-        const { top, bottom } = control.getBoundingClientRect();
-        return control.checkVisibility({ visibilityProperty: true }) && bottom > 0 && top < innerHeight;
+        // A hit test leaves out what the reader can't see, such as a skip link, or text behind the terminal's bar.
+        const { x = 0, y = 0, width = 0 } = control.getClientRects()[0] ?? {};
+        const isOnTop = control.contains(document.elementFromPoint(x + width / 2, Math.max(0, y) + 2));
+        return control.checkVisibility({ visibilityProperty: true }) && isOnTop;
       }).length,
   );
   expect.soft(controls).toBeLessThanOrEqual(20);

@@ -115,6 +115,12 @@ function inspectInPage(part: Element): ReadabilityReport {
   const inkOf = ({ x, y, width, height }: DOMRect): Ink =>
     new DOMRect(x + 1, y + height / 4, Math.max(0, width - 2), height / 2).toJSON();
 
+  /** Returns the area of a word. A period or a comma only covers the bottom, so an evidence mark fits above it. */
+  const inksOf = ({ text, boxes }: Word): Ink[] =>
+    boxes
+      .map(inkOf)
+      .map((ink) => (/^[.,]$/.test(text) ? { ...ink, top: (ink.top + 3 * ink.bottom) / 4 } : ink));
+
   const isReadable = ({ element, boxes }: Word): boolean =>
     boxes
       .map(inkOf)
@@ -139,7 +145,7 @@ function inspectInPage(part: Element): ReadabilityReport {
 
   const words = [...wordsIn(document.body, false), ...lineNumbers()]
     .filter(({ boxes }) => boxes.some(isInWindow))
-    .map((word) => ({ ...word, inks: word.boxes.map(inkOf) }));
+    .map((word) => ({ ...word, inks: inksOf(word) }));
   const overlaps = words.flatMap((word, at) =>
     words
       .slice(at + 1)
