@@ -16,6 +16,9 @@ export interface ReadingTracker {
 /** How far into a paragraph the line starts, in px, so that a small accidental scroll doesn't move it out. */
 const INSIDE = 12;
 
+/** The parts of the text that move the picture. At the top of the page, the line is above the first of them. */
+const MOVES_PICTURE = '.lesson :is([data-cue] + *, .what-if.open .told, .what-if.asked)';
+
 /** @param mayLeaveAnswer whether the line may move on while a what-if's answer is still on the screen */
 export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
   const readingLine = new ReadingLine();
@@ -47,7 +50,7 @@ export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
       if (isPaging && moved > 0 && isInText)
         readingLine.startAt(Math.max(Math.min(topParagraph() + INSIDE, middle), last.line - moved), scrollY);
       else if (isJump(moved) || (isPaging && moved > 0)) readingLine.reset();
-      const firstCue = topOf(queryVisible('.lesson :is([data-cue] + *, .what-if.open .told)')[0]);
+      const firstCue = topOf(queryVisible(MOVES_PICTURE)[0]);
       const line = readingLine.update({ scrolled: scrollY, middle, firstCue });
       last = { line: holdInAnswer(line, moved), scrolled: scrollY };
       return last.line;
