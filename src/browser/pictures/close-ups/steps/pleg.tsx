@@ -1,7 +1,7 @@
 /** Step 22: a container dies, the kubelet starts another, and the waits double. A probe can have the same effect. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, optionsOf, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf, Slider, Switch } from '../kit/controls.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
 import { Drawing } from './pleg/drawing.tsx';
 import { type Facts, read } from './pleg/facts.ts';
@@ -16,7 +16,7 @@ const scripts: readonly ControlOption[] = [
   ['nginx; sleep 5; nginx -s stop; sleep 1h', 'hangs'],
   ['sleep 20; nginx; sleep 1h', 'loads 20 s'],
 ];
-const policies = optionsOf('Always', 'OnFailure');
+const policies = optionsOf('Never', 'OnFailure', 'Always');
 
 const exitsByItself = ({ lives }: Facts): boolean => lives.some(({ exit }) => exit && !exit.wasStopped);
 
@@ -39,7 +39,7 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="script" label="nginx" options={scripts} />
-      <Choice setting="restartPolicy" label="restart" options={policies} />
+      <Slider setting="restartPolicy" label="restart" options={policies} />
       <Switch setting="probe" label="liveness" />
     </>
   ),
