@@ -23,7 +23,7 @@ interface Props {
  */
 const YAML_LINES_MAX = 1_000;
 /** How many lines of YAML a step's card shows on a small laptop. */
-const YAML_LINES_IN_VIEW = 16;
+export const YAML_LINES_IN_VIEW = 16;
 const MODIFIERS = /^(?:Tab|Shift|Control|Alt|Meta|Escape|CapsLock)$/;
 
 export function PrintedCode({ cell, colors }: Props): VNode {
