@@ -101,11 +101,11 @@ export class TimedStep {
     // Select the first tab, because a control may have opened another file. Older builds have no tabs.
     if (await card.getByRole('tab').count()) await card.getByRole('tab').first().click();
     await openEditor(card);
+    // Wait for Monaco's type checker, which occupies a core while it starts, and redraws the lines.
+    await this.page.waitForTimeout(2 * LOOKING_MS);
     await card.locator('.setting', { hasText: /^\d$/ }).first().click({ force: true });
     for (const key of ['End', ...Array<string>(await this.#afterDigit(card)).fill('ArrowLeft')])
       await this.page.keyboard.press(key);
-    // Wait for Monaco's type checker, which occupies a core while it starts.
-    await this.page.waitForTimeout(2 * LOOKING_MS);
   }
 
   /** Opens the editor, with the cursor at the end of the line that contains `text`. */
