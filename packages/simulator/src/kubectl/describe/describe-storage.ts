@@ -13,13 +13,27 @@ import type {
   Volume,
 } from '../../api/generated/core-v1.ts';
 import { labelsText } from '../../api/selector-text.ts';
-import { formatAccessModes, storageClassNameOf } from '../../api/storage-text.ts';
 import { age } from '../../api/tables.ts';
 import type { CSINode, StorageClass } from '../../api/types/storage-v1.ts';
 import type { VolumeAttributesClass } from '../../api/types/volume-attributes-class-v1.ts';
 import { formatLongTime } from './describe-object.ts';
 import { attributesText, sourceFields, volumeSourceOf, writeVolumeSource } from './describe-volumes.ts';
 import { formatOptionalBool, type ObjectDescription } from './describer.ts';
+
+const modes: Readonly<Record<string, string>> = {
+  ReadWriteOnce: 'RWO',
+  ReadOnlyMany: 'ROX',
+  ReadWriteMany: 'RWX',
+  ReadWriteOncePod: 'RWOP',
+};
+
+/** Abbreviates access modes, such as `RWO,RWX`, in a fixed order and without duplicates. */
+const modesText = (accessModes: readonly string[] = []): string =>
+  Object.entries(modes)
+    .flatMap(([mode, short]) => (accessModes.includes(mode) ? short : []))
+    .join(',');
+
+const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 
 type VolumeOrClaim = PersistentVolume | PersistentVolumeClaim;
 
@@ -29,7 +43,7 @@ function writeClassAndStatus(
 ): void {
   const { annotations, deletionTimestamp } = metadata;
   const terminating = deletionTimestamp && `Terminating (lasts ${age(deletionTimestamp, description.now)})`;
-  description.line('StorageClass', storageClassNameOf(annotations, spec?.storageClassName));
+  description.line('StorageClass', annotations?.[CLASS_ANNOTATION] ?? spec?.storageClassName ?? '');
   description.line('Status', terminating || (status?.phase ?? ''));
 }
 
@@ -42,7 +56,7 @@ export function describePersistentVolume(description: ObjectDescription): void {
   writeClassAndStatus(description, volume);
   description.line('Claim', spec.claimRef ? `${spec.claimRef.namespace}/${spec.claimRef.name}` : '');
   description.line('Reclaim Policy', spec.persistentVolumeReclaimPolicy ?? '');
-  description.line('Access Modes', formatAccessModes(spec.accessModes));
+  description.line('Access Modes', modesText(spec.accessModes));
   if (spec.volumeMode) description.line('VolumeMode', spec.volumeMode);
   description.line('Capacity', spec.capacity?.['storage'] ?? '0');
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms;
@@ -82,7 +96,7 @@ export async function describePersistentVolumeClaim(description: ObjectDescripti
   description.writeLabelsAndAnnotations();
   description.line('Finalizers', `[${(metadata.finalizers ?? []).join(' ')}]`);
   description.line('Capacity', spec.volumeName ? (status.capacity?.['storage'] ?? '0') : '');
-  description.line('Access Modes', spec.volumeName ? formatAccessModes(status.accessModes) : '');
+  description.line('Access Modes', spec.volumeName ? modesText(status.accessModes) : '');
   if (spec.volumeMode) description.line('VolumeMode', spec.volumeMode);
   if (spec.dataSource) {
     const { apiGroup, kind, name } = spec.dataSource;

@@ -10,7 +10,7 @@ import {
   type StorageClass,
 } from '#engine';
 import { compareQuantities } from '../../../api/quantities.ts';
-import { storageClassNameOf } from '../../../api/storage-text.ts';
+import { storageClassNameOf } from '../../resources/storage/volume-claims.ts';
 
 const sizeOf = ({ spec }: PersistentVolumeClaim): string => spec?.resources?.requests?.storage ?? '0';
 const className = ({ metadata, spec }: PersistentVolumeClaim): string =>

@@ -5,9 +5,9 @@
 
 import type { Quantity } from '../../../api/object.ts';
 import { compareQuantities, quantityValue } from '../../../api/quantities.ts';
-import { shortModes } from '../../../api/storage-text.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { dnsSubdomainErrors } from '../../../api/validation/names.ts';
+import { shortModes } from '../../resources/storage/volume-claims.ts';
 
 interface VolumeSpec {
   readonly accessModes?: readonly string[];

@@ -1,8 +1,8 @@
 /**
- * Formats the access modes and storage class of PersistentVolumes and their claims, for `get` and `describe`.
+ * Formats the access modes and storage class of PersistentVolumes and their claims, for `kubectl get`.
  * Source: pkg/apis/core/helper/helpers.go.
  */
-import type { ObjectMeta } from './object.ts';
+import type { ObjectMeta } from '../../../api/object.ts';
 
 export const shortModes: Readonly<Record<string, string>> = {
   ReadWriteOnce: 'RWO',
