@@ -1,6 +1,7 @@
 /** Saves the tasks that the reader has done, and tells a class how they're doing. */
 import { computed } from '@preact/signals';
 import { taskWithId } from '../../../explain/chapters/chapters.ts';
+import { doesTask, findTaskCommands } from '../../../explain/chapters/tasks.ts';
 import { viewProblem } from '../../../explain/chapters/view-problem.ts';
 import { chapterTaskKey } from '../../../explain/progress-keys.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
@@ -38,9 +39,13 @@ export function saveTasks(
   const describeProblem = (id: string): string => {
     const state = model.state.peek();
     if (state.verdict && !state.verdict.isDone) return state.verdict.text;
+    const task = taskWithId(id);
+    const { log } = own.peek();
     // Next to another task's praise, the picture's caption is about that task, too.
-    const { caption } = state.verdict ? viewProblem(taskWithId(id), own.peek().log) : chooseCardView(state);
-    return `Not done yet. ${results.peek().testProblems[id] ?? caption}`;
+    const { caption } = state.verdict ? viewProblem(task, log) : chooseCardView(state);
+    // The reader doesn't see the test run, so only quote it if their own run doesn't show the problem.
+    const showsProblem = findTaskCommands(task, log).length > 0 && !doesTask(task, log);
+    return `Not done yet. ${showsProblem ? caption : (results.peek().testProblems[id] ?? caption)}`;
   };
   cell.extensions.add({
     chapterState() {
