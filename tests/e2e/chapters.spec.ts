@@ -291,6 +291,23 @@ test.describe('in Monaco', () => {
       await press(page, 'Edit the scheduler, with nine web Pods');
       await expect(lineWith('oops')).toBeInViewport();
     });
+
+    await test.step('an editor keeps its height if its tab is only closed for a moment', async () => {
+      const heights = await cardOf(page).evaluate(async (card) => {
+        const editor = card.querySelector('[data-part="editor"] > div') as HTMLElement;
+        const seen = new Set([editor.style.blockSize]);
+        new MutationObserver(() => seen.add(editor.style.blockSize)).observe(editor, { attributes: true });
+        for (let frames = 0; frames < 10; frames++) {
+          card.querySelector<HTMLElement>('[data-tab="run.ts"]')?.click();
+          for (let left = frames % 5; left > 0; left--) await new Promise(requestAnimationFrame);
+          await new Promise((resolve) => setTimeout(resolve));
+          card.querySelector<HTMLElement>('[data-tab="scheduler.ts"]')?.click();
+          for (let left = 5; left > 0; left--) await new Promise(requestAnimationFrame);
+        }
+        return [...seen];
+      });
+      expect(heights).toHaveLength(1);
+    });
   });
 });
 

@@ -60,7 +60,9 @@ export function createEditor(options: EditorOptions): Editor {
 
   const fit = (): void => {
     // A closed tab's editor has no width, so it wraps after each character, and would come back far too tall.
-    if (options.parent.isConnected) options.parent.style.blockSize = `${editor.getContentHeight()}px`;
+    // Ask Monaco for the width, because its layout can lag a frame behind the page's.
+    if (editor.getLayoutInfo().contentWidth > 0)
+      options.parent.style.blockSize = `${editor.getContentHeight()}px`;
   };
   editor.onDidContentSizeChange(fit);
   fit();
