@@ -143,10 +143,11 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
     await press('Copy the code');
     await expect(ada.getByRole('dialog')).toContainText('Copied.');
     await press('Back to my page');
+    // She stays selected when her name moves to another group.
+    await column().getByRole('button', { name: 'Ada', exact: true }).click();
     await rewrite(card, (text) => text.replace(/metadata.labels = .*/, LIMITS));
     await run(card);
     await expect(slide()).toContainText('1 of 1 are done');
-    await column().getByRole('button', { name: 'Ada', exact: true }).click();
     await expect(column()).toContainText('They solved it after sending this.');
   });
 

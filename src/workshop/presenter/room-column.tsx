@@ -1,5 +1,5 @@
 /** The presenter's view of the room: who has joined, how they've voted, and who needs help. */
-import { useSignal } from '@preact/signals';
+import { type Signal, useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { isServedByClassServer } from '../../browser/base/dom/has-class.ts';
@@ -93,6 +93,7 @@ function Attendance({
   state,
   teaching,
 }: ClassProps & { readonly teaching: TeachingSession }): VNode {
+  const names = { instructor, state, selected: useSignal<number>() };
   const { participants, submissions } = state;
   const { row } = teaching.show;
   const offeredAnswers = submissions.filter(
@@ -111,10 +112,8 @@ function Attendance({
       </h2>
       {row.kind === 'task-answer' && <RoomAnswer instructor={instructor} task={row.task} />}
       <JoinAddress teaching={teaching} />
-      <Names instructor={instructor} state={state} people={peopleWho(false)} />
-      {offline.length > 0 && (
-        <Group instructor={instructor} state={state} activity="offline" people={offline} />
-      )}
+      <Names {...names} people={peopleWho(false)} />
+      {offline.length > 0 && <Group {...names} activity="offline" people={offline} />}
     </>
   );
 }
@@ -155,6 +154,7 @@ const describeActivity = (activity: ParticipantActivity, count: number): string 
   activityLabels[activity][count === 1 ? 0 : 1];
 
 function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask }): VNode {
+  const names = { ...props, selected: useSignal<number>() };
   const { participants, submissions } = props.state;
   const isContest = task.id === CONTEST_TASK_ID;
   const people = props.instructor.room?.people ?? [];
@@ -187,7 +187,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
           {askedForHelp.map(({ verdict, people }) => (
             <div key={verdict}>
               <p>{verdict}</p>
-              <Names {...props} people={people} isWaitingForHelp />
+              <Names {...names} people={people} isWaitingForHelp />
             </div>
           ))}
         </div>
@@ -195,7 +195,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
       {others.map((group) => (
         <Group
           key={group.activity}
-          {...props}
+          {...names}
           {...group}
           label={isContest && group.activity === 'done' ? 'entered' : undefined}
         />
@@ -216,7 +216,11 @@ const RoomAnswer = ({
     <SendAnswer key={task.id} instructor={instructor} task={task.id} />
   ) : null;
 
-type NamesProps = ClassProps & { readonly people: readonly RoomPerson[] };
+interface NamesProps extends ClassProps {
+  readonly people: readonly RoomPerson[];
+  /** The selected participant's number. The groups share it, because people move between them as they work. */
+  readonly selected: Signal<number | undefined>;
+}
 
 const Group = ({
   activity,
@@ -235,9 +239,9 @@ function Names({
   instructor,
   state,
   people,
+  selected,
   isWaitingForHelp,
 }: NamesProps & { readonly isWaitingForHelp?: true }): VNode {
-  const selected = useSignal<number | undefined>(undefined);
   const submission = people.find(({ number }) => number === selected.value)?.submission;
   const card = state.plan.cards.find(({ cell }) => cell === submission?.cell);
   return (
