@@ -3,6 +3,7 @@
  * use `npm run bench -- close-up`.
  */
 import type { Locator, Page } from '@playwright/test';
+import type { Program } from '../../src/runtime/protocol.ts';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
 import { expect, firstVisit, test, waitForPrefetches } from './fixtures.ts';
 import { openMap, playerOf, scorePage } from './run-column.ts';
@@ -13,8 +14,8 @@ test.use(firstVisit);
 declare global {
   interface Window {
     /**
-     * A spy on the sandbox's MessagePort. `programs` lists the programs sent to the sandbox. While `held` is
-     * an array, the sandbox's replies queue there instead of being delivered.
+     * A spy on the sandboxes' MessagePorts. `programs` lists the programs that the card has sent. While `held`
+     * is an array, the sandboxes' replies queue there instead of being delivered.
      */
     sandboxPort: { programs: string[]; held: (() => void)[] | undefined };
   }
@@ -52,8 +53,10 @@ function tapSandboxPort(): void {
   if (window !== top) return;
   const tap: Window['sandboxPort'] = (window.sandboxPort = { programs: [], held: undefined });
   const { postMessage } = MessagePort.prototype;
-  MessagePort.prototype.postMessage = function (this: MessagePort, ...values: [{ program?: object }?]) {
-    if (values[0]?.program) tap.programs.push(JSON.stringify(values[0].program));
+  MessagePort.prototype.postMessage = function (this: MessagePort, ...values: [{ program?: Program }?]) {
+    const program = values[0]?.program;
+    // Leave out the replays that follow an edit to the later steps, because a second sandbox runs them at any time.
+    if (program && program.entry !== 'one-pod-continue.ts') tap.programs.push(JSON.stringify(program));
     Reflect.apply(postMessage, this, values);
   };
   const { set } = Object.getOwnPropertyDescriptor(MessagePort.prototype, 'onmessage') ?? {};
