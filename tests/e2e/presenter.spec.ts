@@ -143,7 +143,7 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
     await press('Copy the code');
     await expect(ada.getByRole('dialog')).toContainText('Copied.');
     await press('Back to my page');
-    // She stays selected when her name moves to another group.
+    // Select Ada before she solves the task, to check that she stays selected when her name moves to "done".
     await column().getByRole('button', { name: 'Ada', exact: true }).click();
     await rewrite(card, (text) => text.replace(/metadata.labels = .*/, LIMITS));
     await run(card);

@@ -218,7 +218,10 @@ const RoomAnswer = ({
 
 interface NamesProps extends ClassProps {
   readonly people: readonly RoomPerson[];
-  /** The selected participant's number. The groups share it, because people move between them as they work. */
+  /**
+   * The number of the participant whose name the instructor has clicked. All lists of names share this signal, so
+   * that the selection stays when a name moves to another list, such as from "asked for help" to "done".
+   */
   readonly selected: Signal<number | undefined>;
 }
 

@@ -58,14 +58,14 @@ export function createEditor(options: EditorOptions): Editor {
   editor.onDidChangeModelContent(updatePageSize);
   const settings = editor.createDecorationsCollection();
 
-  const fit = (): void => {
-    // A closed tab's editor has no width, so it wraps after each character, and would come back far too tall.
-    // Ask Monaco for the width, because its layout can lag a frame behind the page's.
+  const fitHeight = (): void => {
+    // In a closed tab, the editor has no width, so it wraps after each character and reports a huge height.
+    // Check Monaco's width instead of the element's, because it can still be 0 for a frame after the tab reopens.
     if (editor.getLayoutInfo().contentWidth > 0)
       options.parent.style.blockSize = `${editor.getContentHeight()}px`;
   };
-  editor.onDidContentSizeChange(fit);
-  fit();
+  editor.onDidContentSizeChange(fitHeight);
+  fitHeight();
   model.onDidChangeContent(() => options.onChange(model.getValue()));
   // Select the word on a double click, which Monaco misses if the first click loaded the editor. Listen for
   // `mouseup`, because `dblclick` doesn't fire if Monaco redraws the line while the button is down.
