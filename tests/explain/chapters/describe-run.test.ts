@@ -29,6 +29,18 @@ test.each([
   expect(describeEnding(await runChapter(number, { commands }))).toBe(caption);
 });
 
+test.each([
+  [[], 'nginx is in the database, but it’s gone from node-1.'],
+  [
+    ['stop kubelet', 'kubectl delete pod nginx', 'kubectl run nginx --image nginx'],
+    '3 kubelets are stopped. nginx belongs on node-1, but nothing is there yet.',
+  ],
+])('if a kubelet removes too many Pods, the caption after %j is: %s', async (commands, caption) => {
+  const removeAll = 'here.\n  for (const each of runtime.listSandboxes()) runtime.removePod(each.pod);';
+  const log = await runChapter(4, { edits: { 'sync.ts': [['here.', removeAll]] }, commands });
+  expect(describeEnding(log)).toBe(caption);
+});
+
 test.each([2, 3, 4, 5])(
   'chapter %i’s log leaves out the status that chapter 1’s warm-up sends',
   async (number) => {
