@@ -60,16 +60,18 @@ export async function runContestProgram(
 ): Promise<Comparison | EntryFailure> {
   let events: TraceEvent[] = [];
   let error: CellError | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const kill = (): void => run.kill();
   const run = sandbox.run(withSeed(programOfText(text, 'score.ts'), seed), {
     timeoutMs,
     reusesWorker: true,
     onMessage(message) {
+      // Start at the program's first message, so that the time to load the sandbox doesn't count.
+      timer ??= setTimeout(kill, WHOLE_RUN_FACTOR * timeoutMs);
       if (message.type === 'trace') events = [...(message.reset ? [] : events), ...message.events];
       if (message.type === 'output' && message.output.kind === 'error') error ??= message.output.error;
     },
   });
-  const kill = (): void => run.kill();
-  const timer = setTimeout(kill, WHOLE_RUN_FACTOR * timeoutMs);
   stop.addEventListener('abort', kill);
   const exitCode = await run.exit;
   clearTimeout(timer);
