@@ -168,10 +168,9 @@ test('a participant’s code is only uploaded when they enter a plugin that runs
   expect(codeSenders).toEqual([]);
   await submit(ada);
   expect(codeSenders).toHaveLength(1);
-  await submitUnchecked(sam, endlessLoop);
   await setRunLimit(sam);
 
-  await expect(rows()).toHaveText(Array(3).fill(/Not run yet/));
+  await expect(rows()).toHaveText(Array(2).fill(/Not run yet/));
   expect(view.frames()).toHaveLength(1);
   await expect(view.locator('.verdict', { hasText: 'Ada' })).toContainText(/1 participant: It/);
   await press(view, 'Read: <b>Ada</b>');
@@ -183,7 +182,12 @@ test('the practice round ranks the plugins, and the projector doesn’t name the
   const opening = view.context().waitForEvent('page');
   await view.getByRole('link', { name: 'Project the ranking' }).click();
   projector = await opening;
-  // Despite this low limit, a plugin still gets as much time as the default scheduler needed.
+  await press(view, 'Run');
+  await expect(view.getByText('Ran 1 of 1 in practice')).toBeVisible();
+
+  // Only the endless loop gets the low limit. On a busy machine, a correct plugin could exceed it, too.
+  await submitUnchecked(sam, endlessLoop);
+  await expect(view.getByText('Ran 1 of 2')).toBeVisible();
   await setRunLimit(view, 1_000);
   await press(view, 'Run');
   await expect(view.getByText('Ran 2 of 2 in practice')).toBeVisible();

@@ -3,7 +3,7 @@
  * plugin's bill is the cost of its nodes plus fines, and the lowest wins.
  */
 import { effect } from '@preact/signals';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
 import { fileIn, withFile } from '../../../src/runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../src/runtime/protocol.ts';
@@ -111,6 +111,18 @@ test('the plugin with the lowest bill ranks first, and equal bills share a place
     BOOK_RUN_TIMEOUT_MS,
     RUN_TIMEOUT_MS,
   ]);
+});
+
+test('on a slow computer, a plugin’s time limit is as long as the default scheduler took for a cluster', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { start, run } = createContest({ a: [0] });
+  run.mockImplementation(async (texts, { seed }) => {
+    vi.advanceTimersByTime(texts.length * 8_000);
+    return texts.map((text, at) => fakeRun(text, at, seed));
+  });
+  await start();
+  expect(run.mock.lastCall?.[1].timeoutMs).toBe(8_000);
 });
 
 test.each([false, true])(
