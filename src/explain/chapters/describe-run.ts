@@ -85,23 +85,17 @@ export function describePod(cluster: ClusterState, name: string): string {
 }
 
 function describeState(cluster: ClusterState, name: string): string {
-  const { stored, node, sandbox, hosts, answer } = readPodFacts(cluster, name);
+  const { stored, node, sandbox, hosts, history, answer } = readPodFacts(cluster, name);
   if (answer?.result === 'welcome') return `${name} answers from ${answer.node}.`;
   if (findLeftBehind(cluster).includes(name)) return describeLeftBehind(cluster, [name]);
   if (!stored) return describeAbsence(cluster, name);
   if (hosts.length > 1) return `${name} has a sandbox on ${formatList(hosts)}.`;
   if (!node) return `${name} is stored, but it has no node.`;
-  if (!sandbox && hasHadSandbox(cluster, name))
+  if (!sandbox && history.some(runtimeDoes('sandbox', name)))
     return `${name} is in the database, but it’s gone from ${node}.`;
   if (!sandbox) return `${name} belongs on ${node}, but nothing is there yet.`;
   if (!sandbox.container) return `${name} has a sandbox on ${node}, but no container.`;
   if (sandbox.container === 'created') return `${name} has a container on ${node}, which hasn’t started.`;
   if (sandbox.container === 'exited') return `${name} has exited on ${node}.`;
   return `${name} is running on ${node}${answer ? ', but curl gets no page' : ''}.`;
-}
-
-/** Whether a runtime has created a sandbox for a Pod. A deleted Pod of the same name doesn't count. */
-function hasHadSandbox({ events }: ClusterState, name: string): boolean {
-  const deletedAt = events.findLastIndex((event) => event.type === 'deleted' && subjectOf(event) === name);
-  return events.slice(deletedAt + 1).some(runtimeDoes('sandbox', name));
 }

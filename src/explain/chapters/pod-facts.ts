@@ -12,6 +12,8 @@ export interface PodFacts {
   readonly sandbox: Sandbox | undefined;
   /** The nodes that have a sandbox for the Pod, whichever node it names. */
   readonly hosts: readonly string[];
+  /** The stored Pod's events since its creation. Leaves out those of a deleted Pod that had the same name. */
+  readonly history: ClusterState['events'];
   readonly rejection: EventOf<'rejected'> | undefined;
   /** Whether a runtime has pulled an image for the Pod. */
   readonly isPulled: boolean;
@@ -30,6 +32,8 @@ export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
     ? cluster.runtimes.get(node ?? '')?.sandboxes.filter(({ address }) => !cluster.orphans.has(address))
     : listSandboxes(cluster.runtimes);
   const last = own.events.at(-1);
+  const deletedAt = own.events.findLastIndex(({ type }) => type === 'deleted');
+  const createdAt = own.events.findIndex(({ type }, at) => type === 'stored' && at > deletedAt);
   return {
     stored,
     node,
@@ -37,6 +41,7 @@ export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
     hosts: [...cluster.runtimes]
       .flatMap(([host, { sandboxes }]) => (sandboxes.some(({ pod }) => pod === name) ? host : []))
       .sort(),
+    history: stored ? own.events.slice(createdAt) : [],
     rejection: eventsOfType(own, 'rejected').at(-1),
     isPulled: eventsOfType(own, 'runtime').some(({ action, refusal }) => action === 'pull' && !refusal),
     answer: last?.type === 'curl' ? last : undefined,

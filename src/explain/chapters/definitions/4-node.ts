@@ -12,8 +12,7 @@ const DELETE_BLOG = 'kubectl delete pod blog';
 /** Says which Pod that wasn't deleted has been removed from its node, or has never got there. */
 function findNeglected(cluster: ClusterState): string | undefined {
   for (const name of cluster.pods.keys()) {
-    const { node, sandbox } = readPodFacts(cluster, name);
-    const history = cluster.events.slice(cluster.events.findLastIndex(happens('sent', { pod: name })));
+    const { node, sandbox, history } = readPodFacts(cluster, name);
     // Compare addresses, because the kubelet may remove a deleted Pod of the same name.
     const first = history.find(runtimeDoes('sandbox', name));
     if (first?.type === 'runtime' && first.contents.sandboxes.at(-1)?.address !== sandbox?.address)

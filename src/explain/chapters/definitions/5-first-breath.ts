@@ -13,11 +13,10 @@ const bringNginxBack: TaskDefinition = {
   commands: ['crash nginx', CURL],
   shot: 'node of nginx',
   findProblem(cluster) {
-    const { stored, node, sandbox } = readPodFacts(cluster, 'nginx');
+    const { stored, node, sandbox, history } = readPodFacts(cluster, 'nginx');
     if (!stored) return describeAbsence(cluster, 'nginx');
     const isRunning = sandbox?.container === 'running';
-    // Only count the Pod that was sent last, because running the command again isn't the kubelet's doing.
-    const history = cluster.events.slice(cluster.events.findLastIndex(writes('kubectl', 'nginx', isNew)));
+    // Only count a crash of the current Pod, because deleting and recreating nginx isn't the kubelet's doing.
     if (!history.some(runtimeDoes('exit')))
       return isRunning ? `nginx runs on ${node}, and hasn’t crashed yet.` : 'nginx doesn’t start.';
     if (isRunning) return undefined;
@@ -27,7 +26,6 @@ const bringNginxBack: TaskDefinition = {
   },
 };
 
-const isNew = (pod: KubeObject): boolean => statusOf(pod) === 'Pending';
 const isRunning = ({ status }: KubeObject): boolean => status?.phase === 'Running';
 
 export const firstBreath: ChapterDefinition<'report.ts'> = {
