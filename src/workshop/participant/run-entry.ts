@@ -66,7 +66,7 @@ export async function runContestProgram(
     timeoutMs,
     reusesWorker: true,
     onMessage(message) {
-      // Start at the program's first message, so that the time to load the sandbox doesn't count.
+      // Start the whole run's time limit at the program's first message, so that loading the sandbox doesn't count.
       timer ??= setTimeout(kill, WHOLE_RUN_FACTOR * timeoutMs);
       if (message.type === 'trace') events = [...(message.reset ? [] : events), ...message.events];
       if (message.type === 'output' && message.output.kind === 'error') error ??= message.output.error;

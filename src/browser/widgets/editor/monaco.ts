@@ -59,8 +59,8 @@ export function createEditor(options: EditorOptions): Editor {
   const settings = editor.createDecorationsCollection();
 
   const fitHeight = (): void => {
-    // In a closed tab, the editor has no width, so it wraps after each character and reports a huge height.
-    // Check Monaco's width instead of the element's, because it can still be 0 for a frame after the tab reopens.
+    // Don't resize while the editor is hidden: with a width of 0, Monaco wraps after each character and reports a
+    // huge height. Ask Monaco for the width, because it notices a frame late that its element is visible again.
     if (editor.getLayoutInfo().contentWidth > 0)
       options.parent.style.blockSize = `${editor.getContentHeight()}px`;
   };
