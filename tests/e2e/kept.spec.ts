@@ -142,11 +142,20 @@ test('a full disk shows a notice, and the edit still runs and is in the history'
   await cdp.send('Storage.overrideQuotaForOrigin', { origin: new URL(page.url()).origin, quotaSize: 1 });
   const card = cell(page, file);
   await rewrite(card, () => `// ${'long '.repeat(2_000)}\n${mine}`);
-  await expect(card.locator('.notice')).toContainText('has no more room for this site');
+  await expect(page.getByRole('alert').filter({ hasText: 'storage is full or blocked' })).toBeVisible();
   await run(card);
   await expect(outputOf(card)).toContainText('mine');
   await clickTool(card, 'History');
   await expect(card.locator('.history li')).toHaveCount(1);
+
+  await test.step('the browser asks before leaving, and the notice saves a file with the edit', async () => {
+    const question = page.waitForEvent('dialog');
+    await page.close({ runBeforeUnload: true });
+    await (await question).dismiss();
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save as a file', exact: true }).click();
+    expect(await readFile(await (await download).path(), 'utf8')).toContain("console.log('mine')");
+  });
 });
 
 test.describe('on a touch screen', () => {
@@ -170,7 +179,7 @@ test.describe('on a touch screen', () => {
     const card = cell(page, file);
     const original = await programOf(card);
     await pasteProgram(card, mine);
-    await expect(card.locator('.notice')).toContainText('let this page save anything');
+    await expect(page.getByRole('alert').filter({ hasText: 'storage is full or blocked' })).toBeVisible();
     await card.getByRole('button', { name: 'Reset', exact: true }).click();
     await expect.poll(() => programOf(card)).toBe(original);
     await card.getByRole('button', { name: 'Undo reset' }).click();

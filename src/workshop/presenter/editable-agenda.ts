@@ -41,7 +41,7 @@ export class EditableAgenda {
       this.fileMessage.value = '';
       // If the browser's database is unavailable, the draft starts from the book's text. Don't let that
       // overwrite the edited text in the presenter's state.
-      const isDraftLost = this.draft.saveError.peek() && this.draft.history.peek().length === 0;
+      const isDraftLost = this.draft.hasStorageError && this.draft.history.peek().length === 0;
       if (problems.length === 0 && !isDraftLost) this.#show.setAgendaText(this.file, this.draft.text.peek());
     });
   }

@@ -45,10 +45,8 @@ export class LabSession {
   #latestRunId = 0;
 
   constructor() {
-    for (const [file, draft] of this.drafts) {
+    for (const file of this.drafts.keys())
       computed(() => this.#allowedText(file)).subscribe((text) => this.#write(file, text));
-      draft.saveError.subscribe((error) => error && (this.status.value = error));
-    }
   }
 
   /** A signal that aborts when the current container fails to start or is restarted. */

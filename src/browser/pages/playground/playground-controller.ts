@@ -40,9 +40,9 @@ export class PlaygroundController {
 
   write(text: string): void {
     this.text.value = text;
-    const isSaved = this.#terminal.files.write(this.name, text);
+    this.#terminal.files.write(this.name, text);
     this.#terminal.reloadFile();
-    this.problem.value = isSaved ? '' : "Your browser won't keep this file. Copy its text before you leave.";
+    this.problem.value = '';
   }
 
   async apply(): Promise<void> {

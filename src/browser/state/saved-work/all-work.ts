@@ -14,6 +14,7 @@ import { FROM_OUTSIDE } from './origin.ts';
 import type { PageWork } from './page-work.ts';
 import { mergeHistories, revisionKeyOf, savedTextOf } from './revision.ts';
 import { addTerminalFile, isTerminalFile, terminalRevisions } from './terminal-files.ts';
+import { refusedTexts } from './unsaved-edits.ts';
 import type { WorkContents } from './work.ts';
 
 export interface ExportedWork extends WorkContents {
@@ -98,7 +99,9 @@ export async function restoreText(work: PageWork, key: string, text: string): Pr
  */
 async function syncMirrors(work: PageWork): Promise<void> {
   const stored = (await work.contents()).revisions.map(({ cell }) => cell).filter(mirrorOf);
-  for (const key of new Set([...mirroredKeys(), ...stored])) await readDraft(work, key);
+  // A mirror that refused an edit has an older text, which would replace that edit.
+  for (const key of new Set([...mirroredKeys(), ...stored]))
+    if (!refusedTexts.has(key)) await readDraft(work, key);
 }
 
 async function readDraft(work: PageWork, key: string): Promise<Draft> {

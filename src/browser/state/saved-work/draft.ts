@@ -20,6 +20,7 @@ import {
   revise,
   savedTextOf,
 } from './revision.ts';
+import { reportWrite } from './unsaved-edits.ts';
 
 export interface DraftSource {
   /** The name that the text is saved under. */
@@ -51,22 +52,19 @@ type Change = Pick<Revision, 'text' | 'reason'> & OriginMarks;
 /** The kinds of change that replace the whole text, and that the Undo button can revert. */
 const undoableReasons: readonly RevisionReason[] = ['reset', 'solution', 'restored', 'link'];
 
-const NOT_SAVED = 'Couldn’t save your changes in this browser.';
-
 export class Draft {
   readonly #source: DraftSource;
   readonly #origins: FileOrigins;
   readonly #text = signal('');
   readonly #origin = signal(OWN);
   readonly #history = signal<readonly Revision[]>([]);
-  readonly #saveError = signal<string | undefined>(undefined);
   readonly #conflict = signal<Conflict | undefined>(undefined);
   readonly #work = signal<DraftStorage | undefined>(undefined);
   /** The changes that were made before the database was open. */
   readonly #pendingChanges: Change[] = [];
   readonly #mirror: Mirror | undefined;
-  /** The last text seen in the mirror (the copy in localStorage), and whether the last write to it failed. */
-  #mirrored: { readonly text: string | undefined; readonly isRefused?: boolean } | undefined;
+  /** The last text seen in the mirror (the copy in localStorage). */
+  #mirrored: { readonly text: string | undefined } | undefined;
   #opening: Promise<void> | undefined;
   #isRevisionEnded = false;
 
@@ -74,8 +72,6 @@ export class Draft {
   readonly origin: ReadonlySignal<Origin> = this.#origin;
   /** The saved texts, oldest first. */
   readonly history: ReadonlySignal<readonly Revision[]> = this.#history;
-  /** A message for the reader if the browser can't save the text. */
-  readonly saveError: ReadonlySignal<string | undefined> = this.#saveError;
   readonly conflict: ReadonlySignal<Conflict | undefined> = this.#conflict;
 
   constructor(source: DraftSource) {
@@ -104,6 +100,11 @@ export class Draft {
 
   get isOpen(): boolean {
     return this.#work.value !== undefined;
+  }
+
+  /** Whether the database couldn't be read or written. */
+  get hasStorageError(): boolean {
+    return this.#work.peek()?.saveError !== undefined;
   }
 
   /** The reader's saved text, or undefined if they haven't changed the original or have reset it. */
@@ -176,7 +177,6 @@ export class Draft {
     const revisions = await work.history(this.#source.key);
     batch(() => {
       this.#work.value = work;
-      this.#saveError.value = work.saveError;
       this.#merge(revisions);
       this.#merge(this.#importMirrorEdit(work));
       const saved = this.#source.isShared ? this.savedText : undefined;
@@ -277,8 +277,8 @@ export class Draft {
     this.#saveRevision(isShared ? withEditTimes(revision, newest, original) : revision);
     this.#isRevisionEnded = false;
     if (!this.#mirror || (this.#mirror.isTrusted && change.isFromOutside)) return;
-    const isRefused = !this.#mirror.write(savedTextOf(change));
-    this.#mirrored = { text: this.#mirror.read(), isRefused };
+    reportWrite(cell, this.#mirror.write(savedTextOf(change)) ? undefined : change.text);
+    this.#mirrored = { text: this.#mirror.read() };
   }
 
   /**
@@ -323,9 +323,8 @@ export class Draft {
   #saveRevision(revision: Revision): void {
     const work = this.#work.peek();
     this.#history.value = mergeHistories(this.#history.peek(), [revision]);
-    void work?.saveRevision(revision).then(() => {
-      this.#saveError.value = work.saveError ?? (this.#mirrored?.isRefused ? NOT_SAVED : undefined);
-    });
+    // All drafts report the same place, because a write that succeeds also saves the earlier revisions.
+    void work?.saveRevision(revision).then(() => reportWrite('database', work.saveError && revision.text));
   }
 
   #addToHistory(revisions: readonly Revision[]): void {

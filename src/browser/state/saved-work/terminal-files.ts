@@ -7,8 +7,14 @@ import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { loadTerminalFiles, PageFiles } from '../terminal/page-files.ts';
 import { currentFilesPrefix, variantsWithFiles } from './mystery-attempts.ts';
 import { type Revision, revise, savedTextOf } from './revision.ts';
+import { refusedTexts } from './unsaved-edits.ts';
 
 const KEY = /^Prompt(?: in (.+?\/\d+))?: (.*)$/s;
+/** Matches a file's key in localStorage, and has the same groups as `KEY`. */
+const STORAGE_KEY = /^one-pod\.(?:file\.|mystery\.(.+?\/\d+) files \d+\/)(.*)$/s;
+
+const keyOf = (variant: string | undefined, name: string): string =>
+  `Prompt${variant ? ` in ${variant}` : ''}: ${name}`;
 
 export const isTerminalFile = (key: string): boolean => KEY.test(key);
 
@@ -18,6 +24,10 @@ export const isTerminalFile = (key: string): boolean => KEY.test(key);
  */
 export function terminalRevisions(stored: readonly Revision[], tab: string): Revision[] {
   const texts = new Map([undefined, ...variantsWithFiles()].flatMap(textsIn));
+  for (const [place, text] of refusedTexts) {
+    const [, variant, name] = STORAGE_KEY.exec(place) ?? [];
+    if (name) texts.set(keyOf(variant, name), text);
+  }
   const keys = new Set([...texts.keys(), ...stored.map(({ cell }) => cell).filter(isTerminalFile)]);
   return [...keys].flatMap((cell) => {
     const text = texts.get(cell);
@@ -30,7 +40,7 @@ export function terminalRevisions(stored: readonly Revision[], tab: string): Rev
 
 const textsIn = (variant: string | undefined): [key: string, text: string][] =>
   Object.entries(loadTerminalFiles(browserStorage(), variant && currentFilesPrefix(variant))).map(
-    ([name, text]) => [`Prompt${variant ? ` in ${variant}` : ''}: ${name}`, text],
+    ([name, text]) => [keyOf(variant, name), text],
   );
 
 /**

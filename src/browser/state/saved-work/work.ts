@@ -274,12 +274,7 @@ function firstOfEach<T extends { readonly at: number }>(all: readonly T[], keyOf
 
 function describeStorageError(error: unknown): string {
   const { name = '' } = error as { name?: string };
-  const [why, what] =
-    name === 'QuotaExceededError'
-      ? ['Your browser has no more room for this site', 'Save it as a file under Your work.']
-      : [
-          'Your browser doesn’t let this page save anything. It may be a private window',
-          'Save it as a file under Your work.',
-        ];
-  return `${why}. Your changes are lost when you close this page. ${what}`;
+  return name === 'QuotaExceededError'
+    ? 'Your browser has no more room for this site. Free up some space, or use another browser.'
+    : 'Your browser doesn’t let this page save anything. Allow site data, or use another browser.';
 }

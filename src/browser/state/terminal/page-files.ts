@@ -2,6 +2,8 @@
  * The terminal's files: examples, files that commands wrote, and the reader's own, which are saved in
  * localStorage.
  */
+import { reportWrite } from '../saved-work/unsaved-edits.ts';
+
 const PREFIX = 'one-pod.file.';
 
 const savedNames = (storage: Storage | undefined, prefix = PREFIX): string[] =>
@@ -59,14 +61,15 @@ export class PageFiles {
   write(name: string, text: string): boolean {
     this.#received.delete(name);
     this.#texts.set(name, text);
-    if (!this.#storage || name.startsWith('~/.')) return false;
+    if (name.startsWith('~/.')) return false;
     try {
-      this.#storage.setItem(this.#prefix + name, text);
-      this.#texts.delete(name);
-      return true;
+      this.#storage?.setItem(this.#prefix + name, text);
+      if (this.#storage) this.#texts.delete(name);
     } catch {
-      return false;
+      // Storage is full, so the text stays in memory.
     }
+    reportWrite(this.#prefix + name, this.#texts.get(name));
+    return !this.#texts.has(name);
   }
 
   /** Adds a file that's there until the reader writes their own with that name. */
@@ -82,6 +85,7 @@ export class PageFiles {
   remove(name: string): void {
     for (const each of [this.#texts, this.#received, this.#examples]) each.delete(name);
     this.#storage?.removeItem(this.#prefix + name);
+    reportWrite(this.#prefix + name, undefined);
   }
 
   /** Saves a pasted manifest under a name that's free, and returns the name. */

@@ -32,7 +32,7 @@ const HELP = `${availableCommandsHint} "kubectl --help" lists the commands, and 
 const INCOMPLETE =
   'Your command isn’t complete. Close the quotation mark or the loop, or end the text with the word after << on a line of its own.';
 const BACK_AT_MOMENT = 'Time passed during that command. The next one starts at the picture’s moment again.';
-const NOT_SAVED = "Your browser won't keep this file. Copy its text before you leave the page.";
+const DOTFILE_NOT_SAVED = 'This file only lasts until you leave the page.';
 
 export class Terminal {
   readonly store: PageStore;
@@ -130,7 +130,8 @@ export class Terminal {
       if (exitCode === exitCodes.ok) this.files.addFromCommand(name, stdout);
     }
     const keep = (text: string): void => {
-      this.message.value = this.files.write(name, text) ? '' : NOT_SAVED;
+      this.files.write(name, text);
+      this.message.value = name.startsWith('~/.') ? DOTFILE_NOT_SAVED : '';
     };
     const { verb } = await this.#open({ name, text: this.files.read(name) ?? '', hasViKeys, autosave: keep });
     if (verb) void this.submit(`${verb} -f ${name}`);

@@ -1,4 +1,4 @@
-/** Opens a card's draft, and shows notices about it: that it waits for Run, isn't saved, or was edited in another tab. */
+/** Opens a card's draft, and shows notices about it: that it waits for Run, or was edited in another tab. */
 import { computed } from '@preact/signals';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
@@ -20,9 +20,6 @@ export async function openDraft(draft: Draft, source: CellSource, notices: Notic
       kind === 'outside' && waitsForRun && !hasLinkNotice ? WAITS_FOR_RUN_NOTICE : undefined,
     );
   });
-  draft.saveError.subscribe((words) =>
-    notices.show('storage', words ? { tone: 'warning', message: words } : undefined),
-  );
   draft.conflict.subscribe((conflict) => {
     if (!conflict) return;
     const { ours, theirs } = conflict;

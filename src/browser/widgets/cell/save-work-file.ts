@@ -2,10 +2,12 @@
 import { download } from '../../base/dom/download.ts';
 import { type ExportedWork, exportWork } from '../../state/saved-work/all-work.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
+import { markSavedBy } from '../../state/saved-work/unsaved-edits.ts';
 import { writeWorkFile } from '../../state/saved-work/work-file.ts';
 
-export async function saveWorkFile(work: PageWork): Promise<ExportedWork> {
-  const contents = await exportWork(work);
-  download(new Blob([writeWorkFile(contents)], { type: 'application/json' }), 'one-pod-work', 'json');
-  return contents;
-}
+export const saveWorkFile = (work: PageWork): Promise<ExportedWork> =>
+  markSavedBy(async () => {
+    const contents = await exportWork(work);
+    download(new Blob([writeWorkFile(contents)], { type: 'application/json' }), 'one-pod-work', 'json');
+    return contents;
+  });

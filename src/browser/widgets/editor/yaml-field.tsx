@@ -47,9 +47,6 @@ export function YamlField({
   return (
     <div class="yaml-field">
       <div class="field" ref={field} />
-      {draft.saveError.value && (
-        <p role="alert">Your browser isn’t keeping this text. Save it as a file before you leave.</p>
-      )}
       <p aria-live="polite" aria-atomic="true">
         {status}
       </p>

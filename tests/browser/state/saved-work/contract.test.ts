@@ -1,5 +1,7 @@
 /** Shared tests for every place that saves a reader's code or YAML. Add any new one to `places`. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { browserStorage } from '../../../../src/browser/base/dom/browser-storage.ts';
+import { download } from '../../../../src/browser/base/dom/download.ts';
 import { LabSession } from '../../../../src/browser/pages/lab/lab-session.ts';
 import { createStoryPage, type StoryPage } from '../../../../src/browser/pages/story/page.ts';
 import type { StoryStore } from '../../../../src/browser/pages/story/story-store.ts';
@@ -9,16 +11,25 @@ import { deleteWork } from '../../../../src/browser/state/saved-work/all-work.ts
 import { Draft } from '../../../../src/browser/state/saved-work/draft.ts';
 import { filesPrefix, newAttempt } from '../../../../src/browser/state/saved-work/mystery-attempts.ts';
 import { FROM_LINK, FROM_OUTSIDE, OWN, SUBMITTED } from '../../../../src/browser/state/saved-work/origin.ts';
+import { pageWork } from '../../../../src/browser/state/saved-work/page-work.ts';
 import { loadPassedRevision, savePassedText } from '../../../../src/browser/state/saved-work/passed-texts.ts';
 import { saveRehearsalManifest } from '../../../../src/browser/state/saved-work/rehearsed-manifest.ts';
+import {
+  hasUnsavedEdits,
+  refusedTexts,
+  reportWrite,
+} from '../../../../src/browser/state/saved-work/unsaved-edits.ts';
 import { readWorkFile, writeWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
 import { PageFiles } from '../../../../src/browser/state/terminal/page-files.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { saveWorkFile } from '../../../../src/browser/widgets/cell/save-work-file.ts';
 import { YOUR_CLUSTER } from '../../../../src/explain/course.ts';
 import { MysteryEditor } from '../../../../src/extras/mysteries/page/own-mystery.ts';
 import { EditableAgenda } from '../../../../src/workshop/presenter/editable-agenda.ts';
 import type { Slideshow } from '../../../../src/workshop/presenter/show.ts';
 import { allSaved, openBrowser, openFile, openTab, saveAsFile } from './fake-browser.ts';
+
+vi.mock('../../../../src/browser/base/dom/download.ts');
 
 interface Place {
   read(): string | undefined;
@@ -83,16 +94,28 @@ const places: Record<string, () => Promise<Place>> = {
     const passed = await loadPassedRevision(work, 'small/schedule.ts');
     return { read: () => passed?.text, type: (text) => savePassedText(work, 'small/schedule.ts', text, OWN) };
   },
-  'the terminal and the Playground': async () => filePlace(new PageFiles(localStorage)),
+  'the terminal and the Playground': async () => filePlace(new PageFiles(browserStorage())),
   'a mystery’s terminal': async () =>
-    filePlace(new PageFiles(localStorage, filesPrefix('mystery/typo', 2, newAttempt))),
+    filePlace(new PageFiles(browserStorage(), filesPrefix('mystery/typo', 2, newAttempt))),
 };
 
 beforeEach(openBrowser);
 afterEach(async () => {
   await allSaved();
   vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+  for (const place of refusedTexts.keys()) reportWrite(place, undefined);
 });
+
+function refuse(): never {
+  throw new DOMException('full', 'QuotaExceededError');
+}
+const fillLocalStorage = () =>
+  vi.spyOn(Object.getPrototypeOf(localStorage), 'setItem').mockImplementation(refuse);
+const fillStorage = () => [
+  fillLocalStorage(),
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(refuse),
+];
 
 describe.each(Object.entries(places))('%s', (_, open) => {
   beforeEach(async () => {
@@ -109,6 +132,40 @@ describe.each(Object.entries(places))('%s', (_, open) => {
     openBrowser();
     await openFile(file);
     expect((await open()).read()).toBe(MINE);
+  });
+
+  test.each([
+    ['storage is full', fillStorage, true],
+    [
+      'storage is blocked',
+      () => ['indexedDB', 'localStorage'].map((name) => vi.stubGlobal(name, undefined)),
+      true,
+    ],
+    ['only localStorage is full', fillLocalStorage, false],
+  ])('if %s, the page’s download has the edit', async (_, breakStorage, mustWarn) => {
+    breakStorage();
+    await openTab();
+    await (await open()).type(`${MINE}!`);
+    const work = await pageWork();
+    // Writes are queued, so this one ends after the edit's.
+    await work.saveProgress({ read: [{ step: 1, at: 0 }] });
+    if (mustWarn) expect(hasUnsavedEdits()).toBe(true);
+    await saveWorkFile(work);
+    expect(hasUnsavedEdits()).toBe(false);
+    vi.restoreAllMocks();
+    openBrowser();
+    await openFile((await vi.mocked(download).mock.lastCall?.[0].text()) ?? '');
+    expect((await open()).read()).toBe(`${MINE}!`);
+  });
+
+  test('an edit no longer counts as unsaved once storage has room for the next one', async () => {
+    const place = await open();
+    fillStorage();
+    await place.type(`${MINE}!`);
+    await vi.waitUntil(hasUnsavedEdits, { timeout: 30_000 });
+    vi.restoreAllMocks();
+    await place.type(`${MINE}!!`);
+    await vi.waitUntil(() => !hasUnsavedEdits(), { timeout: 30_000 });
   });
 
   test('“Delete all” removes the text', async () => {

@@ -28,7 +28,7 @@ export async function downloadForRealCluster(): Promise<string> {
   await draft.load(await pageWork());
   const { zip, message } = zipForRealCluster(draft);
   downloadAs(new Blob([zip], { type: 'application/zip' }), 'real-cluster.zip');
-  return draft.savedText === undefined && (draft.saveError.value || hasStoragePerPage())
+  return draft.savedText === undefined && (draft.hasStorageError || hasStoragePerPage())
     ? `${message} This page may be unable to read your saved work, so copy any edits from chapters 2 and 3.`
     : message;
 }

@@ -1,0 +1,36 @@
+/** Tracks the edits that the browser refused to save. widgets/save-warning offers to download them. */
+
+const refused = new Map<string, string>();
+/** How many writes were refused since storage or a downloaded file last had every edit. */
+let unsavedCount = 0;
+
+/** The last refused text, by the name of the place that refused it, such as a localStorage key. */
+export const refusedTexts: ReadonlyMap<string, string> = refused;
+
+/** Fires `change` when `hasUnsavedEdits` changes. It's not a signal, because every page loads this module. */
+export const unsavedEditEvents: EventTarget = new EventTarget();
+
+/** Whether leaving the page could lose an edit, because neither storage nor a downloaded file has it. */
+export const hasUnsavedEdits = (): boolean => unsavedCount > 0;
+
+function setUnsavedCount(count: number): void {
+  const before = hasUnsavedEdits();
+  unsavedCount = count;
+  if (before !== hasUnsavedEdits()) unsavedEditEvents.dispatchEvent(new Event('change'));
+}
+
+/** Reports a write to storage. Pass its text if the browser refused it. */
+export function reportWrite(place: string, refusedText: string | undefined): void {
+  if (refusedText === undefined) refused.delete(place);
+  else refused.set(place, refusedText);
+  if (refusedText !== undefined) setUnsavedCount(unsavedCount + 1);
+  else if (refused.size === 0) setUnsavedCount(0);
+}
+
+/** Runs a download of all work. The edits then count as saved, unless another one was refused meanwhile. */
+export async function markSavedBy<T>(download: () => Promise<T>): Promise<T> {
+  const before = unsavedCount;
+  const result = await download();
+  if (unsavedCount === before) setUnsavedCount(0);
+  return result;
+}
