@@ -104,7 +104,7 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await edit(ada, 'chapter-2');
     await expect(cardOf(ada)).toContainText('âœ“ Done');
     await presenter.goto(inRoom(await room.startClass(workshop.folder, address.port)));
-    await expect(slide).toContainText('1 of 2 are done');
+    await expect(slide).toContainText('1 of 2 is done');
     await expect(column).toContainText('1 of 2 is done');
     await press(column, /^Sam/);
     await press(column, 'Read: Sam');

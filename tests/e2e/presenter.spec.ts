@@ -147,7 +147,7 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
     await column().getByRole('button', { name: 'Ada', exact: true }).click();
     await rewrite(card, (text) => text.replace(/metadata.labels = .*/, LIMITS));
     await run(card);
-    await expect(slide()).toContainText('1 of 1 are done');
+    await expect(slide()).toContainText('1 of 1 is done');
     await expect(column()).toContainText('They solved it after sending this.');
   });
 
@@ -252,6 +252,6 @@ test('revisiting the contest’s finale doesn’t run it again, and slides survi
   await expect(ada.getByRole('dialog')).toContainText('You came 1st of 1.');
   await presenter.reload();
   await presenter.getByRole('button', { name: 'Why does kubectl still say' }).click();
-  await expect(slide()).toContainText('1 of 1 have voted');
+  await expect(slide()).toContainText('1 of 1 has voted');
   expect(finales).toEqual([]);
 });

@@ -93,7 +93,7 @@ export function buildColumnGroups(
     ...groupByStep(isAssigned),
     { title: 'The contest', columns: hasContest ? [BILL_COLUMN] : [] },
     ...groupByStep((column) => hasResult(column) && !isAssigned(column)),
-    { title: 'Your questions', columns: numberQuestions(plan.customVotes).filter(hasResult) },
+    { title: 'Your questions', columns: plan.customVotes.filter(hasResult) },
     { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(hasResult) },
     { title: 'Your mysteries', columns: instructorMysteries.map(columnOf) },
   ];

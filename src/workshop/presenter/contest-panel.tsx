@@ -1,4 +1,5 @@
 /** The presenter's contest panel: who has sent a plugin, the ranking's progress, and who leads. */
+
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
@@ -10,6 +11,7 @@ import type { ClassState, Instructor } from '../instructor/instructor.ts';
 import { formatDollars } from '../participant/bill-text.ts';
 import { CONTEST_CELL, contestCluster, selectContestEntries } from '../participant/contest.ts';
 import { totalOf } from '../protocol/bill.ts';
+import { labelForCount } from '../slides/count-labels.ts';
 
 interface ContestProps {
   readonly instructor: Instructor;
@@ -26,7 +28,7 @@ export function ContestPanel(props: ContestProps): VNode {
   return (
     <>
       <h2>
-        {entries.length} of {participants.length} {entries.length === 1 ? 'has' : 'have'} sent a plugin
+        {entries.length} of {participants.length} {labelForCount('sent', entries.length)}
       </h2>
       <EditedClusterWarning instructor={instructor} />
       {isRanking && entries.length > 0 && <RankingStatus {...props} />}

@@ -1,4 +1,5 @@
 /** The presenter's view of the room: who has joined, how they've voted, and who needs help. */
+
 import { type Signal, useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
@@ -10,6 +11,7 @@ import type { ClassState, Instructor } from '../instructor/instructor.ts';
 import { SendAnswer } from '../instructor/send-answer.tsx';
 import { draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { ParticipantActivity } from '../protocol/room.ts';
+import { labelForCount } from '../slides/count-labels.ts';
 import { ContestPanel } from './contest-panel.tsx';
 import { JoinAddress } from './join-address.tsx';
 import { groupParticipants, type RoomPerson } from './room-groups.ts';
@@ -124,7 +126,7 @@ function Votes({ instructor, state, question }: ClassProps & { readonly question
   return (
     <>
       <h2>
-        {total} of {state.participants.length} {total === 1 ? 'has' : 'have'} voted
+        {total} of {state.participants.length} {labelForCount('voted', total)}
       </h2>
       <ol class="votes" type="A">
         {question.choices.map(({ says, isRight }, index) => (
@@ -140,18 +142,6 @@ function Votes({ instructor, state, question }: ClassProps & { readonly question
     </>
   );
 }
-
-/** The singular and plural label for each activity. */
-const activityLabels: Readonly<Record<ParticipantActivity, readonly [string, string]>> = {
-  error: ['has an error', 'have an error'],
-  trying: ['is trying', 'are trying'],
-  'not-started': ['hasn’t started', 'haven’t started'],
-  offline: ['is offline', 'are offline'],
-  done: ['is done', 'are done'],
-};
-
-const describeActivity = (activity: ParticipantActivity, count: number): string =>
-  activityLabels[activity][count === 1 ? 0 : 1];
 
 function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask }): VNode {
   const names = { ...props, selected: useSignal<number>() };
@@ -177,7 +167,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
         <ContestPanel {...props} isFinale={false} isRanking={false} />
       ) : (
         <h2>
-          {done.length} of {participants.length} {describeActivity('done', done.length)}
+          {done.length} of {participants.length} {labelForCount('done', done.length)}
         </h2>
       )}
       {!isContest && <RoomAnswer instructor={props.instructor} task={task} />}
@@ -232,7 +222,7 @@ const Group = ({
 }: NamesProps & { readonly activity: ParticipantActivity; readonly label?: string | undefined }): VNode => (
   <div data-activity={activity}>
     <h3>
-      {props.people.length} {label ?? describeActivity(activity, props.people.length)}
+      {props.people.length} {label ?? labelForCount(activity, props.people.length)}
     </h3>
     <Names {...props} />
   </div>

@@ -25,7 +25,7 @@ export function LastCallSlide(props: SlideProps): VNode {
               that you haven’t seen.
             </p>
           </div>
-          <SlideProgress count={room.plugins} of={room.joined} label="have sent a plugin" />
+          <SlideProgress count={room.plugins} of={room.joined} kind="sent" />
         </>
       ) : (
         <ContestDirections {...props} />
@@ -45,7 +45,7 @@ export function RankingSlide(props: SlideProps & { readonly isFinale: boolean })
           {isFinale ? 'The finale' : 'A practice ranking'} simulates 30 days on each of the three clusters.
           Your plugins are next.
         </p>
-        <SlideProgress count={0} of={room.plugins} label="have run" />
+        <SlideProgress count={0} of={room.plugins} kind="run" />
       </SlideFrame>
     );
   if (room)

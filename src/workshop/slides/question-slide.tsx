@@ -2,10 +2,12 @@
  * The slides of a question: the question, its votes, and its answer, unless it's a poll. Without a class
  * server, people raise their hands.
  */
+
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import type { CatalogQuestion, PrintedCommand } from '../agenda/catalog.ts';
 import { letterOf } from '../agenda/questions.ts';
+import { labelForCount } from './count-labels.ts';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
 
@@ -46,13 +48,14 @@ export function QuestionSlide(props: SlideProps & { readonly question: CatalogQu
 }
 
 function Status({ room, slide, question }: SlideProps & { readonly question: CatalogQuestion }): VNode {
+  const total = room?.votes.reduce((sum, count) => sum + count, 0) ?? 0;
   if (room)
     return (
       <p>
         <b>
-          {room.votes.reduce((sum, count) => sum + count, 0)} of {room.joined}
+          {total} of {room.joined}
         </b>{' '}
-        have voted
+        {labelForCount('voted', total)}
         {room.isVoteClosed
           ? '. The vote is closed.'
           : slide.kind === 'question' && '. Vote on your own device.'}

@@ -1,9 +1,11 @@
 /** The slide for a task: what to do, where to find it, how to get help, and how many people are done. */
+
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { type CatalogTask, CONTEST_TASK_ID, type TaskHint } from '../agenda/catalog.ts';
 import { BILL_RULES } from '../participant/bill-text.ts';
 import { audienceUrlOf, formatShortUrl } from './address.ts';
+import { type CountKind, labelForCount } from './count-labels.ts';
 import { SlideBar } from './question-slide.tsx';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
@@ -46,10 +48,8 @@ export function TaskSlide(props: Props): VNode {
           </p>
         )}
       </div>
-      {room && isContest && (
-        <SlideProgress count={room.plugins} of={room.joined} label="have sent a plugin" />
-      )}
-      {room && task.key && <SlideProgress count={room.done} of={room.joined} label="are done" />}
+      {room && isContest && <SlideProgress count={room.plugins} of={room.joined} kind="sent" />}
+      {room && task.key && <SlideProgress count={room.done} of={room.joined} kind="done" />}
     </SlideFrame>
   );
 }
@@ -127,13 +127,13 @@ export function TaskDirections(props: Props): VNode {
 interface ProgressProps {
   readonly count: number;
   readonly of: number;
-  readonly label: string;
+  readonly kind: CountKind;
 }
 
-export const SlideProgress = ({ count, of, label }: ProgressProps): VNode => (
+export const SlideProgress = ({ count, of, kind }: ProgressProps): VNode => (
   <p class="slide-progress">
     <span>
-      <b>{count}</b> of {Math.max(count, of)} {label}
+      <b>{count}</b> of {Math.max(count, of)} {labelForCount(kind, count)}
     </span>
     <SlideBar share={count / Math.max(1, of)} />
   </p>

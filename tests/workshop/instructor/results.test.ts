@@ -51,7 +51,7 @@ test('a custom quiz has a column, and counts as a question', () => {
   expect(describeResults(plan, [voter])).toBe('1 participant, 1 question solved');
 });
 
-test('a question’s heading has its number among all of its group’s questions, even those without results', () => {
+test('the book’s questions have a short heading, and an instructor’s own have their title', () => {
   const customVotes = ['a', 'b'].map((id) => ({
     cell: `questions/custom/${id}`,
     title: 'Which?',
@@ -68,8 +68,9 @@ test('a question’s heading has its number among all of its group’s questions
   const groups = buildColumnGroups({ ...plan, own: [], questions, customVotes }, [voter], []);
   expect(groups).toMatchObject([
     { title: 'Chapter 2', columns: [{ heading: 'Question', title: 'Why?' }] },
-    { title: 'Your questions', columns: [{ heading: 'Question 2', title: 'Which?' }] },
+    { title: 'Your questions', columns: [{ title: 'Which?' }] },
   ]);
+  expect(groups[1]?.columns[0]?.heading).toBeUndefined();
 });
 
 test('assigned tasks get the first columns, even if they have no results', () => {
