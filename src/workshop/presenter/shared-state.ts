@@ -34,7 +34,7 @@ export class SharedState {
   }
 
   change(update: (state: ShowState) => ShowState): void {
-    this.#setAndSave(update(this.#state.peek()));
+    this.setAndSave(update(this.#state.peek()));
     this.#send({ state: this.#state.peek() });
   }
 
@@ -61,10 +61,11 @@ export class SharedState {
   #receive(state: ShowState): void {
     const { version, movedAt } = this.#state.peek();
     // Ignore a window of an older release, and a message that crossed with a newer move in this window.
-    if (state.version === version && state.movedAt >= movedAt) this.#setAndSave(state);
+    if (state.version === version && state.movedAt >= movedAt) this.setAndSave(state);
   }
 
-  #setAndSave(state: ShowState): void {
+  /** Changes the state in this window only. */
+  setAndSave(state: ShowState): void {
     this.#state.value = state;
     saveShowState(state);
   }

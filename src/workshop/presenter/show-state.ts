@@ -12,6 +12,8 @@ export interface ShowState {
   readonly agenda: string;
   /** The last valid YAML of each agenda that the instructor has edited, by ID. */
   readonly edited: Readonly<Record<string, string>>;
+  /** The instructor's edits to the slides' code, by the URL of the slide's frame. */
+  readonly codeEdits?: Readonly<Record<string, string>>;
   /** The current row's key. It's empty until the instructor begins, which stands for the first row. */
   readonly row: string;
   /** The current slide's key within its row. An empty key stands for the row's first slide. */
@@ -69,7 +71,7 @@ export interface RowProgress {
   readonly voteId?: string | undefined;
 }
 
-/** Returns the state at an agenda's first slide. Preserves the edits and settings of an earlier state. */
+/** Returns the state at an agenda's first slide. Preserves the agendas and settings of an earlier state. */
 export function createInitialState(agenda: string, earlier: Partial<ShowState> = {}): ShowState {
   return {
     version: 2,

@@ -55,7 +55,7 @@ export class TeachingSession {
       if (instructor.value) instructor.value.preferredAddress.value = this.show.state.joinAddress;
     });
     effect(() => this.#showRound());
-    rememberEdits(this.show);
+    rememberEdits(this.shared);
   }
 
   /** The client for the class server, but only if the server has accepted the key. */

@@ -9,7 +9,9 @@ export const CODE_CHANNEL = 'one-pod.slide-code';
 /** Updates the card in each frame with this URL. Without `card`, a new frame asks for the edits so far. */
 export interface CodeMessage {
   readonly url: string;
-  readonly card?: { readonly text: string };
+  readonly card?: { readonly text?: string };
+  /** Whether the text differs from the slide's program. Only a frame sets this. */
+  readonly isEdited?: boolean;
 }
 
 /** What the page tells the slide: that it has switched to the projector view, or that a key was pressed. */

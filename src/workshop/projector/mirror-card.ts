@@ -24,7 +24,13 @@ export function mirrorCard(cell: Cell): void {
     isUnfolded: cell.tabs.isUnfolded.value,
     waitsForRun: cell.origin.value.waitsForRun,
   });
-  const share = (): void => channel.postMessage({ url, card: readSnapshot() } satisfies CodeMessage);
+  const program = cell.text.peek();
+  // Until the slide's window has answered, sharing this frame's text would overwrite a saved edit.
+  let hasAnswer = false;
+  const share = (): void => {
+    const card = readSnapshot();
+    if (hasAnswer) channel.postMessage({ url, card, isEdited: card.text !== program } satisfies CodeMessage);
+  };
   const snapshotJson = computed(() => JSON.stringify(readSnapshot()));
   let sharedJson = snapshotJson.peek();
   snapshotJson.subscribe((json) => {
@@ -34,6 +40,7 @@ export function mirrorCard(cell: Cell): void {
   channel.addEventListener('message', ({ data }: MessageEvent<CodeMessage>) => {
     if (data.url !== url) return;
     if (!data.card) return share();
+    hasAnswer = true;
     batch(() => {
       applySnapshot(cell, { ...readSnapshot(), ...data.card });
       // Don't echo the snapshot, which could overwrite the other frame's next keystroke.
