@@ -1,6 +1,7 @@
 /** Exports, imports and deletes everything that the reader has saved: drafts, files, images and progress. */
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { clearShareChoices } from '../../base/dom/share-choices.ts';
+import { refusedTexts } from '../../base/dom/unsaved-edits.ts';
 import { deleteTerminalFiles } from '../terminal/page-files.ts';
 import { isAgendaKey, SHOW_ITEM } from './agendas.ts';
 import { Draft } from './draft.ts';
@@ -14,7 +15,6 @@ import { FROM_OUTSIDE } from './origin.ts';
 import type { PageWork } from './page-work.ts';
 import { mergeHistories, revisionKeyOf, savedTextOf } from './revision.ts';
 import { addTerminalFile, isTerminalFile, terminalRevisions } from './terminal-files.ts';
-import { refusedTexts } from './unsaved-edits.ts';
 import type { WorkContents } from './work.ts';
 
 export interface ExportedWork extends WorkContents {

@@ -6,6 +6,7 @@
  */
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
 import { withChangedFiles } from '../../../runtime/card-text.ts';
+import { reportWrite } from '../../base/dom/unsaved-edits.ts';
 import { combineEdits, withEditTimes } from './file-edits.ts';
 import { FileOrigins, marksOf, mirroredOrigin, savedOrigins, strictestOrigin } from './file-origins.ts';
 import { type Mirror, mirrorOf } from './mirrors.ts';
@@ -20,7 +21,6 @@ import {
   revise,
   savedTextOf,
 } from './revision.ts';
-import { reportWrite } from './unsaved-edits.ts';
 
 export interface DraftSource {
   /** The name that the text is saved under. */

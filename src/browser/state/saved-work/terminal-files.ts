@@ -4,10 +4,10 @@
  * in gate/forbidden.ts/2: web.yaml`, where 2 is the random seed.
  */
 import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { refusedTexts } from '../../base/dom/unsaved-edits.ts';
 import { loadTerminalFiles, PageFiles } from '../terminal/page-files.ts';
 import { currentFilesPrefix, variantsWithFiles } from './mystery-attempts.ts';
 import { type Revision, revise, savedTextOf } from './revision.ts';
-import { refusedTexts } from './unsaved-edits.ts';
 
 const KEY = /^Prompt(?: in (.+?\/\d+))?: (.*)$/s;
 /** Matches a file's key in localStorage, and has the same groups as `KEY`. */

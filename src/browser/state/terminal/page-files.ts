@@ -2,7 +2,7 @@
  * The terminal's files: examples, files that commands wrote, and the reader's own, which are saved in
  * localStorage.
  */
-import { reportWrite } from '../saved-work/unsaved-edits.ts';
+import { reportWrite } from '../../base/dom/unsaved-edits.ts';
 
 const PREFIX = 'one-pod.file.';
 

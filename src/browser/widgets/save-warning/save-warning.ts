@@ -1,5 +1,5 @@
 /** While the browser can't save an edit, offers to download the reader's work, and asks before they leave. */
-import { hasUnsavedEdits, unsavedEditEvents } from '../../state/saved-work/unsaved-edits.ts';
+import { hasUnsavedEdits, unsavedEditEvents } from '../../base/dom/unsaved-edits.ts';
 
 const NOT_SAVED = 'Couldn’t save your changes, because the browser’s storage is full or blocked.';
 const DOWNLOADED = 'Your changes are in the file. Open it under “Your work” once a browser can save again.';

@@ -2,6 +2,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { browserStorage } from '../../../../src/browser/base/dom/browser-storage.ts';
 import { download } from '../../../../src/browser/base/dom/download.ts';
+import {
+  hasUnsavedEdits,
+  refusedTexts,
+  reportWrite,
+} from '../../../../src/browser/base/dom/unsaved-edits.ts';
 import { LabSession } from '../../../../src/browser/pages/lab/lab-session.ts';
 import { createStoryPage, type StoryPage } from '../../../../src/browser/pages/story/page.ts';
 import type { StoryStore } from '../../../../src/browser/pages/story/story-store.ts';
@@ -14,11 +19,6 @@ import { FROM_LINK, FROM_OUTSIDE, OWN, SUBMITTED } from '../../../../src/browser
 import { pageWork } from '../../../../src/browser/state/saved-work/page-work.ts';
 import { loadPassedRevision, savePassedText } from '../../../../src/browser/state/saved-work/passed-texts.ts';
 import { saveRehearsalManifest } from '../../../../src/browser/state/saved-work/rehearsed-manifest.ts';
-import {
-  hasUnsavedEdits,
-  refusedTexts,
-  reportWrite,
-} from '../../../../src/browser/state/saved-work/unsaved-edits.ts';
 import { readWorkFile, writeWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
 import { PageFiles } from '../../../../src/browser/state/terminal/page-files.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
