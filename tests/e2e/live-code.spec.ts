@@ -69,10 +69,12 @@ test('the projector shows one function in large type, and follows the instructor
     }
   });
 
-  await test.step('an edit survives Next and Back, until Reset', async () => {
+  await test.step('an edit survives Next, Back and a reload of both windows, until Reset', async () => {
     await presenter.keyboard.press('PageDown');
     await expect(projector.locator('.slide-code')).toHaveCount(0);
     await presenter.keyboard.press('PageUp');
+    await expect(projected).toContainText('// far below');
+    await Promise.all([presenter.reload(), projector.reload()]);
     await expect(projected).toContainText('// far below');
     await expect(projected).toContainText('Ran');
     await projected.getByRole('button', { name: 'Reset' }).click();
