@@ -20,9 +20,7 @@ banner.append(
 
 function show(text: string): void {
   message.textContent = text;
-  // A modal dialog, such as the title page's editor, makes the rest of the page inert.
-  const dialog = [...document.querySelectorAll('dialog:modal')].at(-1);
-  (dialog ?? document.body).append(banner);
+  if (!banner.isConnected) document.body.prepend(banner);
 }
 
 async function saveFile(): Promise<void> {
@@ -50,9 +48,3 @@ unsavedEditEvents.addEventListener('change', () => {
   // Preload the download's code, in case the connection is gone by the time the reader presses the button.
   importDownload().catch(console.warn);
 });
-
-// Follow the reader into and out of modal dialogs.
-new MutationObserver((changes) => {
-  if (banner.parentNode && changes.some(({ target }) => target instanceof HTMLDialogElement))
-    show(message.textContent);
-}).observe(document.body, { subtree: true, attributeFilter: ['open'] });
