@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { realClusterInstructions } from '../../src/explain/bring/real-cluster.ts';
 import { applyEdits } from '../../src/explain/chapters/files.ts';
 import { warmUpEdits } from '../compact/run-chapter.ts';
+import { startListWatchServer } from './list-watch-server.ts';
 import { type Files, objectsIn, readCellFile, runOnePod, startService } from './running-service.ts';
 
 const admission = readCellFile('cluster/admission.ts');
@@ -62,7 +63,9 @@ test('the webhook serves a renamed admission.ts in UTF-16, and its errors name t
 test('the extender serves chapter 3’s warm-up, and logs the reader’s line below the dropped `schedule`', async () => {
   const code = `${applyEdits(scheduler, warmUpEdits['scheduler.ts']).replace('node.room > 0', 'isKnown(pod)')}
 const isKnown = (pod: Pod): boolean => pod.metadata.labels.team.length > 0;`;
-  const extender = await start('extender scheduler.ts', { 'scheduler.ts': fromWindows(code) });
+  const { kubeconfig, close } = await startListWatchServer({});
+  onTestFinished(close);
+  const extender = await start('extender scheduler.ts', { 'scheduler.ts': fromWindows(code), kubeconfig });
   const nodeOf = (disk: string): object => ({
     metadata: { name: disk, labels: { disk } },
     status: { allocatable: { pods: '110' } },

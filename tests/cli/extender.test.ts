@@ -6,9 +6,18 @@ import { STOPPED_EXIT_CODE } from '../process-group.ts';
 import { podOn, startListWatchServer } from './list-watch-server.ts';
 import { sendRandomRequests } from './random-requests.ts';
 import { loadRecording } from './recorded.ts';
-import { type Json, objectsIn, type RunningService, readCellFile, startService } from './running-service.ts';
+import {
+  type Json,
+  objectsIn,
+  type RunningService,
+  readCellFile,
+  runOnePod,
+  startService,
+} from './running-service.ts';
 
 const [{ nodes, pods }, ...exchanges] = loadRecording('extender');
+
+const victims = (...uids: string[]): object => ({ Pods: uids.map((UID) => ({ UID })), NumPDBViolations: 1 });
 
 test('the extender gives the recorded responses to a real scheduler, even if each binding arrives late', async () => {
   const waiting = pods.map((pod: Json) => ({ ...pod, spec: { ...pod.spec, nodeName: undefined } }));
@@ -45,7 +54,7 @@ describe('an extender that watches a cluster', () => {
           if (pod.metadata.name === 'broken') throw new Error('no database');
           if (node.pods.length > 0) return Status.unschedulable('busy');
         },
-        score: (pod, node, state) => pod.metadata.name === 'broken' ? 101 : state.read('Counter').points * node.pods.length,
+        score: (pod, node, state) => /broken|overrated/.test(pod.metadata.name) ? 101 : state.read('Counter').points * node.pods.length,
       }),
     };`;
   const lists = {
@@ -91,6 +100,24 @@ describe('an extender that watches a cluster', () => {
     await expect.poll(() => JSON.stringify(extender.log)).toContain('counter.ts:12:');
   });
 
+  test("fails `filter` if a score fails, unless there's only one node to choose from", async () => {
+    expect(await extender.post('/filter', args('overrated', ['n0', 'n1']))).toEqual({
+      Error: expect.stringContaining('invalid score 101'),
+    });
+    expect((await extender.post('/filter', args('overrated'))).NodeNames).toEqual(['n0']);
+  });
+
+  test("uses a request's nodes if the cluster doesn't have them, and only for that request", async () => {
+    const Nodes = { items: ['node-1', 'n1199'].map((name) => ({ metadata: { name } })) };
+    expect(await extender.post('/prioritize', { ...args('new'), Nodes })).toEqual([
+      { Host: 'node-1', Score: 0 },
+      { Host: 'n1199', Score: 1 },
+    ]);
+    expect(await extender.post('/prioritize', args('new', ['n1199', 'node-1']))).toEqual({
+      Error: "The extender's cluster has no node called node-1.",
+    });
+  });
+
   test('keeps its Pod cache up to date, even after a dropped watch or 410 Gone', async () => {
     expect(await scores()).toEqual([0, 1]);
     cluster.podEvent('ADDED', podOn('n1199', 'second'));
@@ -103,12 +130,124 @@ describe('an extender that watches a cluster', () => {
     await expect.poll(scores).toEqual([1, 0]);
   });
 
-  test("isn't ready while the API server is gone", async () => {
+  test("isn't ready, and fails every verb, while the API server is gone", async () => {
     const status = async () => (await extender.send('/readyz')).status;
     await expect.poll(status).toBe(200);
     await cluster.close();
     await expect.poll(status).toBe(503);
+    const request = { ...args('new'), NodeNameToMetaVictims: { n1199: victims('old') } };
+    for (const verb of ['/filter', '/prioritize', '/preempt'])
+      expect(await extender.post(verb, request)).toEqual({
+        Error: expect.stringMatching(/^The extender can't watch (nodes|pods) at /),
+      });
   });
+});
+
+describe('preemption', () => {
+  const source = `
+    import { Status } from 'one-pod';
+    const counter = (count) => ({ count, clone() { return counter(this.count); } });
+    export const plugin = {
+      name: 'Yours',
+      preFilter(pod, nodes, state) {
+        state.write('Yours', counter(nodes.flatMap((node) => node.pods).length));
+        if (pod.metadata.name === 'picky') return { nodeNames: new Set(['pair']) };
+      },
+      removePod: (pod, removed, node, state) => void state.read('Yours').count--,
+      filter(pod, node, state) {
+        if (pod.metadata.name === 'broken') throw new Error('no database');
+        if (pod.metadata.name === 'quota') return state.read('Yours').count > 2 ? Status.unschedulable('quota') : undefined;
+        if (node.name === 'hdd' || node.pods.length > 0) return Status.unschedulable('no');
+      },
+    };`;
+  const lists = {
+    nodes: ['hdd', 'ssd', 'pair'].map((name) => ({ metadata: { name } })),
+    pods: [podOn('hdd', 'a'), podOn('ssd', 'b'), podOn('pair', 'c'), podOn('pair', 'd')],
+  };
+  let cluster: Awaited<ReturnType<typeof startListWatchServer>>;
+  let extender: RunningService;
+  beforeAll(async () => {
+    cluster = await startListWatchServer(lists);
+    extender = await startService('extender a.ts', { 'a.ts': source, kubeconfig: cluster.kubeconfig });
+  });
+  afterAll(() => extender.stop().finally(cluster.close));
+  const all = { hdd: victims('a'), ssd: victims('b'), pair: victims('c', 'd') };
+  const args = (pod: string, NodeNameToMetaVictims: object) => ({
+    Pod: podOn(undefined, pod),
+    NodeNameToVictims: null,
+    NodeNameToMetaVictims,
+  });
+
+  test.each([
+    ['the filter accepts without their victims', 'urgent', all, { ssd: all.ssd, pair: all.pair }],
+    [
+      'keep no Pod that the filter objects to',
+      'urgent',
+      { pair: victims('c'), ssd: all.ssd },
+      { ssd: all.ssd },
+    ],
+    ['the extender knows', 'urgent', { other: victims('e') }, {}],
+    ['PreFilter allows', 'picky', all, { pair: all.pair }],
+    ['pass once RemovePod has updated their own copy of the state', 'quota', all, { pair: all.pair }],
+  ])('only evicts from nodes that %s', async (_, pod, proposed, accepted) => {
+    expect(await extender.post('/preempt', args(pod, proposed))).toEqual({ NodeNameToMetaVictims: accepted });
+  });
+
+  test('accepts whole Pods as victims, and leaves them in its cache', async () => {
+    const NodeNameToVictims = { ssd: { Pods: [lists.pods[1]], NumPDBViolations: 1 } };
+    const Pod = podOn(undefined, 'urgent');
+    expect(await extender.post('/preempt', { Pod, NodeNameToVictims, NodeNameToMetaVictims: null })).toEqual({
+      NodeNameToMetaVictims: { ssd: all.ssd },
+    });
+    expect((await extender.post('/filter', { Pod, NodeNames: ['ssd'] })).NodeNames).toEqual([]);
+  });
+
+  test('fails with a status that stops the scheduler if the filter throws', async () => {
+    expect((await extender.send('/preempt', JSON.stringify(args('broken', all)))).status).toBe(500);
+  });
+
+  test('survives random requests', async () => {
+    const valid = args('urgent', { hdd: all.hdd });
+    expect(await sendRandomRequests(extender, ['/preempt'], valid)).toEqual([200, 400, 404, 405, 415]);
+  });
+});
+
+test('without a kubeconfig, a plugin that looks at Pods or other objects fails, and so does preemption', async () => {
+  const reads = [
+    ...['pods', 'podInfos', 'requested', 'nonZeroRequested', 'usedPorts', 'podsWithAffinity'].map(
+      (field) => `node.${field}`,
+    ),
+    'handle.nodes()[0].pods',
+    'handle.nodesWithRequiredAntiAffinity()',
+    'handle.nominatedPods(node.name)',
+    "handle.list('services')",
+    "handle.get('namespaces', 'default')",
+  ];
+  const extender = await startService('extender a.ts', {
+    'a.ts': `export const plugin = { name: 'Yours', filter: (pod, node, { handle }) => void eval(pod.metadata.name) };`,
+  });
+  onTestFinished(async () => void (await extender.stop()));
+  const filter = (read: string) =>
+    extender.post('/filter', { Pod: podOn(undefined, read), Nodes: { items: nodes } });
+  const refusal = { Error: expect.stringContaining('Add --kubeconfig.') };
+  for (const read of reads) expect(await filter(read), read).toEqual(refusal);
+  expect((await filter('[node.labels, node.taints, node.allocatable]')).Nodes.items).toHaveLength(3);
+  const NodeNameToVictims = { 'node-1': { Pods: [podOn('node-1', 'old')] } };
+  expect(await extender.post('/preempt', { Pod: podOn(undefined, '0'), NodeNameToVictims })).toEqual(refusal);
+});
+
+test('`prioritize` reuses the scores from `filter`, unless another extender has ruled out a node', async () => {
+  const extender = await startService('extender a.ts', {
+    'a.ts': "let calls = 0; export const plugin = { name: 'Yours', score: () => 10 * ++calls };",
+  });
+  onTestFinished(async () => void (await extender.stop()));
+  const Pod = podOn(undefined, 'web');
+  const scoresOf = async (items: Json[]): Promise<number[]> => {
+    await extender.post('/filter', { Pod, Nodes: { items: nodes } });
+    return (await extender.post('/prioritize', { Pod, Nodes: { items } })).map(({ Score }: Json) => Score);
+  };
+  expect(await scoresOf(nodes)).toEqual([1, 2, 3]);
+  expect(await scoresOf(nodes.slice(1))).toEqual([7, 8]);
 });
 
 describe('an extender without a kubeconfig', () => {
@@ -123,7 +262,7 @@ describe('an extender without a kubeconfig', () => {
   });
   afterAll(() => extender.stop());
 
-  test('prints a working scheduler configuration, and warns that it sees no Pods and rounds scores', async () => {
+  test('prints a working scheduler configuration, and warns that it rounds scores', async () => {
     const cluster = new Cluster({ scheduler: { config: extender.printed } });
     await cluster.kubectl('run nginx --image nginx');
     await cluster.until({ pod: 'nginx', condition: 'PodScheduled' });
@@ -134,8 +273,15 @@ describe('an extender without a kubeconfig', () => {
     expect(objectsIn(extender.printed)[0].profiles[0].plugins.multiPoint.disabled).toEqual([
       { name: 'ImageLocality' },
     ]);
-    expect(extender.printed).toMatch(/won't see any Pods.*85 and 94 both become 9/s);
+    expect(extender.printed).toContain('85 and 94 both become 9');
     await expect.poll(() => extender.log.at(-1)).toMatchObject({ pod: 'nginx', tiedByRounding: 1 });
+  });
+
+  test('lets the scheduler preempt anywhere, because its plugins only score', async () => {
+    const NodeNameToVictims = { 'node-1': { Pods: [podOn('node-1', 'old')], NumPDBViolations: 1 } };
+    expect(await extender.post('/preempt', { Pod: podOn(undefined, 'urgent'), NodeNameToVictims })).toEqual({
+      NodeNameToMetaVictims: { 'node-1': victims('old') },
+    });
   });
 
   test('survives random requests', async () => {
@@ -161,6 +307,50 @@ test('--config preserves the file’s weights, and moves the plugin’s weight t
   await extender.stop();
   expect(objectsIn(extender.printed)[0]).toMatchObject({
     profiles: [{ schedulerName: 'points', plugins: { score: { enabled: [fit] } } }],
-    extenders: [{ weight: 4 }],
+    extenders: [{ weight: 4, filterVerb: 'filter', preemptVerb: 'preempt' }],
   });
+  expect(extender.printed).not.toContain('percentageOfNodesToScore');
+});
+
+test('--image passes --config to the sidecar, and a filter makes the scheduler try every node', async () => {
+  const fit = { name: 'NodeResourcesFit', args: { scoringStrategy: { type: 'MostAllocated' } } };
+  const preemption = (args: object): object => ({ name: 'DefaultPreemption', args });
+  const plugin = `import { Status } from 'one-pod';
+    export const plugin = {
+      name: 'Only',
+      defaultArgs: { node: 'node-1' },
+      create: (args) => ({ filter: (pod, node) => node.name === args.node ? undefined : Status.unresolvable('no') }),
+    };`;
+  const only = { name: 'Only', args: { node: 'node-3' } };
+  const { stdout } = await runOnePod('extender a.ts --config mine.yaml --image mine', {
+    'a.ts': plugin,
+    'mine.yaml': JSON.stringify({
+      apiVersion: 'kubescheduler.config.k8s.io/v1',
+      kind: 'KubeSchedulerConfiguration',
+      percentageOfNodesToScore: 0,
+      profiles: [
+        {
+          percentageOfNodesToScore: 30,
+          pluginConfig: [preemption({ minCandidateNodesAbsolute: 5 }), only, fit],
+        },
+      ],
+    }),
+  });
+  const find = (wanted: string): Json => objectsIn(stdout).find(({ kind }) => kind === wanted);
+  const { data, metadata } = find('ConfigMap');
+  const [{ percentageOfNodesToScore, profiles }] = objectsIn(data['config.yaml']);
+  expect(percentageOfNodesToScore).toBe(100);
+  expect(profiles).toEqual([
+    { schedulerName: 'a', pluginConfig: [fit, preemption({ minCandidateNodesPercentage: 100 })] },
+  ]);
+
+  const { initContainers, volumes } = find('Deployment').spec.template.spec;
+  const [{ args, volumeMounts }] = initContainers;
+  expect(args).toContain('--config=/config/plugins.yaml');
+  expect(volumeMounts).toContainEqual({ name: 'config', mountPath: '/config', readOnly: true });
+  expect(volumes).toContainEqual({ name: 'config', configMap: { name: metadata.name } });
+  const sidecar = await startService('extender a.ts --config=plugins.yaml', { ...data, 'a.ts': plugin });
+  onTestFinished(async () => void (await sidecar.stop()));
+  const { Nodes } = await sidecar.post('/filter', { Pod: podOn(undefined, 'web'), Nodes: { items: nodes } });
+  expect(Nodes.items).toMatchObject([{ metadata: { name: 'node-3' } }]);
 });

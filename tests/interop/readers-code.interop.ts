@@ -9,9 +9,11 @@ import {
   loadOrCreateAuthority,
 } from '@one-pod/simulator/internal/node/certificates.ts';
 import { kubeconfigFor } from '@one-pod/simulator/internal/tests/interop/real-api-server.ts';
-import { start } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
+import { kubectl, start } from '@one-pod/simulator/internal/tests/interop/real-programs.ts';
 import { expect, onTestFinished, test } from 'vitest';
+import type { NodeOptions } from '#engine';
 import { listen } from '../../src/cli/server/listen.ts';
+import { applyEdits } from '../../src/explain/chapters/files.ts';
 import { adviceFor } from '../browser/pages/workbench/run-plugin.ts';
 import {
   expectedOutcomes,
@@ -32,6 +34,7 @@ import {
   runOnePod,
   startService,
 } from '../cli/running-service.ts';
+import { warmUpEdits } from '../compact/run-chapter.ts';
 import { type RealCluster, startRealCluster } from './real-cluster.ts';
 
 /** A pause for the API server to notice a new webhook. A reader takes longer than this to type a command. */
@@ -122,6 +125,115 @@ test("the real scheduler obeys a reader's extender when seven Pods are pending a
   ]);
   record('extender', [{ nodes: await list('nodes'), pods }, ...exchanges]);
 });
+
+/** Serves a plugin's file to a real scheduler that places all Pods. `edit` can change the printed configuration. */
+async function serveToScheduler(cluster: RealCluster, source: string, edit = (config: Json): Json => config) {
+  const files = { 'a.ts': source, kubeconfig: readFileSync(cluster.kubeconfig) };
+  const extender = await startService('extender a.ts --name default-scheduler', files);
+  onTestFinished(async () => void (await extender.stop()));
+  startScheduler(cluster, JSON.stringify(edit(objectsIn(extender.printed)[0])));
+  const create = (pods: Json[]) =>
+    kubectl(cluster.kubeconfig, 'create --validate=false -f -', {
+      input: pods.map((pod) => JSON.stringify(pod)).join('\n'),
+    });
+  return {
+    create,
+    nodeOf: (pod: string) => cluster.kubectl(`get pod ${pod} -o jsonpath={.spec.nodeName}`),
+    eventsOf: (pod: string) => cluster.kubectl(`get events --field-selector involvedObject.name=${pod}`),
+  };
+}
+
+/** A Pod that's deleted at once, although there's no kubelet to stop it. */
+const podOf = (name: string, spec: object = {}, labels: object = {}): Json => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, labels },
+  spec: { terminationGracePeriodSeconds: 0, containers: [{ name: 'app', image: 'nginx' }], ...spec },
+});
+
+/** Nodes with room for one Pod each. Only the last one has an SSD. */
+const smallNodes = (count: number): NodeOptions[] =>
+  Array.from({ length: count }, (_, index) => ({
+    name: `node-${index + 1}`,
+    pods: '1',
+    labels: { disk: index === count - 1 ? 'ssd' : 'hdd' },
+  }));
+
+const EMPTY_SSD = `import { Status } from 'one-pod';
+  export const plugin = {
+    name: 'EmptySsd',
+    filter: (pod, node) => node.labels.disk === 'ssd' && node.pods.length === 0 ? undefined : Status.unschedulable('no'),
+  };`;
+
+const onlyExtenders = ({ apiVersion, kind, clientConnection, extenders }: Json): Json => ({
+  apiVersion,
+  kind,
+  clientConnection,
+  extenders,
+});
+
+test.for([
+  { count: 3, config: 'the printed configuration', edit: undefined },
+  { count: 3, config: 'only its extenders', edit: onlyExtenders },
+  { count: 300, config: 'the printed configuration', edit: undefined },
+])(
+  'among $count nodes, with $config, urgent Pods only evict where the filter accepts them',
+  async ({ count, edit }, context) => {
+    const all = smallNodes(count);
+    const cluster = await startRealCluster(context, all);
+    await cluster.kubectl('create priorityclass urgent --value 1000');
+    const { create, nodeOf, eventsOf } = await serveToScheduler(cluster, EMPTY_SSD, edit);
+    await create(all.map(({ name }) => podOf(`on-${name}`, { nodeName: name })));
+    await create([podOf('first', { priorityClassName: 'urgent' })]);
+    await expect.poll(() => nodeOf('first')).toBe(`node-${count}`);
+    // The scheduler's first attempt has to find the node.
+    expect(await eventsOf('first')).not.toContain('no candidate node');
+    await create([podOf('second', { priorityClassName: 'urgent' })]);
+    await expect.poll(() => eventsOf('second')).toContain('no candidate node for preemption');
+    const left = await cluster.kubectl('get pods -o jsonpath={.items[*].metadata.name}');
+    expect(left.split(' ').sort()).toEqual(
+      ['first', 'second', ...all.slice(0, -1).map(({ name }) => `on-${name}`)].sort(),
+    );
+  },
+);
+
+test('among 300 nodes, each Pod finds the only one that fits at the first attempt', async (context) => {
+  const cluster = await startRealCluster(context, smallNodes(300));
+  const { create, nodeOf } = await serveToScheduler(cluster, EMPTY_SSD);
+  for (const name of ['a', 'b', 'c']) {
+    await create([podOf(name)]);
+    await expect.poll(() => nodeOf(name)).toBe('node-300');
+    await cluster.kubectl(`delete pod ${name}`);
+  }
+  expect(await cluster.kubectl('get events')).not.toContain('FailedScheduling');
+});
+
+test('if a score throws, the Pod waits, and its event says why', async (context) => {
+  const cluster = await startRealCluster(context, nodes);
+  const source = "export const plugin = { name: 'Yours', score() { throw new Error('no prices'); } };";
+  const { create, nodeOf, eventsOf } = await serveToScheduler(cluster, source);
+  await create([podOf('web')]);
+  await expect.poll(() => eventsOf('web')).toMatch(/FailedScheduling.*"Yours".*no prices/);
+  expect(await nodeOf('web')).toBe('');
+});
+
+test.for([
+  { version: "the book's", edits: [], redis: 'node-1' },
+  { version: 'the edited', edits: warmUpEdits['scheduler.ts'], redis: 'node-2' },
+])(
+  '$version scheduler.ts from chapter 3 sends redis to $redis, as in the page',
+  async ({ edits, redis }, context) => {
+    const cluster = await startRealCluster(context, [
+      { name: 'node-1', pods: '5' },
+      { name: 'node-2', pods: '2', labels: { disk: 'ssd' } },
+      { name: 'node-3', pods: '3', labels: { disk: 'hdd' } },
+    ]);
+    const source = applyEdits(readCellFile('cluster/scheduler.ts'), edits);
+    const { create, nodeOf } = await serveToScheduler(cluster, source);
+    await create([podOf('nginx', {}, { team: 'web' }), podOf('redis', {}, { team: 'data' })]);
+    await expect.poll(() => Promise.all(['nginx', 'redis'].map(nodeOf))).toEqual(['node-1', redis]);
+  },
+);
 
 test.for(Object.keys(expectedOutcomes) as StepName[])(
   'the commands in %s.mdx work on a real cluster',

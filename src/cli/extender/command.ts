@@ -67,8 +67,7 @@ export async function run(args: string[]): Promise<void> {
   const options: PluginOptions = { file, config: values.config, weight, credentials, timeoutMs: TIMEOUT_MS };
   const thread: Thread = new ProgramThread(new URL('./thread.ts', import.meta.url), options);
   const plugins = await thread.start<PluginProgram>();
-  const watches = Boolean(image || credentials);
-  const limitations = describeLimitations(plugins, watches);
+  const limitations = describeLimitations(plugins);
   const comments = [
     `This scheduler only places Pods with schedulerName: ${installation.name}.`,
     ...limitations,
@@ -87,13 +86,15 @@ export async function run(args: string[]): Promise<void> {
   await runService({
     name: 'extender',
     address,
-    routes: new Map((['filter', 'prioritize'] as const).map((verb) => [`/${verb}`, verbRoute(verb, thread)])),
+    routes: new Map(
+      (['filter', 'prioritize', 'preempt'] as const).map((verb) => [`/${verb}`, verbRoute(verb, thread)]),
+    ),
     bodyBytesMax: BODY_BYTES_MAX,
     isReady: () => isReady(thread),
     failed: thread.failed,
     instructions(url) {
       if (values.quiet) return '';
-      const endpoint = { url, ca: address.tls?.ca, watches };
+      const endpoint = { url, ca: address.tls?.ca, watches: Boolean(credentials) };
       if (values.manifests)
         return toYaml(comments, buildSchedulerManifests(plugins, installation, schedulerImage, endpoint));
       const kubeconfig =
@@ -126,7 +127,7 @@ const verbRoute =
     if ('output' in outcome) return outcome.output;
     const { error } = outcome;
     // The scheduler copies a filter's error into the Pod's events, but only if the status is 200. The
-    // response to `prioritize` has no error field, so it gets a 500.
+    // other verbs' responses have no error field, so they get a 500.
     return {
       status: verb === 'filter' ? 200 : 500,
       json: JSON.stringify({ Error: error }),

@@ -3,6 +3,7 @@
  * limitations.
  */
 import { base64 } from '@one-pod/simulator/api/encoding/base64.ts';
+import type { SchedulerConfiguration } from '@one-pod/simulator/internal/scheduler/configuration/scheduler-configuration.ts';
 import type { PluginSettings } from './plugins.ts';
 
 export const PORT = 8888;
@@ -23,16 +24,12 @@ export interface Endpoint {
  * `kubeconfig` if the scheduler runs in a Pod.
  */
 export function buildSchedulerConfiguration(
-  {
-    filters,
-    weight,
-    replaces,
-    kept: { profiles: [profile = {}] = [], percentageOfNodesToScore } = {},
-  }: PluginSettings,
+  { filters, weight, replaces, kept = {} }: PluginSettings,
   schedulerName: string,
   { url, ca, watches }: Endpoint,
   kubeconfig?: string,
 ): object {
+  const { profiles: [profile = {}] = [], percentageOfNodesToScore } = filters ? searchAllNodes(kept) : kept;
   const { multiPoint } = profile.plugins ?? {};
   const disabled = [...(multiPoint?.disabled ?? []), ...replaces.map((name) => ({ name }))];
   const plugins = {
@@ -49,7 +46,9 @@ export function buildSchedulerConfiguration(
     extenders: [
       {
         urlPrefix: url,
-        ...(filters && { filterVerb: 'filter' }),
+        // Plugins that only score need these too. Otherwise, the scheduler would ignore a failing extender.
+        filterVerb: 'filter',
+        preemptVerb: 'preempt',
         ...(weight > 0 && { prioritizeVerb: 'prioritize', weight }),
         nodeCacheCapable: watches,
         httpTimeout: `${TIMEOUT_SECONDS}s`,
@@ -59,19 +58,22 @@ export function buildSchedulerConfiguration(
   };
 }
 
+/**
+ * Makes the first profile try every node, both to place a Pod and to preempt others. In a large cluster, the
+ * scheduler would stop once enough nodes pass its own filters, and the extender might reject all of those.
+ */
+function searchAllNodes({ profiles: [first = {}] = [] }: SchedulerConfiguration): SchedulerConfiguration {
+  const { percentageOfNodesToScore: _, pluginConfig = [], ...profile } = first;
+  const preemption = { name: 'DefaultPreemption', args: { minCandidateNodesPercentage: 100 } };
+  const others = pluginConfig.filter(({ name }) => name !== preemption.name);
+  return { percentageOfNodesToScore: 100, profiles: [{ ...profile, pluginConfig: [...others, preemption] }] };
+}
+
 /** Lists the ways in which the plugins behave differently in an extender than in the book. */
-export function describeLimitations(
-  { filters, weight, configured }: PluginSettings,
-  watches: boolean,
-): string[] {
+export function describeLimitations({ weight, configured }: PluginSettings): string[] {
   return [
-    !watches && "There's no kubeconfig, so your plugins won't see any Pods on the nodes. Add --kubeconfig.",
     weight > 0 &&
       "Scores of 0 to 100 are rounded to an extender's 0 to 10, so small differences get lost: 85 and 94 both become 9.",
-    weight > 0 && 'If scoring fails, kube-scheduler places the Pod without your scores.',
-    filters &&
-      "Preemption doesn't ask your filter, so it won't make room on a node that your filter rejects.",
-    filters && 'In a cluster with more than 100 nodes, your filter may only be asked about some of them.',
     configured &&
       "From the program's scheduler configuration, only the settings for your own plugins are used.",
   ].filter((limitation) => limitation !== false);

@@ -1,4 +1,7 @@
-/** Reads what kube-scheduler sends an extender. Source: k8s.io/kube-scheduler/extender/v1, `ExtenderArgs`. */
+/**
+ * Reads what kube-scheduler sends an extender. Source: k8s.io/kube-scheduler/extender/v1, `ExtenderArgs` and
+ * `ExtenderPreemptionArgs`.
+ */
 
 import { deepFreeze, isJsonObject } from '@one-pod/simulator/api/object.ts';
 import type { Node, Pod } from '#engine';
@@ -12,17 +15,21 @@ export interface ParsedExtenderArgs {
   readonly nodes?: readonly Node[];
 }
 
-/**
- * Parses a request body, or throws a RequestError. Like Go, it ignores the case of the top-level field names.
- */
+/** The Pods that kube-scheduler would evict from one node. */
+export interface MetaVictims {
+  readonly Pods: readonly { readonly UID: string }[];
+  readonly NumPDBViolations: unknown;
+}
+
+export interface ParsedPreemptionArgs extends ParsedExtenderArgs {
+  /** The victims, by node name. */
+  readonly victims: ReadonlyMap<string, MetaVictims>;
+}
+
+/** Parses the body of a `filter` or `prioritize` request, or throws a RequestError. */
 export function parseExtenderArgs(body: string): ParsedExtenderArgs {
-  const fields = new Map(
-    Object.entries(parseObject(body)).map(([name, value]) => [name.toLowerCase(), value]),
-  );
-  const [rawPod, nodeNames, list] = ['pod', 'nodenames', 'nodes'].map((name) => fields.get(name));
-  if (!hasName(rawPod) || !isJsonObject(rawPod['spec']))
-    throw new RequestError(400, 'The body needs a Pod with a name and a spec.');
-  const pod = withTypeMeta<Pod>('Pod', rawPod);
+  const { pod, fields } = parseBody(body);
+  const [nodeNames, list] = [fields.get('nodenames'), fields.get('nodes')];
   const items = isJsonObject(list) ? (list['items'] ?? []) : undefined;
   if (Array.isArray(items) && items.every(hasName)) {
     const nodes = items.map((item) => withTypeMeta<Node>('Node', item));
@@ -30,6 +37,35 @@ export function parseExtenderArgs(body: string): ParsedExtenderArgs {
   }
   if (isStringList(nodeNames)) return { pod, nodeNames };
   throw new RequestError(400, 'The body needs NodeNames, or Nodes with a list of items.');
+}
+
+/** Parses the body of a `preempt` request, or throws a RequestError. */
+export function parsePreemptionArgs(body: string): ParsedPreemptionArgs {
+  const { pod, fields } = parseBody(body);
+  const byNode = fields.get('nodenametometavictims') ?? fields.get('nodenametovictims');
+  if (!isJsonObject(byNode))
+    throw new RequestError(400, 'The body needs NodeNameToMetaVictims or NodeNameToVictims.');
+  const victims = new Map(Object.entries(byNode).map(([node, each]) => [node, parseVictims(each)]));
+  return { pod, nodeNames: [...victims.keys()], victims };
+}
+
+function parseVictims(value: unknown): MetaVictims {
+  const { Pods, NumPDBViolations } = isJsonObject(value) ? value : {};
+  // Unless the extender is `nodeCacheCapable`, each victim is a whole Pod.
+  const uids = Array.isArray(Pods) && Pods.map((each) => each?.UID ?? each?.metadata?.uid);
+  if (!isStringList(uids)) throw new RequestError(400, "Each node's victims need a list of Pods with UIDs.");
+  return { Pods: uids.map((UID) => ({ UID })), NumPDBViolations };
+}
+
+/** Returns the request's Pod, and its top-level fields by their lowercase names, because Go ignores their case. */
+function parseBody(body: string): { pod: Pod; fields: ReadonlyMap<string, unknown> } {
+  const fields = new Map(
+    Object.entries(parseObject(body)).map(([name, value]) => [name.toLowerCase(), value]),
+  );
+  const pod = fields.get('pod');
+  if (!hasName(pod) || !isJsonObject(pod['spec']))
+    throw new RequestError(400, 'The body needs a Pod with a name and a spec.');
+  return { pod: withTypeMeta<Pod>('Pod', pod), fields };
 }
 
 const hasName = (value: unknown): value is JsonObject =>

@@ -42,6 +42,8 @@ const SIDECAR: Endpoint = { url: `http://127.0.0.1:${PORT}`, watches: true };
  */
 const resources = { requests: { cpu: '100m', memory: '128Mi' } };
 
+const configMount = { name: 'config', mountPath: '/config', readOnly: true };
+
 interface Sidecar {
   readonly image: string;
   /** The value of `--weight`. */
@@ -66,7 +68,7 @@ export function buildSchedulerManifests(
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: installation,
-      data: { 'config.yaml': toYaml([], [configuration]) },
+      data: { 'config.yaml': toYaml([], [configuration]), ...sidecar?.configFiles },
     },
     ...(sidecar ? [sidecar.configMap] : []),
   ];
@@ -84,7 +86,7 @@ export function buildSchedulerManifests(
         livenessProbe: { ...probe, failureThreshold: 8 },
         resources,
         securityContext,
-        volumeMounts: [{ name: 'config', mountPath: '/config', readOnly: true }],
+        volumeMounts: [configMount],
       },
     ],
     volumes: [{ name: 'config', configMap: { name } }, ...(sidecar ? [sidecar.volume] : [])],
@@ -103,9 +105,13 @@ export function buildSchedulerManifests(
 
 /**
  * Builds the extender's sidecar container, with its ConfigMap and volume. The scheduler only starts once the
- * sidecar is ready. Otherwise, it would place Pods without the extender's scores.
+ * sidecar is ready. `configFiles` go into the scheduler's ConfigMap.
  */
-function buildSidecar({ files }: PluginProgram, installation: Installation, { image, weight }: Sidecar) {
+function buildSidecar(
+  { files, pluginConfiguration }: PluginProgram,
+  installation: Installation,
+  { image, weight }: Sidecar,
+) {
   const { configMap, volume, mount, entry } = buildProgramMount(installation, files);
   // The kubelet can't reach the Pod's loopback address with httpGet.
   const probe = (path: string) => ({
@@ -117,15 +123,22 @@ function buildSidecar({ files }: PluginProgram, installation: Installation, { im
   const container = {
     name: 'extender',
     image,
-    args: ['extender', entry, '--quiet', ...(weight ? [`--weight=${weight}`] : [])],
+    args: [
+      'extender',
+      entry,
+      '--quiet',
+      ...(weight ? [`--weight=${weight}`] : []),
+      ...(pluginConfiguration ? ['--config=/config/plugins.yaml'] : []),
+    ],
     restartPolicy: 'Always',
     startupProbe: { ...probe('/readyz'), periodSeconds: 5, failureThreshold: 120 },
     livenessProbe: { ...probe('/healthz'), periodSeconds: 30 },
     resources,
     securityContext,
-    volumeMounts: [mount],
+    volumeMounts: [mount, configMount],
   };
-  return { configMap, volume, container };
+  const configFiles = pluginConfiguration && { 'plugins.yaml': toYaml([], [pluginConfiguration]) };
+  return { configMap, configFiles, volume, container };
 }
 
 /** Binds the service account to a ClusterRole, or to a Role if there's a `namespace`. */

@@ -40,6 +40,8 @@ export interface PluginSettings {
   readonly configured: boolean;
   /** The configuration from `--config`, without its entries for the program's plugins. */
   readonly kept?: SchedulerConfiguration | undefined;
+  /** The profiles from `--config`, with the weights and arguments of the program's plugins. */
+  readonly pluginConfiguration?: object | undefined;
 }
 
 /** The command-line options that select and configure the plugins. */
@@ -87,6 +89,11 @@ export function setUpPlugins(
     replaces: names.filter((name) => defaultReferences().some((builtIn) => builtIn.name === name)),
     configured: !fileConfig && config !== undefined,
     kept: fileConfig && withoutPlugins(fileConfig, names),
+    pluginConfiguration: fileConfig && {
+      apiVersion: fileConfig.apiVersion,
+      kind: fileConfig.kind,
+      profiles: fileConfig.profiles,
+    },
   };
   return { framework, handle, settings };
 }
@@ -147,7 +154,8 @@ function createHandle(view: ClusterView, framework: Framework): Handle {
     runFilters: (...args) => framework.runFiltersWithNominatedPods(...args),
     runAddPod: (...args) => framework.runAddPod(...args),
     runRemovePod: (...args) => framework.runRemovePod(...args),
-    nominatedPods: view.nominatedPods,
+    // `store` throws if the Pods aren't being watched.
+    nominatedPods: (nodeName) => (view.store('pods') ? view.nominatedPods(nodeName) : []),
     volumeBinder: () => throwUnavailable('handle.volumeBinder'),
     waitingPod: () => throwUnavailable('handle.waitingPod'),
     isPreempting: () => throwUnavailable('handle.isPreempting'),

@@ -29,8 +29,8 @@ const RETRY_MS = { first: 100, max: 10_000 };
 export class Reflector<T extends KubeObject> {
   /** The objects, keyed by `namespace/name`. */
   readonly store = new Map<string, T>();
-  /** False while the API server can't be watched, so the copy may be out of date. */
-  connected = true;
+  /** The last error while the API server can't be watched, which means that the copy may be out of date. */
+  error: string | undefined;
   readonly #connection: Connection;
   readonly #collection: Collection<T>;
   /** The version to resume watching from, or undefined if the collection has to be listed first. */
@@ -55,9 +55,9 @@ export class Reflector<T extends KubeObject> {
       } catch (error) {
         // After a network error, the watch can continue. After an answer such as 410 Gone, it can't.
         if (error instanceof RequestError) this.#resourceVersion = undefined;
-        delay = this.connected ? RETRY_MS.first : Math.min(2 * delay, RETRY_MS.max);
-        this.connected = false;
-        log('warn', 'watch failed, trying again', { path: this.#collection.path, error: String(error) });
+        delay = this.error ? Math.min(2 * delay, RETRY_MS.max) : RETRY_MS.first;
+        this.error = String(error);
+        log('warn', 'watch failed, trying again', { path: this.#collection.path, error: this.error });
       }
     }
   }
@@ -94,7 +94,7 @@ export class Reflector<T extends KubeObject> {
       resourceVersion,
     };
     const response = await this.#connection.get(path, { ...query, ...watch });
-    this.connected = true;
+    this.error = undefined;
     try {
       for await (const line of createInterface(response)) {
         const { type, object } = JSON.parse(line);

@@ -8,7 +8,7 @@ import { log } from '../service/log.ts';
 import type { RouteResponse } from '../service/service.ts';
 import { ClusterView } from './cluster-view.ts';
 import type { Credentials } from './connection.ts';
-import { parseExtenderArgs } from './extender-args.ts';
+import { type ParsedExtenderArgs, parseExtenderArgs, parsePreemptionArgs } from './extender-args.ts';
 import { isPlugin, type PluginFlags, type PluginSettings, setUpPlugins } from './plugins.ts';
 import { ExtenderVerbs } from './verbs.ts';
 
@@ -23,8 +23,8 @@ export interface PluginProgram extends PluginSettings {
 }
 
 export interface VerbCall {
-  readonly verb: 'filter' | 'prioritize';
-  /** ExtenderArgs as JSON. */
+  readonly verb: 'filter' | 'prioritize' | 'preempt';
+  /** The request's JSON. */
   readonly body: string;
 }
 
@@ -60,20 +60,22 @@ await answerCalls<PluginOptions, PluginCall>(kind, async (program, { credentials
 
 async function answerVerb(verbs: ExtenderVerbs, { verb, body }: VerbCall): Promise<RouteResponse> {
   try {
+    if (verb === 'preempt') {
+      const args = parsePreemptionArgs(body);
+      const accepted = await verbs.preempt(args);
+      return respond(
+        args,
+        { NodeNameToMetaVictims: Object.fromEntries(accepted) },
+        { passed: accepted.size },
+      );
+    }
     const args = parseExtenderArgs(body);
-    const { namespace, name } = args.pod.metadata;
-    const logFields = {
-      namespace: truncateForLog(namespace),
-      pod: truncateForLog(name),
-      nodes: args.nodeNames.length,
-    };
     if (verb === 'prioritize') {
       const { list, tiedByRounding } = await verbs.prioritize(args);
-      return { json: JSON.stringify(list), result: 'ok', details: { ...logFields, tiedByRounding } };
+      return respond(args, list, { tiedByRounding });
     }
     const result = await verbs.filter(args);
-    const passed = (result.NodeNames ?? result.Nodes?.items)?.length;
-    return { json: JSON.stringify(result), result: 'ok', details: { ...logFields, passed } };
+    return respond(args, result, { passed: (result.NodeNames ?? result.Nodes?.items)?.length });
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     const { status, message } = error;
@@ -84,6 +86,12 @@ async function answerVerb(verbs: ExtenderVerbs, { verb, body }: VerbCall): Promi
       details: { error: message },
     };
   }
+}
+
+function respond({ pod, nodeNames }: ParsedExtenderArgs, body: object, logFields: object): RouteResponse {
+  const [namespace, name] = [pod.metadata.namespace, pod.metadata.name].map(truncateForLog);
+  const details = { namespace, pod: name, nodes: nodeNames.length, ...logFields };
+  return { json: JSON.stringify(body), result: 'ok', details };
 }
 
 /**

@@ -1,8 +1,6 @@
-/**
- * Implements an extender's two verbs with plugins: `filter` runs PreFilter and Filter, and `prioritize` runs
- * PreScore and Score.
- */
+/** Implements an extender's verbs `filter`, `prioritize` and `preempt` with plugins. */
 
+import { isDeepStrictEqual } from 'node:util';
 import {
   type Framework,
   MAX_NODE_SCORE,
@@ -16,9 +14,10 @@ import {
   type Pod,
   Status,
 } from '#engine';
+import { truncateForLog } from '../service/json.ts';
 import { UserError } from '../user-error.ts';
 import type { ClusterView } from './cluster-view.ts';
-import type { ParsedExtenderArgs } from './extender-args.ts';
+import type { MetaVictims, ParsedExtenderArgs, ParsedPreemptionArgs } from './extender-args.ts';
 
 /**
  * The highest score that an extender can give (`MaxExtenderPriority` in k8s.io/kube-scheduler/extender/v1).
@@ -30,7 +29,8 @@ interface Cycle {
   readonly pod: Pod;
   readonly state: CycleState;
   readonly preFilter: Awaited<ReturnType<Framework['runPreFilter']>>;
-  scored: boolean;
+  /** The scores of the nodes that passed `filter`. It's only set until `prioritize` has answered. */
+  readonly priorities?: Priorities | undefined;
 }
 
 export interface Priorities {
@@ -40,15 +40,15 @@ export interface Priorities {
 }
 
 /**
- * Handles `filter` and `prioritize` requests. Both reject with a UserError if a plugin fails. Make one call
- * at a time, as a scheduler does.
+ * Handles the scheduler's requests. Each method rejects with a UserError if a plugin fails. Make one call at a
+ * time, as a scheduler does.
  */
 export class ExtenderVerbs {
   readonly #framework: Framework;
   readonly #handle: Handle;
   readonly #view: ClusterView;
   readonly #weight: number;
-  /** The previous scheduling cycle, or undefined if no node passed its filter. */
+  /** The previous scheduling cycle, or undefined if it found no node. */
   #last: Cycle | undefined;
 
   /** @param weight the extender's weight in the scheduler's configuration */
@@ -59,20 +59,22 @@ export class ExtenderVerbs {
     this.#weight = weight;
   }
 
+  /**
+   * Runs PreFilter and Filter. It also scores the nodes that pass, because kube-scheduler ignores an error from
+   * `prioritize`, and would place the Pod anyway.
+   */
   async filter(args: ParsedExtenderArgs): Promise<ExtenderFilterResult> {
     const cycle = await this.#beginCycle(args);
-    const filter = this.#framework.createFilter(args.pod, cycle.state);
     const passed = new Set<string>();
     const [failed, unresolvable] = [new Map<string, string>(), new Map<string, string>()];
     for (const name of args.nodeNames) {
-      const node = this.#view.cache.snapshot.get(name);
-      const answer = refusalByPreFilter(cycle, name) ?? (node ? filter(node) : unknownNode);
-      const status = answer && (await answer);
+      const status = await this.#filterNode(cycle, name);
       if (!status) passed.add(name);
-      else if (!status.rejected) throw new UserError(status.message);
       else (status.code === 'Unschedulable' ? failed : unresolvable).set(name, status.message);
     }
-    if (passed.size > 0) this.#last = cycle;
+    // As in kube-scheduler, a single node wins without being scored.
+    const priorities = passed.size > 1 ? await this.#score(cycle, [...passed]) : undefined;
+    if (passed.size > 0) this.#last = { ...cycle, priorities };
     return {
       ...(args.nodes
         ? { Nodes: { items: args.nodes.filter(({ metadata }) => passed.has(metadata.name ?? '')) } }
@@ -82,18 +84,65 @@ export class ExtenderVerbs {
     };
   }
 
+  /** Returns the scores from `filter`, or runs PreScore and Score if the request is about other nodes. */
   async prioritize(args: ParsedExtenderArgs): Promise<Priorities> {
-    const { pod, nodeNames } = args;
-    // Reuse the cycle from `filter` for the same Pod, so that Score can read the state that Filter wrote.
     const last = this.#last;
-    const cycle = last && !last.scored && isSamePod(last.pod, pod) ? last : await this.#beginCycle(args);
-    this.#last = { ...cycle, scored: true };
-    const nodes = nodeNames
-      .map((name) => this.#view.cache.snapshot.get(name))
-      .filter((node): node is NodeInfo => node !== undefined);
+    // Reuse the cycle from `filter` for the same Pod, so that Score can read the state that Filter wrote.
+    const { priorities, ...cycle } =
+      last?.priorities && isSamePod(last.pod, args.pod) ? last : await this.#beginCycle(args);
+    this.#last = cycle;
+    const scored = priorities?.list.map(({ Host }) => Host);
+    return priorities && isDeepStrictEqual(scored, args.nodeNames)
+      ? priorities
+      : this.#score(cycle, args.nodeNames);
+  }
+
+  /** Returns the victims on the nodes that would pass the filter without them. The scheduler spares the others. */
+  async preempt(args: ParsedPreemptionArgs): Promise<ReadonlyMap<string, MetaVictims>> {
+    // Plugins that only score accept every node, which takes no kubeconfig to find out.
+    if (!this.#framework.has('preFilter') && !this.#framework.has('filter')) return args.victims;
+    const cycle = await this.#beginCycle(args);
+    const accepted = new Map<string, MetaVictims>();
+    for (const [name, victims] of args.victims)
+      if (!(await this.#filterNode(cycle, name, victims))) accepted.set(name, victims);
+    if (accepted.size > 0) this.#last = cycle;
+    return accepted;
+  }
+
+  /** Returns why the Pod doesn't fit the node, or undefined if it fits. */
+  async #filterNode(cycle: Cycle, name: string, victims?: MetaVictims): Promise<Status | undefined> {
+    const node = this.#view.cache.snapshot.get(name);
+    const status =
+      refusalByPreFilter(cycle, name) ?? (node ? await this.#runFilters(cycle, node, victims) : unknownNode);
+    if (status && !status.rejected) throw new UserError(status.message);
+    return status;
+  }
+
+  async #runFilters(
+    { pod, state }: Cycle,
+    node: NodeInfo,
+    victims?: MetaVictims,
+  ): Promise<Status | undefined> {
+    if (!victims) return this.#framework.runFiltersWithNominatedPods(pod, node, state);
+    const [nodeAfter, stateAfter] = [node.clone(), state.clone()];
+    const uids = new Set<unknown>(victims.Pods.map(({ UID }) => UID));
+    for (const victim of node.podInfos.filter((info) => uids.has(info.pod.metadata.uid))) {
+      nodeAfter.removePod(victim.pod);
+      const error = await this.#framework.runRemovePod(pod, victim, nodeAfter, stateAfter);
+      if (error) return error;
+    }
+    return this.#framework.runFiltersWithNominatedPods(pod, nodeAfter, stateAfter);
+  }
+
+  async #score({ pod, state }: Cycle, nodeNames: readonly string[]): Promise<Priorities> {
+    const nodes = nodeNames.map((name) => {
+      const node = this.#view.cache.snapshot.get(name);
+      if (!node) throw new UserError(`The extender's cluster has no node called ${truncateForLog(name)}.`);
+      return node;
+    });
     const scores =
-      (await this.#framework.runPreScore(pod, nodes, cycle.state)) ??
-      (await this.#framework.runScore(pod, nodes, cycle.state));
+      (await this.#framework.runPreScore(pod, nodes, state)) ??
+      (await this.#framework.runScore(pod, nodes, state));
     if (scores instanceof Status) throw new UserError(scores.message);
     // Scale the total to 0–10. The scheduler multiplies it by 10 and by the weight, which restores it except
     // for rounding.
@@ -112,15 +161,10 @@ export class ExtenderVerbs {
     const previous = this.#last?.pod;
     this.#last = undefined;
     if (previous && !isSamePod(previous, pod)) await view.waitUntilPlaced(previous);
-    if (view.connection) await view.waitForNodes(nodeNames);
-    else if (nodes) view.replaceNodes(nodes);
-    else
-      throw new UserError(
-        'The extender has no kubeconfig, so it needs whole nodes. Set nodeCacheCapable to false.',
-      );
+    await view.updateSnapshot(nodeNames, nodes);
     const state = CycleState.of(pod, this.#handle);
-    const preFilter = await this.#framework.runPreFilter(pod, view.cache.updateSnapshot().list, state);
-    return { pod, state, preFilter, scored: false };
+    const preFilter = await this.#framework.runPreFilter(pod, view.cache.snapshot.list, state);
+    return { pod, state, preFilter };
   }
 }
 
