@@ -61,12 +61,12 @@ export function computeFigures(cluster: Cluster, places: Places): DayFigures {
   };
 }
 
-/** One metric's value on each day, without and with the rule. Lower is better. */
+/** One metric's value on each day, without and with the rule. */
 export interface Series extends Readonly<Record<Side, readonly number[]>> {
   readonly figure: 'pending' | 'waiting' | 'nodes' | 'zones' | 'cost' | 'own';
   readonly name: string;
   /** The rule's effect. `fewer Pods` means that the metric improved, but fewer Pods got a node. */
-  readonly verdict: 'better' | 'worse' | 'same' | 'could be chance' | 'fewer Pods';
+  readonly verdict: 'better' | 'worse' | 'same' | 'could be chance' | 'fewer Pods' | 'rises' | 'falls';
 }
 
 /** Whether significantly more Pods lack a node with the rule than without it. */
@@ -89,7 +89,9 @@ export function buildSeries(
     const [before = [], after = []] = (['without', 'with'] as const).map((side) =>
       days.map((day) => read(day[side].figures) ?? 0),
     );
-    return { figure, name, without: before, with: after, verdict: verdictOf(before, after) };
+    // Only the reader knows whether their own metric should be high or low.
+    const verdict = (figure === 'own' ? directionOf : verdictOf)(before, after);
+    return { figure, name, without: before, with: after, verdict };
   };
   const hasFewer = placesFewerPods(days);
   const { cost, own = {} } = days[0]?.with.figures ?? {};
@@ -134,4 +136,10 @@ export function verdictOf(before: readonly number[], after: readonly number[], t
   if (chance * tries > SIGNIFICANCE_LEVEL || wins > losses !== meanOf(after) < meanOf(before))
     return 'could be chance';
   return wins > losses ? 'better' : 'worse';
+}
+
+/** Like `verdictOf`, for a metric that's neither better nor worse when it's lower. */
+export function directionOf(before: readonly number[], after: readonly number[]): Series['verdict'] {
+  const verdict = verdictOf(before, after);
+  return verdict === 'better' ? 'falls' : verdict === 'worse' ? 'rises' : verdict;
 }

@@ -2,17 +2,17 @@
  * Analyzes a scheduler comparison. The headline, the notes and the table all use this result, so they agree.
  */
 import type { Comparison, UntestedField } from './comparison.ts';
-import { buildSeries, placesFewerPods, type Series, type Side, verdictOf } from './figures.ts';
+import { buildSeries, directionOf, placesFewerPods, type Series, type Side } from './figures.ts';
 import { findHarms, type Harm } from './harms.ts';
 import { appsThatAre, listMetricMembers, type MetricMember } from './members.ts';
-import { isCustomMetric, isSearched, isShift, type MetricKey, metricOf } from './metrics.ts';
+import { isCustomMetric, isSearched, isShift, type MetricKey } from './metrics.ts';
 import { findExtraMetrics, relativeChangeOf } from './more-figures.ts';
 import { findShift, meanChangeOf, type Shift } from './shift.ts';
 
 export interface MetricRow extends Pick<Series, 'name' | Side> {
   readonly figure: MetricKey;
   /** The rule's effect on the metric. It's `rises` or `falls` if we can't tell which direction is better. */
-  readonly verdict: Series['verdict'] | 'rises' | 'falls' | 'not tested';
+  readonly verdict: Series['verdict'] | 'not tested';
   /** Whether the metric counts one of the result's `harms`, even if its change isn't significant. */
   readonly hasHarm?: boolean;
 }
@@ -71,22 +71,16 @@ export function analyzeComparison(comparison: Comparison): ComparisonResult {
   const harms = hasMovedPods ? findHarms(comparison) : [];
   const table = series.map((row): MetricRow => {
     if (harms.some(({ figures }) => figures.includes(row.figure))) return { ...row, hasHarm: true };
-    if (!isCustomMetric(row)) return row;
-    return withNeutralVerdict({
-      ...row,
-      verdict: lacksFields(row.name) ? 'not tested' : verdictOf(row.without, row.with),
-    });
+    return isCustomMetric(row) && lacksFields(row.name) ? { ...row, verdict: 'not tested' } : row;
   });
   const shift = hasMovedPods ? findShift(comparison) : undefined;
   const searchedRows = [
     ...(shift ? [{ figure: 'shift' as const, name: `Pods on ${shift.name}`, ...sidesOf(shift) }] : []),
     ...(hasMovedPods ? findExtraMetrics(comparison) : []),
-  ].map((row) =>
-    withNeutralVerdict({
-      ...row,
-      verdict: hasFewer && !isShift(row) && meanChangeOf(row) < 0 ? 'fewer Pods' : 'better',
-    }),
-  );
+  ].map((row): MetricRow => {
+    if (meanChangeOf(row) > 0) return { ...row, verdict: 'rises' };
+    return { ...row, verdict: hasFewer && !isShift(row) && meanChangeOf(row) < 0 ? 'fewer Pods' : 'falls' };
+  });
   const rows = [...table, ...preemptionRows(comparison), ...searchedRows];
   // For a shift between groups of nodes, use the group with the largest relative change.
   const sizeOf = (row: MetricRow): number =>
@@ -117,23 +111,10 @@ const sidesOf = (series: Pick<Series, Side>): Pick<Series, Side> => ({
   with: series.with,
 });
 
-const withNeutralVerdict = (row: MetricRow): MetricRow =>
-  !metricOf(row).judged && (row.verdict === 'better' || row.verdict === 'worse')
-    ? { ...row, verdict: meanChangeOf(row) > 0 ? 'rises' : 'falls' }
-    : row;
-
 function preemptionRows({ days }: Comparison): MetricRow[] {
   const on = (side: Side): number[] => days.map((day) => day[side].preempted?.length ?? 0);
   const [before, after] = [on('without'), on('with')];
   if (![...before, ...after].some(Boolean)) return [];
-  const verdict = verdictOf(before, after);
-  return [
-    withNeutralVerdict({
-      figure: 'preempted',
-      name: 'preempted Pods',
-      without: before,
-      with: after,
-      verdict,
-    }),
-  ];
+  const verdict = directionOf(before, after);
+  return [{ figure: 'preempted', name: 'preempted Pods', without: before, with: after, verdict }];
 }

@@ -70,11 +70,7 @@ export function buildFindingsView(comparison: Comparison): View {
     .flatMap((sentence) => (title.includes(sentence) ? [] : `${sentence}.`));
   const caveat = 'Each day places the Pods from scratch, but a real scheduler never moves a running Pod.';
   return {
-    // Use the verdicts in `series`, which treat a lower custom metric as better. Those in `result` are
-    // neutral.
-    ...tableOf(
-      series.map((each, at) => (result.rows[at]?.verdict === 'not tested' ? result.rows[at] : each)),
-    ),
+    ...tableOf(result.rows.slice(0, series.length)),
     title,
     caption: [describeHarms(comparison, result.harms), caveat, ...others, ...remarksOf(comparison, result)]
       .join(' ')

@@ -91,6 +91,19 @@ test('verdictOf doesn’t say “better” if a few large losses cancel out many
   expect(verdicts).toEqual(['better', 'could be chance', 'could be chance']);
 });
 
+test.for<[string, string, [number, number]]>([
+  ['rises', '0000', [0, 2]],
+  ['falls', '0000', [2, 0]],
+  ['falls', '000p', [2, 0]],
+])('both tables say that a custom metric %s, without judging it (%s)', ([text, after, own]) => {
+  for (const view of [buildFindingsView, buildCountsView]) {
+    const { rows } = view(buildComparison('0213', after, { own })) as {
+      rows: readonly (readonly object[])[];
+    };
+    expect(rows.at(-1)?.at(-1)).toEqual({ text, tone: 'muted' });
+  }
+});
+
 test('formatShortNumber shows fewer decimals for larger numbers', () => {
   const shown = [0.044, 0.16, 99.94, 100.4, 1234.5, -0.044, -250.2].map(formatShortNumber);
   expect(shown).toEqual(['0.04', '0.2', '99.9', '100', '1235', '-0.04', '-250']);
