@@ -71,12 +71,18 @@ test('a proxy that throws is printed with its error', () => {
   expect(formatValue(new Proxy({}, { ownKeys }))).toBe("[a value that can't be shown: Error: no]");
 });
 
-test('formatValue prints an iterator’s remaining items without consuming them', () => {
-  const keys = new Map(Object.entries({ a: 1, b: 2, c: 3 })).keys();
-  expect(formatValue(keys)).toBe("[Map Iterator] { 'a', 'b', 'c' }");
-  keys.next();
-  expect(formatValue(keys)).toBe("[Map Iterator] { 'b', 'c' }");
-  expect([...keys]).toEqual(['b', 'c']);
+test.each([
+  ['Map Iterator', new Map(Object.entries({ a: 1, b: 2, c: 3 })).keys()],
+  ['Set Iterator', new Set('abc').values()],
+  ['Array Iterator', ['a', 'b', 'c'].values()],
+  ['URLSearchParams Iterator', new URLSearchParams('a&b&c').keys()],
+])('printing a %s doesn’t end the loop that uses it', (tag, keys) => {
+  const visited: string[] = [];
+  for (const key of keys) {
+    visited.push(key);
+    expect(formatValue(keys)).toBe(`[${tag}: write \`[...value]\` to see its items]`);
+  }
+  expect(visited).toEqual(['a', 'b', 'c']);
 });
 
 test('printing a generator doesn’t run it', () => {

@@ -101,10 +101,8 @@ function formatObject(value: object, inner: (item: unknown) => string, indent: s
   const tag = Object.prototype.toString.call(value).slice('[object '.length, -1);
   if (tag === 'URLSearchParams' || tag === 'Headers')
     return wrap(`${tag} {`, [...(value as Iterable<Pair>)].map(pair), '}', indent);
-  if (tag.endsWith(' Iterator'))
-    return wrap(`[${tag}] {`, peek(value as Iterable<unknown>).map(inner), '}', indent);
-  // Don't iterate these, because that would run the reader's code, which may never end.
-  if (tag === 'Generator' || tag === 'Iterator Helper')
+  // Don't iterate these, because that would use up their items, or run the reader's code.
+  if (tag === 'Generator' || tag.includes('Iterator'))
     return `[${tag}: write \`[...value]\` to see its items]`;
   if (tag === 'AsyncGenerator') return `[${tag}: write \`for await\` to see its items]`;
   if (tag === 'WeakMap' || tag === 'WeakSet') return `${tag} { <items unknown> }`;
@@ -122,17 +120,6 @@ function formatObject(value: object, inner: (item: unknown) => string, indent: s
   const items = keys.filter((key) => !/^(?:name|message|cause|calledAt|chain)$/.test(key)).map(field);
   if (value.cause !== undefined) items.push(`[cause]: ${inner(value.cause)}`);
   return items.length > 0 ? wrap(`${title} {`, items, '}', indent) : title;
-}
-
-/**
- * Lists what's left in a collection's iterator. JavaScript can only do that by using the iterator up, so the iterator
- * gets a `next` that repeats those items.
- */
-function peek(iterator: Iterable<unknown>): unknown[] {
-  const items = [...iterator];
-  const again = items.values();
-  Object.defineProperty(iterator, 'next', { value: () => again.next(), configurable: true });
-  return items;
 }
 
 function itemsOf(array: readonly unknown[], inner: (item: unknown) => string): string[] {
