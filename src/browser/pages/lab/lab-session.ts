@@ -15,6 +15,8 @@ const LOG_CHARACTERS_MAX = 20_000;
 const NOT_NEEDED = 'You don’t need it for the programs in the steps.';
 const NEEDS_HEADERS =
   'The Lab needs two headers that this server doesn’t send (Cross-Origin-Opener-Policy and Cross-Origin-Embedder-Policy). A service worker can add them in your browser. It doesn’t store anything, and you can remove it here.';
+const RESTART_DELETES =
+  'A restart keeps the programs in the editor, and deletes your other files and packages.';
 const ESCAPE = String.fromCharCode(27);
 
 /** Imports the WebContainer code. It's large, so it only loads when the reader starts the Lab. */
@@ -170,12 +172,19 @@ export class LabSession {
     if (!isCurrent()) return void controlPlane.stop();
     this.#controlPlane = controlPlane;
     const url = await controlPlane.url;
-    if (url && isCurrent()) this.status.value = `${file} is running. Its API server is at ${url}.`;
+    if (url && isCurrent()) {
+      this.phase.value = 'open';
+      this.status.value = `${file} is running. Its API server is at ${url}.`;
+    }
     const { exitCode, isPortTaken } = await controlPlane.exit;
     if (!isCurrent()) return;
     // The program that didn't stop still has the port, and only a new container frees it.
-    if (isStuck && isPortTaken) return this.restart();
-    this.status.value = `${file} exited with code ${exitCode}. Its output says why.`;
+    if (isStuck && isPortTaken)
+      this.#handleContainerState({
+        kind: 'broken',
+        words: `The previous program is stuck, so ${file} can’t use its port.`,
+      });
+    else this.status.value = `${file} exited with code ${exitCode}. Its output says why.`;
   }
 
   #print(text: string): void {
@@ -183,7 +192,8 @@ export class LabSession {
   }
 
   #handleContainerState(state: ContainerState): void {
-    if (state.kind === 'starting' || state.kind === 'broken') this.status.value = state.words;
+    if (state.kind === 'starting') this.status.value = state.words;
+    if (state.kind === 'broken') this.status.value = `${state.words} ${RESTART_DELETES}`;
     if (state.kind === 'late')
       this.status.value = `${state.words} If it starts after all, the Lab opens. ${NOT_NEEDED}`;
     if (state.kind === 'late' || state.kind === 'broken') this.phase.value = state.kind;
