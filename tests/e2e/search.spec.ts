@@ -33,21 +33,27 @@ test('the / key opens the search dialog, which finds a step by its name and open
 test.describe(() => {
   test.use(firstVisit);
 
-  test('if the search’s worker is very late, trying again works once it has arrived', async ({
+  test('the search waits for a slow worker, and can be tried again if the worker fails to load', async ({
     page,
     consoleErrors,
   }) => {
-    const release = await holdBack(page, /pagefind-worker\.js/);
+    await page.clock.install();
+    await page.route(/pagefind-worker\.js/, (route) => route.abort());
     await page.goto('3-handoff/score/');
     await page.keyboard.press('/');
     const dialog = page.getByRole('dialog', { name: 'Search' });
     await dialog.getByRole('searchbox').fill('Score');
     await expect(dialog).toContainText('Couldn’t load the search');
-    release();
+    expect(consoleErrors.splice(0).filter((error) => !error.includes('ERR_FAILED'))).toEqual([]);
+
+    const release = await holdBack(page, /pagefind-worker\.js/);
+    const requested = page.waitForRequest(/pagefind-worker\.js/);
     await dialog.getByRole('button', { name: 'Try again' }).click();
+    await requested;
+    await page.clock.fastForward(60_000);
+    await expect(dialog).toContainText('Searching…');
+    release();
     await expect(dialog.getByRole('link').first()).toContainText('Step 14, Score');
-    // Without its worker, Pagefind tries WebAssembly in the page, which the page's policy forbids.
-    expect(consoleErrors.splice(0).filter((error) => !/WebAssembly|WASM/.test(error))).toEqual([]);
   });
 });
 

@@ -64,22 +64,33 @@ export async function writeIndex(root: string): Promise<number> {
     if (!needed.test(path)) continue;
     const file = join(root, 'pagefind', path);
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, path.endsWith('.js') ? withLoadErrors(Buffer.from(content).toString()) : content);
+    writeFileSync(file, path.endsWith('.js') ? applyPatches(path, Buffer.from(content).toString()) : content);
   }
   await close();
   return count;
 }
 
-/**
- * Patches Pagefind's script, so that a search fails if a chunk of the index can't be loaded. Pagefind only logs
- * that error, and then finds nothing.
- */
-function withLoadErrors(script: string): string {
-  const ignoredError = /(?<="load_(?:index|filter)_chunk"\)\))\.catch\(\(\)=>\{\}\)/g;
-  if (script.match(ignoredError)?.length !== 2)
-    throw new Error('Pagefind loads its chunks differently now. Update or remove withLoadErrors.');
-  return script.replace(ignoredError, '');
-}
+/** Our changes to Pagefind's scripts, which have no options for them. */
+const patches: readonly (readonly [file: RegExp, code: RegExp, replacement: string])[] = [
+  // Fail if a chunk of the index can't be loaded. Pagefind only logs that error, and then finds nothing.
+  [/\.js$/, /(?<="load_index_chunk"\)\))\.catch\(\(\)=>\{\}\)/, ''],
+  [/\.js$/, /(?<="load_filter_chunk"\)\))\.catch\(\(\)=>\{\}\)/, ''],
+  // Wait for a slow worker, and fail without one. Pagefind would run its WebAssembly in the page, which our
+  // Content Security Policy forbids.
+  [/^pagefind\.js$/, /,new Promise\([^;]*"Worker initialization timeout"[^\]]*/, ''],
+  [
+    /^pagefind\.js$/,
+    /console\.warn\("Failed to initialize Pagefind in the web worker[^}]*\}[^}]*/,
+    'throw error;',
+  ],
+];
+
+const applyPatches = (path: string, script: string): string =>
+  patches.reduce((text, [file, code, replacement]) => {
+    if (file.test(path) && !code.test(text))
+      throw new Error(`Pagefind's ${path} has changed. Update the patch ${code}.`);
+    return text.replace(code, replacement);
+  }, script);
 
 function kindOf(file: string, { anchor, title, page, searches }: SearchEntry): SearchResultKind {
   if (references.test(file)) return 'reference';

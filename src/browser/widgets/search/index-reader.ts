@@ -140,4 +140,6 @@ function resembles({ content, meta }: Result, words: readonly string[]): boolean
   return beginnings.some((beginning) => text.includes(beginning));
 }
 
-const load = async (): Promise<Pagefind> => (await import(/* @vite-ignore */ address)).createInstance();
+/** Opens the index. A book that's opened from a file can't start workers, so its search page runs Pagefind itself. */
+const load = async (): Promise<Pagefind> =>
+  (await import(/* @vite-ignore */ address)).createInstance({ noWorker: location.protocol === 'file:' });

@@ -68,7 +68,7 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
         onKeyDown={onKeyDown}
       />
       <p class="label" aria-live="polite" aria-atomic="true">
-        {statusOf(results)}
+        {words === '' || words === results.words ? statusOf(results) : 'Searching…'}
       </p>
       {!results.found && (
         <button type="button" class="plain-button" onClick={retry}>
