@@ -14,6 +14,7 @@ import { type Cluster, type ClusterOptions, host } from '#engine';
 import { cellErrorFrom, type ShiftedFile } from '../runtime/errors/errors.ts';
 import { FROZEN_HINT, isFrozenWrite } from '../runtime/errors/frozen-write.ts';
 import { normalizeLineEndings } from '../runtime/line-endings.ts';
+import { ENGINE_IMPORTS } from '../runtime/link/engine-import.ts';
 import { readSource } from '../runtime/link/link.ts';
 import { type LinkedModule, originalPosition } from '../runtime/link/linked-module.ts';
 import { UserError } from './user-error.ts';
@@ -107,7 +108,7 @@ function registerModuleHooks(): void {
   registerHooks({
     resolve(specifier, context, next) {
       if (!context.parentURL?.endsWith(PROGRAM_URL_SUFFIX)) return next(specifier, context);
-      if (specifier === '#engine' || specifier === 'one-pod') return { url: engine, shortCircuit: true };
+      if (ENGINE_IMPORTS.includes(specifier)) return { url: engine, shortCircuit: true };
       const resolved = next(specifier, context);
       return /^\..*\.m?[jt]s$/.test(specifier) ? { url: `${resolved.url}${PROGRAM_URL_SUFFIX}` } : resolved;
     },

@@ -6,6 +6,7 @@ import { type LinkedModule, originalColumn, relink } from '../../src/runtime/lin
 import { wrapForSyntaxCheck } from '../../src/runtime/link/module-body.ts';
 import { readModule } from '../../src/runtime/link/module-syntax.ts';
 import { withSyntaxErrorPlace } from '../../src/runtime/link/syntax-error-in-node.ts';
+import { needsNode } from '../../src/runtime/needs-node.ts';
 
 const engine = { values: ['Cluster', 'display'], types: ['ScorePlugin'] };
 const linked = (files: Record<string, string>, entry = 'cell.ts') => link({ files, entry }, { engine });
@@ -34,6 +35,29 @@ test.each(['Pod', 'weight', 'Deep', 'ScorePlugin', 'all'])(
     expect(errorOf({ ...files, 'cell.ts': `import { type ${name} } from './a.ts';` })).toBeUndefined();
   },
 );
+
+test.each([
+  'one-pod',
+  'one-pod/lib/index.js',
+  'one-pod@0.1.0',
+  '@one-pod/simulator',
+  '@one-pod/simulator/api/object.ts',
+])('%s is the engine in every tab and every kind of import', (name) => {
+  const files = {
+    'cell.ts': `import { Cluster } from './a.ts';\nawait import('${name}');\nawait import(\`${name}\`);`,
+    'a.ts': `import { display } from '${name}';\nexport * from '${name}';`,
+  };
+  expect(needsNode(files)).toBe(false);
+  const js = linked(files).map((module) => relink(module, (target) => target));
+  expect(js.join().match(/#engine/g)).toHaveLength(4);
+  expect(errorOf({ 'cell.ts': `import { dispaly } from '${name}';` })).toMatchObject({
+    message: `'${name}' doesn't export \`dispaly\`.`,
+  });
+});
+
+test('a package whose name only starts like one-pod isn’t the engine', () => {
+  expect(needsNode({ 'cell.ts': "import 'one-pod-tools';" })).toBe(true);
+});
 
 test('link orders modules after their imports, and preserves line numbers', () => {
   const modules = linked({

@@ -2,15 +2,15 @@
  * A thread in which prerender.ts runs programs, one after another. They share a realm that's reset in between,
  * because the engine is several times faster once V8 has optimized it.
  */
-import { posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { type Context, constants, createContext, Script, SourceTextModule, SyntheticModule } from 'node:vm';
 import { parentPort, workerData } from 'node:worker_threads';
 import { CellException } from '../../runtime/errors/errors.ts';
 import { withReaderCodePlace } from '../../runtime/errors/reader-code-place.ts';
+import { ENGINE } from '../../runtime/link/engine-import.ts';
 import type { ExportedNames } from '../../runtime/link/exported-names.ts';
 import { link } from '../../runtime/link/link.ts';
-import { type LinkedModule, withOriginalPosition } from '../../runtime/link/linked-module.ts';
+import { type LinkedModule, resolve, withOriginalPosition } from '../../runtime/link/linked-module.ts';
 import { withSyntaxErrorPlace } from '../../runtime/link/syntax-error-in-node.ts';
 import type { Program, RunMessage } from '../../runtime/protocol.ts';
 import { LOADED_MODULES } from './loaded-modules.ts';
@@ -41,7 +41,6 @@ const sharedGlobals = [
   ...['fetch', 'setImmediate', 'setInterval', 'setTimeout', 'WebSocket', 'EventSource'],
 ] as const;
 
-const ENGINE = '#engine';
 /** The URL prefix of a program's files in stack traces. */
 const SCHEME = 'cell:///';
 
@@ -134,8 +133,7 @@ async function evaluate(
   );
   const modulesByName = new Map<string, SourceTextModule | SyntheticModule>([[ENGINE, engineModule]]);
   const resolveImport = (specifier: string, importer: string): SourceTextModule | SyntheticModule => {
-    const target = specifier.startsWith('.') ? posix.join(posix.dirname(importer), specifier) : specifier;
-    const module = modulesByName.get(target);
+    const module = modulesByName.get(resolve(specifier, importer));
     if (!module) throw new Error(`'${specifier}' isn't part of the program`);
     return module;
   };
@@ -152,7 +150,7 @@ async function evaluate(
     });
     modulesByName.set(file, module);
   }
-  const main = resolveImport(`./${posix.basename(entry)}`, entry);
+  const main = resolveImport(`./${entry}`, '');
   await main.link((specifier, importer) => resolveImport(specifier, fileOf(importer)));
   await main.evaluate();
 }

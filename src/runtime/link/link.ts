@@ -9,6 +9,7 @@ import { transform } from 'sucrase';
 import { isYaml } from '../card-text.ts';
 import { CellException, syntaxSentence } from '../errors/errors.ts';
 import type { CellError, Program } from '../protocol.ts';
+import { ENGINE } from './engine-import.ts';
 import { type ExportedNames, readExportedNames, withoutExportedType } from './exported-names.ts';
 import { type LinkedModule, originalPosition, resolve, type StrippedFile } from './linked-module.ts';
 import { type ImportStatement, type ParseError, readModule } from './module-syntax.ts';
@@ -31,7 +32,6 @@ export interface LinkOptions {
   whyMissing?(specifier: string, names: readonly string[]): Pick<CellError, 'message' | 'hint'> | undefined;
 }
 
-const ENGINE = '#engine';
 const NAMES_LISTED = 6;
 
 /**
@@ -54,7 +54,7 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
         errorAt(name, message, module, statement.specifierStart, hint);
       const target = resolve(statement.specifier, file);
       if (target === ENGINE) {
-        checkNames(module, statement, ENGINE, options.engine);
+        checkNames(module, statement, statement.specifier, options.engine);
       } else if (isYaml(target)) {
         throw fail(
           'ImportError',

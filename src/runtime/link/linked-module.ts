@@ -1,6 +1,7 @@
 /** Resolves the imports of a module whose types are stripped, and maps its columns back to the reader's text. */
 
 import type { CellError, RunMessage } from '../protocol.ts';
+import { ENGINE, isEngineImport } from './engine-import.ts';
 import type { ModuleSyntax } from './module-syntax.ts';
 
 export interface StrippedFile {
@@ -28,11 +29,9 @@ export function relink(
   return out + js.slice(done);
 }
 
-/**
- * Resolves a relative specifier: './b.ts' in 'a/x.ts' becomes 'a/b.ts'. '#engine' and packages are unchanged.
- */
+/** Resolves './b.ts' in 'a/x.ts' to 'a/b.ts', and 'one-pod' to '#engine'. Other packages are unchanged. */
 export function resolve(specifier: string, importer: string): string {
-  if (!specifier.startsWith('.')) return specifier;
+  if (!specifier.startsWith('.')) return isEngineImport(specifier) ? ENGINE : specifier;
   const path = importer.split('/').slice(0, -1);
   for (const part of specifier.split('/')) {
     if (part === '..') path.pop();

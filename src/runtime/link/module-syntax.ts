@@ -67,7 +67,9 @@ function importOf(node: AnyNode, js: string): ImportStatement | undefined {
     return { kind: 'meta', specifier: undefined, start, end, specifierStart: start, specifierEnd: end };
   if (!('source' in node) || !node.source) return undefined;
   const { source } = node;
-  const specifier = source.type === 'Literal' ? nodeText(source) : undefined;
+  const template =
+    source.type === 'TemplateLiteral' && source.quasis.length === 1 ? source.quasis[0] : undefined;
+  const specifier = source.type === 'Literal' ? nodeText(source) : template?.value.raw;
   if (node.type === 'ImportExpression')
     return { kind: 'dynamic', specifier, start, end, specifierStart: source.start, specifierEnd: source.end };
   return {

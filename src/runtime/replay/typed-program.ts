@@ -1,6 +1,7 @@
 /** Turns a terminal session into a program, by adding a line for each command. */
 
 import type { Micros } from '#engine';
+import { isEngineImport } from '../link/engine-import.ts';
 import type { Program } from '../protocol.ts';
 import { scanCode } from '../scan-code.ts';
 import type { CommandSegment, TypedCommand } from './typed-commands.ts';
@@ -94,7 +95,7 @@ const literal = (text: string): string =>
 function withDisplayImport(source: string): string {
   const { bare, imports } = scanCode(source);
   const clauses = imports
-    .filter(({ path, start, isType }) => path === '#engine' && !isType && bare.startsWith('import', start))
+    .filter(({ path, start, isType }) => isEngineImport(path) && !isType && bare.startsWith('import', start))
     .map(({ start, at }) => ({ start, text: bare.slice(start, at) }));
   if (clauses.some(({ text }) => /\bdisplay\s*[,}]/.test(text))) return source;
   for (const { start, text } of clauses) {

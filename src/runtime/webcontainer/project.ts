@@ -18,7 +18,9 @@ const commands: Readonly<Record<string, string>> = {
 };
 
 const manifest = {
-  name: 'one-pod-lab',
+  // A package can import itself by name, so `one-pod` is the engine for a plain `node FILE`, too.
+  name: 'one-pod',
+  exports: './engine/engine.js',
   private: true,
   type: 'module',
   imports: { '#engine': './engine/engine.js' },

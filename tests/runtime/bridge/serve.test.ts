@@ -178,6 +178,14 @@ await cluster.kubectl('run first --image nginx');
     expect(await exit).toBe(0);
   });
 
+  test('a program can import the engine as one-pod, also with a plain `node`', async () => {
+    await writeFile(join(folder, 'pasted.ts'), "import { Cluster } from 'one-pod';\nnew Cluster();\n");
+    expect(await kubectl(await waitForUrl(onePod('pasted.ts', '--port', '0')), 'get', 'nodes')).toContain(
+      'node-1',
+    );
+    await run(process.execPath, ['pasted.ts'], { cwd: folder });
+  });
+
   test.each([
     [
       'absent.ts',

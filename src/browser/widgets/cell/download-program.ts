@@ -3,6 +3,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { CHAPTERS_FOLDER, WITHOUT_ENTRY } from '../../../explain/chapters/program.ts';
 import { type Files, isYaml } from '../../../runtime/card-text.ts';
+import { isEngineImport } from '../../../runtime/link/engine-import.ts';
 import { outsideImports } from '../../../runtime/needs-node.ts';
 import { MIN_NODE_VERSION } from '../../../runtime/node-version.ts';
 import type { Program } from '../../../runtime/protocol.ts';
@@ -50,7 +51,7 @@ const zipProject = (program: Program, folder = ''): Uint8Array<ArrayBuffer> =>
 
 const rewriteImportsForNode = (code: string): string =>
   withImportPaths(code, (path) =>
-    path === '#engine' ? 'one-pod' : path.replace(/^(\.\/[\w.-]+)\.ts$/, '$1.mts'),
+    isEngineImport(path) ? 'one-pod' : path.replace(/^(\.\/[\w.-]+)\.ts$/, '$1.mts'),
   );
 
 export function zipProgram({ files, entry }: Program): Uint8Array<ArrayBuffer> {

@@ -9,9 +9,7 @@ export const isProjectFile = (name: string): boolean => name === 'README.md' || 
 
 const tabNameOf = (file: string): string => file.replace(/\.m?[jt]s$/, '.ts');
 
-/**
- * Rewrites import paths for use in a card, such as `one-pod` to `#engine`. This reverses download-program.ts.
- */
+/** Reverses download-program.ts, so that a file that the reader didn't edit matches its tab again. */
 const rewriteImportsForCard = (code: string): string =>
   withImportPaths(code, (path) =>
     path === 'one-pod' ? '#engine' : path.startsWith('./') ? tabNameOf(path) : path,

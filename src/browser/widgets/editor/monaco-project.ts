@@ -2,6 +2,7 @@
 import * as monaco from 'monaco-editor/editor.js';
 import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
 import type { Files } from '../../../runtime/card-text.ts';
+import { ENGINE_IMPORTS } from '../../../runtime/link/engine-import.ts';
 import type { EditorOptions, FileProblem } from './editor.ts';
 import { programGlobals } from './program-globals.ts';
 
@@ -17,7 +18,9 @@ typescript.typescriptDefaults.setCompilerOptions({
   allowImportingTsExtensions: true,
   allowSyntheticDefaultImports: true,
   baseUrl: 'file:///',
-  paths: { '#engine': ['engine/index.d.ts'] },
+  paths: Object.fromEntries(
+    ENGINE_IMPORTS.flatMap((name) => [name, `${name}/*`]).map((path) => [path, ['engine/index.d.ts']]),
+  ),
 });
 typescript.typescriptDefaults.setEagerModelSync(true);
 typescript.typescriptDefaults.addExtraLib(programGlobals, 'file:///program-globals.d.ts');
