@@ -200,7 +200,7 @@ test('Monaco checks types and offers completions', async ({ page, context, conso
   await test.step('the engine’s API gets type errors, hover docs and completions', async () => {
     await pasteProgram(
       card,
-      "import { Cluster } from '#engine';\nconst cluster = new Cluster();\nawait cluster.sleep('1s');\nconsole.log(cluster.nw);\n",
+      "import { Cluster } from 'one-pod';\nconst cluster = new Cluster();\nawait cluster.sleep('1s');\nconsole.log(cluster.nw);\n",
     );
     await expect(card.locator('.type-problem')).toContainText("Check line 4: Property 'nw' does not exist");
     await expect(card.locator('.squiggly-error'), 'console is known').toHaveCount(1);
