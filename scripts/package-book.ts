@@ -24,7 +24,7 @@ export function buildCurrentPack(): string {
   return readPackInfo().file;
 }
 
-export function archiveOfPack(zip: string): Buffer {
+export function archiveOfPack(zip: string): Promise<Buffer> {
   const files = unzipSync(readFileSync(zip), {
     // `from-file` is for opening the book without a server, and `one-pod book` makes the tarball itself.
     filter: ({ name }) =>

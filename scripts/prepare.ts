@@ -37,6 +37,6 @@ if (!setsUpCheckout) {
     const pack = book ? resolve(process.env.INIT_CWD ?? '.', book) : buildCurrentPack();
     // Log to stderr, because scripts read the tarball's name from the output of `npm pack`.
     console.error('Compressing the book for the package. This takes about a minute.');
-    writeFileSync(resolve(root, 'lib', ARCHIVE), archiveOfPack(pack));
+    writeFileSync(resolve(root, 'lib', ARCHIVE), await archiveOfPack(pack));
   }
 }

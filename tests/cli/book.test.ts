@@ -31,7 +31,7 @@ test('the book archive has only the pages and the on-demand scripts from the wor
     Object.fromEntries(Object.entries(files).map(([name, all]) => [`one-pod/${name}`, all])),
   );
   writeFileSync(join(folder, 'pack.zip'), zip);
-  const book = readArchive(archiveOfPack(join(folder, 'pack.zip')));
+  const book = await readArchive(await archiveOfPack(join(folder, 'pack.zip')));
   const options = { port: 0, host: '127.0.0.1', base: '/', isolation: true, strictPort: true };
   const { url, close } = await serve({ ...options, folder: book });
   onTestFinished(close);

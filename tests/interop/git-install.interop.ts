@@ -24,7 +24,7 @@ test('the package installs from a Git URL, without a compiler on the PATH', asyn
   );
   onTestFinished(() => removeFolder(cwd));
   expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['one-pod']);
-  const book = readArchive(readFileSync(join(cwd, 'node_modules/one-pod/lib', ARCHIVE)));
+  const book = await readArchive(readFileSync(join(cwd, 'node_modules/one-pod/lib', ARCHIVE)));
   expect(String(await book.read('index.html'))).toContain('One Pod');
   writeFileSync(join(cwd, 'scores.ts'), readCellFile('retired/scores.ts'));
   const { stdout } = await runToEnd(

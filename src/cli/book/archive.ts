@@ -1,18 +1,21 @@
 /**
- * Packs and unpacks the built book for the npm package. The archive is one brotli stream: a line of JSON with
- * every file's path and size, then the files in that order. It's unpacked in memory, so the server never
- * writes to node_modules.
+ * Packs and unpacks the built book for the npm package, as a tar file that's compressed with Brotli. It's
+ * unpacked in memory, so the server never writes to node_modules.
  */
 import { brotliCompressSync, brotliDecompressSync, constants, crc32 } from 'node:zlib';
+import { packTar, unpackTar } from 'modern-tar';
 import { ON_DEMAND, parseParts } from '../../runtime/assets.ts';
 import type { BookFiles } from '../site/book-files.ts';
 
 /** The archive's file name. It's in the same folder as the bundled CLI. */
 export const ARCHIVE = 'book.br';
 
-export function createArchive(files: ReadonlyMap<string, Uint8Array>): Buffer {
-  const sizes = [...files].map(([path, content]) => [path, content.length]);
-  return brotliCompressSync(Buffer.concat([Buffer.from(`${JSON.stringify(sizes)}\n`), ...files.values()]), {
+export async function createArchive(files: ReadonlyMap<string, Uint8Array>): Promise<Buffer> {
+  const entries = [...files].map(([name, body]) => ({
+    header: { name, size: body.length, mtime: new Date(0) },
+    body,
+  }));
+  return brotliCompressSync(await packTar(entries), {
     params: {
       // Quality 9 makes the file about a tenth larger, and 11 takes much longer.
       [constants.BROTLI_PARAM_QUALITY]: 10,
@@ -23,16 +26,14 @@ export function createArchive(files: ReadonlyMap<string, Uint8Array>): Buffer {
   });
 }
 
-export function readArchive(archive: Uint8Array): BookFiles {
-  const all = brotliDecompressSync(archive, {
+export async function readArchive(archive: Uint8Array): Promise<BookFiles> {
+  const tar = brotliDecompressSync(archive, {
     params: { [constants.BROTLI_DECODER_PARAM_LARGE_WINDOW]: true },
   });
-  let start = all.indexOf('\n') + 1;
-  const files = new Map<string, Buffer>();
-  for (const [path, bytes] of JSON.parse(all.toString('utf8', 0, start)) as [string, number][]) {
-    files.set(path, all.subarray(start, start + bytes));
-    start += bytes;
-  }
+  const entries = await unpackTar(tar);
+  const files = new Map<string, Buffer>(
+    entries.map(({ header, data = [] }) => [header.name, Buffer.from(data)]),
+  );
   // Split the engine's on-demand parts into separate files, as unpack-parts.ts does for the workshop pack.
   const packed = [...files.keys()].find((path) => path.endsWith(`/${ON_DEMAND}`)) ?? '';
   for (const [name, text] of Object.entries(parseParts(String(files.get(packed) ?? '{}'))))

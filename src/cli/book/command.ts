@@ -31,10 +31,10 @@ The guide for instructors is in the book, at /workshop/class/.`;
 export async function run(args: string[]): Promise<void> {
   const options = parseOptions(args);
   const host = options.host ?? (options.class ? undefined : '127.0.0.1');
-  await runWorkshop({ ...options, host, ...openBook(), folder: process.cwd() });
+  await runWorkshop({ ...options, host, ...(await openBook()), folder: process.cwd() });
 }
 
-function openBook(): Pick<Workshop, 'book' | 'readPack'> {
+async function openBook(): Promise<Pick<Workshop, 'book' | 'readPack'>> {
   if (import.meta.url.endsWith('.ts')) {
     const dist = new URL('../../../dist/', import.meta.url);
     const { stat, read } = filesIn(fileURLToPath(dist));
@@ -48,7 +48,10 @@ function openBook(): Pick<Workshop, 'book' | 'readPack'> {
   const archive = new URL(ARCHIVE, import.meta.url);
   const root = fileURLToPath(new URL('../', archive));
   if (existsSync(archive))
-    return { book: withTarball(readArchive(readFileSync(archive)), root), readPack: () => readPackage(root) };
+    return {
+      book: withTarball(await readArchive(readFileSync(archive)), root),
+      readPack: () => readPackage(root),
+    };
   throw new UserError(
     'This package was built without the book. Use the workshop pack, or pack it again without ONE_POD_BOOK=none.',
   );

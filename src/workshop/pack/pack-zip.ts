@@ -5,9 +5,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { Readable } from 'node:stream';
-import { promisify } from 'node:util';
-import { constants, deflateRaw } from 'node:zlib';
-import { unzipSync, Zip, ZipPassThrough } from 'fflate';
+import { buffer } from 'node:stream/consumers';
+import { unzipSync } from 'fflate';
+import { ZipFile } from 'yazl';
 import { PACK_ATTRIBUTE } from '../../runtime/site-marks.ts';
 
 /** The zip's path, relative to the book's root. */
@@ -16,47 +16,16 @@ export const PACK_FILE = 'one-pod.zip';
 /** The folder in the zip that holds all of its files. */
 const ROOT = 'one-pod/';
 
-/** How many files are compressed in parallel. It leaves one of libuv's four threads for a server's reads. */
-const FILES_AT_ONCE = 3;
-
 export type Contents = Readonly<Record<string, Uint8Array>>;
 
-/**
- * A zip entry that's already compressed with zlib, which saves 3% over fflate and doesn't block the server.
- */
-class DeflatedEntry extends ZipPassThrough {
-  override compression = 8;
-  deflated: Uint8Array<ArrayBuffer> = new Uint8Array();
-
-  protected override process(): void {
-    this.ondata(null, this.deflated, true);
-  }
-}
-
-export async function createZip(contents: Contents): Promise<Buffer> {
-  const parts: Uint8Array[] = [];
-  const zip = new Zip((error, part) => {
-    if (error) throw error;
-    parts.push(part);
-  });
-  const compressed: AsyncIterable<readonly [DeflatedEntry, Uint8Array]> = Readable.from(
-    Object.entries(contents),
-  ).map(
-    async ([name, content]: [string, Uint8Array]) => {
-      const file = new DeflatedEntry(ROOT + name);
-      // With one chunk for the whole file, zlib's thread doesn't have to wait for this one in between.
-      const chunkSize = content.length + constants.Z_MIN_CHUNK;
-      file.deflated = await promisify(deflateRaw)(content, { memLevel: 9, chunkSize });
-      return [file, content];
-    },
-    { concurrency: FILES_AT_ONCE },
-  );
-  for await (const [file, content] of compressed) {
-    zip.add(file);
-    file.push(content, true);
-  }
+/** Zips with yazl, which compresses in zlib's threads. fflate would block a class's server for seconds. */
+export function createZip(contents: Contents): Promise<Buffer> {
+  const zip = new ZipFile();
+  // `addBuffer` would start to compress all files at once, which takes over a gigabyte of memory.
+  for (const [name, content] of Object.entries(contents))
+    zip.addReadStreamLazy(ROOT + name, (provide) => provide(null, Readable.from([content])));
   zip.end();
-  return Buffer.concat(parts);
+  return buffer(zip.outputStream);
 }
 
 export const readZip = (zip: Uint8Array): Contents =>
