@@ -41,7 +41,7 @@ export const smallBookPages: readonly string[] = [
   'lab/',
   'playground/',
   'search/',
-  'source/scheduler/scheduler.ts/',
+  'source/scheduler/',
   'why/',
   'workshop/',
   'workshop/steps/',

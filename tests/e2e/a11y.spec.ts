@@ -35,7 +35,7 @@ const representativePages = [
   'workbench/validate/',
   'recorded/',
   'simulated/',
-  'source/trace/steps.ts/',
+  'source/trace/#steps.ts:L1',
 ];
 
 /** Returns the color schemes for desktop and phone. They alternate by page, to cover all combinations. */

@@ -90,9 +90,13 @@ test('the epilogue has the answer to every step’s question', () => {
   expect(textOf('6-epilogue/').match(/<span class="answer"/g)).toHaveLength(stepPages.length);
 });
 
-/** Whether a hash such as `#L27` names a line of a source page. A script handles it, so there's no ID. */
-const hasLine = (path: string, hash: string): boolean =>
-  Number(/^#L(\d+)$/.exec(hash)?.[1]) < textOf(path).split('class="line').length;
+/** Whether a hash such as `#L27` or `#steps.ts:L27` names a line of a source page. A script handles it. */
+function hasLine(path: string, hash: string): boolean {
+  const [, file = '', line] = /^#(?:(.+):)?L(\d+)$/.exec(hash) ?? [];
+  if (!line || (file && !textOf(path).includes(`id="${file}"`))) return false;
+  const source = join(path.replace('/source/', 'packages/simulator/src/'), file).replace(/\/$/, '');
+  return Number(line) <= readFileSync(source, 'utf8').split('\n').length;
+}
 
 /** Whether a hash of the form `#ID/SEED` names an existing mystery, which a script then starts. */
 const isMystery = (path: string, hash: string): boolean =>
@@ -110,7 +114,10 @@ test('no link within the book is broken', () => {
   const others = [
     'book/',
     'mysteries/',
-    'fix/',
+    'errors/',
+    'engine-tour/',
+    'source/',
+    'source/scheduler/plugins/',
     'your-work/',
     'offline/',
     'workshop/',
@@ -199,7 +206,8 @@ test("no style uses light-dark(), which Safari before 17.5 doesn't know", () => 
   expect(paths.filter((path) => textOf(path).includes('light-dark('))).toEqual([]);
 });
 
-test('the workshop pack is at most 25 MB', () => {
+test('the book has at most 500 HTML files, and its workshop pack is at most 25 MB', () => {
+  expect(globSync('**/*.html', { cwd: dist }).length).toBeLessThanOrEqual(500);
   const { bytes, parts } = readPackInfo();
   expect(bytes, [...parts].map((part) => part.join(' ')).join('\n')).toBeLessThanOrEqual(PACK_BYTES_MAX);
 });

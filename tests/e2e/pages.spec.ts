@@ -139,12 +139,9 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
   });
 });
 
-test('/fix/ redirects to /errors/, whose sidebar links to an error message and marks it as current', async ({
-  page,
-}) => {
+test('the sidebar of /errors/ links to an error message and marks it as current', async ({ page }) => {
   await page.setViewportSize(desktop);
-  await page.goto('fix/', { waitUntil: 'commit' });
-  await page.waitForURL('errors/');
+  await page.goto('errors/');
   const link = page.getByRole('link', { name: 'ImagePullBackOff' });
   await link.click();
   await expect(page.getByRole('heading', { name: 'ImagePullBackOff' })).toBeInViewport();

@@ -114,7 +114,7 @@ test.describe(() => {
 });
 
 test('offline, a page that isn’t saved shows a notice', async () => {
-  await page.goto(`${site}source/cluster/cluster.ts/`);
+  await page.goto(`${site}source/cluster/#cluster.ts`);
   await expect(page.getByText('this page isn’t saved')).toBeVisible();
 });
 

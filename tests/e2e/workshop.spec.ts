@@ -5,6 +5,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cell, clickTool, codeOf, pageOf, pasteProgram, run, solve } from './cell-card.ts';
@@ -124,12 +125,21 @@ test('over plain HTTP, WebContainers are disabled, but editing, links and saving
   for (const path of ['', 'playground/', 'lab/']) expect((await page.goto(path))?.status(), path).toBe(200);
   await expect(page.getByText(/only allows this on HTTPS and on localhost/)).toBeVisible();
 
-  await test.step('a #L1 link to an engine source file highlights that line', async () => {
-    await page.goto('source/trace/steps.ts/#L1');
-    await expect(page.locator('mark')).toHaveText(
+  await test.step('the pack has the version of each page that its offline copy expects', () => {
+    const read = (file: string): string => readFileSync(join(workshop.folder, 'book', file), 'utf8');
+    const hashes: Record<string, string> = JSON.parse(
+      /^const files = (.+);$/m.exec(read('service-worker.js'))?.[1] ?? '',
+    );
+    const pages = Object.entries(hashes).filter(([file]) => file.endsWith('.html'));
+    expect(pages.filter(([file, hash]) => !read(file).includes(hash))).toEqual([]);
+  });
+
+  await test.step('a link to a line of the engine’s source highlights that line', async () => {
+    await page.goto('source/trace/#steps.ts:L1');
+    await expect(page.locator('.line.named')).toHaveText(
       readFileSync('packages/simulator/src/trace/steps.ts', 'utf8').split('\n')[0] ?? '',
     );
-    await expect(page.locator('mark')).toBeInViewport();
+    await expect(page.locator('.line.named')).toBeInViewport();
   });
   expect(errors).toEqual([]);
   await page.context().close();

@@ -13,12 +13,10 @@ import { FIRST_RUN } from '../../runtime/assets.ts';
 import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
 import { bundleRuntimeAssets, writeRuntimeAssets } from '../bundles/build-engine.ts';
 import { hashRuntime } from '../bundles/runtime-path.ts';
-import { movedSources } from '../content/reference/moved-sources.ts';
 import { bookSteps } from '../content/steps.ts';
 import { PageStyles } from '../html/page-styles.ts';
 import { type BuiltRuntime, postProcessHtml } from '../html/post-process.ts';
 import { Preloads } from '../html/preloads.ts';
-import { redirectPage } from '../html/redirect-page.ts';
 import { baseOf, makeStylesRelative } from '../html/relative-links.ts';
 import { addEditor } from './programs.ts';
 
@@ -92,12 +90,6 @@ export function pages(): AstroIntegration {
               const fileOfPath = ({ pathname, route }: PathWithRoute): string =>
                 outputFileOf(pathname, route);
               const paths = sortByRenderOrder(await standard.getStaticPaths(), fileOfPath);
-              // A thousand source files have moved. Their redirects need nothing from Astro.
-              for (const { from, to } of movedSources('packages/simulator/src')) {
-                const file = `source/${from}/index.html`;
-                if (shouldBuild(file))
-                  await writePage(file, redirectPage(`source/${from}/`, `source/${to}/`));
-              }
               notifyParent({ type: 'rendering' });
               return paths.filter((path) => shouldBuild(fileOfPath(path)));
             },

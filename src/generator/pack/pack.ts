@@ -7,13 +7,13 @@
  */
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { unzipSync } from 'fflate';
 import { rolldown } from 'rolldown';
 import { ON_DEMAND, parseParts } from '../../runtime/assets.ts';
 import { addPackAttribute, createZip, PACK_FILE } from '../../workshop/pack/pack-zip.ts';
 import { findRuntimePath } from '../bundles/runtime-path.ts';
 import { noticeOf, packagesOf } from '../integrations/third-party-notices.ts';
 import { packedDocs } from './packed-docs.ts';
-import { withPlainSource } from './plain-source.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 const workshop = join(root, 'src/workshop/pack');
@@ -66,9 +66,8 @@ function readBookFiles(dist: string): Record<string, Uint8Array> {
     .filter(
       (name) => !name.startsWith('cards/') && !leftOut.has(name) && statSync(join(dist, name)).isFile(),
     );
-  const files = withPlainSource(new Map(names.sort().map((name) => [name, readFileSync(join(dist, name))])));
   return Object.fromEntries(
-    [...files].map(([name, content]) => [`book/${name}`, addPackAttribute(name, content)]),
+    names.sort().map((name) => [`book/${name}`, addPackAttribute(name, readFileSync(join(dist, name)))]),
   );
 }
 
@@ -91,24 +90,19 @@ async function bundleNodeServer(): Promise<string> {
 const commentOf = (notices: readonly string[]): string =>
   ['This file contains these libraries:', ...notices].join('\n\n').replace(/^/gm, '// ');
 
-/** Returns the compressed size of each top-level file or folder, from the zip's central directory. */
+/** Returns the compressed size of each top-level file or folder, without extracting any file. */
 function readFolderSizes(zip: Uint8Array): Map<string, number> {
-  const view = new DataView(zip.buffer, zip.byteOffset, zip.byteLength);
   const sizes = new Map<string, number>();
-  const end = zip.length - 22; // The end-of-central-directory record is 22 bytes, if it has no comment.
-  let at = view.getUint32(end + 16, true);
-  for (let left = view.getUint16(end + 10, true); left > 0; left--) {
-    const [nameBytes, extraBytes, commentBytes] = [28, 30, 32].map((field) =>
-      view.getUint16(at + field, true),
-    );
-    const name = new TextDecoder().decode(zip.subarray(at + 46, at + 46 + (nameBytes ?? 0)));
-    const part = name
-      .split('/')
-      .slice(1, name.includes('/book/') ? 3 : 2)
-      .join('/');
-    sizes.set(part, (sizes.get(part) ?? 0) + view.getUint32(at + 20, true));
-    at += 46 + (nameBytes ?? 0) + (extraBytes ?? 0) + (commentBytes ?? 0);
-  }
+  unzipSync(zip, {
+    filter({ name, size }) {
+      const part = name
+        .split('/')
+        .slice(1, name.includes('/book/') ? 3 : 2)
+        .join('/');
+      sizes.set(part, (sizes.get(part) ?? 0) + size);
+      return false;
+    },
+  });
   return new Map([...sizes].sort(([, a], [, b]) => b - a));
 }
 

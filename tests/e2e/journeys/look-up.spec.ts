@@ -11,9 +11,15 @@ test('the search leads to a word in the glossary, and the word to its step', asy
 });
 
 test('a link to a line of the engine’s source shows that line', async ({ page }) => {
-  await page.goto('source/scheduler/scheduler.ts/#L80');
+  await page.goto('source/scheduler/#scheduler.ts:L80');
   await expect(page.locator('.line .hl-keyword').first()).toHaveText('import');
-  await expect(page.locator('.line').nth(79)).toBeInViewport();
+  await expect(page.locator('.line').nth(79)).toContainClass('named');
+  await expect(page.locator('.line.named')).toBeInViewport();
+  await test.step('another file of the folder opens with a click, in color', async () => {
+    const file = page.locator('[id="decision.ts"]');
+    await file.locator('summary').click();
+    await expect(file.locator('.hl-keyword').first()).toBeVisible();
+  });
 });
 
 test('“Why is my Pod pending?” explains its example', async ({ page }) => {

@@ -9,6 +9,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { TraceEvent } from '#engine';
 import type { EmitCall } from '../../../explain/emit-call.ts';
 import { toYaml } from '../../../explain/object-text.ts';
+import { sourcePath } from '../../../explain/source-path.ts';
 import { IndentedText } from '../../base/code/lines.tsx';
 import { curlApostrophes, describeEvent, isConfirmed } from '../../base/words/describe-event.ts';
 import { enableByteButtons } from '../../pictures/byte-viewer/byte-buttons.ts';
@@ -94,7 +95,7 @@ function Source({ event, root }: EventProps): ComponentChildren {
   useEffect(() => void sourceOf(event).then(setCall, console.warn), [event]);
   return (
     <>
-      <a href={`${root}source/${event.source}/${call ? `#L${call.line}` : ''}`}>{event.source}</a>
+      <a href={root + sourcePath(event.source, call?.line)}>{event.source}</a>
       {call && `, line ${call.line}, in ${call.functionName}`}
     </>
   );

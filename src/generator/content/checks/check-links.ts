@@ -47,8 +47,8 @@ function checkImage(file: string, path: string, exists: (path: string) => boolea
  * pages.
  */
 function checkLink(link: string, exists: (path: string) => boolean): string | undefined {
-  const [, source] = /^\/source\/(.+)\/(?:#L\d+)?$/.exec(link) ?? [];
-  if (source) return checkSourcePath(`packages/simulator/src/${source}`, exists);
+  const [, source, sourceFile] = /^\/source\/(.+)\/(?:#L\d+|#([\w.-]+)(?::L\d+)?)?$/.exec(link) ?? [];
+  if (source) return checkSourcePath(posix.join('packages/simulator/src', source, sourceFile ?? ''), exists);
   const [, chapter, step] = /^\/([\w-]+)\/(?:([\w-]+)\/)?(?:#[\w-]+)?$/.exec(link) ?? [];
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
   if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;

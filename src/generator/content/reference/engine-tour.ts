@@ -1,5 +1,6 @@
 /** Reads the tables in packages/simulator/src/README.md: each component's size, and the file and the function for each step. */
 import { readFileSync } from 'node:fs';
+import { sourcePath } from '../../../explain/source-path.ts';
 
 export interface TourStop {
   readonly step: number;
@@ -24,7 +25,7 @@ export function readEngineTour(
     const line = lines.findIndex((text) => declaration.test(text)) + 1;
     if (line === 0)
       throw new Error(`packages/simulator/src/README.md, step ${step}: ${file} has no function ${entry}.`);
-    return { step: Number(step), file, entry, summary, path: `source/${file}/#L${line}` };
+    return { step: Number(step), file, entry, summary, path: sourcePath(file, line) };
   });
 }
 

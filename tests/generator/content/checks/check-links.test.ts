@@ -49,9 +49,9 @@ test.for([
 });
 
 test('a link to the engine’s source needs an existing file', () => {
-  const text = '[a](/source/a.ts/#L2) [b](/source/b.ts/)';
-  expect(findBrokenLinks('a.mdx', text, (path) => path === 'packages/simulator/src/a.ts')).toEqual([
-    expect.stringContaining('there is no packages/simulator/src/b.ts'),
+  const text = '[a](/source/x/a.ts/#L2) [a](/source/x/#a.ts:L2) [b](/source/x/#b.ts)';
+  expect(findBrokenLinks('a.mdx', text, (path) => path === 'packages/simulator/src/x/a.ts')).toEqual([
+    expect.stringContaining('there is no packages/simulator/src/x/b.ts'),
   ]);
 });
 
