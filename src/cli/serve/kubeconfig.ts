@@ -2,27 +2,48 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { NAME } from '@one-pod/simulator/internal/node/kubeconfig-text.ts';
-import { parseDocument } from 'yaml';
+import { type Document, isMap, isSeq, parseDocument } from 'yaml';
 import { UserError } from '../user-error.ts';
 
+const AUTHORITY = ['clusters', 0, 'cluster', 'certificate-authority-data'];
+
 /**
- * Writes a kubeconfig that only its owner can read. Throws a UserError rather than replace a file that
- * one-pod didn't write.
+ * Writes a kubeconfig that only its owner can read, and keeps the users and contexts that were added to it.
+ * Throws a UserError rather than change a file that one-pod didn't write.
  */
 export function writeKubeconfig(path: string, text: string): void {
-  if (existsSync(path) && !(statSync(path).isFile() && isReplaceable(readFileSync(path, 'utf8'))))
-    throw new UserError(
-      `${path} already exists and isn't only for one-pod. Choose another file with --kubeconfig.`,
-    );
+  const saved = readSavedConfig(path);
   mkdirSync(dirname(path), { recursive: true });
   const tempPath = `${path}.${process.pid}`;
-  writeFileSync(tempPath, text, { mode: 0o600 });
+  writeFileSync(tempPath, saved ? updateConfig(saved, parseDocument(text)) : text, { mode: 0o600 });
   renameSync(tempPath, path);
 }
 
-function isReplaceable(text: string): boolean {
-  const config = parseDocument(text);
-  return (
-    text.trim() === '' || (config.getIn(['clusters', 0, 'name']) === NAME && !config.hasIn(['clusters', 1]))
+function readSavedConfig(path: string): Document | undefined {
+  if (!existsSync(path)) return undefined;
+  if (statSync(path).isFile()) {
+    const text = readFileSync(path, 'utf8');
+    if (text.trim() === '') return undefined;
+    const config = parseDocument(text, { version: '1.1' });
+    const isOurs = config.getIn(['clusters', 0, 'name']) === NAME && !config.hasIn(['clusters', 1]);
+    if (isOurs && config.errors.length === 0) return config;
+  }
+  throw new UserError(
+    `${path} already exists and isn't only for one-pod. Choose another file with --kubeconfig.`,
   );
+}
+
+/** Copies the entries called `one-pod` from `fresh` to `saved`, and returns the resulting text. */
+function updateConfig(saved: Document, fresh: Document): string {
+  // A new cluster rejects the other users' credentials, and may lack the context's namespace.
+  const isNewCluster = saved.getIn(AUTHORITY) !== fresh.getIn(AUTHORITY);
+  for (const section of ['clusters', 'users', 'contexts']) {
+    const list = saved.get(section);
+    const entries = isSeq(list) ? list.items : [];
+    const others = entries.filter((entry) => !isMap(entry) || entry.get('name') !== NAME);
+    if (section === 'contexts' && !isNewCluster && others.length < entries.length) continue;
+    saved.set(section, saved.createNode([fresh.getIn([section, 0]), ...others]));
+  }
+  if (isNewCluster || !saved.get('current-context')) saved.set('current-context', NAME);
+  return String(saved);
 }

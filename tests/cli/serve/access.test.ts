@@ -11,9 +11,11 @@ import {
   issueServerCertificate,
   LOOPBACK_NAMES,
 } from '@one-pod/simulator/internal/node/certificates.ts';
+import { kubeconfigText } from '@one-pod/simulator/internal/node/kubeconfig-text.ts';
 import { Client } from '@one-pod/simulator/internal/tests/interop/client.ts';
 import { Pkcs10CertificateRequestGenerator } from '@peculiar/x509';
 import { expect, onTestFinished, test } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { writeKubeconfig } from '../../../src/cli/serve/kubeconfig.ts';
 import { parseOptions } from '../../../src/cli/serve/options.ts';
 import { listen } from '../../../src/cli/server/listen.ts';
@@ -175,6 +177,33 @@ test("writeKubeconfig doesn't overwrite a file with another cluster or other con
     expect(() => writeKubeconfig(path, 'new')).toThrow('Choose another file');
     expect(readFileSync(path, 'utf8')).toBe(content);
   }
+});
+
+test('writeKubeconfig keeps added users and contexts, and the chosen context unless the cluster is new', () => {
+  const path = join(temporaryFolder(), 'config');
+  const write = (server: string, authority: string) => {
+    writeKubeconfig(path, kubeconfigText(server, { cert: authority, key: '' }, { cert: server, key: '' }));
+    return parse(readFileSync(path, 'utf8'));
+  };
+  const edited = write('https://first', 'ca');
+  const jane = { name: 'jane', user: { token: 'no' } };
+  const context = { name: 'jane', context: { cluster: 'one-pod', user: 'jane' } };
+  edited.users.unshift(jane);
+  edited.contexts[0].context.namespace = 'shop';
+  edited.contexts.unshift(context);
+  writeFileSync(path, stringify({ ...edited, 'current-context': 'jane' }, { version: '1.1' }));
+  expect(write('https://second', 'ca')).toMatchObject({
+    clusters: [{ cluster: { server: 'https://second' } }],
+    users: [{ user: { 'client-certificate-data': btoa('https://second') } }, jane],
+    contexts: edited.contexts,
+    'current-context': 'jane',
+  });
+  const renewed = write('https://third', 'another ca');
+  expect(renewed).toMatchObject({ users: [{ name: 'one-pod' }, jane], 'current-context': 'one-pod' });
+  expect(renewed.contexts).toEqual([
+    { name: 'one-pod', context: { cluster: 'one-pod', user: 'one-pod' } },
+    context,
+  ]);
 });
 
 test.each([
