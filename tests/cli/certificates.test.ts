@@ -1,8 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadOrCreateAuthority, readKeyPair } from '@one-pod/simulator/internal/node/certificates.ts';
 import { expect, onTestFinished, test } from 'vitest';
+import { lockFolder } from '../../src/cli/serve/folder-lock.ts';
 
 test('a certificate and its key may be in UTF-16', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-certificates-'));
@@ -12,4 +14,21 @@ test('a certificate and its key may be in UTF-16', async () => {
   writeFileSync(certFile, `\ufeff${cert}`, 'utf16le');
   writeFileSync(keyFile, `\ufeff${key}`, 'utf16le');
   expect(await readKeyPair(certFile, keyFile)).toEqual({ cert, key });
+});
+
+test('Git ignores the keys and the saved cluster, but not the user’s own files in the same folder', async () => {
+  const project = mkdtempSync(join(tmpdir(), 'one-pod-certificates-'));
+  onTestFinished(() => rmSync(project, { recursive: true }));
+  const git = (...args: string[]): string => execFileSync('git', args, { cwd: project, encoding: 'utf8' });
+  git('init', '--quiet');
+  writeFileSync(join(project, '.gitignore'), 'notes.txt');
+  await loadOrCreateAuthority(join(project, '.one-pod'));
+  for (const folder of [join(project, 'data'), project, project]) {
+    lockFolder(folder);
+    await loadOrCreateAuthority(folder);
+    for (const name of ['cluster.journal', 'one-pod.kubeconfig', 'notes.txt', 'app.yaml'])
+      writeFileSync(join(folder, name), '');
+  }
+  expect(git('ls-files', '--others', '--exclude-standard')).toBe('.gitignore\napp.yaml\nca.crt\n');
+  expect(readFileSync(join(project, '.gitignore'), 'utf8').match(/ca\.key/g)).toHaveLength(1);
 });

@@ -1,6 +1,7 @@
 /** Keeps two servers from saving to the same folder. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { preparePrivateFolder } from '@one-pod/simulator/internal/node/private-folder.ts';
 import { UserError } from '../user-error.ts';
 
 /**
@@ -8,7 +9,7 @@ import { UserError } from '../user-error.ts';
  * lock file before it looks for others, so two that start together can't both miss each other.
  */
 export function lockFolder(folder: string): () => void {
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  preparePrivateFolder(folder, ['/cluster.journal*', '/one-pod.kubeconfig', '/one-pod-*.lock']);
   const lockOf = (pid: number): string => join(folder, `one-pod-${pid}.lock`);
   const remove = (pid: number): void => rmSync(lockOf(pid), { force: true });
   writeFileSync(lockOf(process.pid), '');
