@@ -85,3 +85,50 @@ test('the export `webhook` wins over another hook of the same name, and other ex
   await expect.poll(() => webhook.log.map(({ msg }) => msg).join()).toContain('Every exported webhook');
   expect(objectsIn(webhook.printed)[0].webhooks).toHaveLength(2);
 });
+
+const hookCalled = (name: string, rules = '[]'): string =>
+  `{ name: '${name}.example.com', rules: ${rules}, review: () => ({ allowed: true }) }`;
+
+test('each exported hook is registered as the kind that its type names', async () => {
+  const { stdout } = await runOnePod('webhook hooks.ts --image mine', {
+    'hooks.ts': `
+      import type * as engine from '#engine';
+      import type { Deployment, MutatingHook, ValidatingHook } from '#engine';
+      export const a: MutatingHook = ${hookCalled('a')}, b: ValidatingHook<Deployment> = ${hookCalled('b')};
+      export const c = ${hookCalled('c')} satisfies ValidatingHook;
+      const d = ${hookCalled('d')} as engine.ValidatingHook;
+      export { d };
+      export const list: ValidatingHook[] = [${hookCalled('e')}];
+      export { f } from './other.ts';
+      export default b;`,
+    'other.ts': `import type { ValidatingHook } from '#engine';\nexport const f: ValidatingHook = ${hookCalled('f')};`,
+  });
+  expect(stdout.match(/(?<=path: )\/\w+\/\w/g)?.sort()).toEqual([
+    '/mutate/a',
+    ...[...'bcdef'].map((name) => `/validate/${name}`),
+  ]);
+  expect(stdout).not.toContain('--validating');
+});
+
+test('a hook without a type is mutating, but is refused if its type could be ValidatingHook', async () => {
+  const run = (code: string) => runOnePod('webhook hooks.ts --image mine', { 'hooks.ts': code });
+  const plain = await run(`// Not a ValidatingHook.\nexport const webhook = ${hookCalled('a')};`);
+  expect(plain.stdout).toContain('path: /mutate/a');
+  const aliased = await run(
+    `import type { ValidatingHook as Check } from '#engine';\nexport const webhook: Check = ${hookCalled('a')};`,
+  );
+  expect([aliased.stdout, aliased.stderr]).toEqual([
+    '',
+    expect.stringContaining('the export "webhook" mutates'),
+  ]);
+});
+
+test('--only-namespace limits the rules to objects that have a namespace', async () => {
+  const rules = "[{ resources: ['*'] }, { resources: ['nodes'], scope: 'Cluster' }]";
+  const { stdout } = await runOnePod('webhook hooks.ts --only-namespace try --image mine', {
+    'hooks.ts': `export const webhook = ${hookCalled('a', rules)};`,
+  });
+  expect(objectsIn(stdout).at(-1).webhooks[0].rules).toMatchObject([
+    { resources: ['*'], scope: 'Namespaced' },
+  ]);
+});

@@ -21,8 +21,9 @@ Options:
 ${addressHelp(PORT)}
 ${installHelp}
   --only-namespace NAME
-                      call the hooks for this namespace, and skip all others
-  --validating        treat exported hooks as validating instead of mutating
+                      only call the hooks for objects in this namespace
+  --validating        treat exported hooks as validating, even without the
+                      type ValidatingHook
   --quiet             serve without printing the manifests`;
 
 /** The size limit of a request body. An AdmissionReview has two objects of up to 3 MiB each. */

@@ -10,9 +10,10 @@ import {
   describeUnreadableResponse,
 } from '@one-pod/simulator/internal/apiserver/admission/response-advice.ts';
 import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from '#engine';
-import type { ProgramRun } from '../program.ts';
+import { type ProgramRun, programFiles } from '../program.ts';
 import { selectExports } from '../service/select-exports.ts';
 import { UserError } from '../user-error.ts';
+import { isMutatingExport } from './declared-kind.ts';
 
 type Hook = MutatingHook<KubeObject>;
 
@@ -38,9 +39,7 @@ export interface ServedHook {
 
 export interface HookOptions {
   readonly file: string;
-  /**
-   * Whether to treat exported hooks as validating. Only their TypeScript types say so, and those are erased.
-   */
+  /** Whether to treat all exported hooks as validating, whatever their types say. */
   readonly validating: boolean;
   /** Limits every hook to this namespace. */
   readonly onlyNamespace?: string | undefined;
@@ -64,6 +63,13 @@ export function findHooks(
     [...new Set(values)]
       .filter(isHook)
       .map((hook) => ({ hook, settings: settingsOf(hook, mutates, onlyNamespace) }));
+  const sources = programFiles().map(({ source }) => source);
+  const isMutating = (hook: Hook): boolean => {
+    const names = Object.keys(program.exports).filter((name) =>
+      [program.exports[name]].flat().includes(hook),
+    );
+    return !validating && isMutatingExport(names, sources);
+  };
   const servedHooks =
     program.options
       .map(({ admission }) => [
@@ -71,7 +77,7 @@ export function findHooks(
         ...collectHooks(admission?.validating, false),
       ])
       .findLast((hooks) => hooks.length > 0) ??
-    collectHooks(selectExports(program, 'webhook', isHook), !validating);
+    selectExports(program, 'webhook', isHook).flatMap((hook) => collectHooks([hook], isMutating(hook)));
   if (servedHooks.length === 0)
     throw new UserError(
       `${file} has no hook with a review function. Export one: export const webhook = { name, rules, review(request) { … } }.`,

@@ -134,6 +134,10 @@ export async function manifestsForImage(
 const exemptNote = (namespaces: readonly string[]): string =>
   `The hooks skip these namespaces, so the cluster can recover if the webhook is down: ${namespaces.join(', ')}.`;
 
+/** A `namespaceSelector` doesn't skip cluster-scoped objects, such as nodes, so the rules have to. */
+const limitToNamespaced = (rules: HookSettings['rules']): HookSettings['rules'] =>
+  rules.filter(({ scope }) => scope !== 'Cluster').map((rule) => ({ ...rule, scope: 'Namespaced' }));
+
 function buildWebhookConfigurations(
   hooks: readonly HookSettings[],
   installation: Installation,
@@ -152,11 +156,13 @@ function buildWebhookConfigurations(
         .map(({ mutates: _, path, rules, namespaceSelector, onlyNamespace, ...settings }) => ({
           ...settings,
           admissionReviewVersions: ['v1'],
-          rules: rules.map(({ apiGroups = ['*'], apiVersions = ['*'], ...rule }) => ({
-            apiGroups,
-            apiVersions,
-            ...rule,
-          })),
+          rules: (onlyNamespace ? limitToNamespaced(rules) : rules).map(
+            ({ apiGroups = ['*'], apiVersions = ['*'], ...rule }) => ({
+              apiGroups,
+              apiVersions,
+              ...rule,
+            }),
+          ),
           namespaceSelector: {
             ...namespaceSelector,
             matchExpressions: [
