@@ -119,7 +119,8 @@ export class ClassRequests implements Middleware {
   readonly #course: Course;
   readonly #room: LiveRoom;
   readonly #limit = new RateLimiter();
-  readonly #joinsByAddress = new Map<string, number>();
+  /** The IP address that each participant joined from, by their number. */
+  readonly #addresses = new Map<number, string>();
   /** The most recent database error, and when it happened. */
   #lastStoreError: { readonly message: string; readonly at: number } | undefined;
 
@@ -235,6 +236,7 @@ export class ClassRequests implements Middleware {
    */
   #route(request: IncomingMessage, path: string, address: string, body: ParsedBody): ClassResponse {
     const { store, catalog, now = Date.now } = this.#options;
+    if (store.reopenOnceWritable()) this.#lastStoreError = undefined;
     const course = this.#course;
     const token = tokenOf(request);
     const id = Number(path.split('/')[1]);
@@ -258,11 +260,11 @@ export class ClassRequests implements Middleware {
         );
       case 'POST join':
         return withBody(body, joinSchema, ({ name }) => {
-          const joinCount = this.#joinsByAddress.get(address) ?? 0;
-          if (store.size >= PARTICIPANTS_MAX || joinCount >= PARTICIPANTS_PER_ADDRESS_MAX)
+          const fromAddress = [...this.#addresses.values()].filter((each) => each === address).length;
+          if (store.size >= PARTICIPANTS_MAX || fromAddress >= PARTICIPANTS_PER_ADDRESS_MAX)
             return errorResponse(503, 'The class is full.');
           const joined = store.join(name, now());
-          this.#joinsByAddress.set(address, joinCount + 1);
+          this.#addresses.set(joined.number, address);
           this.#room.markOnline(joined.number);
           return { status: 201, body: { ...joined, name } };
         });
@@ -317,6 +319,7 @@ export class ClassRequests implements Middleware {
       'DELETE me': (number) => {
         store.leave(number);
         room.forget(number);
+        this.#addresses.delete(number);
         return { status: 204 };
       },
     };
@@ -371,7 +374,7 @@ export class ClassRequests implements Middleware {
       'DELETE participants': () => {
         store.deleteAll();
         room.forgetEveryone();
-        this.#joinsByAddress.clear();
+        this.#addresses.clear();
         return { status: 204 };
       },
       'GET submissions': () => {

@@ -3,7 +3,7 @@
  * computer. A participant is identified by a token, of which only the hash is stored.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { accessSync, constants, readFileSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
@@ -25,20 +25,41 @@ export class ClassStore {
   readonly ranking: RankingStore;
   readonly votes: VoteStore;
   readonly #database: DatabaseSync;
+  readonly #file: string;
+  #isReadOnly: boolean;
 
   constructor(database: DatabaseSync) {
     this.#database = database;
+    this.#file = String(database.prepare('PRAGMA database_list').get()?.['file']);
+    this.#isReadOnly = !isWritable(this.#file);
+    this.#setUp();
+    this.code = new CodeStore(database);
+    this.ranking = new RankingStore(database);
+    this.votes = new VoteStore(database);
+  }
+
+  #setUp(): void {
     // Turn off the write-ahead log, so that the main file is complete after each write. SQLite merges any
     // existing log.
-    database.exec(`
+    this.#database.exec(`
       PRAGMA journal_mode = DELETE;
       PRAGMA secure_delete = ON;
       PRAGMA foreign_keys = ON;
     `);
-    migrate(database);
-    this.code = new CodeStore(database);
-    this.ranking = new RankingStore(database);
-    this.votes = new VoteStore(database);
+    migrate(this.#database);
+  }
+
+  /**
+   * Reopens a file that was read-only and has become writable, because SQLite only checks that when it opens
+   * the file. Returns whether it did.
+   */
+  reopenOnceWritable(): boolean {
+    if (!this.#isReadOnly || !isWritable(this.#file)) return false;
+    this.#database.close();
+    this.#database.open();
+    this.#setUp();
+    this.#isReadOnly = false;
+    return true;
   }
 
   get size(): number {
@@ -141,12 +162,11 @@ export class ClassStore {
    * Returns a consistent copy of the database file. The copy is in memory, so this works with a full disk.
    */
   backup(): Uint8Array {
-    const file = String(this.#database.prepare('PRAGMA database_list').get()?.['file']);
     this.#database.exec('BEGIN');
     try {
       // Reading takes the lock that keeps other programs from writing.
       this.#database.exec('SELECT count(*) FROM participants');
-      return readFileSync(file);
+      return readFileSync(this.#file);
     } finally {
       this.#database.exec('ROLLBACK');
     }
@@ -154,6 +174,15 @@ export class ClassStore {
 
   close(): void {
     this.#database.close();
+  }
+}
+
+function isWritable(file: string): boolean {
+  try {
+    accessSync(file, constants.W_OK);
+    return true;
+  } catch {
+    return false;
   }
 }
 

@@ -1,6 +1,6 @@
 /** Stores submissions and handouts in class.sqlite. Each write is atomic, and is on disk when it returns. */
 import type { DatabaseSync } from 'node:sqlite';
-import { CONTEST_CELL } from '../protocol/contest-entries.ts';
+import { CONTEST_CELL, LESSON_CELL } from '../protocol/contest-entries.ts';
 import {
   type Handout,
   type HandoutDetails,
@@ -25,7 +25,7 @@ export class CodeStore {
 
   /**
    * Saves a submission, replacing the participant's earlier one for this card. Returns false if they've
-   * already submitted too many other cards.
+   * already submitted too many other cards. The contest's cards don't count, so everyone can enter.
    */
   submit(
     participant: number,
@@ -35,9 +35,9 @@ export class CodeStore {
     { task, verdict, purpose = '' }: SubmissionDetails,
   ): boolean {
     const others = this.#database
-      .prepare('SELECT DISTINCT cell FROM submissions WHERE participant = ? AND cell != ?')
-      .all(participant, cell);
-    if (others.length >= SUBMISSIONS_MAX) return false;
+      .prepare('SELECT DISTINCT cell FROM submissions WHERE participant = ? AND cell NOT IN (?, ?, ?)')
+      .all(participant, cell, CONTEST_CELL, LESSON_CELL);
+    if (others.length >= SUBMISSIONS_MAX && cell !== CONTEST_CELL && cell !== LESSON_CELL) return false;
     const keepsContestEntry = cell === CONTEST_CELL && purpose === 'help';
     inTransaction(this.#database, () => {
       if (!keepsContestEntry)

@@ -1,5 +1,13 @@
 /** Tests the class's database, class.sqlite, when it's locked, full, copied, or opened by a second server. */
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -11,6 +19,7 @@ import { ClassStore } from '../../../src/workshop/server/class-store.ts';
 import { loadSqlite } from '../../../src/workshop/server/load-sqlite.ts';
 import { openClassInFolder } from '../../../src/workshop/server/open-class.ts';
 import { smallBook, withExercises } from './small-book.ts';
+import { newFolder, spawnClass, startClass } from './started-class.ts';
 
 const cells = Array.from({ length: 400 }, (_, at) => `gate/exercise-${at}.ts`);
 
@@ -84,6 +93,34 @@ test('a full disk is reported to participants and the class view, and once in th
   expect((await get('participants')).headers.get('one-pod-trouble')).toBe(encodeURIComponent(error));
   database.exec('PRAGMA max_page_count = 1000');
   expect((await solve()).status).toBe(204);
+});
+
+test('a server that started with a read-only class.sqlite saves once the file is writable', async () => {
+  const folder = newFolder(smallBook);
+  const file = join(folder, 'class.sqlite');
+  new ClassStore(new DatabaseSync(file)).close();
+  chmodSync(folder, 0o777);
+  chmodSync(file, 0o444);
+  const { classView } = await spawnClass(folder, { respectsPermissions: true });
+  const enter = () =>
+    fetch(`${classView}api/join`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ name: 'Ada' }),
+    });
+  expect((await (await enter()).json()).error).toContain('read-only');
+  chmodSync(file, 0o666);
+  const { status, headers } = await enter();
+  expect([status, headers.get('one-pod-trouble'), namesIn(file)]).toEqual([201, null, ['Ada']]);
+});
+
+test('a participant who leaves frees one of their IP address’s 100 places', async () => {
+  const { ask, enter } = await startClass(newFolder());
+  const [first] = await Promise.all(Array.from({ length: 100 }, () => enter('Ada')));
+  const tryToJoin = async () => (await ask('POST', 'join', '', { name: 'Grace' })).status;
+  expect(await tryToJoin()).toBe(503);
+  await ask('DELETE', 'me', first);
+  expect([await tryToJoin(), await tryToJoin()]).toEqual([201, 503]);
 });
 
 test('a copy of class.sqlite and the instructor-only backup both contain the participants', async () => {

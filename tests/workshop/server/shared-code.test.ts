@@ -107,6 +107,7 @@ test('the size and the number of a participant’s submissions are limited', asy
     expect(answer.status).toBe(400);
   for (let at = 1; at <= SUBMISSIONS_MAX; at++)
     expect((await submit('code', `card-${at}.ts`)).status).toBe(at < SUBMISSIONS_MAX ? 204 : 409);
+  expect((await submit('an entry', 'workbench/score.ts')).status).toBe(204);
   expect((await submit('a new version')).status).toBe(204);
   expect((await submit('code', 'card-24.ts', await enter('Grace'))).status).toBe(204);
 });

@@ -36,11 +36,13 @@ export async function startClass(folder: string, bookFiles: Files = smallBook) {
 }
 
 /** Starts a class server in a child process, which a test can kill. `folder` must contain `smallBook`. */
-export async function spawnClass(folder: string) {
+export async function spawnClass(folder: string, { respectsPermissions = false } = {}) {
   const script = `
     import { filesIn } from './src/cli/site/book-files.ts';
     import { runWorkshop } from './src/workshop/pack/workshop.ts';
     const folder = process.argv[1];
+    // File permissions don't apply to root.
+    if (${respectsPermissions} && process.getuid?.() === 0) process.setuid(65534);
     await runWorkshop({ port: 0, host: '127.0.0.1', class: true, book: filesIn(folder), folder });`;
   const server = spawn(process.execPath, ['--input-type=module', '-e', script, folder]);
   onTestFinished(() => void server.kill());
