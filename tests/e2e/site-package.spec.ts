@@ -16,7 +16,8 @@ test('the rehearsal’s npx command and the chapters’ downloads install the pa
   // The command is shown at once, so don't wait for the page's example to finish.
   await page.goto('rehearsal/', { waitUntil: 'load' });
   const line = page.locator('#terminal pre');
-  await expect(line).toContainText(`${new URL('one-pod.tgz', baseURL)} rehearse`);
+  await expect(line).toContainText(`"${new URL('one-pod.tgz', baseURL)}?v=`);
+  await expect(line).toContainText(/\?v=[\da-f]{8}" rehearse/);
   const cwd = mkdtempSync(join(tmpdir(), 'npx-'));
   mkdirSync(join(cwd, 'k8s'));
   writeFileSync(join(cwd, 'k8s/app.yaml'), app({ spec: { replicas: 1 } }));
