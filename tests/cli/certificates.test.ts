@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { loadOrCreateAuthority, readKeyPair } from '@one-pod/simulator/internal/node/certificates.ts';
 import { expect, onTestFinished, test } from 'vitest';
 import { lockFolder } from '../../src/cli/serve/folder-lock.ts';
+import { loadPrivateAuthority } from '../../src/cli/server/private-folder.ts';
 
 test('a certificate and its key may be in UTF-16', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-certificates-'));
@@ -22,7 +23,7 @@ test('Git ignores the keys and the saved cluster, but not the user’s own files
   const git = (...args: string[]): string => execFileSync('git', args, { cwd: project, encoding: 'utf8' });
   git('init', '--quiet');
   writeFileSync(join(project, '.gitignore'), 'notes.txt');
-  await loadOrCreateAuthority(join(project, '.one-pod'));
+  await loadPrivateAuthority(join(project, '.one-pod'));
   for (const folder of [join(project, 'data'), project, project]) {
     lockFolder(folder);
     await loadOrCreateAuthority(folder);

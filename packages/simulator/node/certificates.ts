@@ -1,12 +1,11 @@
 /** A certificate authority (CA) for the servers, and the certificates that it signs. All keys are ECDSA P-256. */
 import 'reflect-metadata';
 import { createPrivateKey, KeyObject, X509Certificate } from 'node:crypto';
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import * as x509 from '@peculiar/x509';
 import { fileText } from '../src/api/encoding/file-text.ts';
-import { preparePrivateFolder } from './private-folder.ts';
 
 /** A problem with the user's certificate or key. Its `code` lets a command recognize it without this module. */
 class CertificateError extends Error {
@@ -37,7 +36,6 @@ export const createAuthority = (commonName = 'one-pod-ca'): Promise<KeyPair> =>
  * a restarted server.
  */
 export async function loadOrCreateAuthority(folder: string, commonName?: string): Promise<KeyPair> {
-  preparePrivateFolder(folder, ['/ca.key']);
   const [certFile, keyFile] = [join(folder, 'ca.crt'), join(folder, 'ca.key')];
   try {
     return await readKeyPair(certFile, keyFile);
@@ -46,6 +44,7 @@ export async function loadOrCreateAuthority(folder: string, commonName?: string)
     if (code !== 'ENOENT' || path !== certFile) throw error;
   }
   const authority = await createAuthority(commonName);
+  await mkdir(folder, { recursive: true, mode: 0o700 });
   // Write the certificate last and atomically, so a kill can't leave half a CA behind.
   await writeFile(keyFile, authority.key, { mode: 0o600, flush: true });
   await writeFile(`${certFile}.new`, authority.cert, { flush: true });

@@ -1,7 +1,7 @@
 /** Keeps two servers from saving to the same folder. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { preparePrivateFolder } from '@one-pod/simulator/internal/node/private-folder.ts';
+import { preparePrivateFolder } from '../server/private-folder.ts';
 import { UserError } from '../user-error.ts';
 
 /**
@@ -9,7 +9,7 @@ import { UserError } from '../user-error.ts';
  * lock file before it looks for others, so two that start together can't both miss each other.
  */
 export function lockFolder(folder: string): () => void {
-  preparePrivateFolder(folder, ['/cluster.journal*', '/one-pod.kubeconfig', '/one-pod-*.lock']);
+  preparePrivateFolder(folder, ['/ca.key', '/cluster.journal*', '/one-pod.kubeconfig', '/one-pod-*.lock']);
   const lockOf = (pid: number): string => join(folder, `one-pod-${pid}.lock`);
   const remove = (pid: number): void => rmSync(lockOf(pid), { force: true });
   writeFileSync(lockOf(process.pid), '');

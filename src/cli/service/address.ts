@@ -5,11 +5,11 @@ import {
   issueServerCertificate,
   type KeyPair,
   LOOPBACK_NAMES,
-  loadOrCreateAuthority,
   readKeyPair,
 } from '@one-pod/simulator/internal/node/certificates.ts';
 import { parsePort } from '../arguments.ts';
 import { isLoopback } from '../server/listen.ts';
+import { loadPrivateAuthority } from '../server/private-folder.ts';
 import { UsageError } from '../user-error.ts';
 
 export const addressFlags = {
@@ -70,7 +70,7 @@ export async function resolveServiceAddress(
     throw new UsageError(
       `The TLS certificate needs the address that your cluster uses. Add it with --url, such as https://my-machine:${port}.`,
     );
-  const authority = await loadOrCreateAuthority(flags['cert-dir']);
+  const authority = await loadPrivateAuthority(flags['cert-dir']);
   const names = [url?.hostname.replace(/^\[|\]$/g, '') ?? host, ...LOOPBACK_NAMES];
   return { ...address, tls: { ca: authority.cert, keyPair: () => issueServerCertificate(authority, names) } };
 }

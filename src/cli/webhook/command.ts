@@ -1,7 +1,7 @@
 /** `one-pod webhook`: serves a program's admission hooks to a real API server. */
 import { parseArgs } from 'node:util';
-import { loadOrCreateAuthority } from '@one-pod/simulator/internal/node/certificates.ts';
 import { requireOneFile } from '../arguments.ts';
+import { loadPrivateAuthority } from '../server/private-folder.ts';
 import { addressFlags, addressHelp, resolveServiceAddress } from '../service/address.ts';
 import { checkNamespaceName, installFlags, installHelp, parseInstallation } from '../service/manifests.ts';
 import { ProgramThread } from '../service/program-thread.ts';
@@ -48,7 +48,7 @@ export async function run(args: string[]): Promise<void> {
   const thread = new ProgramThread<HookCall, WireResponse>(new URL('./thread.ts', import.meta.url), options);
   const program = await thread.start<HookProgram>();
   if (values.image) {
-    const authority = await loadOrCreateAuthority(values['cert-dir']);
+    const authority = await loadPrivateAuthority(values['cert-dir']);
     process.stdout.write(await manifestsForImage(program, installation, values.image, authority));
     return;
   }

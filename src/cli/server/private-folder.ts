@@ -1,6 +1,7 @@
 /** Keeps a server's keys and data out of Git. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { type KeyPair, loadOrCreateAuthority } from '@one-pod/simulator/internal/node/certificates.ts';
 
 /**
  * Creates a folder that only its owner can read, and that Git ignores. An existing folder may have the user's
@@ -18,4 +19,10 @@ export function preparePrivateFolder(folder: string, patterns: readonly string[]
     // A CA can come from a read-only folder, such as a mounted Secret.
     if (!['EACCES', 'EPERM', 'EROFS'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
   }
+}
+
+/** Loads or creates the CA in a folder, and makes Git ignore its key. */
+export function loadPrivateAuthority(folder: string): Promise<KeyPair> {
+  preparePrivateFolder(folder, ['/ca.key']);
+  return loadOrCreateAuthority(folder);
 }
