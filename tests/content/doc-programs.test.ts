@@ -14,7 +14,7 @@ const examples = globSync(['docs/*.md', 'packages/simulator/{README,docs/*}.md']
 );
 
 /** The docs whose program needs a second file, which is a YAML file or a part of the checkout. */
-const WITH_OTHER_FILES = ['docs/admission.md', 'docs/recipes.md', 'docs/story.md'];
+const WITH_OTHER_FILES = ['docs/recipes.md', 'docs/story.md'];
 
 test('no example in the docs installs a package', () => {
   expect(examples.length).toBeGreaterThan(0);
