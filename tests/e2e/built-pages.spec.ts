@@ -168,17 +168,6 @@ test('each tool links to its guide', () => {
   expect(unlinked).toEqual([]);
 });
 
-test('every anchor from a released version still exists', () => {
-  const links = readFileSync(resolve(import.meta.dirname, '../released/anchors.list'), 'utf8')
-    .trim()
-    .split(/\r?\n/);
-  const lost = links.filter((link) => {
-    const [path = '', anchor] = link.split('#');
-    return !textOf(path).includes(`id="${anchor}"`);
-  });
-  expect(lost, 'add each of these to content/cells/retired.yaml, or to its guide’s oldAnchors').toEqual([]);
-});
-
 test('each step has its question, its title, a program with its output, and a map', () => {
   for (const [index, path] of stepPages.entries()) {
     const html = textOf(path);

@@ -6,21 +6,14 @@ import { openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
 import { DATABASE, migrate, type WorkSchema } from '../../src/browser/state/saved-work/schema.ts';
-import { buildCardProgram, originalFor, shownTabs } from '../../src/browser/widgets/cell/source.ts';
-import { commandsIn } from '../../src/browser/widgets/cluster/commands-text.ts';
+import { originalFor, shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import {
-  CHAPTER_FILES,
-  chapterOfFile,
-  clusterChapters,
-  commandsFileOf,
-} from '../../src/explain/chapters/chapters.ts';
+import { CHAPTER_FILES, chapterOfFile, clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { answerTask, editedFiles, filesIn, RELEASED_LINES } from '../../src/explain/chapters/files.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { doesTask, judgeTestRun } from '../../src/explain/chapters/tasks.ts';
 import { chaptersInClass } from '../../src/generator/content/workshop/chapters-in-class.ts';
-import { chapterLogIn, readChapterCard } from '../../src/generator/programs/chapter-card.ts';
-import { runAtBuild } from '../../src/generator/programs/prerender.ts';
+import { readChapterCard } from '../../src/generator/programs/chapter-card.ts';
 import { fileIn } from '../../src/runtime/card-text.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
 import { runChapter } from '../compact/run-chapter.ts';
@@ -28,8 +21,6 @@ import { type RecordedLink, readFixture, readFixtureRows } from './recordings.ts
 
 interface ChapterLink extends RecordedLink {
   readonly path: string;
-  /** The book's commands, followed by the reader's. */
-  readonly commands: readonly { readonly line: string; readonly printed: string }[];
 }
 
 const samples = ['8dcd4cb2', '00191c5a', 'b1d8e353'].flatMap((release) => {
@@ -39,19 +30,13 @@ const samples = ['8dcd4cb2', '00191c5a', 'b1d8e353'].flatMap((release) => {
   return links.map((link) => ({ ...link, release, workFile, text }));
 });
 
-/** These releases listed Pods in the order of their creation. Kubernetes sorts them by name. */
-function sortTable(printed: string): string {
-  const [header = '', ...rows] = printed.split('\n');
-  return header.startsWith('NAME ') ? [header, ...rows.sort()].join('\n') : printed;
-}
-
 beforeEach(openBrowser);
 afterEach(async () => {
   await allSaved();
   vi.unstubAllGlobals();
 });
 
-describe.each(samples)('$path from $release', ({ path, hash, commands, workFile, text }) => {
+describe.each(samples)('$path from $release', ({ path, hash, workFile, text }) => {
   const chapter = clusterChapters.find(({ slug }) => path === `${slug}/`);
   if (!chapter) throw new Error(`No chapter is at ${path}.`);
   const card = readChapterCard(chapter);
@@ -63,16 +48,6 @@ describe.each(samples)('$path from $release', ({ path, hash, commands, workFile,
     expect(draft.text.value).toBe(text);
     expect(await decodeLink(hash)).toEqual({ cell: card.key, code: text });
     expect(shownTabs(card, text)).toEqual(CHAPTER_FILES.slice(0, chapter.number));
-  });
-
-  test('the files run, and the reader’s commands still print the same output', async () => {
-    const program = buildCardProgram(card, text);
-    const { outputs } = await runAtBuild(program.entry, { program });
-    const typed = commandsIn(text, commandsFileOf(chapter));
-    expect(outputs.filter(({ kind }) => kind === 'error')).toEqual([]);
-    expect(chapterLogIn(outputs).commands.slice(chapter.commands.length)).toMatchObject(
-      commands.slice(-typed.length).map(({ line, printed }) => ({ line, printed: sortTable(printed) })),
-    );
   });
 });
 

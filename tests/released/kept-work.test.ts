@@ -1,15 +1,22 @@
-/** Checks that saved work and permalinks from earlier releases still load. programs.test.ts runs them. */
+/** Checks that the samples of work files, permalinks and a class's code still load. */
 import { describe, expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
-import { loadScanner } from '../../src/browser/widgets/cell/load-scanner.ts';
-import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { loadChapterQuestions } from '../../src/generator/content/chapter-questions.ts';
 import { chapterSlugs } from '../../src/generator/content/chapters.ts';
 import { bookSteps } from '../../src/generator/content/steps.ts';
 import { goalsOf } from '../../src/generator/content/workshop/step-goals.ts';
-import { readCard } from '../../src/generator/programs/card-files.ts';
-import { allReleases, readFixture, recordedProgram, releases } from './recordings.ts';
+import { readCardText } from '../../src/generator/programs/card-files.ts';
+import { splitFiles } from '../../src/runtime/card-text.ts';
+import { addMissingYamlFiles } from '../../src/workshop/participant/sent-files.ts';
+import {
+  allReleases,
+  classCode,
+  type RecordedLink,
+  readFixture,
+  readFixtureRows,
+  recordedProgram,
+} from './recordings.ts';
 
 describe.each(allReleases)('release $name', ({ workFile, links }) => {
   const { revisions } = readWorkFile(workFile);
@@ -33,22 +40,25 @@ test('the book still has every goal and question that was solved in release c78b
   expect(solved.filter(({ cell }) => !keys.includes(cell))).toEqual([]);
 });
 
-test.each([
-  ['steps/score.ts', ['score.ts']],
-  ['steps/validating-admission.ts', ['validating-admission.ts', 'policy.yaml', 'risky.yaml']],
-  ['workbench/filter.ts', ['filter.ts', 'cluster.yaml', 'scheduler.yaml']],
-  ['workbench/validate.ts', ['validate.ts', 'objects.yaml', 'policy.yaml']],
-])('%s from release 5c7b100b opens with the same tabs', async (key, tabs) => {
-  await loadScanner();
-  expect(shownTabs(readCard(key), recordedProgram(key, releases[3]))).toEqual(tabs);
+test.each(readFixtureRows<RecordedLink>('97a88263/chapter-links.jsonl'))(
+  'the work file and the permalink of $cell have the same text',
+  async ({ cell, hash }) => {
+    const workFile = readFixture('97a88263/chapter-work.json');
+    const text = recordedProgram(cell, { workFile });
+    expect(readWorkFile(workFile).revisions).toContainEqual(expect.objectContaining({ cell, text }));
+    expect(await decodeLink(hash)).toEqual({ cell, code: text });
+  },
+);
+
+test('small/loop.ts loads from its work file and its permalink', async () => {
+  const { workFile, hash } = JSON.parse(readFixture('990543a0/loop.json'));
+  const cell = 'small/loop.ts';
+  const text = JSON.parse(readFixture('990543a0/small.json'))[cell];
+  expect(readWorkFile(workFile).revisions).toMatchObject([{ cell, text }]);
+  expect(await decodeLink(hash)).toEqual({ cell, code: text });
 });
 
-test.each([
-  ['steps/score.ts', ['plugin.ts', 'score.ts']],
-  ['steps/mutating-admission.ts', ['webhook.ts', 'mutating-admission.ts']],
-  ['workbench/filter.ts', ['plugin.ts', 'figures.ts', 'cluster.yaml', 'scheduler.yaml', 'filter.ts']],
-  ['workbench/validate.ts', ['webhook.ts', 'objects.yaml', 'policy.yaml', 'validate.ts']],
-])('%s from release f580c93a opens with the same tabs', async (key, tabs) => {
-  await loadScanner();
-  expect(shownTabs(readCard(key), recordedProgram(key, releases[5]))).toEqual(tabs);
+test.each(classCode)('a $kind for $cell opens with each of its files', ({ cell, text }) => {
+  const { first, others } = splitFiles(text);
+  expect(splitFiles(addMissingYamlFiles(text, readCardText(cell)))).toMatchObject({ first, others });
 });

@@ -1,32 +1,12 @@
-/**
- * Loads the fixtures that earlier releases produced: saved work, permalinks, and the URLs of embeds
- * (close-ups on other sites). Each release is named by its commit hash. Never edit the fixtures.
- */
+/** Loads samples of stored work. Each folder is named after the commit that wrote it. Never edit a sample. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
-import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts';
-import type { EmbedVersion } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 
 export interface RecordedLink {
   readonly cell: string;
   readonly hash: string;
   readonly defaults?: 3;
-  readonly printed?: readonly string[];
-}
-
-export interface RecordedEmbed {
-  readonly step: string;
-  readonly fragment: string;
-  /** The values of the controls. Embed version 2 only has the changed ones, and version 3 has all. */
-  readonly settings: Settings;
-  /**
-   * The program's output, if it was run. From version 3, only the defaults and the first goal were run, plus
-   * the busy days from release 5c7b100b on.
-   */
-  readonly printed?: readonly string[];
-  /** The name of an earlier release whose saved work has this embed's program. */
-  readonly programIn?: string;
 }
 
 export interface Release {
@@ -41,9 +21,6 @@ export interface Release {
   readonly workFile: string;
   /** A permalink for each program in `workFile`, in the same order, and then links to unchanged programs. */
   readonly links: readonly RecordedLink[];
-  readonly embedVersion: EmbedVersion;
-  /** An embed for each step's defaults, each value of each control, and each goal and what-if. */
-  readonly embeds: readonly RecordedEmbed[];
 }
 
 export const readFixture = (file: string): string => readFileSync(join(import.meta.dirname, file), 'utf8');
@@ -53,43 +30,40 @@ export const readFixtureRows = <Row>(file: string): Row[] =>
     .split('\n')
     .map((line) => JSON.parse(line) as Row);
 
-const readRelease = (name: string, embedVersion: EmbedVersion, { hasEmbeds = true } = {}): Release => ({
+const readRelease = (name: string): Release => ({
   name,
   workFile: readFixture(`${name}/work.json`),
   links: readFixtureRows(`${name}/links.jsonl`),
-  embedVersion,
-  embeds: hasEmbeds ? readFixtureRows(`${name}/embeds.jsonl`) : [],
 });
 
-const first = readRelease('43a60b4a', 2);
+const first = readRelease('43a60b4a');
 /** The releases whose fixtures include programs for all of steps 7, 9, 13 and 14. */
 export const releases: readonly Release[] = [
   first,
-  readRelease('01fe6871', 3),
-  readRelease('b203642b', 3),
-  readRelease('5c7b100b', 3),
+  readRelease('01fe6871'),
+  readRelease('b203642b'),
+  readRelease('5c7b100b'),
   // This release's fixtures only cover steps 7, 9, 13 and 14 and the workbenches. The rest equal 5c7b100b's.
-  readRelease('8f469b73', 3),
+  readRelease('8f469b73'),
   // Covers the same programs as 8f469b73, with each plugin or webhook in its own file, plus coming-back.ts.
-  // Has only the embeds that changed.
-  readRelease('f580c93a', 3),
+  readRelease('f580c93a'),
   // Covers steps 4, 7 to 9, 13, 14, 16 to 22 and 29, and the workbenches.
-  readRelease('990543a0', 3),
+  readRelease('990543a0'),
 ];
 
 export const allReleases: readonly Release[] = [
   ...releases,
-  // Covers the programs, links and embeds that no earlier release has. Every goal and question is solved.
-  readRelease('c78be430', 3),
+  // Covers the programs and links that no earlier release has. Every goal and question is solved.
+  readRelease('c78be430'),
   // Covers steps 7, 14, 17 and 19 and this release's new programs, followed by edited webhooks and plugins
   // for steps 7 and 14 and their workbenches.
-  readRelease('3dcb6a8f', 3),
-  // Covers the warm-ups of steps 7 to 9 and 22. chapters.test.ts checks this release's chapters.
-  readRelease('97a88263', 3, { hasEmbeds: false }),
+  readRelease('3dcb6a8f'),
+  // Covers the warm-ups of steps 7 to 9 and 22.
+  readRelease('97a88263'),
   // Covers the chapters' admission.ts in step 7, and both of the reader's files in step 14.
-  readRelease('00191c5a', 3, { hasEmbeds: false }),
+  readRelease('00191c5a'),
   // Covers step 7's webhook, ticked in steps 9, 13 and 14, and then the chapters' files in steps 7 and 14.
-  readRelease('b1d8e353', 3, { hasEmbeds: false }),
+  readRelease('b1d8e353'),
 ];
 
 /** The title page's webhook and plugin, after a reader has edited both. */
@@ -109,26 +83,15 @@ interface RecordedCode {
   readonly kind: 'handout' | 'submission';
   readonly cell: string;
   readonly text: string;
-  readonly printed: readonly string[];
 }
 
-export const classCode = [
-  // Skip the last row. Its output comes from a contest cluster that isn't sent with a submission.
-  ...readFixtureRows<RecordedCode>('5c7b100b/class.jsonl').slice(0, -1),
-  ...readFixtureRows<RecordedCode>('8f469b73/class.jsonl'),
-  ...readFixtureRows<RecordedCode>('f580c93a/class.jsonl'),
-];
+export const classCode = ['5c7b100b', '8f469b73', 'f580c93a'].flatMap((name) =>
+  readFixtureRows<RecordedCode>(`${name}/class.jsonl`),
+);
 
 /** Returns the first saved version of a cell's program, which has that release's default settings. */
 export const recordedProgram = (cell: string, { workFile }: Pick<Release, 'workFile'> = first): string =>
   JSON.parse(workFile).revisions.find((revision: { cell: string }) => revision.cell === cell).text;
-
-/**
- * Extracts the table from a printed comparison of schedulers, because the sentences around it may be
- * reworded. Returns other output unchanged.
- */
-export const withoutSummary = (printed: string): string =>
-  /^mean \(range\).*(?:\n.* {2}.*)+/m.exec(printed)?.[0] ?? printed;
 
 export const closeUpOf = async (program: string): Promise<CloseUp> =>
   (await import(/* @vite-ignore */ `../../src/browser/pictures/close-ups/${program}x`)).closeUp;

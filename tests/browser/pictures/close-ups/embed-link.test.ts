@@ -7,6 +7,7 @@ import {
   parseFragmentSettings,
 } from '../../../../src/browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../../../src/browser/pictures/close-ups/share/version-2.ts';
+import { loadEmbedContent } from '../../../../src/generator/programs/embedded.ts';
 import { play } from './play.ts';
 
 const page = 'https://example.org/embed/score/';
@@ -53,6 +54,33 @@ test.each([
     expect((await play(closeUp, open)).finding).toBe(finding);
   },
 );
+
+test.each([
+  [
+    'post',
+    '%7B%22emptyCache%22%3Afalse%2C%22second%22%3A%22get+pdos%22%7D',
+    { emptyCache: false, second: 'get pdos' },
+  ],
+  [
+    'score',
+    '%7B%22favorite%22%3A%22node-3%22%2C%22yourWeight%22%3A4%7D',
+    { favorite: 'node-3', yourWeight: 4, taintWeight: 3 },
+  ],
+  [
+    'image-pull',
+    '%7B%22image%22%3A%22nginx%3Astable%22%2C%22onNode%22%3A%5B%22nginx%3Alatest%22%5D%7D',
+    { image: 'nginx:stable', onNode: ['nginx:latest'] },
+  ],
+  [
+    'validating-admission',
+    '%7B%22busyDay%22%3Atrue%2C%22readsInit%22%3Atrue%2C%22level%22%3A%22baseline%22%7D',
+    { busyDay: true, readsInit: true, level: 'baseline' },
+  ],
+])('a published embed of %s has its settings', async (step, json, settings) => {
+  const { closeUp, program } = await loadEmbedContent(step);
+  const text = buildEmbedProgram(`#v=3&settings=${json}`, program, 3, closeUp.settings);
+  expect(readSettings(text, closeUp.settings)).toMatchObject(settings);
+});
 
 test('the title and the URL are escaped in the iframe’s HTML', () => {
   expect(iframeFor(`${page}#a&b`, '"><b>')).not.toMatch(/<b>|a&b/);

@@ -1,9 +1,9 @@
 // @module-tag slow
-/** Checks that every released flag and route still exists. Add those of a new release, and never remove one. */
+/** Checks that each command has its flags, and each server its routes. */
 import { spawnSync } from 'node:child_process';
 import { expect, onTestFinished, test } from 'vitest';
-import { ROOT, readCellFile, runOnePod, startService } from '../cli/running-service.ts';
 import { newFolder, startClass } from '../workshop/server/started-class.ts';
+import { ROOT, readCellFile, runOnePod, startService } from './running-service.ts';
 
 const SERVICE_FLAGS =
   '--host=x --port=x --url=x --cert-dir=x --tls-cert=x --tls-key=x --tls-ca=x --name=x --namespace=x --image=x --quiet';
@@ -25,21 +25,20 @@ const flags = {
 const UNKNOWN_FLAG = '--unknown';
 const REFUSAL = `Unknown option '${UNKNOWN_FLAG}'`;
 
-test.each(Object.entries(flags))('one-pod %s has every released flag', async (command, released) => {
-  expect((await runOnePod(`${command} ${released} ${UNKNOWN_FLAG}`)).stderr).toContain(REFUSAL);
+test.each(Object.entries(flags))('one-pod %s has all of its flags', async (command, known) => {
+  expect((await runOnePod(`${command} ${known} ${UNKNOWN_FLAG}`)).stderr).toContain(REFUSAL);
 });
 
-test('npm start has every released flag', () => {
-  const released =
-    '--build --port=x --host=x --folder=x --base=x --no-isolation --webcontainers --strict-port';
-  const args = ['scripts/serve.ts', ...released.split(' '), UNKNOWN_FLAG];
+test('npm start has all of its flags', () => {
+  const known = '--build --port=x --host=x --folder=x --base=x --no-isolation --webcontainers --strict-port';
+  const args = ['scripts/serve.ts', ...known.split(' '), UNKNOWN_FLAG];
   expect(spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' }).stderr).toContain(REFUSAL);
 });
 
 test.each([
   ['webhook', 'gate/add-team.ts', ['/mutate/add-team.example.com']],
   ['extender', 'handoff/prefer-quiet-nodes.ts', ['/filter', '/prioritize']],
-])('one-pod %s has every released route', async (command, file, paths) => {
+])('one-pod %s has all of its routes', async (command, file, paths) => {
   const service = await startService(`${command} rule.ts`, { 'rule.ts': readCellFile(file) });
   onTestFinished(async () => void (await service.stop()));
   for (const path of ['/healthz', '/livez', '/readyz', '/metrics', ...paths])
@@ -54,7 +53,7 @@ const classRoutes = {
   DELETE: 'me handouts/1 participants',
 };
 
-test('the class server has every released route', async () => {
+test('the class server has all of its routes', async () => {
   const { ask } = await startClass(newFolder());
   const exists = async (method: string, path: string): Promise<boolean> =>
     !(await (await ask(method, path, '')).text()).includes('no such request');
