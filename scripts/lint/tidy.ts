@@ -150,7 +150,7 @@ const entryPoints = [
   /^content\/cells\/retired\//,
   // Close-ups, their styles and workbench programs are looked up by the name of their step or workbench.
   /^content\/cells\/workbench\//,
-  /^src\/browser\/pictures\/close-ups\/(?:steps|workbench|version-1)\/[\w-]+(?:\.tsx|\/style\.css)$/,
+  /^src\/browser\/pictures\/close-ups\/(?:steps|workbench)\/[\w-]+(?:\.tsx|\/style\.css)$/,
   /\.d\.ts$/,
 ];
 /** A file in an exercise's folder. It's used if the exercise is. */

@@ -47,7 +47,7 @@ const testsOfContent: Readonly<Record<string, readonly string[]>> = {
 };
 
 const stepPart =
-  /^(?:content\/(?:steps|ledger|cells\/steps)|src\/browser\/pictures\/close-ups\/(?:steps|version-1))\/([\w-]+)/;
+  /^(?:content\/(?:steps|ledger|cells\/steps)|src\/browser\/pictures\/close-ups\/steps)\/([\w-]+)/;
 
 const exists = (path: string): boolean => existsSync(join(root, path));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');

@@ -34,8 +34,6 @@ export const smallBookPages: readonly string[] = [
   '3-handoff/',
   '3-handoff/bind/',
   '3-handoff/score/',
-  'embed/bind/',
-  'embed/bind/v2/',
   'embed/bind/v3/',
   'glossary/',
   'lab/',

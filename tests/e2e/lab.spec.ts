@@ -155,9 +155,7 @@ test.describe('on a host that cannot set headers', () => {
     page,
   }) => {
     const file = 'steps/score.ts';
-    await page.goto(
-      `${host.url}${pageOf(file)}${await encodeLink({ cell: file, defaults: 3, runtime: 'webcontainer' })}`,
-    );
+    await page.goto(`${host.url}${pageOf(file)}${await encodeLink({ cell: file, runtime: 'webcontainer' })}`);
     const card = cell(page, file);
     await card.getByRole('button', { name: 'Use a WebContainer' }).click();
     await run(card);

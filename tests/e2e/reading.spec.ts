@@ -213,7 +213,7 @@ test('a step’s card keeps the reader’s code between tasks, and their progres
   await expect(goalOf(page)).toHaveCount(0);
 });
 
-for (const [path, details] of oneThenSoak([pageOf(FILTER), 'embed/filter/v2/']))
+for (const [path, details] of oneThenSoak([pageOf(FILTER), 'embed/filter/v3/']))
   test(
     `/${path}: Play and a control take effect even if used before the picture’s code has loaded`,
     details,

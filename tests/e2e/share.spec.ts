@@ -82,12 +82,3 @@ test('a step’s picture can be saved as an image, or embedded in another site w
     blog.close();
   }
 });
-
-test('a version 1 embed keeps its original program, controls and goal', async ({ page }) => {
-  await page.goto('embed/score/#v=1&settings=%7B%22favoriteWeight%22%3A2%7D');
-  const closeUp = page.locator('figure[data-ready]');
-  await expect(closeUp.locator('[data-node="node-3"]')).toContainText('296');
-  await expect(closeUp).toContainText('It’s 101 behind');
-  await setControl(closeUp, 'taintWeight', 1, 'keyboard');
-  await expect(closeUp.locator('.close-up-goal')).toContainText('Done');
-});

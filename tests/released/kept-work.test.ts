@@ -25,7 +25,7 @@ describe.each(allReleases)('release $name', ({ workFile, links }) => {
     const { format: _, version: __, ...contents } = JSON.parse(workFile);
     expect(readWorkFile(workFile)).toEqual(contents);
     expect(await Promise.all(links.map(({ hash }) => decodeLink(hash)))).toEqual(
-      links.map(({ cell, defaults }, index) => ({ cell, defaults, code: revisions[index]?.text })),
+      links.map(({ cell }, index) => ({ cell, code: revisions[index]?.text })),
     );
   });
 });

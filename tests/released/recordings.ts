@@ -6,7 +6,6 @@ import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 export interface RecordedLink {
   readonly cell: string;
   readonly hash: string;
-  readonly defaults?: 3;
 }
 
 export interface Release {

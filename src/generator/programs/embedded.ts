@@ -1,4 +1,4 @@
-/** Loads the program and the close-up for a step's embeddable page. Version 1 embeds don't use this. */
+/** Loads the program and the close-up for a step's embeddable page. */
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadEmbed } from '../../browser/pictures/close-ups/share/load-embed.ts';
 import { workbenchAfter, workbenchKey } from '../../explain/workbenches.ts';

@@ -13,8 +13,6 @@ import { Controls, Frame } from '../../browser/pictures/close-ups/frame.tsx';
 import { readPodMoments } from '../../browser/pictures/close-ups/pod-moments.ts';
 import { buildScene, type Scene, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
 import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
-import { buildEmbedProgram, type EmbedVersion } from '../../browser/pictures/close-ups/share/embed-link.ts';
-import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
 import { StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
@@ -28,7 +26,7 @@ import { cacheUntilFilesChange } from '../until-files-change.ts';
 import { renderHtml } from './render-html.ts';
 
 const FOLDER = '../../browser/pictures/close-ups';
-const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/{steps,version-1}/*.tsx', {
+const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/steps/*.tsx', {
   import: 'closeUp',
 });
 
@@ -46,25 +44,18 @@ export interface StillCloseUp {
   readonly workbenchProgram?: string | undefined;
 }
 
-/**
- * Returns the embed versions that exist for a step. Steps that were added after version 2 only have version
- * 3.
- */
-export const embedVersionsOf = (step: string): EmbedVersion[] => (step in version2 ? [1, 2, 3] : [3]);
-
-/** Renders a step's close-up for one version of its embed, or for the step's page if `embed` is undefined. */
+/** Renders a step's close-up for the step's page, or for its embed. */
 export const prerenderCloseUp = cacheUntilFilesChange(renderCloseUp);
 
-async function renderCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
-  const stepCloseUp = await closeUpOf(step, embed);
-  const { closeUp, program, workbenchProgram } =
-    embed && embed > 1
-      ? await loadEmbedContent(step)
-      : { closeUp: stepCloseUp, program: readCardText(stepCloseUp.program) };
+async function renderCloseUp(step: string, target: 'page' | 'embed' = 'page'): Promise<StillCloseUp> {
+  const isEmbed = target === 'embed';
+  const stepCloseUp = await closeUpOf(step);
+  const { closeUp, program, workbenchProgram } = isEmbed
+    ? await loadEmbedContent(step)
+    : { closeUp: stepCloseUp, program: readCardText(stepCloseUp.program) };
   const file = join('content/cells', fileOfCell(closeUp.program));
-  const text = embed === 2 ? buildEmbedProgram('', program, 2, closeUp.settings, version2[step]) : program;
-  const { trace, untraced } = await runAtBuild(file, { text });
-  const scene = (embed ? buildScene : buildSceneWithMoments)(closeUp, { events: trace, untraced });
+  const { trace, untraced } = await runAtBuild(file, { text: program });
+  const scene = (isEmbed ? buildScene : buildSceneWithMoments)(closeUp, { events: trace, untraced });
   if (scene.facts === undefined)
     throw new Error(
       `${file} doesn't reach its step. ${scene.stopped ?? `Its subject has to match one of: ${scene.subjects.join(', ')}`}`,
@@ -73,10 +64,10 @@ async function renderCloseUp(step: string, embed?: EmbedVersion): Promise<StillC
   const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
   clock.load(clock.stops.value, 0);
   const runName = bookRunName(closeUp);
-  const top = embed
+  const top = isEmbed
     ? undefined
     : h(StepTop, { name: { text: runName, of: 'book' }, scene, program: closeUp.program });
-  const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: text, program: text }));
+  const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: program, program }));
   return {
     start,
     ending,
@@ -100,8 +91,8 @@ export async function prerenderControls(step: string): Promise<string> {
   return renderHtml(Controls, { closeUp, program: readCardText(closeUp.program) });
 }
 
-export async function closeUpOf(step: string, embed?: EmbedVersion): Promise<CloseUp> {
-  const closeUp = await closeUps[`${FOLDER}/${embed === 1 ? 'version-1' : 'steps'}/${step}.tsx`]?.();
+export async function closeUpOf(step: string): Promise<CloseUp> {
+  const closeUp = await closeUps[`${FOLDER}/steps/${step}.tsx`]?.();
   if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/steps/${step}.tsx`);
   return closeUp;
 }

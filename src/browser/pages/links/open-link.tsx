@@ -9,16 +9,13 @@ import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { mount } from '../../base/dom/mount.ts';
 import { reveal } from '../../base/dom/reveal.ts';
-import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
-import { buildEmbedProgram } from '../../pictures/close-ups/share/embed-link.ts';
-import { version2 } from '../../pictures/close-ups/share/version-2.ts';
 import { FROM_LINK, isForeign } from '../../state/saved-work/origin.ts';
 import { owningCardOf } from '../../state/saved-work/owning-card.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
-import { canOpen, fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
+import { canOpen, tabsOf } from '../../widgets/cell/source.ts';
 import { findBookmark } from '../../widgets/permalink/bookmark.ts';
 import {
   decodeLink,
@@ -51,8 +48,7 @@ async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
   await cell.loadSavedDraft();
   const savedText = cell.draft.savedText;
   if (link.seed !== undefined) cell.runs.setSeed(link.seed);
-  const code =
-    link.code ?? (link.leftOut ? cell.source.original : await loadLegacyDefaultProgram(cell, link));
+  const code = link.code ?? (link.leftOut && cell.source.original);
   if (code !== undefined && code !== cell.text.value) {
     cell.draft.show(code, FROM_LINK);
     // The card opens on the first file that differs from the book's, so the reader sees what Run would run.
@@ -118,20 +114,6 @@ async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
 function leaveLink(cell: Cell, savedText: string | undefined): void {
   if (isForeign(cell.origin.peek())) cell.draft.showSaved();
   else void cell.write(savedText ?? cell.source.original, savedText === undefined ? 'reset' : 'restored');
-}
-
-/**
- * Returns the program for a link that an older release made to an unedited step: the step's program with that
- * release's default settings. Returns undefined for other links.
- */
-async function loadLegacyDefaultProgram(
-  { source }: Cell,
-  { cell, defaults }: Link,
-): Promise<string | undefined> {
-  if (defaults !== undefined || !cell.startsWith('steps/')) return undefined;
-  const step = fileNameOf(source.key).replace('.ts', '');
-  const closeUp = await loadCloseUp(step);
-  return closeUp && buildEmbedProgram('', source.original, 2, closeUp.settings, version2[step]);
 }
 
 function describeLink(

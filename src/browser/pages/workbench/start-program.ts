@@ -4,7 +4,6 @@
  */
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { buildBookRunRequest } from '../../widgets/close-up/book-request.ts';
-import { offerNewerProgram } from '../../widgets/close-up/offer-newer-program.ts';
 import { offerToListFunctions } from '../../widgets/close-up/unlisted-functions.ts';
 import { offerPastedCluster } from './pasted-cluster.ts';
 import { offerProfiles } from './profiles.ts';
@@ -17,7 +16,6 @@ export function prepareProgram(cell: Cell): void {
   store.setClusterSource({
     firstRun: () => buildBookRunRequest(source, canRun(cell) ? text.peek() : source.original),
   });
-  offerNewerProgram(cell);
   offerToListFunctions(cell);
   offerProfiles(cell);
   offerPastedCluster(cell).catch(console.warn);

@@ -27,8 +27,8 @@ export const VIEW_SEPARATOR = '\n#';
 export interface CloseUp<Facts = unknown> {
   /** The path of the picture's program, relative to content/cells. The controls change its settings. */
   readonly program: string;
-  /** Where each control's value is in the program's files. By default, they're its top-level constants. */
-  readonly settings?: Places | undefined;
+  /** Where each control's value is in the program's files. */
+  readonly settings: Places;
   /** What the picture is about: a Pod's name or a command, in which `*` stands for any text. */
   readonly subject: string;
   /** Lists the Pods or commands that the picture can draw. Defaults to the run's Pods. */

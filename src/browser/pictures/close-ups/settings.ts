@@ -6,7 +6,6 @@
 import { codeIn, fileIn, withFile } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
 import { type LineSpan, splitIntoSpans } from '../../base/code/spans.ts';
-import { constantsIn } from './places/constants.ts';
 import {
   AmbiguousSettingError,
   catchAmbiguity,
@@ -38,10 +37,7 @@ function findUnambiguous(text: string, place: Place): LocatedSetting | undefined
  * Explains each setting that `readSettings` omits. The text is shown after the control's label, such as
  * "isn’t in your code".
  */
-export const describeMissingSettings = (
-  text: string,
-  places: Places = {},
-): Readonly<Record<string, string>> =>
+export const describeMissingSettings = (text: string, places: Places): Readonly<Record<string, string>> =>
   Object.fromEntries(
     placesFor(text, places).flatMap(([name, place]) => {
       const located = lookUp(text, place);
@@ -51,7 +47,7 @@ export const describeMissingSettings = (
   );
 
 /** Reads the settings from a card's text. Omits those that the reader has removed or made ambiguous. */
-export const readSettings = (text: string, places: Places = constantsIn(text)): Settings =>
+export const readSettings = (text: string, places: Places): Settings =>
   Object.fromEntries(
     placesFor(text, places).flatMap(([name, place]) => {
       const located = findUnambiguous(text, place);
@@ -60,7 +56,7 @@ export const readSettings = (text: string, places: Places = constantsIn(text)): 
   );
 
 /** Writes settings into a card's text, in the order of `places`. Ignores those that the text doesn't have. */
-export const withSettings = (text: string, settings: Settings, places: Places = constantsIn(text)): string =>
+export const withSettings = (text: string, settings: Settings, places: Places): string =>
   placesFor(text, places).reduce((changed, [name, place]) => {
     const value = settings[name];
     if (value === undefined) return changed;
@@ -70,11 +66,7 @@ export const withSettings = (text: string, settings: Settings, places: Places = 
     return written instanceof AmbiguousSettingError ? changed : withFile(changed, place.file, written);
   }, text);
 
-export function differsOnlyInSettings(
-  text: string,
-  original: string,
-  places: Places = constantsIn(original),
-): boolean {
+export function differsOnlyInSettings(text: string, original: string, places: Places): boolean {
   if (text === original) return true;
   const rebuilt = withSettings(original, readSettings(text, places), places);
   if (rebuilt === text) return true;
@@ -92,11 +84,7 @@ export function differsOnlyInSettings(
  * Whether the reader may have edited the program's logic. Ignores comments, settings, figures.ts, and lines
  * that start with `await cluster.` or `display(`.
  */
-export function hasEditedCode(
-  text: string,
-  original: string,
-  places: Places = constantsIn(original),
-): boolean {
+export function hasEditedCode(text: string, original: string, places: Places): boolean {
   const normalize = (each: string): string =>
     codeIn(withFile(each, 'figures.ts', ''))
       .replace(/^ *(?:await cluster\.|display\().*/gm, '')
@@ -111,11 +99,7 @@ export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): b
   JSON.stringify(a) === JSON.stringify(b);
 
 /** Returns the spans of a file that hold settings, sorted by line and column. */
-export function findSettingSpans(
-  text: string,
-  file: string | undefined,
-  places: Places = constantsIn(text),
-): LineSpan[] {
+export function findSettingSpans(text: string, file: string | undefined, places: Places): LineSpan[] {
   const content = fileIn(text, file) ?? '';
   return placesFor(text, places)
     .flatMap(([, place]) =>

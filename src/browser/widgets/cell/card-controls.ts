@@ -12,14 +12,13 @@ import {
 import type { LineSpan } from '../editor/editor.ts';
 
 export class CardControls {
-  readonly places: Places | undefined;
-  readonly #marked: Places | undefined;
+  readonly places: Places;
+  readonly #marked: Places;
 
   /** @param unmarked the settings not to highlight in the code, because they have no control on this page */
-  constructor(places: Places | undefined, unmarked: readonly string[] = []) {
+  constructor(places: Places, unmarked: readonly string[] = []) {
     this.places = places;
-    this.#marked =
-      places && Object.fromEntries(Object.entries(places).filter(([name]) => !unmarked.includes(name)));
+    this.#marked = Object.fromEntries(Object.entries(places).filter(([name]) => !unmarked.includes(name)));
   }
 
   spansIn(text: string, file: string | undefined): LineSpan[] {
@@ -36,9 +35,7 @@ export class CardControls {
    * another tab.
    */
   withQuietSettings(old: string, changed: string): string {
-    const quiet = Object.fromEntries(
-      Object.entries(this.places ?? {}).filter(([, { keepsTab }]) => keepsTab),
-    );
+    const quiet = Object.fromEntries(Object.entries(this.places).filter(([, { keepsTab }]) => keepsTab));
     return withSettings(old, readSettings(changed, quiet), quiet);
   }
 }

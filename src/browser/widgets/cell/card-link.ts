@@ -1,7 +1,6 @@
 /** Creates a shareable link to a card's code. */
 import { encodeLink, type Link } from '../permalink/link.ts';
 import { type CardToShare, shareCard } from './share-card.ts';
-import { isStepProgram } from './source.ts';
 
 /**
  * Builds the link and passes it to `use`. Returns the result of `use`, or undefined if the reader canceled.
@@ -16,7 +15,7 @@ export function shareCardLink<Used>(
   return shareCard({ ...card, way: 'link' }, (text, leftOut) => {
     const link: Link = {
       cell: source.key,
-      ...(text !== source.original ? { code: text } : isStepProgram(source) && { defaults: 3 }),
+      ...(text !== source.original && { code: text }),
       ...run,
       // Omit the playback position if files were left out, because the recipient's run will differ.
       ...(leftOut.length > 0 ? { leftOut } : place && { place }),

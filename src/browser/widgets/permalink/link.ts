@@ -30,11 +30,6 @@ export interface Link {
   readonly cell: string;
   /** The reader's text. Omitted if it's unchanged from the book's. */
   readonly code?: string;
-  /**
-   * Which version of the default settings applies to a step's program without `code`. The versions are those
-   * of embeds, and the default is 2.
-   */
-  readonly defaults?: 3;
   /** The names of the files that the sender chose not to share. `code` has the book's version of each. */
   readonly leftOut?: readonly string[];
   readonly seed?: number;
@@ -63,7 +58,7 @@ export function encodeLink(link: Link): Promise<string> {
  * a newer version.
  */
 export async function decodeLink(hash: string): Promise<Link> {
-  const { cell, code, defaults, leftOut, seed, runtime, place } = await unpackFields(FORMAT, hash);
+  const { cell, code, leftOut, seed, runtime, place } = await unpackFields(FORMAT, hash);
   const isValid =
     isText(cell, 200) &&
     /^[\w-]+(?:[./][\w-]+)*$/.test(cell) &&
@@ -76,7 +71,6 @@ export async function decodeLink(hash: string): Promise<Link> {
   return {
     cell,
     ...(code !== undefined && { code }),
-    ...(defaults === 3 && { defaults }),
     ...(leftOut !== undefined && { leftOut }),
     ...(seed !== undefined && { seed }),
     ...(runtime !== undefined && { runtime }),

@@ -7,7 +7,7 @@ import { filterAnswers, scoreAnswers } from './scheduler-answers.ts';
  * A solution to a goal: values for the program's controls, applied in order, or a function that edits its
  * text.
  */
-export type Solution = Settings | ((program: string, places?: Places) => string);
+export type Solution = Settings | ((program: string, places: Places) => string);
 
 /**
  * Creates a solution that sets the controls and then replaces text, such as `codeSolution({ yourWeight: 4 },
@@ -15,7 +15,7 @@ export type Solution = Settings | ((program: string, places?: Places) => string)
  */
 export const codeSolution =
   (settings: Settings, ...edits: (readonly [from: string | RegExp, to: string])[]) =>
-  (program: string, places?: Places): string =>
+  (program: string, places: Places): string =>
     edits.reduce(
       (text, [from, to]) => {
         const edited = text.replace(from, () => to);

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/created.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/created.tsx';
 import { draw, play, runWith } from './play.ts';
 
 test('kubectl prints “created” about a second before nginx starts', async () => {
@@ -37,8 +36,8 @@ test.each([
   },
 );
 
-test('the version 1 embed shows that a dry run stores nothing', async () => {
-  const { at } = await play(version1, { request: 'dryRun' });
+test('a dry run stores nothing', async () => {
+  const { at } = await play(closeUp, (text) => text.replace('-f pod.yaml', '$& --dry-run=server'));
   expect(at('Record').caption).toBe('A dry run doesn’t store anything.');
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/defaulting-and-validation.tsx';
 import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/defaulting-and-validation.tsx';
 import { draw, play, runText, runWith } from './play.ts';
 
 test('pod.yaml gets the same seven defaults as the Pod of kubectl run', async () => {
@@ -49,7 +49,13 @@ test('a Pod that can’t be decoded gets no defaults, and the full 400 error is 
 });
 
 test('validation reports all mistakes together', async () => {
-  const { facts, caption } = await play(version1, { name: 'NGINX', memory: ['request', 'limit'] });
+  const { facts, caption } = await play(closeUp, (text, places) =>
+    withSettings(
+      text.replace('- name: nginx', '- name: NGINX'),
+      { name: 'NGINX', cpuLimit: '1', cpuRequest: '2' },
+      places,
+    ),
+  );
   expect(facts.mistakes?.map(({ field }) => field)).toEqual([
     'metadata.name',
     'spec.containers[0].name',

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/deleting/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/deleting.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/deleting.tsx';
 import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
@@ -43,7 +42,11 @@ test('a SIGTERM handler that exits without saving its work misses the second goa
 });
 
 test('a finalizer keeps the Pod after the kubelet is done', async () => {
-  const { facts, text } = await play(version1, { handler: 'exit 0', finalizer: true });
+  const { facts, text } = await play(closeUp, (text) =>
+    text
+      .replace('metadata:', '$&\n  finalizers: [example.com/backup]')
+      .replace('delete -f pod.yaml', '$& --timeout=40s'),
+  );
   expect(facts.isConfirmed).toBe(true);
   expect(facts.goneAt).toBeUndefined();
   expect(text).toContain('held by a finalizer');

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { property } from '../../../../src/browser/pictures/close-ups/places/literal.ts';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import {
   buildEmbedProgram,
@@ -6,54 +7,41 @@ import {
   iframeFor,
   parseFragmentSettings,
 } from '../../../../src/browser/pictures/close-ups/share/embed-link.ts';
-import { version2 } from '../../../../src/browser/pictures/close-ups/share/version-2.ts';
 import { loadEmbedContent } from '../../../../src/generator/programs/embedded.ts';
-import { play } from './play.ts';
 
-const page = 'https://example.org/embed/score/';
-const original = "const weight = 3;\nconst image = 'nginx';\nconst flags = ['-a'];\nconst probe = false;\n";
+const page = 'https://example.org/embed/score/v3/';
+const original = "const options = { weight: 3, image: 'nginx', flags: ['-a'], probe: false };\n";
+const places = Object.fromEntries(
+  ['weight', 'image', 'flags', 'probe'].map((name) => [name, property('options = {', name)]),
+);
+const defaults = readSettings(original, places);
 const read = (settings: unknown) =>
-  parseFragmentSettings(
-    `#v=1&settings=${encodeURIComponent(JSON.stringify(settings))}`,
-    readSettings(original),
-    1,
-  );
+  parseFragmentSettings(`#v=3&settings=${encodeURIComponent(JSON.stringify(settings))}`, defaults);
 
 test('an embed’s URL round-trips the changed settings', () => {
-  expect(embedAddress(page, original, original)).toBe(page);
+  expect(embedAddress(page, original, original, places)).toBe(page);
   const changed = { weight: 0.5, image: "a'b\\&#ü", flags: [], probe: true };
-  const address = embedAddress(page, original, `${withSettings(original, changed)}const other = 1;`);
-  expect(parseFragmentSettings(new URL(address).hash, readSettings(original), 3)).toEqual(changed);
-});
-
-test('a version 1 fragment is still parsed', () => {
-  expect(parseFragmentSettings('#v=1&settings=%7B%22weight%22%3A1%7D', readSettings(original), 1)).toEqual({
-    weight: 1,
-  });
+  const address = embedAddress(
+    page,
+    original,
+    `${withSettings(original, changed, places)}const other = 1;`,
+    places,
+  );
+  expect(parseFragmentSettings(new URL(address).hash, defaults)).toEqual(changed);
 });
 
 test('a fragment’s settings are ignored unless they’re known and have the right type', () => {
   expect(read({ weight: '1; loop()', image: 1, flags: [1], probe: 'true', unknown: 1 })).toEqual({});
   expect(read({ weight: 1e21, image: 'a\nb', flags: ['x'.repeat(500)] })).toEqual({});
   for (const json of [null, 1, 'text', []]) expect(read(json)).toEqual({});
-  for (const fragment of ['', '#v=1&settings={', '#v=2&settings={"weight":1}', '#%'])
-    expect(parseFragmentSettings(fragment, readSettings(original), 1)).toEqual({});
+  for (const fragment of ['', '#v=3&settings={', '#v=2&settings={"weight":1}', '#%'])
+    expect(parseFragmentSettings(fragment, defaults)).toEqual({});
   const image = "'; loop(); '$&";
-  expect(readSettings(withSettings(original, read({ image })))).toEqual({ ...readSettings(original), image });
+  expect(readSettings(withSettings(original, read({ image }), places), places)).toEqual({
+    ...defaults,
+    image,
+  });
 });
-
-test.each([
-  ['mutating-admission', '{"unmount":true,"optOut":true}', 'Your webhook removed the token’s mount.'],
-  ['coming-back', '{"left":"label POD app=debug --overwrite"}', 'A relabeled Pod gets replaced.'],
-])(
-  'a version 2 embed of %s still accepts settings that the step no longer has',
-  async (step, json, finding) => {
-    const { closeUp } = await import(`../../../../src/browser/pictures/close-ups/steps/${step}.tsx`);
-    const open = (text: string): string =>
-      buildEmbedProgram(`#v=2&settings=${json}`, text, 2, closeUp.settings, version2[step]);
-    expect((await play(closeUp, open)).finding).toBe(finding);
-  },
-);
 
 test.each([
   [
@@ -78,7 +66,7 @@ test.each([
   ],
 ])('a published embed of %s has its settings', async (step, json, settings) => {
   const { closeUp, program } = await loadEmbedContent(step);
-  const text = buildEmbedProgram(`#v=3&settings=${json}`, program, 3, closeUp.settings);
+  const text = buildEmbedProgram(`#v=3&settings=${json}`, program, closeUp.settings);
   expect(readSettings(text, closeUp.settings)).toMatchObject(settings);
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/etcd-and-raft.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/etcd-and-raft.tsx';
 import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runText, runWith } from './play.ts';
 
@@ -63,7 +63,12 @@ test('the second goal is met no matter which two members stop', async () => {
 });
 
 test('without an etcd majority or a recent Pod in the namespace, a create blocks on a read and writes nothing', async () => {
-  const { facts } = await play(version1, { stopped: two, hasRecentPod: false });
+  const { facts } = await play(closeUp, (text, places) =>
+    withSettings(text, { stopped: two }, places).replace(
+      'run nginx --image nginx --dry-run=server',
+      'version',
+    ),
+  );
   expect(facts.isStuckInRead).toBe(true);
   expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([undefined, undefined, undefined]);
 });

@@ -11,7 +11,6 @@ import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-u
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
 import { cellsIn, withEdits } from '../../../../src/generator/content/mdx/mdx-cells.ts';
-import { retiredPrograms } from '../../../../src/generator/content/retired.ts';
 import { partTwoSteps } from '../../../../src/generator/content/steps.ts';
 import { whatIfsIn } from '../../../../src/generator/content/what-ifs.ts';
 import { solutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
@@ -20,8 +19,6 @@ import { ruleFileOf } from '../../../../src/runtime/parse-card.ts';
 import { CELLS_FOLDER, runCell } from '../../../content/run-cell.ts';
 import { controlValues } from './control-values.ts';
 import { type DrawnCloseUp, draw, play, programOf, runText, runWith } from './play.ts';
-import released from './released-settings.json' with { type: 'json' };
-import { version1Solutions } from './version-1-solutions.ts';
 
 const start = "import { Cluster } from '#engine';\n";
 const otherRuns: Readonly<Record<string, () => Promise<Run>>> = {
@@ -67,8 +64,8 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     const [, first = 1, last = opened.split('\n').length] =
       /<Cell file="steps\/[^>]*? lines=\{\[(\d+), (\d+)\]\}/.exec(main)?.map(Number) ?? [];
     expect(last - first + 1, 'lines in view').toBeLessThanOrEqual(MAX_VISIBLE_LINES);
-    expect(Object.keys(readSettings(programOf(closeUp), closeUp.settings ?? {}))).toEqual(
-      Object.keys(closeUp.settings ?? {}),
+    expect(Object.keys(readSettings(programOf(closeUp), closeUp.settings))).toEqual(
+      Object.keys(closeUp.settings),
     );
   });
 
@@ -196,30 +193,6 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
       expect(new Set(frames).size, `different frames on the way to ${name}`).toBeGreaterThan(3);
     }
   });
-
-  test.runIf(step in released)(
-    'the version 1 embed keeps its released program, controls and goal',
-    async () => {
-      const { closeUp: version1 } = (await import(
-        `../../../../src/browser/pictures/close-ups/version-1/${step}.tsx`
-      )) as { closeUp: CloseUp };
-      const { program, types } = released[step as keyof typeof released];
-      const settings = Object.entries(readSettings(programOf(version1)));
-      expect(version1.program).toBe(program);
-      expect(Object.fromEntries(settings.map(([name, value]) => [name, typeof value]))).toMatchObject(types);
-      expect(
-        retiredPrograms(step).map(({ file }) => file),
-        'links and saved work need its card',
-      ).toContain(program);
-      const [opening, reached] = [await play(version1), await play(version1, version1Solutions[step])];
-      expect([opening.facts !== undefined, opening.isGoalMet, reached.isGoalMet]).toEqual([
-        true,
-        false,
-        true,
-      ]);
-      for (const { text } of [opening, reached]) expect(text).not.toMatch(badValuePattern);
-    },
-  );
 
   test('every control value gives short captions, and at least one gives a hint', {
     tags: ['slow'],

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/facts.ts';
 import { closeUp as withTable } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/mutating-admission.tsx';
 import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runWith } from './play.ts';
 
@@ -15,12 +14,14 @@ const stationsOf = ({ mutators }: Facts): string[] =>
   mutators.map(({ name, outcome, written }) => `${name} ${outcome} ${written}`);
 
 test('a sidecar gets its token in the second round of admission', async () => {
-  const { facts, at } = await play(version1, { hook: 'sidecar' });
+  const { facts, at } = await play(closeUp, (text) =>
+    text.replace(/metadata\.labels = .*/, "spec.containers.push({ name: 'log', image: 'busybox' });"),
+  );
   expect(stationsOf(facts)).toEqual([
     'ServiceAccount changed 25,4',
     'Priority changed 2,0',
     'DefaultTolerationSeconds changed 9,0',
-    'hook.example.com changed 3,0',
+    'yours.example.com changed 3,0',
   ]);
   expect(facts.containers.map(({ hasToken }) => hasToken)).toEqual([true, true]);
   expect(at('Round 2').caption).toBe('The plugins run again. ServiceAccount added a mount for the token.');

@@ -5,7 +5,6 @@ import {
   lastSnapshotOf,
 } from '../../../../src/browser/pictures/close-ups/steps/node-dies/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/node-dies.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/node-dies.tsx';
 import { draw, play, programOf, runText } from './play.ts';
 
 test('a dead node’s Pod shows as Running until it’s evicted, and is then replaced', async () => {
@@ -30,10 +29,6 @@ test('a dead node’s Pod shows as Running until it’s evicted, and is then rep
     running: [2, 3],
   });
   expect(at('Wait').text).toMatch(/unnoticed 0:55 tolerated 2:30 3:25 node-1 NotReady 1 Running taint/);
-});
-
-test('in the version 1 embed, the Wait stop shows the time set by lookSeconds', async () => {
-  expect((await play(version1, { lookSeconds: 240 })).at('Wait').text).toContain('4:00');
 });
 
 test.each([

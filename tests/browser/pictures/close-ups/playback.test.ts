@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import type { Display } from '../../../../src/browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { createPlayback } from '../../../../src/browser/pictures/close-ups/playback.ts';
-import { closeUp } from '../../../../src/browser/pictures/close-ups/version-1/runc.tsx';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/runc.tsx';
 import { play } from './play.ts';
 
 async function playbackOf({ reducesMotion = false } = {}) {

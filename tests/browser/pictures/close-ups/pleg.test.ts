@@ -1,9 +1,12 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
-import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import { statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
+import {
+  readSettings,
+  type Settings,
+  withSettings,
+} from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { type Facts, statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/pleg.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/pleg.tsx';
 import { draw, play, programOf, runWith } from './play.ts';
 
 const crashing = { script: 'nginx; sleep 5; exit 1' };
@@ -42,41 +45,58 @@ test('a container that succeeds gets no red cross', async () => {
   expect((await play(closeUp, crashing)).html).toContain('<g data-tone="bad" transform');
 });
 
+/** Kills nginx this many milliseconds into the run, in a Pod that doesn't restart. */
+const killedAt = async (milliseconds: number): Promise<Facts> => {
+  const kill = `await cluster.until({ time: '${milliseconds}ms' });\nawait cluster.ssh('node-1', 'pkill -9 nginx');`;
+  const { facts } = await play(closeUp, (text, places) =>
+    withSettings(text, { restartPolicy: 'Never' }, places).replace(/^await cluster\.until.*/m, kill),
+  );
+  return facts;
+};
+
+const hanging = { script: 'nginx; sleep 5; nginx -s stop; sleep 1000', probe: true };
+const loading = (seconds: number): Settings => ({
+  script: `sleep ${seconds}; nginx -g "daemon off;"`,
+  probe: true,
+});
+
 test('PLEG notices a kill at its next check', async () => {
-  expect((await play(version1)).facts.lives[0]).toMatchObject({
-    startedAt: 1056,
+  expect((await killedAt(6200)).lives[0]).toMatchObject({
+    startedAt: 1058,
     exit: { at: 6200, code: 137, noticedAt: 6583, storedAt: 6593, wasStopped: false },
   });
 });
 
 test('a kill just before a check is noticed quickly, and one just after it slowly', async () => {
-  const killedAt = async (killAtMs: number) => (await play(version1, { killAtMs, restart: false })).facts;
   expect(statusLagOf(await killedAt(2500))).toBe(85);
   expect(statusLagOf(await killedAt(1600))).toBe(985);
   expect((await killedAt(1600)).lives).toHaveLength(1);
 });
 
 test('when nginx hangs, a readiness probe only keeps requests away', async () => {
-  const { text, caption, hint } = await play(version1, { trouble: 'hang', probe: 'readiness' });
+  const { text, caption } = await play(closeUp, (text, places) =>
+    withSettings(text, hanging, places).replace('livenessProbe', 'readinessProbe'),
+  );
   expect(text).toContain('READY 0/1 STATUS Running RESTARTS 0');
   expect(caption).toBe('A readiness probe never restarts anything.');
-  expect(hint).toBe('Nothing ended the container. What could?');
 });
 
-test('when nginx hangs, a liveness probe restarts it once', async () => {
-  const { facts, stops, hint } = await play(version1, { trouble: 'hang', probe: 'liveness' });
+test('when nginx hangs, a liveness probe restarts it each time', async () => {
+  const { facts, stops } = await play(closeUp, hanging);
   expect(stops).toEqual(['Running', 'Check', 'Hang', 'Probes', 'Stop', 'Restart', 'Later']);
-  expect(facts.lives.map(({ exit }) => exit?.failedProbe)).toEqual(['liveness', undefined]);
-  expect(hint).toBe('A restart cured that. What can’t it cure?');
+  expect(facts.lives.map(({ exit }) => exit?.failedProbe)).toEqual([
+    'liveness',
+    'liveness',
+    'liveness',
+    undefined,
+  ]);
 });
 
 test('nginx survives two failed liveness probes while it loads, but not three', async () => {
-  const survived = await play(version1, { trouble: 'slow', probe: 'liveness' });
+  const survived = await play(closeUp, loading(10));
   expect(survived.at('Probes').caption).toBe('The liveness probe fails 2 times.');
-  expect(survived.hint).toBe('Close. It takes three failures in a row.');
-  const stopped = await play(version1, { trouble: 'slower', probe: 'liveness' });
+  const stopped = await play(closeUp, loading(20));
   expect(stopped.text).toContain('STATUS CrashLoopBackOff');
-  expect(stopped.isGoalMet).toBe(true);
 });
 
 test('without an exit, nginx keeps running', async () => {

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
 import { stages } from '../../../../src/browser/pictures/close-ups/steps/runc/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/runc.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/runc.tsx';
 import { runText as runProgram } from '../../../content/run-cell.ts';
 import { play, programOf } from './play.ts';
 
 test('nginx with a memory limit passes every stage, with its namespaces, limit and capabilities', async () => {
-  expect((await play(version1, { memory: '64Mi' })).facts).toMatchObject({
+  expect((await play(closeUp, { memory: '64Mi' })).facts).toMatchObject({
     program: '/docker-entrypoint.sh',
     joined: ['ipc', 'uts', 'network'],
     created: ['pid', 'mount', 'cgroup'],

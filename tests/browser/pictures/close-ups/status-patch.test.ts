@@ -1,25 +1,26 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/status-patch.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/status-patch.tsx';
 import { draw, play, programOf, runText } from './play.ts';
 
 test('a plain nginx Pod goes through five versions, from Pending to Running', async () => {
-  const { facts, caption, stops, at } = await play(version1);
+  const { facts, stops, at } = await play(closeUp);
   expect(facts.versions.map(({ at, author, ready, status }) => `${at} ${author} ${ready} ${status}`)).toEqual(
     [
-      '74 created 0/1 Pending',
-      '80 scheduler 0/1 Pending',
-      '93 kubelet 0/1 ContainerCreating',
-      '659 kubelet 0/1 ContainerCreating',
-      '1085 kubelet 1/1 Running',
+      '76 created 0/1 Pending',
+      '82 scheduler 0/1 Pending',
+      '95 kubelet 0/1 ContainerCreating',
+      '661 kubelet 0/1 ContainerCreating',
+      '1087 kubelet 1/1 Running',
     ],
   );
   expect(facts.versions[3]?.changed).toEqual(['PodReadyToStartContainers']);
-  expect(stops).toEqual(['Start', 'Ready', 'kubectl', 'Requests']);
+  expect(stops).toEqual(['Start', 'Ready', 'kubectl', 'Requests', 'You', 'Scheduler', 'Kubelet']);
   expect(at('Start').text).toMatch(/0\/1 ContainerCreating .* Ready: False/);
   expect(at('Ready').text).toMatch(/get pods … .* Ready: True/);
   expect(at('kubectl').text).toMatch(/1\/1 Running .* podIP: 10.244.1.2/);
-  expect(caption).toBe('The kubelet wrote the status, and kubectl read it. nginx is Ready, and it answers.');
+  expect(at('Requests').caption).toBe(
+    'The kubelet wrote the status, and kubectl read it. nginx is Ready, and it answers.',
+  );
 });
 
 test('the default run’s picture ends with the Pod’s five versions and their authors', async () => {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { totalMillis } from '../../../../src/browser/pictures/close-ups/steps/sync-pod/phases.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/sync-pod.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/sync-pod.tsx';
 import { draw, play, runWith } from './play.ts';
 
 test('the default program’s startup phases take as long as those of `kubectl run nginx`', async () => {
@@ -46,19 +45,29 @@ test.each([
   expect([totalMillis(facts.phases), hint]).toEqual([millis, expected]);
 });
 
+/** Puts the Pod on a node, and ends the run after `duration`. */
+const onNode =
+  (node: string, duration: string) =>
+  (text: string): string =>
+    text.replace(/^spec:/m, `$&\n  nodeName: ${node}`).replace(/until\(.*\)/, `sleep('${duration}')`);
+
 test.each([
   ['100ms', 'The kubelet is still waiting for a volume.'],
   ['450ms', 'The sandbox is still missing: ContainerCreating.'],
   ['700ms', 'The image is still missing: ContainerCreating.'],
 ])('if the run ends after %s, the caption says: %s', async (stopAfter, expected) => {
-  const { caption, isGoalMet } = await play(version1, { stopAfter, nodeName: 'node-2' });
+  const { caption, isGoalMet } = await play(closeUp, onNode('node-2', stopAfter));
   expect([caption, isGoalMet]).toEqual([expected, false]);
 });
 
 test('a missing ConfigMap only matters if a container mounts it', async () => {
-  const listed = (await play(version1, { configMap: 'listed' })).facts;
+  const listed = (
+    await play(closeUp, (text) =>
+      text.replace(/^spec:/m, '$&\n  volumes: [{ name: data, configMap: { name: pages } }]'),
+    )
+  ).facts;
   expect([listed.status, listed.volumes[0]?.state]).toEqual(['Running', 'unused']);
-  expect((await play(version1, { configMap: 'mounted' })).facts).toMatchObject({
+  expect((await play(closeUp, { volume: 'configMap' })).facts).toMatchObject({
     status: 'ContainerCreating',
     hasSandbox: false,
     mountError: 'configmap "pages" not found',
@@ -66,12 +75,12 @@ test('a missing ConfigMap only matters if a container mounts it', async () => {
 });
 
 test('a missing ConfigMap doesn’t fail the token’s volume', async () => {
-  const { text } = await play(version1, { configMap: 'mounted' });
+  const { text } = await play(closeUp, { volume: 'configMap' });
   expect(text).toMatch(/2 volumes.*1 failed/s);
 });
 
 test('no kubelet receives a Pod whose node doesn’t exist', async () => {
-  const { facts, caption } = await play(version1, { nodeName: 'node-9' });
+  const { facts, caption } = await play(closeUp, onNode('node-9', '2s'));
   expect(facts).toMatchObject({ status: 'Pending', isHeard: false, phases: [] });
   expect(caption).toBe('There’s no node-9, so no kubelet gets nginx.');
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import {
   type Facts,
   isClosed,
 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission/facts.ts';
 import { closeUp as withTable } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
-import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/validating-admission.tsx';
 import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
@@ -52,27 +52,26 @@ test('checks after a rejection aren’t reached, and the error isn’t shown ear
   expect([at('First').text, text].map((each) => each.includes('violates'))).toEqual([false, true]);
 });
 
-test.each([
-  [{ level: 'restricted' }, 'PodSecurity', 'That level is too strict for plain nginx.'],
-  [
-    { lists: ['containers', 'initContainers'] },
-    'no-privileged',
-    'nginx has no initContainers, so the rule errors.',
-  ],
-])('in the version 1 embed, %j also rejects the harmless nginx Pod', async (settings, stoppedBy, hint) => {
-  expect(await play(version1, settings)).toMatchObject({
-    facts: { earlier: { stoppedBy } },
-    hint,
+test('the restricted level also rejects the harmless nginx Pod', async () => {
+  expect(await play(closeUp, { sendsRisky: true, level: 'restricted' })).toMatchObject({
+    facts: { earlier: { stoppedBy: 'PodSecurity' } },
+    hint: 'Pod nginx was rejected by PodSecurity. This goal needs a policy to decide.',
     isGoalMet: false,
   });
 });
 
-test.each([
-  [{ image: 'nginx:latest' }, 'no-latest rejected'],
-  [{ bound: ['no-latest', 'with-colon'] }, 'with-colon rejected'],
-  [{ bound: ['no-latest', 'with-colon'], image: 'localhost:5000/nginx' }, 'with-colon allowed'],
-])('the version 1 embed still accepts the settings %j', async (settings, gate) => {
-  expect(gatesOf((await play(version1, settings)).facts)).toContain(gate);
+test('a rule that reads missing init containers also rejects the harmless nginx Pod', async () => {
+  const drawn = await play(closeUp, (text, places) =>
+    withSettings(text, { sendsRisky: true, readsInit: true }, places).replace(
+      '!has(object.spec.initContainers) ||',
+      '',
+    ),
+  );
+  expect(drawn).toMatchObject({
+    facts: { earlier: { stoppedBy: 'no-privileged' } },
+    hint: 'Pod nginx has no initContainers, so your rule fails. Ask has() before you read that field.',
+    isGoalMet: false,
+  });
 });
 
 const allows = '() => ({ allowed: true })';

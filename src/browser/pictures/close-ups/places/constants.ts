@@ -1,29 +1,8 @@
 /** Reads and writes literals: a boolean, a number, a string, or a list of strings. */
-import { type Place, type Places, replaceRange, type Setting } from './place.ts';
+import type { Setting } from './place.ts';
 
 const STRING = String.raw`'(?:[^'\\\n]|\\['"\\])*'|"(?:[^"\\\n]|\\['"\\])*"|\x60[^\x60\\\n$]*\x60`;
 export const LITERAL = String.raw`true|false|-?\d+(?:\.\d+)?|${STRING}|\[\s*(?:(?:${STRING})\s*(?:,\s*)?)*\]`;
-
-/**
- * Treats each top-level constant, such as `const weight = 3;`, as a setting. Pictures that other sites embed
- * with version 1 URLs rely on this.
- */
-export const constantsIn = (program: string): Places =>
-  Object.fromEntries([...program.matchAll(/^const (\w+)/gm)].map(([, name]) => [name, constant(name)]));
-
-const constant = (name = ''): Place => ({
-  find(text) {
-    const pattern = String.raw`^const ${name}(?::[^=\n]+)? = (${LITERAL})(?=\s*(?:[;,]|//|$))`;
-    const range = new RegExp(pattern, 'dm').exec(text)?.indices?.[1];
-    return (
-      range && {
-        value: parseLiteral(text.slice(...range)),
-        range,
-        write: (value) => replaceRange(text, range, formatLiteral(value)),
-      }
-    );
-  },
-});
 
 export function parseLiteral(source: string): Setting {
   if (/^['"`]/.test(source)) return unquote(source);

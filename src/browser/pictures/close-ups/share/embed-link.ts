@@ -1,7 +1,6 @@
 /**
  * Builds and parses the URL of an embedded close-up. Its fragment has the settings that differ from the
- * book's: `embed/score/v3/#v=3&settings={"weight":3}`. Other people's pages contain these URLs, so
- * `embed/score/` (version 1) and `embed/score/v2/` have to keep working.
+ * book's: `embed/score/v3/#v=3&settings={"weight":3}`. Other people's pages contain these URLs.
  */
 
 import {
@@ -12,20 +11,17 @@ import {
   type Settings,
   withSettings,
 } from '../settings.ts';
-import type { ReleasedEmbed } from './version-2.ts';
 
-export type EmbedVersion = 1 | 2 | 3;
-
-const VERSION: EmbedVersion = 3;
+const VERSION = '3';
 const SETTING_LENGTH_MAX = 500;
 
-export function embedAddress(page: string, original: string, program: string, places?: Places): string {
+export function embedAddress(page: string, original: string, program: string, places: Places): string {
   const before = readSettings(original, places);
   const changed = Object.entries(readSettings(program, places)).filter(
     ([name, value]) => Object.hasOwn(before, name) && !isSameSetting(value, before[name]),
   );
   if (changed.length === 0) return page;
-  return `${page}#${new URLSearchParams({ v: `${VERSION}`, settings: JSON.stringify(Object.fromEntries(changed)) })}`;
+  return `${page}#${new URLSearchParams({ v: VERSION, settings: JSON.stringify(Object.fromEntries(changed)) })}`;
 }
 
 const escapeAttribute = (text: string): string =>
@@ -39,9 +35,9 @@ export const iframeFor = (address: string, title: string): string =>
  * Parses the settings in a URL fragment. It's untrusted, so a value must be short and have the same type as
  * its default.
  */
-export function parseFragmentSettings(fragment: string, defaults: Settings, version: EmbedVersion): Settings {
+export function parseFragmentSettings(fragment: string, defaults: Settings): Settings {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
-  if (parameters.get('v') !== `${version}`) return {};
+  if (parameters.get('v') !== VERSION) return {};
   const requested = parseObject(parameters.get('settings') ?? '');
   return Object.fromEntries(
     Object.entries(defaults).flatMap(([name, defaultValue]) => {
@@ -51,24 +47,14 @@ export function parseFragmentSettings(fragment: string, defaults: Settings, vers
   );
 }
 
-/**
- * Builds the text that an embed runs, by applying the fragment's settings to `original`.
- * @param released the step's entry in version-2.ts, for an embed of that version
- */
-export function buildEmbedProgram(
-  fragment: string,
-  original: string,
-  version: EmbedVersion,
-  places: Places | undefined,
-  released: ReleasedEmbed = { defaults: defaultsOf(original, places) },
-): string {
-  const requested = { ...released.defaults, ...parseFragmentSettings(fragment, released.defaults, version) };
-  const program = withSettings(original, released.settings?.(requested) ?? requested, places);
-  return released.edit?.(program, requested) ?? program;
+/** Builds the text that an embed runs, by applying the fragment's settings to `original`. */
+export function buildEmbedProgram(fragment: string, original: string, places: Places): string {
+  const defaults = defaultsOf(original, places);
+  return withSettings(original, { ...defaults, ...parseFragmentSettings(fragment, defaults) }, places);
 }
 
 /** Returns the default settings, including those that only exist while `busyDay` is switched on. */
-const defaultsOf = (original: string, places: Places | undefined): Settings => ({
+const defaultsOf = (original: string, places: Places): Settings => ({
   ...readSettings(withSettings(original, { busyDay: true }, places), places),
   ...readSettings(original, places),
 });

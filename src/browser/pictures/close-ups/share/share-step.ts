@@ -24,7 +24,7 @@ export async function copyEmbed(
   step: SharedStep,
   original: string,
   program: string,
-  places?: Places,
+  places: Places,
 ): Promise<ShareResult> {
   const pendingCode = buildEmbedCode(step, original, program, places);
   const isCopied = await copyText(pendingCode.then((html) => html ?? Promise.reject()));
@@ -48,7 +48,7 @@ export async function buildEmbedCode(
   step: SharedStep,
   original: string,
   program: string,
-  places?: Places,
+  places: Places,
 ): Promise<string | undefined> {
   const text = withSettings(original, readSettings(program, places), places);
   const { confirmAndShare } = await import('../../../base/dom/confirm-share.ts');
