@@ -88,7 +88,7 @@ export async function createObject(
   { dryRun }: WriteRequestOptions,
   authorize?: () => Promise<void>,
 ): Promise<KubeObject> {
-  const { server, request } = context;
+  const { server, info, request } = context;
   context.emit('object.defaulted', { before: request.body ?? defaulted, object: defaulted });
 
   // Run mutating admission.
@@ -102,10 +102,13 @@ export async function createObject(
   );
   const admitted = await admit(context, admissionAttributes, resource);
   const owned = await checkMetadataLists(context, admitted, ownership);
+  setNamespace(admitted, resource, info.namespace);
   await resource.confirm?.(context, admitted);
 
-  // Generate a name if needed, and fill in the other fields that the server sets.
+  // Generate a name if needed, and fill in the other fields that the server sets, even if a hook has set them.
   const { resourceVersion } = admitted.metadata;
+  delete admitted.metadata.uid;
+  delete admitted.metadata.creationTimestamp;
   admitted.metadata = withFreeName(server, resource, admitted.metadata);
   if (dryRun && resourceVersion) admitted.metadata.resourceVersion = resourceVersion;
   const warn = (text: string) => context.warnings.push(text);
@@ -132,7 +135,7 @@ export async function createObject(
     { ...admissionAttributes, object, name: object.metadata.name ?? '' },
     context,
   );
-  if (!dryRun && (resourceVersion || '0') !== '0')
+  if (!dryRun && info.verb === 'create' && (resourceVersion || '0') !== '0')
     throw (await server.sim.load(() => import('./endpoints/versions.ts'))).versionOnCreateError();
   const finalObject = context.codec.finished(resource.asRead?.(object) ?? object, resource);
   checkObjectCount(context, resource, finalObject);

@@ -18,7 +18,6 @@ import type { ExpectedKind } from '../decoding/codec.ts';
 import { kindOf, registeredType } from '../decoding/decode.ts';
 import { goCodec } from '../decoding/go-codec.ts';
 import { describeUnknownConversion, describeUnregisteredKind } from '../decoding/wrong-kind.ts';
-import { namespaceMismatch } from '../endpoints/draft.ts';
 import { asRequested, matchedAs } from './equivalent-resources.ts';
 import type { AdmissionRequest, ReviewResponse } from './hooks.ts';
 import { POLICY_GROUP } from './links.ts';
@@ -272,7 +271,6 @@ async function applyPatch(
   // The changes are copied, because defaults are added to the draft later.
   const changes = deepCopy(patchBetween(goCodec.draft(base, kind), draft));
   if (changes.length === 0) return before;
-  if (draft.metadata.namespace !== before.metadata.namespace) throw namespaceMismatch();
   const changed = deepFreeze(deepCopy(draft));
   context.emit('admission.mutated', {
     plugin: MUTATING_WEBHOOKS,

@@ -7,8 +7,17 @@ import { ErrorList } from '../../api/validation/field-errors.ts';
 const KIND = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
 
 /** The error for a TokenRequest whose name differs from the service account in its URL. */
-export const accountNameMismatch = (metadata: ObjectMeta, name: string): StatusError =>
-  invalidField('metadata.name', metadata.name, 'must match the service account name if specified', name);
+export const accountMismatch = (
+  field: 'name' | 'namespace',
+  metadata: ObjectMeta,
+  name: string,
+): StatusError =>
+  invalidField(
+    `metadata.${field}`,
+    metadata[field],
+    `must match the service account ${field} if specified`,
+    name,
+  );
 
 export const accountUidMismatch = (requestedUid: string, uid: string, name: string): StatusError =>
   conflict(

@@ -44,6 +44,7 @@ export function completeTokenRequest(
   { server, info }: RequestContext,
 ): void {
   metadata.name ||= info.name;
+  metadata.namespace ||= info.namespace;
   metadata.uid ||= server.lookup('', 'serviceaccounts', info.namespace, info.name)?.metadata.uid as string;
   metadata.creationTimestamp = rfc3339(server.sim.now);
   if (!spec.audiences?.length) spec.audiences = [SERVICE_ACCOUNT_ISSUER];
@@ -58,7 +59,9 @@ export async function issueToken(
   const { server, info } = context;
   const { metadata, spec = {} } = body as TokenRequest;
   const { namespace, name } = info;
-  if (metadata.name !== name) throw (await loadErrors(server)).accountNameMismatch(metadata, name);
+  for (const field of ['name', 'namespace'] as const)
+    if (metadata[field] !== info[field])
+      throw (await loadErrors(server)).accountMismatch(field, metadata, name);
   const account = await server.storage.get(accounts, namespace, name);
   const uid = account.metadata.uid as string;
   if (metadata.uid && metadata.uid !== uid)

@@ -36,11 +36,15 @@ export function buildAdmissionAttributes(
   };
 }
 
+/** Checks the object that mutating admission returned, and may change `draft`, which is its mutable copy. */
+export type AfterAdmission = (admitted: KubeObject, draft: KubeObject) => void;
+
 /** Runs mutating admission, and returns a mutable copy of the resulting object. */
 export async function admit(
   context: RequestContext,
   admissionAttributes: AdmissionAttributes,
   kind: ExpectedKind,
+  afterAdmission?: AfterAdmission,
 ): Promise<KubeObject> {
   const { server } = context;
   const object = await server.admission.admit(admissionAttributes, context);
@@ -48,6 +52,7 @@ export async function admit(
   if (server.admission.readersCode && object !== admissionAttributes.object) context.codec = goCodec;
   const draft = context.codec.draft(object, kind);
   kind.addRequired?.(draft);
+  afterAdmission?.(object as KubeObject, draft);
   return draft;
 }
 

@@ -1,7 +1,7 @@
 /** Prepares and checks the metadata of incoming objects. */
 
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
-import { badRequest, type StatusError } from '../../api/status.ts';
+import { badRequest } from '../../api/status.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import type { RequestContext, Server } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
@@ -10,15 +10,17 @@ import { metadataInOrder } from '../storage/metadata.ts';
 /** Leaves room for a 5-character random suffix in a 63-character name. */
 const NAME_PREFIX_LENGTH_MAX = 58;
 
+/**
+ * Fills in an empty namespace from the request, and throws a 400 for a different one. This runs both before
+ * and after mutating admission. Source: `rest.EnsureObjectNamespaceMatchesRequestNamespace`.
+ */
 export function setNamespace(draft: KubeObject, resource: Resource, namespace: string): void {
   const { metadata } = draft;
   if (!resource.namespaced) delete metadata.namespace;
-  else if (metadata.namespace && metadata.namespace !== namespace) throw namespaceMismatch();
+  else if (metadata.namespace && metadata.namespace !== namespace)
+    throw badRequest('the namespace of the provided object does not match the namespace sent on the request');
   else draft.metadata = metadataInOrder({ ...metadata, namespace });
 }
-
-export const namespaceMismatch = (): StatusError =>
-  badRequest('the namespace of the provided object does not match the namespace sent on the request');
 
 /** Drops the metadata that only the server may set. Source: `rest.WipeObjectMetaSystemFields`. */
 export function wipeSystemMetadata({ metadata }: KubeObject): void {

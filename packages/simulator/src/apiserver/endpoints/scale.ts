@@ -46,16 +46,18 @@ export async function answerScale(
   const plain = { ...context, request: { ...request, headers: { ...request.headers, accept: '' } } };
   const { body } = await updateObject(plain, resource, resource, options, (current, before) => {
     const { scale, ownership } = next(current, before);
-    validate(scale);
-    const { metadata, spec } = scale;
-    checkUid(resource, info.name, metadata.uid, current);
     const draft = deepCopy<KubeObject>(current);
-    scaling.write(draft, spec?.replicas ?? 0);
-    draft.metadata.resourceVersion = metadata.resourceVersion ?? '';
+    scaling.write(draft, scale.spec?.replicas ?? 0);
     requestedScales.set(draft, scale);
     return {
       object: deepFreeze(draft),
       ownership: ownership ?? ownersAfter(context, resource, scaling, current, before, scale),
+      afterAdmission(admitted, { metadata }) {
+        const admittedScale = requestedScales.get(admitted) ?? scale;
+        validate(resource, info.name, admittedScale);
+        checkUid(resource, info.name, admittedScale.metadata.uid, current);
+        metadata.resourceVersion = admittedScale.metadata.resourceVersion ?? '';
+      },
     };
   });
   return answer(body as KubeObject);
@@ -70,7 +72,6 @@ function preparePut(context: RequestContext, resource: Resource): [NextScale, Op
   const scale = draft as KubeObject as Scale;
   scale.metadata.name ??= context.info.name;
   checkNames(context, resource, draft);
-  validate(scale);
   return [() => ({ scale }), options];
 }
 
@@ -97,6 +98,7 @@ async function preparePatch(
     const draft = codec.decodePatched(changed, { type, body }, scaleKind, options, (texts) =>
       warnings.push(...texts),
     );
+    checkNames(context, resource, draft);
     return { scale: draft as KubeObject as Scale };
   };
   return [next, options];
@@ -111,11 +113,12 @@ function applyPatch(body: unknown, isJson: boolean, scale: Scale): unknown {
 }
 
 /** Throws a 422 if the Scale has invalid metadata or a negative replica count. */
-function validate({ metadata, spec }: DeepReadonly<Scale>): void {
+function validate({ namespaced }: Resource, name: string, { metadata, spec }: DeepReadonly<Scale>): void {
   const errors = new ErrorList();
   validateMetadata(metadata, undefined, errors);
+  if (namespaced && !metadata.namespace) errors.required('metadata.namespace');
   errors.notNegative('spec.replicas', spec?.replicas);
-  if (errors.causes.length > 0) throw invalid(scaleKind, metadata.name ?? '', errors.causes);
+  if (errors.causes.length > 0) throw invalid(scaleKind, name, errors.causes);
 }
 
 /** Throws a 409 if the Scale's uid isn't the object's. */

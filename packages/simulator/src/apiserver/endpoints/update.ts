@@ -18,6 +18,7 @@ import { toRequestedVersion } from '../storage/stored-resource.ts';
 import { validateMetadata, validateMetadataUpdate } from '../validation/metadata.ts';
 import { validateUpdatedFinalizers } from '../validation/owners-and-finalizers.ts';
 import {
+  type AfterAdmission,
   admit,
   buildAdmissionAttributes,
   checkMetadataLists,
@@ -25,7 +26,7 @@ import {
   restoreEmptyValues,
 } from './admit.ts';
 import { createPresenter } from './answer.ts';
-import { isReadyForRemoval, keepSystemMetadata } from './draft.ts';
+import { isReadyForRemoval, keepSystemMetadata, setNamespace } from './draft.ts';
 import { checkStoredSize } from './limits.ts';
 
 /** The object as the client wants it stored, before admission. */
@@ -37,6 +38,7 @@ export interface NextState {
   readonly sent?: unknown;
   /** Who manages each field (the data behind managedFields), if that's already known. */
   readonly ownership?: Ownership;
+  readonly afterAdmission?: AfterAdmission;
 }
 
 /** Runs admission on the new object, prepares it, validates it against the old one, and stores it. */
@@ -73,11 +75,12 @@ export async function updateObject(
         current,
         dryRun,
       );
-      const draft = await admit(context, admissionAttributes, resource);
+      const draft = await admit(context, admissionAttributes, resource, state.afterAdmission);
       const owned =
         state.ownership ??
         Ownership.after(before, writeOf(context, resource, { before: current, after, given }));
       const ownership = await checkMetadataLists(context, draft, owned);
+      setNamespace(draft, resource, info.namespace);
       await (strategy.confirm ?? resource.confirm)?.(context, draft, current);
       if (draft.metadata.resourceVersion !== current.metadata.resourceVersion) {
         const { checkVersion } = await server.sim.load(() => import('./versions.ts'));

@@ -3,7 +3,7 @@ import type { ObjectMeta } from '../../api/object.ts';
 
 /**
  * Copies the non-empty metadata fields, in the same order as in a real API server's JSON.
- * A loop over the keys would be shorter, but much slower.
+ * `selfLink` is left out, because it's never stored. A loop over the keys would be shorter, but much slower.
  */
 export function metadataInOrder(
   metadata: ObjectMeta,
@@ -13,7 +13,6 @@ export function metadataInOrder(
   if (metadata.name) ordered.name = metadata.name;
   if (metadata.generateName) ordered.generateName = metadata.generateName;
   if (metadata.namespace) ordered.namespace = metadata.namespace;
-  if (metadata.selfLink) ordered.selfLink = metadata.selfLink;
   if (metadata.uid) ordered.uid = metadata.uid;
   if (resourceVersion) ordered.resourceVersion = resourceVersion;
   if (typeof metadata.generation === 'number') ordered.generation = metadata.generation;

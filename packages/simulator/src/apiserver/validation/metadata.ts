@@ -25,6 +25,7 @@ export function validateMetadata(
   }
   if (!name) errors.required('metadata.name', 'name or generateName is required');
   else errors.allInvalid('metadata.name', name, nameErrors(name));
+  errors.notNegative('metadata.generation', metadata.generation);
   validateLabels('metadata.labels', labels, errors);
   validateAnnotations(annotations, errors);
   if (ownerReferences) validateOwners(ownerReferences, errors);
@@ -43,6 +44,7 @@ export function validateMetadataUpdate(
   errors: ErrorList,
 ): void {
   if (old.deletionTimestamp) validateAddedFinalizers(metadata, old, errors);
+  errors.immutable('metadata.name', metadata.name ?? '', old.name ?? '');
   for (const field of immutable) errors.immutable(`metadata.${field}`, metadata[field], old[field]);
   validateLabels('metadata.labels', metadata.labels, errors);
   validateAnnotations(metadata.annotations, errors);
@@ -50,7 +52,6 @@ export function validateMetadataUpdate(
 }
 
 const immutable = [
-  'name',
   'namespace',
   'uid',
   'creationTimestamp',

@@ -13,7 +13,6 @@ import { rfc3339 } from '../../../sim/time.ts';
 import type { DeleteOptions, RawDeleteOptions } from '../../decoding/options.ts';
 import { checkPreconditions, remove } from '../../endpoints/delete.ts';
 import { validateDeleteOptions } from '../../endpoints/delete-options.ts';
-import { namespaceMismatch } from '../../endpoints/draft.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
 import { podDisruptionBudgets } from '../policy/poddisruptionbudgets.ts';
@@ -33,7 +32,6 @@ export async function evict(context: RequestContext, body: KubeObject, pods: Res
   const { server, info } = context;
   const { metadata, deleteOptions = {} } = body as Eviction;
   if (metadata.name !== info.name) throw badRequest('name in URL does not match name in Eviction object');
-  if (metadata.namespace && metadata.namespace !== info.namespace) throw namespaceMismatch();
   const options = optionsOf(context, deleteOptions);
   const { dryRun } = options;
   const pod = (await server.storage.get(pods, info.namespace, info.name)) as unknown as DeepReadonly<Pod>;

@@ -1,5 +1,7 @@
 /** A Pod's subresources. Source: pkg/registry/core/pod/{strategy.go,storage,rest}. */
+
 import type { Pod } from '../../../api/generated/core-v1.ts';
+import { wipeSystemMetadata } from '../../endpoints/draft.ts';
 import type { Subresource } from '../../resource.ts';
 import { restoreField } from '../kept-metadata.ts';
 import type { Binding } from './binding-refusals.ts';
@@ -31,6 +33,8 @@ export const podSubresources: Readonly<Record<string, Subresource<Pod>>> = {
   },
   eviction: {
     kind: { group: 'policy', version: 'v1', kind: 'Eviction', alsoVersions: ['v1beta1'] },
+    // Unlike a Binding or a TokenRequest, an Eviction doesn't keep the uid that the client sent.
+    defaults: wipeSystemMetadata,
     create: async (context, body, pods) => {
       const { evict } = await context.server.sim.load(() => import('./pod-eviction.ts'));
       return evict(context, body, pods);
