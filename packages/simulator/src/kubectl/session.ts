@@ -34,8 +34,8 @@ export interface KubectlEnvironment extends CommandOptions {
   shell(line: string): Promise<CommandResult>;
   /** Whether to point out mistakes that the real kubectl ignores, such as a misspelled `--sort-by` field. */
   readonly notesHiddenErrors?: boolean;
-  /** Explains why `kubectl wait` is still waiting for an object. The real kubectl has no such feature. */
-  explain?(plural: string, namespace: string, name: string): Promise<string | undefined>;
+  /** Explains why an object hasn't reached `goal`, the `--for` of a wait. The real kubectl has no such feature. */
+  explain?(plural: string, namespace: string, name: string, goal: string): Promise<string | undefined>;
 }
 
 export interface KubectlRequest extends ApiRequest {

@@ -4,7 +4,9 @@
  */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
+import type { KubeObject } from '../../api/object.ts';
 import { controllerOf, type KubeList, objectKey } from '../../api/object.ts';
+import { describePendingDeletion } from '../../api/pending-deletion.ts';
 import { isTerminal } from '../../api/pod-state.ts';
 import { ifFound, StatusError } from '../../api/status.ts';
 import { seconds } from '../../sim/time.ts';
@@ -237,21 +239,25 @@ async function waitUntilGone(
   verb: 'evicted' | 'deleted',
 ): Promise<void> {
   const { sim } = session.environment;
-  const pending = new Set(pods);
+  /** Maps each Pod that still exists to its latest version. */
+  const pending = new Map(pods.map((pod): [Pod, KubeObject] => [pod, pod]));
   for (;;) {
-    for (const pod of pending) {
+    for (const pod of pending.keys()) {
       const current = await ifFound(sendGet(session, podPath(pod)));
-      if (current?.metadata.uid === pod.metadata.uid) continue;
+      if (current && current.metadata.uid === pod.metadata.uid) {
+        pending.set(pod, current);
+        continue;
+      }
       pending.delete(pod);
       session.stdout += `pod/${pod.metadata.name} ${verb}\n`;
     }
-    const [first] = pending;
+    const [first] = pending.values();
     if (!first) return;
     if (sim.now + POLL_MICROS > deadline.until) {
       const { name, namespace } = first.metadata;
       const prefix = `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: `;
       throw deadline.timeoutError(
-        `pod ${namespace}/${name} hasn't ended`,
+        `pod ${namespace}/${name} ${describePendingDeletion(first, sim.now)}`,
         `${verb === 'evicted' ? prefix : ''}context deadline exceeded`,
       );
     }

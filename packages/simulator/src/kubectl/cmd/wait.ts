@@ -6,7 +6,7 @@
 
 import { goText } from '../../api/encoding/go-values.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { ownValue } from '../../api/own-value.ts';
+import { describePendingDeletion } from '../../api/pending-deletion.ts';
 import { ifFound, isNotFound, notFound, StatusError } from '../../api/status.ts';
 import { millis } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
@@ -29,7 +29,6 @@ import { watchObject } from '../resource/informer.ts';
 import { type ResourceTarget, type ResourceType, resourcePath } from '../resource/resources.ts';
 import { resolveTargets } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
-import type { StringMap } from './records.ts';
 import { sendGet } from './requests.ts';
 import { printResult } from './result-lines.ts';
 import { withoutFlags } from './shared-flags.ts';
@@ -83,9 +82,10 @@ export async function wait(session: Session): Promise<void> {
       const { name = '', namespace = '', uid } = object.metadata;
       const subject = { type, name, namespace, ...(uid && { uid }) };
       let met = object;
-      for (const condition of conditions) {
+      for (const [at, condition] of conditions.entries()) {
         if (condition === 'delete') await waitUntilGone(session, subject, deadline);
-        else if (condition !== 'create') met = await waitUntilMet(session, subject, condition, deadline);
+        else if (condition !== 'create')
+          met = await waitUntilMet(session, subject, condition, forValues[at] as string, deadline);
         printResult(session, printer, met, 'condition met');
       }
     },
@@ -200,6 +200,7 @@ async function waitUntilMet(
   session: Session,
   subject: Subject,
   condition: Condition,
+  goal: string,
   deadline?: WaitDeadline,
 ) {
   if (deadline === undefined) {
@@ -214,7 +215,7 @@ async function waitUntilMet(
     exists = true;
     return ['ADDED', 'MODIFIED'].includes(change) && condition(now);
   };
-  return watchUntil(session, subject, deadline, isMet, () => "doesn't meet the condition");
+  return watchUntil(session, subject, deadline, isMet, goal, () => "doesn't meet the condition");
 }
 
 /** Waits until the object is deleted, or replaced by a new one with the same name. */
@@ -234,34 +235,17 @@ export async function waitUntilGone(
     seen = now;
     return change === 'DELETED' || isOther(now);
   };
-  await watchUntil(session, subject, deadline, isGone, () => whyStillThere(seen));
+  const state = () => describePendingDeletion(seen ?? current, session.environment.sim.now);
+  await watchUntil(session, subject, deadline, isGone, 'delete', state);
 }
 
-/** Maps a protection finalizer to the kind of object that may still be using the protected one. */
-const usersByFinalizer: StringMap = {
-  'kubernetes.io/pvc-protection': 'a Pod',
-  'kubernetes.io/pv-protection': 'a PersistentVolumeClaim',
-};
-
-/** Explains why a deleted object still exists, as the rest of a sentence that starts with "pods/nginx". */
-function whyStillThere(object: KubeObject | undefined): string {
-  const { finalizers = [], deletionTimestamp } = object?.metadata ?? {};
-  const { conditions = [] } =
-    (object as { status?: { conditions?: { message?: string; status?: string }[] } })?.status ?? {};
-  const left = conditions.filter(({ status }) => status === 'True').map(({ message }) => message);
-  if (object?.kind === 'Namespace' && left.length > 0) return `isn't empty. ${left.join('. ')}`;
-  if (!deletionTimestamp || finalizers.length === 0) return 'is still there';
-  const [first = ''] = finalizers;
-  if (ownValue(usersByFinalizer, first)) return `is still used by ${usersByFinalizer[first]}`;
-  return `still has the finalizer ${finalizers.join(', ')}. The program that set it has to remove it before the object can go`;
-}
-
-/** Watches one object until `done` returns true. Throws if the deadline passes first. */
+/** Watches one object until `done` returns true. Throws at the deadline. `goal` is the value of `--for`. */
 async function watchUntil(
   session: Session,
   subject: Subject,
   deadline: WaitDeadline,
   done: (change: string, object: KubeObject) => boolean,
+  goal: string,
   state: () => string,
 ): Promise<KubeObject> {
   const { explain } = session.environment;
@@ -269,7 +253,7 @@ async function watchUntil(
   const informed = { path, name: subject.name, goType: '*unstructured.Unstructured' } as const;
   for await (const { type, object } of watchObject(session, informed, deadline.until))
     if (done(type, object)) return object;
-  const why = await explain?.(subject.type.plural, subject.namespace, subject.name);
+  const why = await explain?.(subject.type.plural, subject.namespace, subject.name, goal);
   const more = why ? `\n${why}` : '';
   throw deadline.timeoutError(
     `${formatSubject(subject)} ${state()}`,
