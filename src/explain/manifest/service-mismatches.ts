@@ -127,9 +127,10 @@ function createSelectorMismatch(
   });
 }
 
-/** Where Docker's official images listen by default. */
+/** Where well-known images listen by default. */
 const defaultPorts: Readonly<Record<string, number>> = {
   'library/nginx': 80,
+  'nginxinc/nginx-unprivileged': 8080,
   'library/httpd': 80,
   'library/redis': 6379,
   'library/memcached': 11211,

@@ -39,6 +39,24 @@ test('runAsNonRoot accepts an unprivileged image, and gets a note if it stops a 
   expect(notes).toEqual([expect.stringContaining('The stand-in for bitnami/redis runs as root')]);
 });
 
+test.each(['nginxinc/nginx-unprivileged', 'quay.io/nginx/nginx-unprivileged:alpine'])(
+  '%s listens on 8080, logs, and only needs to write to /tmp',
+  async (image) => {
+    const probed = (port: number) => ({ image, readinessProbe: { httpGet: { port }, periodSeconds: 1 } });
+    const securityContext = { readOnlyRootFilesystem: true };
+    await pods.run('wrong', probed(80));
+    await pods.run('no-tmp', { image, securityContext });
+    await pods.run(
+      'right',
+      { ...probed(8080), securityContext, volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }] },
+      { volumes: [{ name: 'tmp', emptyDir: {} }] },
+    );
+    expect(await pods.kubectl('get pods')).toMatch(/right +1\/1 .*\nwrong +0\/1 +Running/);
+    expect(await pods.kubectl('logs right')).toMatch(/start worker processes.*"GET \/ HTTP\/1.1" 200/s);
+    expect(await pods.kubectl('logs no-tmp')).toMatch(/mkdir\(\) "\/tmp\/\w+_temp" failed \(30: Read-only/);
+  },
+);
+
 test('runAsGroup needs runAsUser in a Pod’s security context, but not in a container’s', async () => {
   await pods.run('pod', { securityContext: { runAsUser: 1 } }, { securityContext: { runAsGroup: 0 } });
   expect(await pods.kubectl('events --for pod/pod')).toMatch(

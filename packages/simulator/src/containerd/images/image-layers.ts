@@ -23,7 +23,7 @@ import type { Task } from '../tasks/task.ts';
 import { volumesOf } from './image-folders.ts';
 import { installPathOf, lacksShell, mayHaveProgram, onlyProgram, programsOf } from './image-programs.ts';
 import { addNginx, nginxScripts } from './nginx-layers.ts';
-import { originalOf, type RegistryImage } from './registry.ts';
+import { officialNameOf, type RegistryImage } from './registry.ts';
 
 /** The tools to add to an image whose full program list we don't know, because people often try them. */
 const likelyTools = 'curl wget ps ping nc nslookup dig host ip ifconfig netstat ss node sysctl'.split(' ');
@@ -67,7 +67,7 @@ export function buildImageLayers(image: RegistryImage): Directory[] {
   if (repository === 'library/busybox') add('/var/run', directory(), 0);
   if (open && !isBare) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
   for (const path of volumesOf(image)) add(path, directory());
-  const name = baseName(originalOf(image.reference).repository).replace('-unprivileged', '');
+  const name = officialNameOf(image.reference) || baseName(repository);
   let [passwd, groups] = [PASSWD, GROUPS];
   if (system === 'busybox') {
     passwd = passwd.replace('/nonexistent', name === 'busybox' ? '/home' : '/');
@@ -81,7 +81,7 @@ export function buildImageLayers(image: RegistryImage): Directory[] {
     add('/etc/group', file(`${groups}${account.split(':', 3).join(':')}:\n`));
   }
   if (own.includes('nginx')) {
-    addNginx(add);
+    addNginx(add, repository.endsWith('/nginx-unprivileged'));
     for (const [index, path] of nginxScripts.entries()) add(path, executable(), index + 2);
   } else if (first === `/${baseName(first)}`) add(first, executable());
   if (repository.endsWith('/kubernetes-bootcamp'))

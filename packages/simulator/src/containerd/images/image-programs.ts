@@ -4,7 +4,7 @@ import { type Distribution, systemPrograms } from '../../linux/distributions.ts'
 import { baseName } from '../../linux/files.ts';
 import { isApp } from '../../userland/servers/apps.ts';
 import { standInPrograms } from '../../userland/servers/unknown-server.ts';
-import { isInCatalog, originalOf, type RegistryImage } from './registry.ts';
+import { isInCatalog, officialNameOf, originalOf, type RegistryImage } from './registry.ts';
 import { typosOf } from './typos.ts';
 
 /** The programs that each image adds to its base distribution. These lists are complete. */
@@ -61,10 +61,9 @@ export interface ImagePrograms {
 }
 
 export function programsOf({ reference, settings }: RegistryImage): ImagePrograms {
-  const { registry, repository, tag } = originalOf(reference);
-  const name = registry === 'docker.io' && repository.startsWith('library/') ? repository.slice(8) : '';
+  const name = officialNameOf(reference);
   const completeList = completeProgramLists[name];
-  const system = busyboxBased.includes(name) || tag.includes('alpine') ? 'busybox' : 'debian';
+  const system = busyboxBased.includes(name) || reference.tag.includes('alpine') ? 'busybox' : 'debian';
   const main = [settings.entrypoint?.[0], settings.cmd?.[0]].flatMap(
     (program) => program?.split('/').pop() ?? [],
   );

@@ -1,5 +1,5 @@
-/** What the nginx image adds to its base, layer by layer. Source: the official image. */
-import { directory, type FileNode, file, link } from '../../linux/files.ts';
+/** What the nginx image adds to its base, layer by layer. Source: the official image, and nginx-unprivileged. */
+import { type Directory, directory, type FileNode, file, link, type RegularFile } from '../../linux/files.ts';
 
 /** The image's startup scripts, one per layer. userland/servers/nginx-entrypoint.ts simulates them. */
 export const nginxScripts: readonly string[] = [
@@ -10,15 +10,34 @@ export const nginxScripts: readonly string[] = [
   '/docker-entrypoint.d/30-tune-worker-processes.sh',
 ];
 
-export function addNginx(add: (path: string, node: FileNode) => void): void {
-  add('/var/cache/nginx', directory());
+export function addNginx(add: (path: string, node: FileNode) => void, isUnprivileged: boolean): void {
+  // In nginx-unprivileged, the user nginx and the group root may change the configuration and the cache.
+  const addWritable = (path: string, node: Directory | RegularFile): void =>
+    add(path, isUnprivileged ? { ...node, uid: 101, mode: node.mode | 0o020 } : node);
+  addWritable('/var/cache/nginx', directory());
   add('/var/log/nginx/access.log', link('/dev/stdout'));
   add('/var/log/nginx/error.log', link('/dev/stderr'));
   add('/usr/share/nginx/html/index.html', file(WELCOME));
   add('/usr/share/nginx/html/50x.html', file(ERROR_PAGE));
-  add('/etc/nginx/nginx.conf', file(NGINX_CONF));
-  add('/etc/nginx/mime.types', file(MIME_TYPES));
-  add('/etc/nginx/conf.d/default.conf', file(DEFAULT_CONF));
+  addWritable('/etc/nginx', directory());
+  addWritable('/etc/nginx/nginx.conf', file(isUnprivileged ? withoutRoot(NGINX_CONF) : NGINX_CONF));
+  addWritable('/etc/nginx/mime.types', file(MIME_TYPES));
+  addWritable('/etc/nginx/conf.d', directory());
+  addWritable(
+    '/etc/nginx/conf.d/default.conf',
+    file(isUnprivileged ? DEFAULT_CONF.replace('80;', '8080;') : DEFAULT_CONF),
+  );
+}
+
+/** Keeps nginx from switching users, and moves the files that it writes to /tmp. */
+function withoutRoot(configuration: string): string {
+  const paths = ['proxy', 'client_body', 'fastcgi', 'uwsgi', 'scgi'].map(
+    (name) => `    ${name}_temp_path /tmp/${name.replace('_body', '')}_temp;\n`,
+  );
+  return configuration
+    .replace('user  nginx;\n', '')
+    .replace('/run/', '/tmp/')
+    .replace('http {\n', `$&${paths.join('')}\n`);
 }
 
 const WELCOME = `<!DOCTYPE html>

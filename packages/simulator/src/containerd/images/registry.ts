@@ -59,18 +59,19 @@ interface CatalogEntry extends ImageSettings {
 
 const PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const entrypoint = ['docker-entrypoint.sh'];
+const nginx: CatalogEntry = {
+  layers: [1_971_986, 4_467_236, 209, 183, 178, 179, 175],
+  entrypoint: ['/docker-entrypoint.sh'],
+  cmd: ['nginx', '-g', 'daemon off;'],
+  stopSignal: 'SIGQUIT',
+  groups: { 101: 101 },
+};
 
 /** The images whose contents we know. We recorded the layer sizes of nginx and pause, and estimated the others. */
 const catalog: Readonly<Record<string, CatalogEntry>> = {
   'registry.k8s.io/pause': { layers: [321_239], entrypoint: ['/pause'], user: '65535:65535' },
-  'docker.io/library/nginx': {
-    layers: [1_971_986, 4_467_236, 209, 183, 178, 179, 175],
-    entrypoint: ['/docker-entrypoint.sh'],
-    cmd: ['nginx', '-g', 'daemon off;'],
-    stopSignal: 'SIGQUIT',
-    groups: { 101: 101 },
-    onlyWaits: true,
-  },
+  'docker.io/library/nginx': { ...nginx, onlyWaits: true },
+  'docker.io/nginxinc/nginx-unprivileged': { ...nginx, user: '101' },
   'docker.io/library/busybox': { layers: [2_156_518], cmd: ['sh'] },
   'docker.io/library/alpine': { layers: [3_802_452], cmd: ['/bin/sh'] },
   'docker.io/library/debian': { layers: [49_279_531], cmd: ['bash'] },
@@ -131,9 +132,8 @@ const catalog: Readonly<Record<string, CatalogEntry>> = {
 };
 
 /** The fallback for images that aren't in `catalog`. They run `/stand-in`, a placeholder program. */
-function unknownImage({ repository, tag }: ImageReference): CatalogEntry {
+function unknownImage({ tag }: ImageReference): CatalogEntry {
   const entry = { layers: [9_437_184], entrypoint: ['/stand-in'] };
-  if (repository.endsWith('/nginx-unprivileged')) return { ...entry, user: '101', groups: { 101: 101 } };
   return tag.includes('nonroot') ? { ...entry, user: '65532', groups: { 65532: 65_532 } } : entry;
 }
 
@@ -146,12 +146,21 @@ const MIRRORED_IMAGE =
 
 /** Maps a mirrored image to its original in the catalog. Other images are returned unchanged. */
 export function originalOf(reference: ImageReference): ImageReference {
+  // Several registries have this image, under both `nginx/` and `nginxinc/`.
+  if (reference.repository.endsWith('/nginx-unprivileged'))
+    return { ...reference, registry: 'docker.io', repository: 'nginxinc/nginx-unprivileged' };
   const [, name] = MIRRORED_IMAGE.exec(repositoryOf(reference)) ?? [];
   const original =
     name === 'pause'
       ? { ...reference, registry: 'registry.k8s.io', repository: name }
       : { ...reference, registry: 'docker.io', repository: `library/${name}` };
   return repositoryOf(original) in catalog ? original : reference;
+}
+
+/** The name of the official image that this one is built like, such as `nginx`. Empty if there's none. */
+export function officialNameOf(reference: ImageReference): string {
+  const name = repositoryOf(originalOf(reference)).replace('nginxinc/nginx-unprivileged', 'library/nginx');
+  return /^docker\.io\/library\/(.*)/.exec(name)?.[1] ?? '';
 }
 
 /** Whether `catalog` has this image. Mirrors count too, such as `mirror.gcr.io/library/nginx`. */

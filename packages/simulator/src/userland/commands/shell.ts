@@ -47,7 +47,7 @@ export const shell: Program = async (process, args) => {
 
 /** The images whose `sh` is known to be dash. In others, it may be bash. */
 const WITH_DASH =
-  /^library\/(debian|ubuntu|nginx|httpd|redis|postgres|mongo|mariadb|memcached|rabbitmq|python|node|golang|perl|php|ruby|tomcat|wordpress|eclipse-temurin)$/;
+  /^library\/(debian|ubuntu|nginx|httpd|redis|postgres|mongo|mariadb|memcached|rabbitmq|python|node|golang|perl|php|ruby|tomcat|wordpress|eclipse-temurin)$|\/nginx-unprivileged$/;
 
 function dialectOf(process: LinuxProcess, name: string): Dialect {
   if (name === 'bash' || name === 'dash') return name;
