@@ -8,10 +8,13 @@ import { json, Status, unsupported } from './status.ts';
 import type { Store } from './store.ts';
 import { columnsByKind, type List, tableOf } from './tables.ts';
 import { ignoredIn } from './validation.ts';
-import { Writes } from './writes.ts';
+import { type Preconditions, Writes } from './writes.ts';
 
 export type Server = (request: Request) => Promise<Response>;
-type Body = KubeObject & { target?: { name: string } };
+type Body = KubeObject & {
+  target?: { name: string };
+  preconditions?: Preconditions;
+};
 
 const PREFIX =
   /^\/(api|apis\/apps)\/v1\/(namespaces\/default\/)?/;
@@ -64,6 +67,10 @@ export function apiServer(
     // `pods/nginx/status` is a part of it: `pods/status`.
     let target = name ? 'object' : 'collection';
     if (part) target = `${plural}/${part}`;
+    if (method === 'PUT')
+      writes.checkPreconditions(key, {
+        uid: body.metadata?.uid,
+      });
     switch (`${method} ${target}`) {
       case 'GET collection':
         return isWatch(params)
@@ -78,12 +85,14 @@ export function apiServer(
       case 'PATCH object':
         return written(patch(body));
       case 'DELETE object':
+        writes.checkPreconditions(key, body.preconditions);
         return json(registry.delete(key));
       case 'PUT pods/status':
       case 'PUT nodes/status':
       case 'PUT replicasets/status':
         return json(writes.replaceStatus(key, body));
       case 'POST pods/binding':
+        writes.checkPreconditions(key, body.metadata);
         return json(registry.bind(key, body.target?.name), 201);
       case 'GET replicasets/scale':
         return json(scaleOf(registry.get(key)));

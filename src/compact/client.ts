@@ -46,8 +46,9 @@ export class Client {
 
   /** Asks the API server to write the node into the Pod. */
   async bind(pod: KubeObject, node: KubeObject): Promise<void> {
+    const { name, uid } = pod.metadata;
     await this.send('POST', `${podPath(pod)}/binding`, {
-      metadata: { name: pod.metadata.name },
+      metadata: { name, uid },
       target: { name: node.metadata.name },
     });
   }

@@ -6,6 +6,8 @@ export interface KubeObject {
   metadata: {
     name: string;
     namespace?: string;
+    /** Tells a Pod from an earlier one of the same name. */
+    uid?: string;
     labels?: Labels;
     annotations?: Labels;
     /** The store's revision at this object's last write. */

@@ -5,6 +5,12 @@ import { Status } from './status.ts';
 import { update } from './update.ts';
 import { check } from './validation.ts';
 
+/** The object and the version that a write is meant for. */
+export interface Preconditions {
+  uid?: string | undefined;
+  resourceVersion?: string;
+}
+
 /** Gets each object ready for the Registry. */
 export class Writes {
   #registry: Registry;
@@ -12,6 +18,25 @@ export class Writes {
 
   constructor(registry: Registry) {
     this.#registry = registry;
+  }
+
+  checkPreconditions(key: string, sent?: Preconditions): void {
+    const stored = this.#registry.store.get(key)?.metadata;
+    for (const [field, label] of [
+      ['uid', 'UID'],
+      ['resourceVersion', 'ResourceVersion'],
+    ] as const)
+      if (
+        stored &&
+        sent?.[field] &&
+        sent[field] !== stored[field]
+      )
+        throw new Status(
+          'Conflict',
+          `Precondition failed: ${label} in precondition: ` +
+            `${sent[field]}, ${label} in object meta: ` +
+            (stored[field] ?? ''),
+        );
   }
 
   create(resource: Resource, sent: KubeObject): KubeObject {

@@ -40,11 +40,33 @@ describe('the referee', () => {
     ["spec.nodename = 'node-3'", /^A Pod has no field `spec.nodename`, so Kubernetes wouldn't store it.$/],
     ['first.resources = { cpu: 1 }', /no field `spec.containers\[0].resources.cpu`.*Step 13/],
     ["metadata.deletionTimestamp = '2020-01-01T00:00:00Z'", "wouldn't store `metadata.deletionTimestamp`"],
+    ["metadata.creationTimestamp = '2020-01-01T00:00:00Z'", "wouldn't store `metadata.creationTimestamp`"],
     ['spec.securityContext = { runAsNonRoot: true }', /^Kubernetes uses `spec.securityContext`.*may refuse/],
     ['first.livenessProbe = { httpGet: { port: 80 } }', /^Kubernetes uses.*no probes.*22/],
     ["spec.restartPolicy = 'Never'", 'up to your files'],
   ])('answers %s with %s', async (code, expected) => {
     expect(await readNote(inMutate(code))).toMatch(expected);
+  });
+
+  const annotate = (pair: string): string => `k annotate pod nginx --overwrite "${pair}"`;
+  const tolerate = (...keys: string[]): string =>
+    patch({ spec: { tolerations: keys.map((key) => ({ key, operator: 'Exists' })) } });
+
+  test.each<[string[], RegExp]>([
+    [[annotate('my note=x'), annotate('a/b/c=me')], /^(?!.*my note).*refuse.*a\/b\/c/],
+    [[annotate('my note=x'), annotate('my note=y')], /refuse.*my note/],
+    [[annotate('my note=x'), 'k annotate pod redis "my note=x"'], /refuse.*my note/],
+    [[patch({ metadata: { annotations: { a: 1 } } }), annotate('a/b/c=me')], /refuse.*a\/b\/c/],
+    [[annotate('my note=x'), tolerate('a b')], /^(?!.*my note).*refuse.*tolerations/],
+    [[tolerate('a'), annotate('my note=x'), tolerate()], /existing toleration/],
+    [[tolerate('a b'), tolerate('a b', 'c d')], /^(?!.*"a b").*refuse.*"c d"/],
+    [['k run a.b --image nginx', 'k annotate pod a.b a/b/c=d'], /^(?!.*dots).*refuse.*a\/b\/c/],
+    [['k label node node-1 a/b/c=d', 'k label node node-1 e/f/g=h'], /^(?!.*a\/b\/c).*refuse.*e\/f\/g/],
+    [[annotate('my note=x'), annotate('note=x')], /^Here, it's up to your files/],
+    [[tolerate('a b'), annotate('note=x')], /^Here, it's up to your files/],
+    [['k annotate node node-1 a/b/c=d', 'k taint node node-1 a=b:NoSchedule'], /^That only marks/],
+  ])('judges the last of %j on its own', async (commands, expected) => {
+    expect(await readNote({ commands: ['k run redis --image redis', ...commands] })).toMatch(expected);
   });
 
   test('objects to a stored random Pod if, and only if, the engine refuses it or drops a field', async () => {

@@ -157,8 +157,9 @@ function findForbiddenChange(
   pod: Pod,
   old: Pod,
 ): string | undefined {
-  if (pod.metadata.name !== old.metadata.name)
-    return 'metadata.name: field is immutable';
+  for (const field of ['name', 'uid'] as const)
+    if (pod.metadata[field] !== old.metadata[field])
+      return `metadata.${field}: field is immutable`;
   if (isSame(fixedPartOf(pod), fixedPartOf(old)))
     return undefined;
   return (

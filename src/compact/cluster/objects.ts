@@ -10,8 +10,6 @@ type Spec = NonNullable<KubeObject['spec']>;
 export interface Pod extends KubeObject {
   metadata: KubeObject['metadata'] & {
     labels: Labels;
-    /** Tells a Pod from an earlier one of the same name. */
-    uid?: string;
   };
   /** What you want. */
   spec: Spec & { containers: [Container, ...Container[]] };

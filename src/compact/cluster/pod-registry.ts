@@ -39,8 +39,10 @@ export class PodRegistry extends Registry {
   /** Neither a client nor a hook can choose the status. */
   applyOwnRules(pod: Pod, old?: Pod): void {
     pod.status = old?.status ?? { phase: 'Pending' };
-    pod.metadata.uid =
-      old?.metadata.uid ?? `pod-${this.#nextId}`;
+    if (old)
+      for (const key of ['uid', 'resourceVersion'] as const)
+        pod.metadata[key] ||= old.metadata[key] ?? '';
+    else pod.metadata.uid = `pod-${this.#nextId}`;
     const { generateName } = Object(pod.metadata);
     while (generateName && !pod.metadata.name) {
       const name = `${generateName}${++this.#generated}`;

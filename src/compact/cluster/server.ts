@@ -53,14 +53,7 @@ class DecodedWrites extends Writes {
     sent: KubeObject,
   ): KubeObject {
     const object = decode(sent, resource);
-    const [, name] = key.split('/');
-    const { name: sentName = '' } = object.metadata;
-    if (sentName !== name)
-      throw new Status(
-        'BadRequest',
-        `the name of the object (${sentName}) ` +
-          `does not match the name on the URL (${name})`,
-      );
+    checkNameInUrl(key, object.metadata.name);
     this.#checkVersion(key, object);
     return super.replace(resource, key, object);
   }
@@ -69,6 +62,8 @@ class DecodedWrites extends Writes {
     key: string,
     sent: KubeObject,
   ): KubeObject {
+    const name = sent.metadata?.name;
+    if (name) checkNameInUrl(key, name);
     this.#checkVersion(key, sent);
     return super.replaceStatus(key, sent);
   }
@@ -85,6 +80,16 @@ class DecodedWrites extends Writes {
           'changes to the latest version and try again',
       );
   }
+}
+
+function checkNameInUrl(key: string, sentName = ''): void {
+  const [, name] = key.split('/');
+  if (sentName !== name)
+    throw new Status(
+      'BadRequest',
+      `the name of the object (${sentName}) ` +
+        `does not match the name on the URL (${name})`,
+    );
 }
 
 export function clusterServer(

@@ -1,12 +1,15 @@
 import { splitSentences } from '../../driver/notes.ts';
 import type { ChapterLog } from '../chapter-log.ts';
 
-/** Drops each sentence that an earlier command's note has, unless `clear` has folded that command away. */
+/**
+ * Drops each sentence that an earlier command's note has, unless `clear` has folded that command away. A
+ * refusal always stays, because a command without one looks like the repair.
+ */
 export function withoutRepeatedNotes(log: ChapterLog): ChapterLog {
   const seen = new Set<string>();
   const commands = log.commands.map((command) => {
     if (command.line === 'clear') seen.clear();
-    if (!command.note) return command;
+    if (!command.note || command.note.words.includes('would refuse this: ')) return command;
     const sentences = splitSentences(command.note).filter((sentence) => !seen.has(sentence));
     for (const sentence of sentences) seen.add(sentence);
     return {

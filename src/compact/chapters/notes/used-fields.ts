@@ -83,8 +83,11 @@ export function findUnusualWrites(entries: Entry[]): UnusualWrite[] {
       .map(([path]) => path);
     // `paths` has no removed fields. Add this one, because Kubernetes refuses to remove tolerations.
     if (old.has('spec.tolerations') && !fields.has('spec.tolerations')) paths.push('spec.tolerations');
-    // A part that loops may write the same fields 100 times, so only keep the last write.
-    if (paths.length > 0) writes.set(`${entry.key} ${paths}`, { ...entry, after: entry.after, paths });
+    if (paths.length === 0) continue;
+    // A part that loops may write the same fields 100 times, so join those updates into one.
+    const key = `${entry.key} ${entry.after.metadata.uid} ${entry.before ? 'update' : 'create'} ${paths}`;
+    const { before } = writes.get(key) ?? entry;
+    writes.set(key, { ...entry, before, after: entry.after, paths });
   }
   return [...writes.values()];
 }
