@@ -48,6 +48,11 @@ describe('the referee', () => {
     expect(await readNote(inMutate(code))).toMatch(expected);
   });
 
+  test('refuses a hook’s mistake once, although each Pod has it', async () => {
+    const { commands } = await runChapter(3, inMutate("spec.restartPolicy = 'No'"));
+    expect(commands.filter(({ note }) => note?.words.includes('would refuse'))).toHaveLength(1);
+  });
+
   const annotate = (pair: string): string => `k annotate pod nginx --overwrite "${pair}"`;
   const tolerate = (...keys: string[]): string =>
     patch({ spec: { tolerations: keys.map((key) => ({ key, operator: 'Exists' })) } });

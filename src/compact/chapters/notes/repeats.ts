@@ -1,15 +1,18 @@
 import { splitSentences } from '../../driver/notes.ts';
 import type { ChapterLog } from '../chapter-log.ts';
 
-/**
- * Drops each sentence that an earlier command's note has, unless `clear` has folded that command away. A
- * refusal always stays, because a command without one looks like the repair.
- */
+/** Matches a command that sets fields by itself, unlike a plain `kubectl run`, which leaves that to the files. */
+const SETS_FIELDS =
+  / (annotate|label|patch|taint|set|edit|apply|create|replace) | --(annotations|labels|overrides)\b| -l/;
+
+/** Drops each sentence that an earlier command's note has, unless `clear` has folded that command away. */
 export function withoutRepeatedNotes(log: ChapterLog): ChapterLog {
   const seen = new Set<string>();
   const commands = log.commands.map((command) => {
     if (command.line === 'clear') seen.clear();
-    if (!command.note || command.note.words.includes('would refuse this: ')) return command;
+    if (!command.note) return command;
+    // Repeat the refusal of a typed change, because a second try without one would look like the repair.
+    if (SETS_FIELDS.test(command.line) && command.note.words.includes('would refuse this: ')) return command;
     const sentences = splitSentences(command.note).filter((sentence) => !seen.has(sentence));
     for (const sentence of sentences) seen.add(sentence);
     return {
