@@ -9,7 +9,7 @@ export interface Card extends CardFiles {
   /**
    * - `rule`: the program only tries out the plugin or hook in `ruleFile`.
    * - `mixed`: the program imports that file, and also has a plugin or hook of its own.
-   * - `program`: the program imports no such file, as in drafts that older releases saved.
+   * - `program`: the program imports no such file.
    */
   readonly kind: 'rule' | 'mixed' | 'program';
   /** The first tab with a plugin or hook, such as plugin.ts, even if the program doesn't import it. */
@@ -36,7 +36,7 @@ export function parseCard(text: string): Card {
   return card;
 }
 
-/** Returns the name of the file with the reader's plugin or hook, if any. Older saved work has no such file. */
+/** Returns the name of the file with the reader's plugin or hook, if any. */
 export const ruleFileOf = (text: string): string | undefined => parseCard(text).ruleFile;
 
 function cardOf({ first, others }: CardFiles): Card {

@@ -14,16 +14,8 @@ import { workbenches, workbenchKey } from '../../src/explain/workbenches.ts';
 import { startersOf } from '../../src/generator/programs/starters.ts';
 import { fileIn, splitFiles, withFile } from '../../src/runtime/card-text.ts';
 import { withClusterInView } from '../../src/workshop/participant/contest.ts';
-import { closeUpOf, recordedProgram, releases } from '../released/recordings.ts';
+import { closeUpOf } from '../released/recordings.ts';
 import { programOf, runText } from './run-cell.ts';
-
-/**
- * Copies policy.yaml from an earlier release's program into `card`, because saved work keeps its own YAML.
- */
-function withPolicyOf(recorded: string, card: string): string {
-  const policy = fileIn(recorded, 'policy.yaml');
-  return policy === undefined ? card : withFile(card, 'policy.yaml', policy);
-}
 
 async function open(key: string) {
   const [original, starters, { settings }] = [programOf(key), startersOf(key), await closeUpOf(key)];
@@ -44,8 +36,6 @@ describe.each(workbenches.map(workbenchKey))('%s', async (key) => {
       const text = choose(original, starter);
       expect(splitFiles(text).others).toMatchObject(starter.files);
       for (const other of starters) expect(choose(choose(original, other), starter)).toBe(text);
-      for (const old of releases.slice(3).map((release) => recordedProgram(key, release)))
-        expect(choose(old, starter)).toBe('policy.yaml' in starter.files ? text : withPolicyOf(old, text));
       const oneDay = text.replace('  figures,', '$& days: 1,');
       expect(await runText(oneDay)).toMatchObject({ error: undefined, readerErrors: [], notes: [] });
     });
@@ -73,13 +63,12 @@ describe('on the Score workbench', async () => {
     expect(choose(edit(original), 'Save SSDs for db')).toBe(edit(choose(original, 'Save SSDs for db')));
   });
 
-  test('choosing a starter upgrades an old single-file program, and preserves its YAML', () => {
-    const older = recordedProgram('workbench/score.ts', releases[4]);
+  test('choosing a starter replaces a single-file program, and preserves its YAML', () => {
+    const inlined = fileIn(original)?.replace(/^import .*plugin\.ts';/gm, '');
+    const pasted = withFile(original, undefined, `${fileIn(original, 'plugin.ts')}\n${inlined}`);
     const edit = (text: string): string =>
       withFile(text.replace('cpu: 8', 'cpu: 16'), 'scheduler.yaml', 'a: b');
-    const pasted = withFile(original, undefined, fileIn(older) ?? '');
-    for (const text of [older, pasted])
-      expect(choose(edit(text), 'Pack tightly')).toBe(edit(choose(original, 'Pack tightly')));
+    expect(choose(edit(pasted), 'Pack tightly')).toBe(edit(choose(original, 'Pack tightly')));
   });
 });
 
@@ -91,14 +80,5 @@ test('choosing a webhook starter preserves the objects, the request and the user
       { request: 'delete', user: 'jane' },
       mutate.settings,
     );
-  for (const text of [original, recordedProgram('workbench/mutate.ts', releases[4])])
-    expect(choose(edit(text), 'Add a sidecar')).toBe(
-      edit(
-        withFile(
-          withPolicyOf(text, choose(original, 'Add a sidecar')),
-          'objects.yaml',
-          `${fileIn(text, 'objects.yaml')}`,
-        ),
-      ),
-    );
+  expect(choose(edit(original), 'Add a sidecar')).toBe(edit(choose(original, 'Add a sidecar')));
 });

@@ -7,8 +7,8 @@ import { readFileSync } from 'node:fs';
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
+import { fileIn, withFile } from '../../src/runtime/card-text.ts';
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
-import { recordedProgram } from '../released/recordings.ts';
 import { clickTool, codeOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openMoreFile, openOptions, openWorkbench } from './workbench.ts';
@@ -144,16 +144,18 @@ test('a pasted Deployment isn’t trimmed, and “Copy link” asks first and ca
   expect(await card.evaluate(({ cell }: CellElement) => cell.text.value)).not.toContain('CANARY');
 });
 
-test('an older release’s program still runs, and replacing it with a starter needs consent and can be undone', async ({
-  page,
-}) => {
+test('replacing a single-file program with a starter needs consent and can be undone', async ({ page }) => {
   const { card, closeUp } = await openWorkbench(page, 'score');
-  const older = recordedProgram('steps/score.ts');
-  await rewrite(card, () =>
-    older
-      .replace('busyDay = false', 'busyDay = true')
-      .replace('return 0;', 'return node.pods.length ? 77 : 0;'),
-  );
+  await rewrite(card, (text) => {
+    const inlined = fileIn(text)
+      ?.replace(/^import .*plugin\.ts';/gm, '')
+      .replace('{ ...yours }', '{}');
+    return withFile(
+      text,
+      undefined,
+      `${fileIn(text, 'plugin.ts')?.replace(/^export const weight.*/m, '')}\n${inlined?.replace('  figures,', '$& days: 1,')}`,
+    );
+  });
   await run(card);
   await expect(closeUp).toContainText('of 1 day');
   const editedCode = await codeOf(card);

@@ -3,9 +3,7 @@
  * controllers sent as a result.
  */
 import type { EventData, KubeObject, TraceEvent } from '#engine';
-import { namesFile } from '../../runtime/card-text.ts';
 import { applyGuesses } from './admission-guesses.ts';
-import { OTHER_WEBHOOK } from './calls.ts';
 import { isFromReader, readRequests, type TracedRequest } from './requests.ts';
 import {
   type AdmissionResult,
@@ -75,12 +73,9 @@ export const storedObjectOf = ({ events, object }: Admission): unknown =>
   ofKind(events, 'etcd.put').findLast(({ data }) => Object(data.value).kind === object?.kind)?.data.value ??
   object;
 
-/** Whether the program sent a file of objects, directly or, as older saved programs do, with kubectl. */
+/** Whether the program sent a file of objects. */
 export const hasSentObjects = ({ events }: Run): boolean =>
-  events.some(
-    ({ kind, data }) =>
-      kind === 'manifest.tried' || (kind === 'command.started' && namesFile(data.line, 'busy-day.yaml')),
-  );
+  events.some(({ kind }) => kind === 'manifest.tried');
 
 export interface WriteRequest extends TracedRequest {
   /** The event that `applyPolicies` or `sendEach` emitted for this request, if one of them sent it. */
@@ -308,7 +303,7 @@ export function readAdmission(write: WriteRequest, tried?: Tried, hasValidating 
   // accepted, because the conflict comes after admission.
   const isTaken = reason === 'AlreadyExists' && !isFromReader(write);
   const isAccepted = tried ? tried.refusal === undefined : status < 400 || isTaken;
-  const all = events.flatMap(verdictsIn).filter(({ by }) => by !== OTHER_WEBHOOK);
+  const all = events.flatMap(verdictsIn);
   const claimed = [
     ...ofKind(events, 'hook.remarked').map(({ data }) => data.message),
     ...ofKind(events, 'policy.evaluated').flatMap(({ data }) => data.warnings ?? []),

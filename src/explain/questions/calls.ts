@@ -33,12 +33,6 @@ type CallResult = Pick<ReaderCall, 'result' | 'isRefusal' | 'detail'>;
  */
 export const CALLS_MAX = 200;
 
-/**
- * The name of a second webhook in older saved programs of step 7. It isn't the reader's, so its calls aren't
- * listed.
- */
-export const OTHER_WEBHOOK = 'other.example.com';
-
 export function readCalls(run: Run): ReaderCall[] {
   return [...pluginCalls(run), ...admissionCalls(run), ...reconcileCalls(run)]
     .sort((a, b) => a.event - b.event)
@@ -111,7 +105,7 @@ function admissionCalls({ events }: Run): UnnumberedCall[] {
       continue;
     }
     const { request, hook } = event.data;
-    if (hook === undefined || hook === OTHER_WEBHOOK) continue;
+    if (hook === undefined) continue;
     const object = names.get(request) ?? 'request';
     const call = { callee: hook, object, input: object, event: event.id, result: 'allowed' };
     const key = `${request} ${hook}`;

@@ -1,6 +1,5 @@
 /** The workshop's contest: the lowest bill on three clusters wins. People write their plugins on the Score workbench. */
 
-import { switchToBusyDay } from '../../browser/state/saved-work/owning-card.ts';
 import { fileIn, joinFiles, splitFiles, withFile } from '../../runtime/card-text.ts';
 
 export { CONTEST_CELL, LESSON_CELL, selectContestEntries } from '../protocol/contest-entries.ts';
@@ -58,6 +57,6 @@ export function withClusterInView(text: string, index: number, cluster = ''): st
   });
 }
 
-/** Rewrites a card for scoring: its program runs the busy day, with `cluster` as its cluster.yaml. */
+/** Rewrites a card for scoring: its program runs with `cluster` as its cluster.yaml. */
 export const buildContestProgram = (text: string, cluster: string): string =>
-  withFile(switchToBusyDay(withClusterInView(text, 0)), CONTEST_CLUSTER, cluster);
+  withFile(withClusterInView(text, 0), CONTEST_CLUSTER, cluster);

@@ -46,8 +46,7 @@ export async function importFromLesson(hash: string): Promise<void> {
     const before = cell.text.peek();
     if (lesson === stored) await cell.write(merged.text, 'restored', savedOrigins(revisions).at(-1));
     else showUntilRun(cell, merged.text);
-    const rest = merged.tab ? ` Any changes to ${program} stay on ${step}.` : '';
-    const message = `Your ${merged.tab ?? program} from ${step} came along.${rest}`;
+    const message = `Your ${merged.tab} from ${step} came along. Any changes to ${program} stay on ${step}.`;
     showNotice({
       tone: 'plain',
       get message() {
@@ -66,29 +65,15 @@ export async function importFromLesson(hash: string): Promise<void> {
     });
   };
   const merged = mergeLesson();
-  if (merged === 'nothing new') {
-    const { kind, ruleFile } = parseCard(lesson);
-    if (kind === 'mixed')
-      showNotice({
-        tone: 'plain',
-        message: `Your code in ${program} stays on ${step}. To try it here, move it to ${ruleFile}.`,
-      });
-    return;
-  }
-  if (merged === 'unreadable')
+  if (merged === 'nothing new') return;
+  if (merged === 'in the program')
     return showNotice({
-      tone: 'warning',
-      message: `Your code on ${step} didn’t come along. It may have an error, so check it there.`,
+      tone: 'plain',
+      message: `Your code in ${program} stays on ${step}. To try it here, move it to ${parseCard(original).ruleFile}.`,
     });
-  const isUntouched = cell.text.peek() === original;
-  // Import without asking, except for a single-file program: that may still contain the book's rule, and it
-  // would remove the workbench's rule tab.
-  if (isUntouched && (merged.tab || merged.text === lesson))
-    return importLesson().then(() => cell.runs.settled());
-  let message = `This is your work from the workbench. Your ${merged.tab ?? program} on ${step} is different.`;
-  if (isUntouched)
-    message = `Your code on ${step} is a program in one file. It can run here in place of this one.`;
-  else if (!merged.tab || parseCard(cell.text.peek()).kind !== 'rule')
+  if (cell.text.peek() === original) return importLesson().then(() => cell.runs.settled());
+  let message = `This is your work from the workbench. Your ${merged.tab} on ${step} is different.`;
+  if (parseCard(cell.text.peek()).kind !== 'rule')
     message += ' It replaces this whole program, and you can undo that.';
   showNotice({
     tone: 'plain',

@@ -1,8 +1,7 @@
-/** Connects a lesson's link to its workbench, and tells the reader about work and files that belong there. */
-import { computed, effect } from '@preact/signals';
+/** Connects a lesson's link to its workbench, and tells the reader about work that belongs there. */
+import { effect } from '@preact/signals';
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { addIndexHtml } from '../../base/dom/page-address.ts';
-import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
@@ -29,7 +28,6 @@ export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void>
     const hasOwnWork = cell.text.value !== cell.source.original && !isForeign(cell.origin.value);
     link.href = hasOwnWork ? address + buildLessonHash(cell.text.value) : address;
   });
-  explainFiles(cell);
   offerToListFunctions(cell);
   if (readMarker().texts.includes(cell.source.key)) await pointToMovedWork(cell, address);
 }
@@ -49,20 +47,5 @@ async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
         press: () => location.assign(address + (moved ? buildLessonHash(moved.text) : '')),
       },
     ],
-  });
-}
-
-/**
- * Shows a notice while the reader views a file that only the workbench uses. A lesson only has such a tab if
- * the reader edited the file in an older release.
- */
-function explainFiles(cell: Cell): void {
-  computed(() => WORKBENCH_FILES.find((name) => name === cell.tabs.open.value)).subscribe((name) => {
-    if (name)
-      void cell.load('the reader of exports', async () =>
-        (await import('../workbench/files/intercept-exports.ts')).interceptClusterExports(cell),
-      );
-    const words = `Only the workbench reads ${name}. The link below this program brings your version along.`;
-    cell.notices.show('file', name ? { tone: 'plain', message: words } : undefined);
   });
 }

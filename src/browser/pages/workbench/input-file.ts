@@ -15,20 +15,5 @@ export function hasBooksInput(text: string, original: string): boolean {
     fileIn(card, file)
       ?.replace(/^\s*(?:#.*)?(?:\n|$)/gm, '')
       .trimEnd();
-  const current = contentIn(text);
-  const bookContent = contentIn(original);
-  return current === bookContent || (bookContent !== undefined && current === withOldSamples(bookContent));
+  return contentIn(text) === contentIn(original);
 }
-
-/**
- * Rewrites the sample Pods `digest`, `no-labels` and `has-sidecar` to the older versions that saved work may
- * have.
- */
-const withOldSamples = (objects: string): string =>
-  objects
-    .replace(/@sha256:\w+/, `@sha256:${'4c0f'.repeat(16)}`)
-    .replace(
-      /\s+containers:\s+- name: shell\n.*\n.*/,
-      ' { containers: [{ name: shell, image: busybox:1.37 }] }',
-    )
-    .replace(/- name: log\n.*\n.*/, '- { name: log, image: busybox:1.37 }');

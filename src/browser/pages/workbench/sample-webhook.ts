@@ -5,7 +5,6 @@
 import { computed } from '@preact/signals';
 import { fileIn, isYaml, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { type Places, readSettings, withSettings } from '../../pictures/close-ups/settings.ts';
-import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 
 const FILE = 'webhook.ts';
@@ -46,9 +45,8 @@ export function connectSampleWebhook(
   if (!hasWebhook) return;
   const inWebhook = Object.fromEntries(Object.entries(places).filter(([, { file }]) => file === FILE));
   const isSample = (text: string): boolean =>
-    isFormerBookFile(fileIn(text, FILE)) ||
     fileIn(text, FILE)?.trim() ===
-      fileIn(withSettings(original, readSettings(text, inWebhook), inWebhook), FILE)?.trim();
+    fileIn(withSettings(original, readSettings(text, inWebhook), inWebhook), FILE)?.trim();
   const isOff = (text: string): boolean => readSettings(text, { hasWebhook })['hasWebhook'] === false;
   const switched = (text: string, isOn: boolean): string => withSettings(text, { hasWebhook: isOn }, places);
   const press = (): void => void cell.write(switched(cell.text.peek(), true), 'typed');

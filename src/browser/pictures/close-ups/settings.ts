@@ -4,7 +4,6 @@
  */
 
 import { codeIn, fileIn, withFile } from '../../../runtime/card-text.ts';
-import { parseCard } from '../../../runtime/parse-card.ts';
 import { type LineSpan, splitIntoSpans } from '../../base/code/spans.ts';
 import {
   AmbiguousSettingError,
@@ -17,13 +16,6 @@ import {
 } from './places/place.ts';
 
 export type { Places, Setting, Settings };
-
-/** Returns each setting's name and place. Uses the legacy place if the card doesn't use the usual file. */
-const placesFor = (text: string, places: Places): [string, Place][] =>
-  Object.entries(places).map(([name, place]) => [
-    name,
-    place.legacyPlace && !parseCard(text).used.includes(place.file ?? '') ? place.legacyPlace : place,
-  ]);
 
 const lookUp = (text: string, place: Place): LocatedSetting | AmbiguousSettingError | undefined =>
   catchAmbiguity(() => place.find(fileIn(text, place.file) ?? ''));
@@ -39,7 +31,7 @@ function findUnambiguous(text: string, place: Place): LocatedSetting | undefined
  */
 export const describeMissingSettings = (text: string, places: Places): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    placesFor(text, places).flatMap(([name, place]) => {
+    Object.entries(places).flatMap(([name, place]) => {
       const located = lookUp(text, place);
       if (located instanceof AmbiguousSettingError) return [[name, located.message]];
       return located || place.isSample ? [] : [[name, `isn’t in your ${place.file ?? 'code'}`]];
@@ -49,7 +41,7 @@ export const describeMissingSettings = (text: string, places: Places): Readonly<
 /** Reads the settings from a card's text. Omits those that the reader has removed or made ambiguous. */
 export const readSettings = (text: string, places: Places): Settings =>
   Object.fromEntries(
-    placesFor(text, places).flatMap(([name, place]) => {
+    Object.entries(places).flatMap(([name, place]) => {
       const located = findUnambiguous(text, place);
       return located ? [[name, located.value]] : [];
     }),
@@ -57,7 +49,7 @@ export const readSettings = (text: string, places: Places): Settings =>
 
 /** Writes settings into a card's text, in the order of `places`. Ignores those that the text doesn't have. */
 export const withSettings = (text: string, settings: Settings, places: Places): string =>
-  placesFor(text, places).reduce((changed, [name, place]) => {
+  Object.entries(places).reduce((changed, [name, place]) => {
     const value = settings[name];
     if (value === undefined) return changed;
     const located = findUnambiguous(changed, place);
@@ -101,8 +93,8 @@ export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): b
 /** Returns the spans of a file that hold settings, sorted by line and column. */
 export function findSettingSpans(text: string, file: string | undefined, places: Places): LineSpan[] {
   const content = fileIn(text, file) ?? '';
-  return placesFor(text, places)
-    .flatMap(([, place]) =>
+  return Object.values(places)
+    .flatMap((place) =>
       splitIntoSpans(content, (place.file === file && findUnambiguous(text, place)?.range) || [0, 0]),
     )
     .sort((a, b) => a.line - b.line || a.from - b.from);

@@ -4,7 +4,7 @@
  * changed, because older releases may share the database.
  */
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
-import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
+import { splitFiles } from '../../../runtime/card-text.ts';
 import type { Revision } from './revision.ts';
 
 /** Returns the key of the card that opens this text: `key` itself, or the key of the lesson's workbench. */
@@ -17,19 +17,6 @@ export const withOwningCard = (revision: Revision): Revision => ({
   ...revision,
   cell: owningCardOf(revision.cell, revision.text),
 });
-
-/** Switches an earlier release's lesson program from its one-Pod mode to its Busy day mode. */
-export const switchToBusyDay = (text: string): string =>
-  withFile(
-    text,
-    undefined,
-    (fileIn(text) ?? '')
-      .replace(/^await\s+onePod\b/m, 'await busyDay')
-      .replace(/^(const busyDay = )false/m, '$1true'),
-  );
-
-/** Whether a workbench program is from an earlier release, all of which declare a `busyDay` constant. */
-export const isOlderWorkbenchProgram = (constants: object): boolean => 'busyDay' in constants;
 
 const STRING_OR_COMMENT = /(['"`])(?:\\.|[^\\\n])*?\1|\/\/.*|\/\*[\s\S]*?\*\//g;
 

@@ -21,7 +21,7 @@ export class Tabs {
 
   /**
    * The name of the open file, or undefined for the first file. That's also the fallback if the picked file
-   * is missing, as in older saved work.
+   * is missing.
    */
   readonly open: ReadonlySignal<string | undefined> = computed(() =>
     !canOpen(this.#source, this.picked.value ?? '') ||
@@ -105,10 +105,7 @@ export class Tabs {
     if (this.#skipsRule(this.#text.peek()) && !this.#skipsRule(next)) this.#picked.value = this.#source.tab;
   }
 
-  /**
-   * Whether the program ignores the plugin or hook file that the card normally opens on, as older saved work
-   * does.
-   */
+  /** Whether the program ignores the plugin or hook file that the card normally opens on. */
   #skipsRule(text: string): boolean {
     const { tab = '' } = this.#source;
     return isRule(tab) && !usesFile(this.#source, text, tab);

@@ -10,12 +10,9 @@ import type { Cell } from '../cell/cell.ts';
 
 const EXTENSION_POINT =
   /^(?:(?:pre|post)(?:Filter|Bind)|preEnqueue|preScore|normalizeScore|filter|score|(?:un)?reserve|permit|bind)$/;
-/**
- * Matches the start of the plugin object, either in a `plugin` constant or, in older programs, as returned
- * from `create`.
- */
+/** Matches the start of the plugin object, which is known by its type or by the book's name for it. */
 const PLUGIN =
-  /(?:plugin: AnyPlugin = \{\s*name: [^,]+|\{\s*name: (?:['"]Yours['"]|yours\.name)),(?!\s*(?:weight|defaultArgs|create))/;
+  /(?:plugin: AnyPlugin = \{\s*name: [^,]+|\{\s*name: ['"]Yours['"]),(?!\s*(?:weight|defaultArgs|create))/;
 
 const isPlugin = ({ text }: Statement): boolean => PLUGIN.test(text);
 

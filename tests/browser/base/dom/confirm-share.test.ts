@@ -10,6 +10,7 @@ import * as shareDialog from '../../../../src/browser/base/dom/share-dialog.tsx'
 import { examples } from '../../../../src/browser/pages/story/examples.ts';
 import { decodeStoryLink, shareStory } from '../../../../src/browser/pages/story/link.ts';
 import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
+import { literal } from '../../../../src/browser/pictures/close-ups/places/literal.ts';
 import { buildEmbedCode } from '../../../../src/browser/pictures/close-ups/share/share-step.ts';
 import { shareCardLink } from '../../../../src/browser/widgets/cell/card-link.ts';
 import { shareCard } from '../../../../src/browser/widgets/cell/share-card.ts';
@@ -162,10 +163,11 @@ describe('sharing a pasted object opens the confirmation dialog', () => {
 test('buildEmbedCode needs confirmation for a password in a setting, and never includes pasted files', async () => {
   const step = { title: '', page: '', embed: 'embed/' };
   const original = "const command = 'get pods';";
+  const places = { command: literal('const command = ') };
   const pasted = withFile(original, 'pod.yaml', toYaml(object('Secret', { stringData: { a: PASSWORD } })));
-  expect(await buildEmbedCode(step, original, pasted)).toContain('src="embed/"');
+  expect(await buildEmbedCode(step, original, pasted, places)).toContain('src="embed/"');
   expect(
-    await buildEmbedCode(step, original, `const command = 'get pods --token ${PASSWORD}';`),
+    await buildEmbedCode(step, original, `const command = 'get pods --token ${PASSWORD}';`, places),
   ).toBeUndefined();
 });
 

@@ -126,7 +126,7 @@ test('the digests in the goals match the book’s sample objects', async () => {
     const { run } = await runWorkbench(closeUp as CloseUp, undefined, { sendsRisky: true });
     digests.push(digestOf(indexByTitle(readAdmissions(run)), titles));
   }
-  expect(digests).toEqual([hookDay, day, twoPods].map(({ digests }) => digests[0]));
+  expect(digests).toEqual([hookDay, day, twoPods].map(({ digest }) => digest));
 });
 
 test('exempting kube-system from only one of the two rules misses the goal', async () => {

@@ -13,11 +13,8 @@ import {
   type TrialTable,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
 import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
-import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
-import { workbenchSolutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
-import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
+import { withFile } from '../../../../src/runtime/card-text.ts';
 import { fileOf, pod, policy, rule, runTrial } from '../../../engine/workbench/trial/trial.ts';
-import { recordedProgram, releases } from '../../../released/recordings.ts';
 import { play } from './play.ts';
 
 async function table(...args: Parameters<typeof runTrial>): Promise<TrialTable> {
@@ -134,19 +131,3 @@ test('an object whose reads are tracked can still be cloned, compared and turned
   expect(outcome.groups).toMatchObject([{ result: 'allowed' }]);
   expect(reads).toEqual([]);
 });
-
-test.for([
-  ['mutate', mutate],
-  ['validate', validate],
-] as const)(
-  'the sample objects of an older release still count for the goal of %s',
-  async ([name, closeUp]) => {
-    const old = fileIn(recordedProgram(closeUp.program, releases[4]), 'objects.yaml') ?? '';
-    expect(old).toContain('sha256:4c0f');
-    const solve = workbenchSolutions[name][0] as (text: string, places: unknown) => string;
-    const drawn = await play(closeUp as typeof mutate, (text, places) =>
-      withFile(solve(text, places), 'objects.yaml', old),
-    );
-    expect(drawn).toMatchObject({ isGoalMet: true, facts: { table: { hasOnlySamples: true } } });
-  },
-);

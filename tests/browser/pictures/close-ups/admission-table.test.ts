@@ -220,7 +220,7 @@ test.each([validating, mutating])(
   },
 );
 
-test('settings are read from the syntax that older saved programs use', () => {
+test('settings are read from a flag and a rule that the reader wrote', () => {
   const flag = String.raw`kubectl('run nginx --image nginx --overrides \'{"spec":{"automountServiceAccountToken":false}}\'')`;
   expect(readSettings(flag, step7.settings)['automount']).toBe(false);
   const saved = `spec:

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/bind.tsx';
 import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { type DrawnCloseUp, draw, play, runWith } from './play.ts';
@@ -103,12 +102,6 @@ test('a Pod that doesn’t fit is drawn overflowing its node, in proportion to t
   const [, block, excess] =
     /data-pod="redis"><rect[^>]*? width="([\d.]+)".*?<rect[^>]*? width="([\d.]+)"/.exec(html) ?? [];
   expect(Number(excess) / Number(block)).toBeCloseTo(400 / 1200, 2);
-});
-
-test('the controls still edit a saved program that starts redis with &', () => {
-  const saved = "await cluster.kubectl('apply -f nginx.yaml & sleep 0.008; kubectl apply -f redis.yaml');";
-  expect(readSettings(saved, closeUp.settings)['redisAfter']).toBe('8ms');
-  expect(withSettings(saved, { redisAfter: '4ms' }, closeUp.settings)).toBe(saved.replace('0.008', '0.004'));
 });
 
 test('a Pod that waits in Permit keeps its reservation', async () => {

@@ -141,10 +141,9 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
 
   test('the close-up draws each program on the page that has a subject attribute', async () => {
     const placed = [...text.matchAll(/<(?:Cell|Exercise) file="([^"]+)" subject="([^"]+)"/g)].map(
-      ([, file = '', subject]) => ({ file, subject }),
+      ([, file = '', subject = '']) => ({ file, subject }),
     );
-    for (const { file, subject } of [...placed, ...retiredPrograms(step)]) {
-      if (subject === undefined) continue;
+    for (const { file, subject } of placed) {
       const { facts, html } = draw({ ...closeUp, subject }, await runCell(file));
       expect(facts, `${subject} in ${file}`).toBeDefined();
       expect(html).toContain('close-up-stage');

@@ -1,6 +1,6 @@
 /** Tests the workbenches' programs: their controls, goals, plugin object and downloads. */
 import { describe, expect, test } from 'vitest';
-import { withoutBusyDay } from '../../../../src/browser/pages/workbench/files/one-file-program.ts';
+import { withoutBusyDay } from '../../../../src/browser/pages/workbench/files/without-busy-day.ts';
 import { hasBooksInput } from '../../../../src/browser/pages/workbench/input-file.ts';
 import { readSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import {
@@ -10,27 +10,19 @@ import {
 import { workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
 import { workbenchSolutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { readCardText } from '../../../../src/generator/programs/card-files.ts';
-import { fileIn } from '../../../../src/runtime/card-text.ts';
+import { joinFiles } from '../../../../src/runtime/card-text.ts';
+import { parseCard } from '../../../../src/runtime/parse-card.ts';
 import { withClusterInView } from '../../../../src/workshop/participant/contest.ts';
 import { runText } from '../../../content/run-cell.ts';
-import { closeUpOf, recordedProgram, releases } from '../../../released/recordings.ts';
+import { closeUpOf } from '../../../released/recordings.ts';
 import { play } from './play.ts';
 
 describe.each(workbenches)('$name', async (workbench) => {
   const key = workbenchKey(workbench);
-  const [closeUp, original, released] = [
-    await closeUpOf(key),
-    readCardText(key),
-    recordedProgram(key, releases[3]),
-  ];
+  const [closeUp, original] = [await closeUpOf(key), readCardText(key)];
 
-  test('each control finds its setting, in the current program and in an older release’s', () => {
-    const names = Object.keys(closeUp.settings ?? {});
-    expect(Object.keys(readSettings(original, closeUp.settings))).toEqual(names);
-    // That release's Validate program has no webhook to switch.
-    expect(Object.keys(readSettings(released, closeUp.settings))).toEqual(
-      names.filter((name) => workbench.name !== 'validate' || name !== 'hasWebhook'),
-    );
+  test('each control finds its setting', () => {
+    expect(Object.keys(readSettings(original, closeUp.settings))).toEqual(Object.keys(closeUp.settings));
   });
 
   test.each([...closeUp.goals.keys()])(
@@ -46,18 +38,13 @@ describe.each(workbenches)('$name', async (workbench) => {
   test('hasBooksInput ignores comments, but detects changed nodes or objects', () => {
     const noted = original.replaceAll('\napiVersion', '\n\n# Mine\napiVersion');
     const changed = original.replace(/cpu: 8|name: plain/, '$&0');
-    expect([released, noted, changed].map((text) => hasBooksInput(text, original))).toEqual([
-      true,
-      true,
-      false,
-    ]);
+    expect([noted, changed].map((text) => hasBooksInput(text, original))).toEqual([true, false]);
   });
 
-  test('a download of older work runs without the card’s YAML files', async () => {
-    for (const text of [released, recordedProgram(key, releases[4])]) {
-      const program = withoutBusyDay(fileIn(text) ?? '');
-      expect(await runText(program)).toMatchObject({ error: undefined, cluster: expect.anything() });
-    }
+  test('a download of the program runs without the card’s YAML files', async () => {
+    const { first, others, ruleFile = '' } = parseCard(original);
+    const text = joinFiles({ first: withoutBusyDay(first), others: { [ruleFile]: others[ruleFile] ?? '' } });
+    expect(await runText(text)).toMatchObject({ error: undefined });
   });
 });
 
@@ -69,7 +56,6 @@ test('hasBooksInput is false for the contest’s other clusters', () => {
 describe.each([
   ['the lesson', readCardText('steps/score.ts')],
   ['the workbench', readCardText('workbench/score.ts')],
-  ['saved work', recordedProgram('workbench/score.ts', releases[3])],
 ])('in %s', (_, book) => {
   const body = '{ for (const each of scores) each.score = Math.min(100, each.score); }';
   test.each([`function normalizeScore(scores) ${body}`, `const normalizeScore = (scores) => ${body};`])(

@@ -69,10 +69,9 @@ test.each([
   });
 });
 
-test('a dropped single-file program replaces the plugin too, and its controls work', () => {
+test('a dropped single-file program replaces the plugin too', () => {
   const older = fileIn(recordedProgram('steps/score.ts', releases[4])) ?? '';
   expect(withDroppedCode(score, score.original, 'plugin.ts', { 'old.ts': older })?.text).toBe(older);
-  expect(withSettings(older, { yourWeight: 7 }, settings)).toContain('plugin.name, weight: 7');
 });
 
 test('a dropped single-file program leaves the YAML tabs unchanged', () => {

@@ -2,7 +2,7 @@
 import type { Files } from '../../../../runtime/card-text.ts';
 import { type Card, importedTabs } from '../../../../runtime/parse-card.ts';
 import { withImportPaths } from '../../../../runtime/scan-code.ts';
-import { withoutBusyDay } from './one-file-program.ts';
+import { withoutBusyDay } from './without-busy-day.ts';
 
 /** Returns the plugin's or hook's code as a file called `name`, followed by the tabs that it imports. */
 export function collectRuleFiles({ first, others, kind, ruleFile = '' }: Card, name: string): Files {

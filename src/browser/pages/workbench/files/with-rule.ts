@@ -7,7 +7,6 @@ import { type Files, fileIn, isRule, joinFiles } from '../../../../runtime/card-
 import { parseCard } from '../../../../runtime/parse-card.ts';
 import { literal } from '../../../pictures/close-ups/places/literal.ts';
 import { type Places, readSettings, withSettings } from '../../../pictures/close-ups/settings.ts';
-import { isFormerBookFile } from '../../../state/saved-work/former-files.ts';
 import type { CellSource, Starter } from '../../../widgets/cell/source.ts';
 
 /** The book's unedited version of a workbench's card. */
@@ -30,7 +29,7 @@ export function findEditedFiles(text: string, { original, starters = [] }: BookC
   const books = [parseCard(original).others, ...starters.map(({ files }) => files)];
   return Object.fromEntries(
     Object.entries(parseCard(text).others).filter(
-      ([name, content]) => !books.some((files) => files[name] === content) && !isFormerBookFile(content),
+      ([name, content]) => !books.some((files) => files[name] === content),
     ),
   );
 }
@@ -72,7 +71,7 @@ export function withStarter(current: string, book: BookCard, starter: Starter): 
 }
 
 /** Copies the test input settings, such as the cluster file and the request, from `current` into `text`. */
-export function withInputsOf(current: string, text: string, places: Places = {}): string {
+function withInputsOf(current: string, text: string, places: Places = {}): string {
   const inputPlaces = Object.entries(places).filter(([name]) => INPUT_SETTINGS.includes(name));
   const inputs = { ...Object.fromEntries(inputPlaces), clusterFile: literal('cluster: readFile(') };
   return withSettings(text, readSettings(current, inputs), inputs);

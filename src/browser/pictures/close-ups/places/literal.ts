@@ -1,6 +1,6 @@
 /** Reads and writes settings that are literals in the program, such as the 3 in `weight: 3`. */
 import { type CodeSearch, type SearchScope, searchCode } from '../../../../explain/code/search-code.ts';
-import { formatLiteral, LITERAL, parseLiteral } from './constants.ts';
+import { formatLiteral, LITERAL, parseLiteral } from './literal-text.ts';
 import { type LocatedSetting, type Place, uniqueMatch } from './place.ts';
 
 interface LiteralOptions extends SearchScope {

@@ -11,8 +11,6 @@ export type Settings = Readonly<Record<string, Setting>>;
 export interface Place {
   /** The name of the card's file that contains the setting. Defaults to the main program. */
   readonly file?: string | undefined;
-  /** The fallback place for older saved work that doesn't use `file`. */
-  readonly legacyPlace?: Place;
   /**
    * If true, changing the setting doesn't switch the editor's tab. Use it for settings that only select test
    * data.

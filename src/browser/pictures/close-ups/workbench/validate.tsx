@@ -1,35 +1,15 @@
 /** The close-up for testing the reader's validating policy: step 9's, with its own controls and goal. */
 
-import { searchCode } from '../../../../explain/code/search-code.ts';
 import { Choice, Switch } from '../kit/controls.tsx';
-import { formatLiteral } from '../places/constants.ts';
 import { literal } from '../places/literal.ts';
-import { type Place, uniqueMatch } from '../places/place.ts';
+import type { Place } from '../places/place.ts';
 import { sendEachSettings } from '../steps/admission/send-line.ts';
 import { ruleSettings } from '../steps/validating-admission/settings.ts';
 import { closeUp as lesson, levels } from '../steps/validating-admission.tsx';
 
-/** Adds the `podSecurity` option to a program that lacks it, such as one copied from step 9. */
-const newLevel: Place = {
-  find(text) {
-    const code = searchCode(text);
-    const options = uniqueMatch(
-      code.text,
-      code.matches('admission: {').filter(({ isCode }) => isCode),
-    );
-    return (
-      options && {
-        value: 'privileged',
-        write: (value) => code.replace(options.range, `admission: { podSecurity: ${formatLiteral(value)},`),
-      }
-    );
-  },
-};
-
-/** The PodSecurity level. It's a cluster option, but saved work may use a namespace label, as step 9 does. */
+/** The PodSecurity level. It's a cluster option here, but step 9's embed also uses this place for its label. */
 const level: Place = {
-  find: (text) =>
-    literal('podSecurity: ').find(text) ?? ruleSettings['level']?.find(text) ?? newLevel.find(text),
+  find: (text) => literal('podSecurity: ').find(text) ?? ruleSettings['level']?.find(text),
 };
 
 const hasWebhook: Place = { ...literal('const hasWebhook = '), keepsTab: true, isSample: true };

@@ -2,7 +2,6 @@
  * The state of the panel that inspects a plugin or hook call. It reloads the call after each run of the card.
  */
 import { batch, effect, signal, untracked } from '@preact/signals';
-import { OTHER_WEBHOOK } from '../../../../explain/questions/calls.ts';
 import type { CallDetails, LoggingCall, RecordedCalls } from '../../../../runtime/protocol.ts';
 import type { Cell } from '../cell.ts';
 import { CallSource } from './call-source.ts';
@@ -86,9 +85,7 @@ export class OpenedCall {
 
   async #load(code: string, run?: number, day?: number, wanted?: RequestedCall): Promise<ShownCall> {
     const { list } = await this.#source.ask(code, run, { day });
-    const rounds = groupIntoRounds(list?.calls ?? []).filter(
-      ({ calls }) => calls[0]?.callee !== OTHER_WEBHOOK,
-    );
+    const rounds = groupIntoRounds(list?.calls ?? []);
     const before = this.shown.peek();
     const hasNoFailureOrLog = !list?.calls.some((call) => hasFailed(call) || hasLogs(call));
     if (!before && !wanted && hasNoFailureOrLog && list?.loggedDay && list.loggedDay !== day)

@@ -4,7 +4,6 @@ import { type StepRule, tickedRulesOf } from '../../../../explain/step-rules.ts'
 import { type Files, fileIn } from '../../../../runtime/card-text.ts';
 import { type AmbiguousSettingError, catchAmbiguity } from '../../../pictures/close-ups/places/place.ts';
 import { Draft } from '../../../state/saved-work/draft.ts';
-import { isFormerBookFile } from '../../../state/saved-work/former-files.ts';
 import type { Origin } from '../../../state/saved-work/origin.ts';
 import type { RevisionReason } from '../../../state/saved-work/revision.ts';
 import type { Cell } from '../cell.ts';
@@ -30,7 +29,7 @@ export class RuleBox {
   readonly #edited = computed((): Files | undefined => {
     const [text, { file }] = [this.sourceDraft.text.value, this.rule];
     const code = fileIn(text, file);
-    const isEdited = code && code !== fileIn(this.#original, file) && !isFormerBookFile(code);
+    const isEdited = code && code !== fileIn(this.#original, file);
     return isEdited ? readRuleFiles(text, file) : undefined;
   });
 

@@ -10,11 +10,8 @@ export type AdmissionsByTitle = ReadonlyMap<string, Admission>;
 
 export interface BookObjects {
   readonly titles: readonly string[];
-  /**
-   * The accepted hashes of the objects: the current one, then older ones for saved work. If you change the
-   * objects, admission-day.test.ts prints the new hash.
-   */
-  readonly digests: readonly string[];
+  /** The hash of the objects. If you change them, admission-day.test.ts prints the new hash. */
+  readonly digest: string;
 }
 
 export interface Judgment {
@@ -46,17 +43,10 @@ export const OBJECT_DIGESTS: readonly string[] =
   0cf85ed4 320f5267 72f11a49 674e096e 0230dfd2 9098dd7e 17e51a97 3f3c0055 89c7efb8`.split(/\s+/);
 
 /**
- * The hashes of older versions of the Pods `digest`, `no-labels` and `has-sidecar`, which saved work may
- * contain.
- */
-const OLD_DIGESTS = ['de650182', '9801cdac', '3413746b', 'ea1c164b'];
-
-/**
  * Whether an object is an unmodified sample. Samples are meant for the simulated cluster, so their namespace
  * and user don't count as guesses.
  */
-export const isSampleObject = (sent: unknown): boolean =>
-  [...OBJECT_DIGESTS, ...OLD_DIGESTS].includes(digest(sent ?? null));
+export const isSampleObject = (sent: unknown): boolean => OBJECT_DIGESTS.includes(digest(sent ?? null));
 
 /**
  * Checks a goal, which is met if the samples are unmodified and `mistakeIn` finds nothing wrong with any of
@@ -66,14 +56,15 @@ export const isSampleObject = (sent: unknown): boolean =>
  */
 export function judgeGoal(
   requests: AdmissionsByTitle,
-  { titles, digests }: BookObjects,
+  book: BookObjects,
   isTrying: boolean,
   mistakeIn: (admission: Admission, title: string) => string | undefined,
 ): Judgment {
-  const samples = [...requests].filter(([title]) => titles.includes(title));
+  const samples = [...requests].filter(([title]) => book.titles.includes(title));
   if (samples.length <= 1) return { isMet: false };
-  const mistake = digests.includes(digestOf(requests, titles))
-    ? samples.map(([title, admission]) => mistakeIn(admission, title)).find(Boolean)
-    : 'The goal needs the book’s objects as they were. You can add your own.';
+  const mistake =
+    digestOf(requests, book.titles) === book.digest
+      ? samples.map(([title, admission]) => mistakeIn(admission, title)).find(Boolean)
+      : 'The goal needs the book’s objects as they were. You can add your own.';
   return { isMet: !mistake, hint: isTrying ? mistake : undefined };
 }

@@ -2,8 +2,8 @@
  * Reads and writes the options of the `cluster.sendEach('objects.yaml', …)` call in a workbench's program.
  */
 import { searchCode } from '../../../../../explain/code/search-code.ts';
-import { formatLiteral, LITERAL, parseLiteral } from '../../places/constants.ts';
 import { literal } from '../../places/literal.ts';
+import { formatLiteral, LITERAL, parseLiteral } from '../../places/literal-text.ts';
 import {
   AmbiguousSettingError,
   type Place,

@@ -3,10 +3,12 @@ import { field } from '../../places/field.ts';
 import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
 import type { Place, Places, Setting } from '../../places/place.ts';
-import { failingPreBind, parseMillis, redisInShell } from './released-places.ts';
 
 const NGINX = "cluster.kubectl('apply -f nginx.yaml')";
 const REDIS = "cluster.kubectl('apply -f redis.yaml')";
+
+const parseMillis = (delay: string): number =>
+  Number.parseFloat(delay) * (delay.endsWith('ms') ? 1 : 1000) || 0;
 
 function commandsFor(delay: Setting): string {
   if (delay === '') return `await ${NGINX};`;
@@ -38,12 +40,8 @@ const timeout = `  if (name === 'nginx') {
     throw new Error('The request timed out.');
   }`;
 
-const either = (place: Place, other: Place): Place => ({
-  find: (text) => place.find(text) ?? other.find(text),
-});
-
 export const settings: Places = {
   cpu: field('nginx.yaml', 'spec.containers.0.resources.requests.cpu', { absent: '' }),
-  redisAfter: either(redisAfter, redisInShell),
-  fails: either(lines(timeout, { before: 'const pods' }), failingPreBind),
+  redisAfter,
+  fails: lines(timeout, { before: 'const pods' }),
 };

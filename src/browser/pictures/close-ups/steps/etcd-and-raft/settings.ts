@@ -1,8 +1,9 @@
 /** Locates the values in the lesson's program that the etcd picture's controls change. */
-import { formatLiteral } from '../../places/constants.ts';
+
 import { lines } from '../../places/lines.ts';
 import { stoppedBefore } from '../../places/lists.ts';
 import { literal } from '../../places/literal.ts';
+import { formatLiteral } from '../../places/literal-text.ts';
 import type { Place, Places } from '../../places/place.ts';
 
 const scope = { below: 'const answer', above: 'display(await answer)' };

@@ -1,8 +1,8 @@
 /** Step 29's controls add lines that stop a component and then delete the Pod, after it has started. */
 import { searchCode } from '../../../../../explain/code/search-code.ts';
-import { formatLiteral } from '../../places/constants.ts';
 import { lines } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
+import { formatLiteral } from '../../places/literal-text.ts';
 import type { Place, Places, Setting } from '../../places/place.ts';
 
 const [UNTIL, STOP] = ['cluster.until(', 'cluster.stop('];

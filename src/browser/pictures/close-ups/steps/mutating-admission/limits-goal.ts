@@ -12,7 +12,7 @@ import {
 } from '../admission/book-objects.ts';
 
 export const MEMORY_LIMIT = '128Mi';
-export const limitsGoalPods: BookObjects = { titles: DAY_PODS, digests: ['2fd611c8', '56d5310a'] };
+export const limitsGoalPods: BookObjects = { titles: DAY_PODS, digest: '2fd611c8' };
 
 function containersOf(pod: unknown): Container[] {
   const { initContainers, containers } = (pod as Partial<Pod> | undefined)?.spec ?? {};

@@ -29,7 +29,7 @@ const reinvokes = mapPlace(
 /** The settings that this step shares with the workbench. */
 export const webhookSettings: Places = {
   disabled: literal('disabled: '),
-  reinvokes: { ...reinvokes, file: 'webhook.ts', legacyPlace: reinvokes },
+  reinvokes: { ...reinvokes, file: 'webhook.ts' },
 };
 
 /** Creates a switch that inserts `code` into the webhook, below the line that adds a label. */
@@ -55,5 +55,5 @@ export const settings: Places = {
   addsCache: inWebhook("spec.containers.push({ name: 'cache', image: 'redis' });"),
   automount: { find: (text) => command.find(text) ?? overrides.find(text) },
   ...webhookSettings,
-  reinvokes: { ...unmarkedReinvokes, file: 'webhook.ts', legacyPlace: unmarkedReinvokes },
+  reinvokes: { ...unmarkedReinvokes, file: 'webhook.ts' },
 };

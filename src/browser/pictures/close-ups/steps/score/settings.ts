@@ -1,7 +1,7 @@
 /** Where step 14's controls write their values. */
 import { searchCode } from '../../../../../explain/code/search-code.ts';
-import { formatLiteral } from '../../places/constants.ts';
 import { literal, property } from '../../places/literal.ts';
+import { formatLiteral } from '../../places/literal-text.ts';
 import { AmbiguousSettingError, type Place, type Places } from '../../places/place.ts';
 
 /** The weight that a plugin gets if its file doesn't export one. */
@@ -9,7 +9,6 @@ const DEFAULT_WEIGHT = 3;
 
 const yourWeight: Place = {
   file: 'plugin.ts',
-  legacyPlace: property('const yours = {', 'weight'),
   find(text) {
     // A brought file exports another name as `weight`, if the reader has a `weight` of their own.
     const alias = /^export \{ (\w+) as weight \}/m.exec(text)?.[1];
@@ -34,7 +33,6 @@ const yourWeight: Place = {
 
 const favorite: Place = {
   file: 'plugin.ts',
-  legacyPlace: literal('node.name === '),
   // Ignore `const favorite` if it's unused, as it is when the reader has rewritten the sample plugin.
   find: (text) =>
     searchCode(text).matches('favorite').length > 1 ? literal('const favorite = ').find(text) : undefined,

@@ -10,10 +10,10 @@ import {
   judgeGoal,
 } from '../admission/book-objects.ts';
 
-export const twoPods: BookObjects = { titles: ['Pod nginx', 'Pod risky'], digests: ['e9894b4d'] };
+export const twoPods: BookObjects = { titles: ['Pod nginx', 'Pod risky'], digest: 'e9894b4d' };
 export const day: BookObjects = {
   titles: [...DAY_PODS, 'Deployment agent', 'Deployment shop'],
-  digests: ['dcc4a0ff', 'ae049dbc', '71a32279'],
+  digest: 'dcc4a0ff',
 };
 
 const UNWANTED = ['Pod risky', 'Pod two-containers', 'Pod init-container', 'Deployment agent'];

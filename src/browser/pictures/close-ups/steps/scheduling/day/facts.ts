@@ -69,7 +69,7 @@ export interface DayFacts extends Pick<Comparison, 'digest' | 'plannedDays' | 'i
   readonly sentence: string;
   readonly hasMovedPods: boolean;
   readonly hasPluginActed: boolean;
-  /** The custom plugins' extension points, such as `Filter`. Older programs don't record them. */
+  /** The custom plugins' extension points, such as `Filter`. */
   readonly points?: readonly string[] | undefined;
   /** Set if the plugin was never called at this picture's extension point, on any day. */
   readonly isNeverCalled?: true;

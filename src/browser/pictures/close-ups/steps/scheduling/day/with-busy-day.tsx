@@ -12,7 +12,6 @@ import { attemptsOf, buildDayRun } from './attempts.ts';
 import { DayDrawing } from './drawing.tsx';
 import { type DayFacts, dayNumberOf, readDay } from './facts.ts';
 import { FigurePanel } from './figure-panel.tsx';
-import { readLegacyComparison } from './legacy-comparison.ts';
 import { dayStops, type ExtensionPoint } from './stops.tsx';
 
 /**
@@ -23,7 +22,7 @@ const comparisons = new WeakMap<object, Comparison | undefined>();
 
 export function cachedComparisonOf(run: Run): Comparison | undefined {
   const last = run.events.at(-1) ?? run;
-  if (!comparisons.has(last)) comparisons.set(last, readComparison(run) ?? readLegacyComparison(run));
+  if (!comparisons.has(last)) comparisons.set(last, readComparison(run));
   return comparisons.get(last);
 }
 
@@ -36,7 +35,7 @@ function runForView(run: Run, view: string | undefined): Run {
 }
 
 const canOpenPods = (run: Run, days: Comparison, view: string | undefined): boolean =>
-  !readComparison(run) || attemptsOf(run, dayNumberOf(days, view)) !== undefined;
+  attemptsOf(run, dayNumberOf(days, view)) !== undefined;
 
 /**
  * Whether the reader's plugin may have been called at `point`. Always true for a large cluster, whose
