@@ -3,7 +3,7 @@ import type { ChapterLog } from '../chapter-log.ts';
 
 /** Matches a command that sets fields by itself, unlike a plain `kubectl run`, which leaves that to the files. */
 const SETS_FIELDS =
-  / (annotate|label|patch|taint|set|edit|apply|create|replace) | --(annotations|labels|overrides)\b| -l/;
+  / (annotate|label|patch|taint|set|edit|apply|create|replace) | --(annotations|overrides)\b/;
 
 /** Drops each sentence that an earlier command's note has, unless `clear` has folded that command away. */
 export function withoutRepeatedNotes(log: ChapterLog): ChapterLog {
