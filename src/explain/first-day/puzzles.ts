@@ -1,0 +1,88 @@
+/**
+ * The puzzles of "Your first day": seven faults in a row, on one Pod called intranet. This table also decides
+ * Part 2's route. Each puzzle's text is in content/first-day.
+ */
+
+export interface Puzzle {
+  /** The last part of the page's address. Saved marks and agendas have it too, so never change it. */
+  readonly id: string;
+  /** The page's title, which is also the label of a Next link to it. Backticks mark code. */
+  readonly question: string;
+  /** What the Pod has achieved once the fault is repaired. */
+  readonly station: string;
+  /** The steps that the route visits before this puzzle. */
+  readonly steps: readonly number[];
+  /** The tab that the page opens with. */
+  readonly tab: string;
+  readonly goal: string;
+}
+
+/** The key of the card that all puzzles share. It's also the program's path, below content/cells. */
+export const FIRST_DAY_KEY = 'first-day/intranet.ts';
+
+export const puzzles: readonly Puzzle[] = [
+  {
+    id: 'connect',
+    question: 'Why won’t kubectl connect?',
+    station: 'Connected',
+    steps: [2, 3],
+    tab: 'work.yaml',
+    goal: 'Get kubectl to connect, and be sure that it’s talking to the right server.',
+  },
+  {
+    id: 'forbidden',
+    question: 'Why is intranet `Forbidden`?',
+    station: 'Allowed',
+    steps: [5, 6],
+    tab: 'pod.yaml',
+    goal: 'Get the API server to agree that you may create intranet.',
+  },
+  {
+    id: 'denied',
+    question: 'Why is intranet denied?',
+    station: 'Stored',
+    steps: [7, 8, 9],
+    tab: 'pod.yaml',
+    goal: 'Get the API server to store intranet, within the company’s rules.',
+  },
+  {
+    id: 'pending',
+    question: 'Why is intranet `Pending`?',
+    station: 'Node',
+    steps: [10, 13, 14],
+    tab: 'pod.yaml',
+    goal: 'Get intranet a node that it’s welcome on.',
+  },
+  {
+    id: 'waiting',
+    question: 'What is intranet waiting for?',
+    station: 'Sandbox',
+    steps: [16],
+    tab: 'pod.yaml',
+    goal: 'Get intranet past `ContainerCreating`, with everything that your team’s Pods need.',
+  },
+  {
+    id: 'image',
+    question: 'Why can’t intranet get its image?',
+    station: 'Image',
+    steps: [17, 18, 19],
+    tab: 'pod.yaml',
+    goal: 'Get the node to pull the company’s image.',
+  },
+  {
+    id: 'crash',
+    question: 'Why won’t intranet stay up?',
+    station: 'Answers',
+    steps: [21, 22, 23],
+    tab: 'pod.yaml',
+    goal: 'Get intranet to stay up and answer, within the company’s rules.',
+  },
+];
+
+export const puzzlePath = ({ id }: Pick<Puzzle, 'id'>): string => `first-day/${id}/`;
+
+/** Returns the ID by which an agenda names a puzzle, such as `first-day-pending`. */
+export const puzzleTaskId = ({ id }: Pick<Puzzle, 'id'>): string => `first-day-${id}`;
+
+/** Returns the key of a puzzle's solved mark, such as `goals/first-day-pending`. */
+export const puzzleKey = (puzzle: Pick<Puzzle, 'id'>): string => `goals/${puzzleTaskId(puzzle)}`;
