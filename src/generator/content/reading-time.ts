@@ -1,4 +1,5 @@
 import { clusterChapters } from '../../explain/chapters/chapters.ts';
+import type { Puzzle } from '../../explain/first-day/puzzles.ts';
 import { chapterFile } from './chapters.ts';
 import { sentencesIn } from './checks/prose.ts';
 import { readText } from './read-text.ts';
@@ -6,9 +7,18 @@ import { readText } from './read-text.ts';
 /** Five minutes to read a step, and two to try its program. Exercises aren't included. */
 const MINUTES_PER_STEP = 7;
 
-/** Formats the time that some steps take, to the nearest half hour, as in "1½ hours". */
-export function formatReadingTime(steps: readonly unknown[]): string {
-  const halfHours = Math.round((steps.length * MINUTES_PER_STEP) / 30);
+/** An estimate for finding a puzzle's fault, and repairing it. */
+const MINUTES_PER_PUZZLE = 10;
+
+/** Returns the time for some puzzles and the steps that lead to them, to the nearest five minutes. */
+export function minutesFor(puzzles: readonly Puzzle[]): number {
+  const steps = puzzles.flatMap((puzzle) => puzzle.steps);
+  return 5 * Math.round((steps.length * MINUTES_PER_STEP + puzzles.length * MINUTES_PER_PUZZLE) / 5);
+}
+
+/** Formats a time to the nearest half hour, as in "1½ hours". */
+export function formatHours(minutes: number): string {
+  const halfHours = Math.round(minutes / 30);
   return `${Math.floor(halfHours / 2) || ''}${halfHours % 2 ? '½' : ''} ${halfHours > 2 ? 'hours' : 'hour'}`;
 }
 

@@ -27,8 +27,6 @@ export const stepFrontmatter = z.strictObject({
   endingStop: z.string().min(1).optional(),
   /** The step's one-line summary in the table of contents. */
   contents: z.string().regex(/[?.]$/).max(100),
-  /** The text of the link to the next step. */
-  next: z.string().min(1).max(100),
   /**
    * The step's key event in the headline run, which its chapter's time range has to include. Steps in
    * Part 3 have none, because they come after that run.
@@ -116,7 +114,6 @@ function draftFrontmatter(name: string, frontmatter: object | null): z.infer<typ
     question: name,
     answer: '',
     contents: name,
-    next: '',
     ...filledFields,
   };
 }

@@ -24,10 +24,7 @@ const leaveOut = (part: Element | null, isLeftOut: boolean): void =>
 /** Returns a function that applies the instructor's choice to this page, replacing any earlier choice. */
 export function createChoiceApplier(): (choice: ContentChoice) => void {
   // The five chapters come before all of these pages, so a detour neither skips one nor leads to one.
-  // The heading's link with a query starts the short path, at a step that's listed again later.
-  const pages = queryAll<HTMLAnchorElement>('.contents-menu .steps a')
-    .filter(({ search, dataset }) => !search || dataset['toStep'])
-    .map(pageOf);
+  const pages = queryAll<HTMLAnchorElement>('.contents-menu .steps a').map(pageOf);
   const currentPage = pages.find(({ link }) => link.ariaCurrent && link.dataset['toStep']);
   const pageAt = ({ pathname }: HTMLAnchorElement): BookPage | undefined =>
     pages.find(({ link }) => link.pathname === pathname);
@@ -40,13 +37,13 @@ export function createChoiceApplier(): (choice: ContentChoice) => void {
     const isHidden = (page: BookPage | undefined): page is BookPage =>
       page !== undefined && page.steps.length > 0 && page.steps.every((step) => hiddenSteps.includes(step));
     /**
-     * Returns a link to the nearest visible page before or after `hidden`. Part 2's first page and the
-     * epilogue are never hidden.
+     * Returns a link to the nearest visible page on the route, before or after `hidden`. Part 2's first page,
+     * the puzzles and the epilogue are never hidden.
      */
     const findDetour = (hidden: BookPage, isBack: boolean): { href: string; label: string } => {
       const ordered = isBack ? pages.toReversed() : pages;
-      const { link, name } =
-        ordered.slice(ordered.indexOf(hidden)).find((page): boolean => !isHidden(page)) ?? hidden;
+      const isStop = (page: BookPage): boolean => !page.link.matches('.off-route') && !isHidden(page);
+      const { link, name } = ordered.slice(ordered.indexOf(hidden)).find(isStop) ?? hidden;
       return { href: link.href, label: isBack ? `←\u00a0Back to ${name}` : `Next: ${name}\u00a0→` };
     };
     hideLinks({ hiddenSteps, hiddenMysteries });

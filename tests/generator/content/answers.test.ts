@@ -7,7 +7,7 @@ test('no two steps have the same `answer` in their frontmatter', () => {
 });
 
 test('a step is rejected if its answer is missing, or longer than a line', () => {
-  const step = { number: 1, question: 'Why?', contents: 'Why?', next: 'more', moment: { kind: 'etcd.put' } };
+  const step = { number: 1, question: 'Why?', contents: 'Why?', moment: { kind: 'etcd.put' } };
   const accepts = (answer?: string): boolean => stepFrontmatter.safeParse({ ...step, answer }).success;
   expect(accepts('It scored highest.')).toBe(true);
   expect(accepts()).toBe(false);

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { formatReadingTime } from '../../../src/generator/content/reading-time.ts';
+import { formatHours } from '../../../src/generator/content/reading-time.ts';
 
 test.each([
-  [4, '½ hour'],
-  [9, '1 hour'],
-  [13, '1½ hours'],
-  [17, '2 hours'],
-  [29, '3½ hours'],
-])('formatReadingTime says that %i steps take %s', (length, time) => {
-  expect(formatReadingTime(Array.from({ length }))).toBe(time);
+  [28, '½ hour'],
+  [63, '1 hour'],
+  [91, '1½ hours'],
+  [119, '2 hours'],
+  [203, '3½ hours'],
+])('formatHours says that %i minutes are %s', (minutes, time) => {
+  expect(formatHours(minutes)).toBe(time);
 });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { bookParts } from '../../../src/explain/book-parts.ts';
 import { clusterAt } from '../../../src/explain/chapters/cluster-at.ts';
 import { describeEnding, describePod } from '../../../src/explain/chapters/describe-run.ts';
-import { shortPathSteps } from '../../../src/generator/content/short-path.ts';
+import { puzzles } from '../../../src/explain/first-day/puzzles.ts';
 import { bookSteps } from '../../../src/generator/content/steps.ts';
 
 import { runChapter, warmUpEdits } from '../../compact/run-chapter.ts';
@@ -16,7 +16,7 @@ const countsOf = (pattern: RegExp): number[] =>
 test.each([
   ['mysteries', /(\d+) (?:mysteries|broken clusters)/g, readdirSync('content/mysteries').length],
   ['steps', /(\d+) steps/g, bookSteps().length],
-  ['main steps', /the main (\d+)/g, shortPathSteps().length],
+  ['faults', /(\d+) faults/g, puzzles.length],
 ])('the README has the right number of %s', (_what, pattern, count) => {
   expect([...new Set(countsOf(pattern))]).toEqual([count]);
 });

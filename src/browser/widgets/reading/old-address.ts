@@ -6,8 +6,7 @@
 function redirectToStep(): void {
   const place = document.getElementById(location.hash.slice(1));
   const link = place?.closest('.step-list li')?.querySelector('a');
-  // Drop the `?short-path` of a circled step, because the reader didn't choose that route.
-  if (link) location.replace(link.href.replace(link.search, ''));
+  if (link) location.replace(link.href);
 }
 
 addEventListener('hashchange', redirectToStep);

@@ -30,7 +30,7 @@ function watchReading(text: HTMLElement, step: number): void {
     const isIn = (selector: string): boolean => Boolean((target as Element).closest?.(selector));
     // People also use the header's Next to browse, so it only counts once they've reached the step's end or done
     // a task.
-    if (isIn('[rel="next"], .trip-complete .main-button') && (hasEnded || isIn('main, .earned'))) {
+    if (isIn('[rel="next"]') && (hasEnded || isIn('main, .earned'))) {
       noteRead(step);
       noteLatest(step + 1);
     } else if (!isIn('a, .bar')) noteLatest(step);
