@@ -1,5 +1,6 @@
 /** Lists the book's MDX texts in reading order. Each text is a "section". */
 
+import { existsSync } from 'node:fs';
 import { laterPagesOf } from '../../explain/course.ts';
 import { workbenches, workbenchPath } from '../../explain/workbenches.ts';
 import { chapterFile } from './chapters.ts';
@@ -42,9 +43,10 @@ export const workbenchSections = (): BookSection[] =>
       return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file), file };
     });
 
-/** Returns a chapter's opening text, followed by the texts of its other pages and steps. */
+/** Returns a chapter's opening text, followed by the texts of its other pages, its steps and its recap. */
 export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): BookSection[] {
   const file = chapterFile(slug);
+  const recaps = [`content/questions/${slug}-recap.mdx`].filter(existsSync);
   return [
     { name: sectionOf(slug), title, path: `${slug}/`, text: readText(file), file },
     ...laterPagesOf(slug).map(({ name, title, path }) => {
@@ -58,6 +60,13 @@ export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title
       text: step.text,
       file: step.file,
       step,
+    })),
+    ...recaps.map((file) => ({
+      name: sectionOf(file),
+      title: `Recap: ${title}`,
+      path: `${slug}/questions/`,
+      text: readText(file),
+      file,
     })),
   ];
 }

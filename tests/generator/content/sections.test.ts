@@ -10,13 +10,14 @@ const handoff = {
   steps: bookSteps().filter(({ phase }) => phase === 'handoff'),
 };
 
-test('sectionsOf lists a chapter’s introduction and then its steps, with their paths', () => {
+test('sectionsOf lists a chapter’s introduction, its steps and its recap, with their paths', () => {
   expect(sectionsOf(handoff).map(({ name, path }) => [name, path])).toEqual([
     ['handoff', '3-handoff/'],
     ['watch-fan-out', '3-handoff/watch-fan-out/'],
     ['filter', '3-handoff/filter/'],
     ['score', '3-handoff/score/'],
     ['bind', '3-handoff/bind/'],
+    ['handoff-recap', '3-handoff/questions/'],
   ]);
 });
 
