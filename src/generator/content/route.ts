@@ -1,7 +1,7 @@
 /** Part 2's route, which follows from the table of puzzles: its order, its side trips and its sittings. */
 import { type Puzzle, puzzles } from '../../explain/first-day/puzzles.ts';
 import type { Chapter } from './outline.ts';
-import type { BookStep } from './steps.ts';
+import { type BookStep, stepNumbered } from './steps.ts';
 
 const routeSteps = puzzles.flatMap(({ steps }) => steps);
 
@@ -9,7 +9,7 @@ const routeSteps = puzzles.flatMap(({ steps }) => steps);
 export const isSideTrip = ({ part, number }: BookStep): boolean => part === 2 && !routeSteps.includes(number);
 
 /** Returns the first puzzle that a reader reaches from a step of Part 2. */
-export const puzzleAfter = (step: number): Puzzle | undefined =>
+const puzzleAfter = (step: number): Puzzle | undefined =>
   puzzles.findLast(({ steps: [first = 0] }) => first <= step) ?? puzzles[0];
 
 /**
@@ -22,6 +22,10 @@ export const withPuzzles = (steps: readonly BookStep[]): (BookStep | Puzzle)[] =
     const isLast = step.number === routeSteps.at(-1) || puzzleAfter(step.number + 1) !== puzzle;
     return puzzle && isLast ? [step, puzzle] : [step];
   });
+
+/** If a side trip's Next is a puzzle, returns the step after that puzzle, which is where most readers came from. */
+export const stepAfterSideTrip = (step: BookStep): BookStep | undefined =>
+  isSideTrip(step) && withPuzzles([step]).some(isPuzzle) ? stepNumbered(step.number + 1) : undefined;
 
 export const isPuzzle = (page: BookStep | Puzzle): page is Puzzle => 'station' in page;
 

@@ -93,7 +93,7 @@ function withVersion(html: string): { html: string; hash: string } {
 }
 
 const FALLBACK_PAGE = /^offline\/index\.html$/;
-const LESSON_PAGES = /^\d+-.*\.html$/;
+const LESSON_PAGES = /^(?:\d+-|first-day\/).*\.html$/;
 
 /** Lists the pages that match `pattern`, each after the scripts and style sheets that it links to. */
 function listPagesWithAssets(folder: string, names: readonly string[], pattern: RegExp): string[] {

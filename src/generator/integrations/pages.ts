@@ -28,7 +28,7 @@ const renderOrder = [
   /^(?:cells|glossary)\.json$/,
   new RegExp(`^(?:${clusterChapters.map(({ slug }) => slug).join('|')})/index\\.html$`),
   /^(?:traces|stories)\//,
-  /^\d+-[\w-]+\//,
+  /^(?:\d+-[\w-]+|first-day)\//,
   /^(?!(?:book|cards|claims|embed|reference|source|workshop)\/)/,
   /^(?!(?:cards|source)\/)/,
   /^/,

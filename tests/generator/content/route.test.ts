@@ -4,7 +4,13 @@ import { loadChapterQuestions } from '../../../src/generator/content/chapter-que
 import { neighbors } from '../../../src/generator/content/neighbors.ts';
 import type { Chapter } from '../../../src/generator/content/outline.ts';
 import { minutesFor } from '../../../src/generator/content/reading-time.ts';
-import { endsSitting, isSideTrip, phasesEndedBy, sittings } from '../../../src/generator/content/route.ts';
+import {
+  endsSitting,
+  isSideTrip,
+  phasesEndedBy,
+  sittings,
+  stepAfterSideTrip,
+} from '../../../src/generator/content/route.ts';
 import { bookSteps, stepNumbered } from '../../../src/generator/content/steps.ts';
 
 const slugs = ['0-prologue', '1-client', '2-gate', '3-handoff', '4-node', '5-first-breath', '7-life'];
@@ -58,6 +64,10 @@ test('six steps are side trips', () => {
   expect(bookSteps().flatMap((step) => (isSideTrip(step) ? step.number : []))).toEqual([
     1, 4, 11, 12, 15, 20,
   ]);
+});
+
+test('a side trip whose Next is a puzzle also leads to the step after that puzzle', () => {
+  expect(bookSteps().flatMap((step) => stepAfterSideTrip(step)?.number ?? [])).toEqual([5, 16, 21]);
 });
 
 test('the first puzzle after a phase links to its questions', () => {

@@ -3,12 +3,14 @@ import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { countOfKind, kindOfKey } from '../../../explain/progress-keys.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
-import { describeSolved, stepsRead, stepToContinue } from './steps-read.ts';
+import { describeSolved, puzzleBefore, stepsRead, stepToContinue } from './steps-read.ts';
 
 /** The book's steps and number of exercises, embedded in the page at build time. */
 export interface BookSize {
   /** All steps, in order. */
   readonly steps: readonly { readonly title: string; readonly href: string }[];
+  /** The address of each puzzle, by its ID. */
+  readonly puzzles: Readonly<Record<string, string>>;
   readonly exercises: number;
   /** The key of an exercise that isn't counted. */
   readonly optional: string;
@@ -19,7 +21,8 @@ interface Props extends BookSize {
   readonly hiddenSteps: () => readonly number[];
 }
 
-function ProgressLine({ steps, exercises, optional, hiddenSteps }: Props): VNode | null {
+function ProgressLine({ hiddenSteps, ...book }: Props): VNode | null {
+  const { steps, exercises, optional } = book;
   const marker = pageProgress().marker.value;
   const read = stepsRead(marker);
   const solved = Object.keys(marker.solved).filter((key) => key !== optional);
@@ -27,7 +30,7 @@ function ProgressLine({ steps, exercises, optional, hiddenSteps }: Props): VNode
   const mysteries = countOfKind(solved, 'mystery');
   const others = describeSolved(solved.filter((key) => kindOfKey(key) !== 'exercise'));
   const leftOut = hiddenSteps();
-  const next = stepToRead(steps, leftOut);
+  const next = pageToContinue(book, leftOut);
   return (
     <>
       Read: {read.filter((step) => !leftOut.includes(step)).length} of {steps.length - leftOut.length} steps.
@@ -38,7 +41,7 @@ function ProgressLine({ steps, exercises, optional, hiddenSteps }: Props): VNode
         <>
           Continue with{' '}
           <a href={next.href}>
-            step {next.number}, {next.title}
+            {next.name}, {next.title}
           </a>
         </>
       )}
@@ -46,15 +49,23 @@ function ProgressLine({ steps, exercises, optional, hiddenSteps }: Props): VNode
   );
 }
 
-/** Returns the step to continue with, or undefined if the reader hasn't started or has read everything. */
-function stepToRead(
-  steps: BookSize['steps'],
+/** Returns the step or puzzle to continue with, unless the reader hasn't started or has read everything. */
+function pageToContinue(
+  { steps, puzzles }: BookSize,
   leftOut: readonly number[],
-): (BookSize['steps'][number] & { number: number }) | undefined {
-  const number = stepToContinue(pageProgress().marker.value, steps.length, leftOut);
+): Record<'href' | 'name' | 'title', string> | undefined {
+  const marker = pageProgress().marker.value;
+  const number = stepToContinue(marker, steps.length, leftOut);
   if (number === undefined) return undefined;
+  const puzzle = puzzleBefore(number, marker);
+  if (puzzle)
+    return {
+      href: puzzles[puzzle.id] ?? '',
+      name: 'your first day',
+      title: puzzle.question.replaceAll('`', ''),
+    };
   const step = steps[number - 1];
-  return step && { ...step, number };
+  return step && { ...step, name: `step ${number}` };
 }
 
 /** Renders the progress summary, and updates the page's "Continue" link if it has one. */
@@ -64,8 +75,8 @@ export function showProgress(line: HTMLElement, hiddenSteps: Props['hiddenSteps'
   const link = document.querySelector<HTMLAnchorElement>('a.continue');
   if (!link) return;
   effect(() => {
-    const next = stepToRead(book.steps, hiddenSteps());
+    const next = pageToContinue(book, hiddenSteps());
     link.hidden = !next;
-    if (next) Object.assign(link, { href: next.href, textContent: `Continue with step ${next.number}` });
+    if (next) Object.assign(link, { href: next.href, textContent: `Continue with ${next.name}` });
   });
 }

@@ -1,4 +1,5 @@
 /** Which steps the reader has been through, and which one comes next. */
+import { type Puzzle, puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { countOfKind } from '../../../explain/progress-keys.ts';
 import type { ProgressMarker } from '../../state/saved-work/marker.ts';
 
@@ -32,6 +33,21 @@ export function stepToContinue(
   const read = [...stepsRead(marker), ...(latest ? [latest] : [])];
   return read.length > 0 ? nextStep([...leftOut, ...read], stepCount) : undefined;
 }
+
+/** Returns the step that follows another, without side trips. A puzzle may come between them. */
+export const stepAfter = (step: number): number =>
+  puzzles.flatMap(({ steps }) => steps).find((each) => each > step) ?? step + 1;
+
+/** Returns the unsolved puzzle between a step that the reader has read and `step`, which they haven't read. */
+export const puzzleBefore = (
+  step: number,
+  marker: Pick<ProgressMarker, 'read' | 'solved'>,
+): Puzzle | undefined =>
+  puzzles.find((puzzle) => {
+    const [last = 0, read] = [puzzle.steps.at(-1), stepsRead(marker)];
+    const isBetween = stepAfter(last) === step && read.includes(last) && !read.includes(step);
+    return isBetween && !(puzzleKey(puzzle) in marker.solved);
+  });
 
 const verbs = [
   ['goal', 'reached'],

@@ -1,6 +1,12 @@
 /** Tests which steps count as read, and which step "Continue" leads to. */
 import { expect, test } from 'vitest';
-import { nextStep, stepsRead, stepToContinue } from '../../../../src/browser/widgets/reading/steps-read.ts';
+import {
+  nextStep,
+  puzzleBefore,
+  stepAfter,
+  stepsRead,
+  stepToContinue,
+} from '../../../../src/browser/widgets/reading/steps-read.ts';
 
 test('a step with a solved exercise counts as read, once', () => {
   expect(stepsRead({ read: [2], solved: { a: 1, b: 1, c: 2, d: 3 } })).toEqual([1, 3, 2]);
@@ -27,3 +33,21 @@ test.each([
 ])('Continue picks the right step for: %s', (_name, read, latest, leftOut, step) => {
   expect(stepToContinue({ read, latest, solved: {} }, 5, leftOut)).toBe(step);
 });
+
+test('stepAfter leaves out side trips', () => {
+  expect([1, 3, 4, 10, 14, 23, 24].map(stepAfter)).toEqual([2, 5, 5, 13, 16, 24, 25]);
+});
+
+test.each([
+  [16, [14], {}, 'pending'],
+  [24, [23], {}, 'crash'],
+  [16, [14], { 'goals/first-day-pending': 0 }, undefined],
+  [16, [14, 16], {}, undefined],
+  [16, [], {}, undefined],
+  [14, [13], {}, undefined],
+])(
+  'before step %i, a reader who has read %j and solved %j continues with the puzzle %s',
+  (step, read, solved, id) => {
+    expect(puzzleBefore(step, { read, solved })?.id).toBe(id);
+  },
+);
