@@ -224,15 +224,7 @@ test('the glossary’s header works by keyboard', async ({ page }) => {
     expect(await findAxeViolations(page, { part: 'header.bar' })).toEqual([]);
     await page.keyboard.press('Tab');
     const link = (name: string | RegExp) => page.getByRole('banner').getByRole('link', { name });
-    for (const name of [
-      /^1 kubectl/,
-      /^2 /,
-      /^3 /,
-      /^4 /,
-      /^5 nginx/,
-      'Part 2: The full cluster',
-      'The main 14',
-    ]) {
+    for (const name of [/^1 kubectl/, /^2 /, /^3 /, /^4 /, /^5 nginx/, 'Part 2: The full cluster']) {
       await expect(page.locator(':focus').and(link(name))).toBeVisible();
       await page.keyboard.press('Tab');
     }

@@ -29,24 +29,11 @@ test('the next and previous links connect the pages in reading order', () => {
     return new URL(/\bhref="([^"]*)"/.exec(link)?.[1] ?? '', baseUrl + path).pathname.slice(1);
   };
   const order = [...chapterPages, ...readingOrder];
-  expect(order.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(
-    // Part 2's first page leads to the short path, which starts at step 2.
-    order.slice(1).map((path) => (path === stepPages[0] ? stepPages[1] : path)),
-  );
+  expect(order.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(order.slice(1));
   expect(order.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(order.slice(0, -1));
 });
 
-test('the pages call the parts by their names, and the “short path” leads through 14 steps to Part 3', () => {
-  const numbers = [2, 3, 5, 6, 7, 10, 13, 14, 17, 18, 19, 21, 22, 23];
-  const paths = stepPages.filter((_, at) => numbers.includes(at + 1));
-  const way = ['0-prologue/', ...paths.map((path) => `${path}?short-path`), '7-life/'];
-  for (const [at, path] of paths.entries()) {
-    const targets = [...textOf(path).matchAll(/<a data-replaces="\w+" href="([^"]*)"/g)].map(
-      ([, href = '']) => new URL(href, baseUrl + path).href.replace(baseUrl, ''),
-    );
-    expect(targets, path).toEqual([way[at], way[at + 2]]);
-  }
-
+test('the pages call the parts by their names', () => {
   const others = ['book/', 'claims/', 'your-work/', 'workshop/', 'workshop/steps/', 'workshop/handout/'];
   for (const path of [...pages, ...stepPages, ...others, ...guides.map(({ name }) => guidePath(name))]) {
     const text = textOf(path).replace(/<(script|style)\b.*?<\/\1>|<[^>]*>/gs, ' ');
@@ -82,7 +69,7 @@ test('the epilogue names the statuses of a stuck Pod', () => {
 });
 
 test('the last questions page leads to the epilogue, which leads to the control plane course', () => {
-  expect(textOf('7-life/questions/')).toMatch(/6-epilogue\/"[^>]*>Next: all the answers/);
+  expect(textOf('7-life/questions/')).toMatch(/6-epilogue\/"[^>]*>Next: All the answers/);
   expect(textOf('6-epilogue/')).toMatch(/8-small\/"[^>]*>Next: From the API server to a real nginx/);
 });
 

@@ -27,7 +27,10 @@ test('on a laptop, a step’s picture controls, header, output and terminal all 
     const header = page.getByRole('banner');
     await expect(header.locator('summary')).toContainText(/Step 14\s*Score/);
     await expect(header.getByRole('link', { name: 'Back' })).toHaveAttribute('href', /\bfilter\/$/);
-    await expect(header.getByRole('link', { name: 'Next' })).toHaveAttribute('href', /\bbind\/$/);
+    await expect(header.getByRole('link', { name: 'Next' })).toHaveAttribute(
+      'href',
+      /\bfirst-day\/pending\/$/,
+    );
     const contents = await openContents(page);
     await expect(contents.getByRole('link', { name: /^Step \d+:/ })).toHaveCount(stepPages.length);
     for (const name of ['Step 11:', 'Step 29:', 'Playground', 'For instructors'])

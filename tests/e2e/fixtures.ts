@@ -2,6 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
 import type { EditorKind } from '../../src/browser/widgets/editor/load-editor.ts';
+import { puzzlePath, puzzles } from '../../src/explain/first-day/puzzles.ts';
 import { bookSteps } from '../../src/generator/content/steps.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { stabilizeBrowser } from './ready-pages.ts';
@@ -36,14 +37,21 @@ export const pages = [
 
 export const chapterPages: readonly string[] = pages.filter((path) => /^[1-5]-/.test(path));
 
-/** The pages that Next leads through from Part 2's first page. They don't include the five chapters' own pages. */
-export const readingOrder: readonly string[] = pages
-  .filter((path) => /^\d-/.test(path))
-  .flatMap((chapter) => {
-    const steps = stepPages.filter((step) => step.startsWith(chapter));
-    return steps.length > 0 ? [chapter, ...steps, `${chapter}questions/`] : [chapter];
-  })
-  .filter((path) => !chapterPages.includes(path));
+/** Part 2's steps and puzzles, in the order in which Next leads through them. */
+export const routePages: readonly string[] = puzzles.flatMap((puzzle) => [
+  ...puzzle.steps.map((number) => stepPages[number - 1] ?? ''),
+  puzzlePath(puzzle),
+]);
+
+/** The pages that Next leads through from Part 2's first page. */
+export const readingOrder: readonly string[] = [
+  '0-prologue/',
+  ...routePages,
+  '7-life/',
+  ...stepPages.filter((path) => path.startsWith('7-life/')),
+  '7-life/questions/',
+  ...pages.filter((path) => /^[68]-/.test(path)),
+];
 
 /** One page of each kind. Some checks use this sample, and only cover every page in a soak run. */
 export const onePageOfEachKind: readonly string[] = [

@@ -26,7 +26,7 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
     .getByRole('main')
     .getByRole('link', { name: /Why does nginx still go to node-1/ })
     .click();
-  await page.waitForURL(/3-handoff\/score\/index\.html\?short-path$/);
+  await page.waitForURL(/3-handoff\/score\/index\.html$/);
   await expect(page.locator('footer .from-file')).toContainText('node serve.mjs');
 
   const card = cell(page, 'steps/score.ts');

@@ -137,12 +137,13 @@ test('the instructor’s page links to the workshop pack, the class view and a t
 
 test('the projector’s arrow keys stay on the steps, or on the chapters', async ({ page }) => {
   const bar = page.locator('.projector-bar');
-  await page.goto('3-handoff/watch-fan-out/#projector');
-  await expect(bar).toContainText('program 1 of');
-  await page.keyboard.press('ArrowLeft');
+  await page.goto('3-handoff/questions/#projector');
   await expect(bar).toContainText('Three questions');
+  await page.keyboard.press('ArrowLeft');
+  await page.waitForURL(/first-day\/pending\/#projector/);
+  await expect(bar).toContainText('program 1 of 1');
   await page.keyboard.press('ArrowRight');
-  await page.waitForURL(/3-handoff\/watch-fan-out\/#projector/);
+  await page.waitForURL(/4-node\/sync-pod\/#projector/);
 
   await page.goto('3-handoff/#projector');
   await expect(bar).toContainText('The scheduler · program 1 of 1');

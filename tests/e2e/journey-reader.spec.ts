@@ -6,8 +6,8 @@ import { desktop, expect, overflow, phone, readingOrder, test } from './fixtures
 import { byKeyboard, byMouse, doExercise } from './hands.ts';
 
 /**
- * The last match is the text's Next, or the header's if the text has none, as at the end of Part 2. An
- * exercise's own link is left out, because it's hidden until the exercise is opened.
+ * The last match is the text's Next, or the header's if the text has none. An exercise's own link is left out,
+ * because it's hidden until the exercise is opened.
  */
 const NEXT = ':is(main, .bar) a[rel="next"]:not(.exercise *)';
 
@@ -30,12 +30,11 @@ test('the footer leads to Part 2, and every page’s Next leads to the page afte
       ),
     [addresses.slice(0, -1), NEXT] as const,
   );
-  // Part 2's first page leads to the short path, which starts at step 2.
-  expect(nextOfEach).toEqual([`${addresses[2]}?short-path`, ...addresses.slice(2)]);
+  expect(nextOfEach).toEqual(addresses.slice(1));
 });
 
 const steps = bookSteps();
-const all = exercisesOf({ steps });
+const all = exercisesOf({ steps: steps.filter(({ path }) => readingOrder.includes(path)) });
 
 const setups = [
   ['phone, mouse', phone, byMouse],
@@ -59,7 +58,7 @@ for (const [index, [name, viewport, press]] of setups.entries())
     const next = page.locator(NEXT).last();
     for (const path of readingOrder.slice(1)) {
       const number = steps.find((step) => step.path === path)?.number;
-      await press(number === 1 ? page.getByRole('main').getByRole('link', { name: /^Read all/ }) : next);
+      await press(next);
       await page.waitForURL(path);
       for (const exercise of exercises.filter(({ step }) => step === number))
         await test.step(exercise.cell, () => doExercise(cell(page, exercise.cell), press));

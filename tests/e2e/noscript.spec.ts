@@ -10,7 +10,7 @@ test('without JavaScript, a step opens from the contents, and its text, quiz and
   await page.setViewportSize(desktop);
   await page.goto('');
   await (await openContents(page)).getByRole('link', { name: 'Step 14:' }).click();
-  await page.waitForURL('3-handoff/score/?short-path');
+  await page.waitForURL('3-handoff/score/');
 
   // built-pages.spec.ts looks for these parts in every step's HTML.
   await test.step('the step shows its question, text, code and location in the cluster', async () => {
@@ -48,12 +48,12 @@ test('without JavaScript, a step opens from the contents, and its text, quiz and
     await expect(exercise.getByText('Hint 3 of 3')).toBeVisible();
   });
 
-  await test.step('Next opens the following step', async () => {
+  await test.step('Next opens the puzzle that follows', async () => {
     await page
       .getByRole('link', { name: /^Next: / })
       .first()
       .click();
-    await expect(page).toHaveURL('3-handoff/bind/');
+    await expect(page).toHaveURL('first-day/pending/');
   });
 });
 

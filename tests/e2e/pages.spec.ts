@@ -87,7 +87,7 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     const steps = await openContents(page);
     await expect(steps.getByRole('link', { name: /^Step / })).toHaveCount(stepPages.length);
     await expect(steps.locator('[aria-current=page]')).toHaveText(/^4 /);
-    await expect(steps.locator('.main')).toHaveCount(14);
+    await expect(steps.getByRole('link', { name: /^Puzzle: / })).toHaveCount(7);
     await steps.getByRole('link', { name: 'Step 14:' }).click();
     await page.waitForURL(/3-handoff\/score\/$/);
     const question = await page.getByRole('heading', { level: 1 }).textContent();
@@ -98,7 +98,7 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     await (await openContents(page)).getByRole('link', { name: /^3 The scheduler/ }).click();
     await page.waitForURL(/3-handoff\/$/);
     const steps = page.locator('.step-list').getByRole('listitem');
-    await expect(steps).toHaveCount(5);
+    await expect(steps).toHaveCount(6);
     await expect(steps.last()).toContainText('Three questions');
     await expect(steps.first()).toContainText(/\d+ ms/);
     await page.setViewportSize(phone);

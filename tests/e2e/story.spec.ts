@@ -2,11 +2,18 @@
 import { readFileSync } from 'node:fs';
 import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
-import { shortPath } from '../../src/generator/content/short-path.ts';
 import { recordedStory } from '../released/recordings.ts';
 import { cell } from './cell-card.ts';
-import { chapterPages, expect, findAxeViolations, holdBack, overflow, phone, test } from './fixtures.ts';
-import { openContents } from './header.ts';
+import {
+  chapterPages,
+  expect,
+  findAxeViolations,
+  holdBack,
+  overflow,
+  phone,
+  routePages,
+  test,
+} from './fixtures.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -368,47 +375,16 @@ test('each page’s main button leads from the title page through Parts 1 and 2 
     await page.waitForURL(path);
     await page.locator('main a.main-button').first().click();
   }
-  for (const { url } of shortPath()) {
-    await page.waitForURL(url);
-    if (url !== shortPath().at(-1)?.url) await page.locator('.step-ending a[rel="next"]').click();
+  for (const path of routePages) {
+    await page.waitForURL(path);
+    await page.locator('main a[rel="next"]').first().click();
   }
-  await expect(page.getByRole('heading', { name: 'The trip is complete' })).toBeVisible();
-  await page.getByRole('link', { name: 'Start Part 3' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Part 3: The rest of its life');
-});
 
-// built-pages.spec.ts follows the short path to its end.
-test('a step’s opening and links follow the “short path” only for readers who chose it', async ({ page }) => {
-  await page.goto('#short-path');
-  const start = new URL('0-prologue/', page.url()).href;
-  await page.getByRole('main').getByRole('link', { name: 'The main 14', exact: true }).click();
-  await page.waitForURL('1-client/kubeconfig/?short-path');
-  const onward = page.locator('.step-ending a[rel="next"]');
-  const targetsOf = (rel: string): Promise<string[]> =>
-    page
-      .locator(`a[rel="${rel}"]`)
-      .evaluateAll((links) => [...new Set(links.map((link) => (link as HTMLAnchorElement).href))]);
-  const skipped = page.getByRole('note').filter({ hasText: 'Skipped:' });
-  await expect(skipped.getByRole('link')).toHaveText([/^1\s/]);
-  expect(await targetsOf('prev')).toEqual([start]);
-
-  await test.step('a circled step in Contents, and a skipped step, keep the reader on the short path', async () => {
-    await (await openContents(page)).getByRole('link', { name: 'Step 10:' }).click();
-    await page.waitForURL('2-gate/etcd-and-raft/?short-path');
-    await expect(skipped.getByRole('link')).toHaveText([/^8\s/, /^9\s/]);
-    await skipped.getByRole('link').first().click();
-    await page.waitForURL('2-gate/defaulting-and-validation/?short-path');
-    // The header, the ending and the exercise all lead to the same step.
-    expect(await targetsOf('next')).toEqual([new URL('../2-gate/etcd-and-raft/?short-path', start).href]);
-    await expect(onward).toHaveText(/^Next: .* \(step\s10\)/);
+  await test.step('an address with `?short-path` opens its step, whose Next follows the route', async () => {
+    await page.goto('2-gate/etcd-and-raft/?short-path');
+    await expect(page.locator('.step-ending a[rel="next"]')).toHaveText(/^Next: Which nodes .* \(step 13\)/);
   });
-
-  await page.goto('2-gate/etcd-and-raft/');
-  await expect(skipped).toHaveCount(0);
-  await expect(onward).toHaveText(/^Next: .* \(step 11\)/);
-  // Released links have `?short-path` on the steps of Part 3, too.
-  await page.goto('7-life/node-dies/?short-path');
-  await expect(onward).toHaveText(/^Next: .* \(step 29\)/);
 });
 
 test.describe('without JavaScript', () => {
