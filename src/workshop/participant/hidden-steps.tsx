@@ -28,9 +28,12 @@ export function createChoiceApplier(): (choice: ContentChoice) => void {
   const currentPage = pages.find(({ link }) => link.ariaCurrent && link.dataset['toStep']);
   const pageAt = ({ pathname }: HTMLAnchorElement): BookPage | undefined =>
     pages.find(({ link }) => link.pathname === pathname);
-  const pagers = queryAll<HTMLAnchorElement>(
-    '.bar a[rel], .pager a, .step-ending a[rel], .exercise > .next a:not([href^="#"])',
-  ).map((link) => ({ link, stop: pageAt(link), href: link.href, label: [...link.childNodes] }));
+  const pagers = queryAll<HTMLAnchorElement>('a[rel="prev"], a[rel="next"]').map((link) => ({
+    link,
+    stop: pageAt(link),
+    href: link.href,
+    label: [...link.childNodes],
+  }));
   let removeNote = (): void => {};
 
   return ({ hiddenSteps, hiddenMysteries }) => {
