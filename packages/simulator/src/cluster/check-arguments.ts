@@ -61,6 +61,10 @@ const methods = {
     "'web', { image: 'nginx' }",
     { name: string, container: objectWith({ image: string }), spec: object, flags: string },
   ],
+  endSetup: [
+    "{ env: { KUBECONFIG: 'work.yaml' } }",
+    { shell: options({ files: recordOf(string), env: recordOf(string) }) },
+  ],
   request: ["{ method: 'GET', path: '/api/v1/pods' }", { request, client: object }],
   requests: ["{ client: 'kubectl' }", { filter: requestFilter }],
   watch: ["'/api/v1/pods'", { path: string, query: object }],

@@ -101,6 +101,7 @@ const auditRule = options<AuditRule & IgnoredFields<'omitManagedFields'>>(
 const clusterOptions = options<ClusterOptions>({
   nodes,
   images: recordOf(strings),
+  registries: recordOf(strings),
   scheduler: options<NonNullable<ClusterOptions['scheduler']>>({
     plugins: schedulerPlugins,
     score: schedulerPlugins,

@@ -60,7 +60,7 @@ export class Components implements ClusterParts {
       authorizers,
       aggregatedRoles: true,
     });
-    const registry = new Registry(standIns.nonRoot);
+    const registry = new Registry(standIns.nonRoot, options.registries);
     const pod = (key: string) => this.etcd.peek(`/registry/pods/${key}`)?.value;
     const knowsUserOf = (image: string): boolean => isInCatalog(parseReference(image));
     Object.assign(standInsOf(sim), { options: standIns, pod, knowsUserOf });

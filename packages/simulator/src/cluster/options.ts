@@ -21,6 +21,11 @@ export interface ClusterOptions extends SimulationOptions {
   readonly nodes?: number | readonly NodeOptions[];
   /** Images that are already on a node: `{ 'node-1': ['nginx'] }`. */
   readonly images?: Readonly<Record<string, readonly string[]>>;
+  /**
+   * All the images that a registry has: `{ 'private.example.com': ['library/nginx', 'shop:1.0'] }`. A name without a tag
+   * means `latest`. Other registries have every image whose name doesn't look like a mistake.
+   */
+  readonly registries?: Readonly<Record<string, readonly string[]>>;
   /** More labels for a node: `{ 'node-2': { disk: 'ssd' } }`. */
   readonly nodeLabels?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** What the cluster assumes about images, volumes and webhooks that it doesn't have. */

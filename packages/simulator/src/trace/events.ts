@@ -18,6 +18,8 @@ export type Basis = 'recorded' | 'modelled';
 export interface EventData {
   'controller.acted': { readonly controller: string; readonly action: string; readonly object: string };
   'program.noted': { readonly message: string };
+  /** The program has called `cluster.endSetup`. The events before this one only prepared the cluster. */
+  'setup.ended': Record<never, never>;
 }
 
 /** The kind of an event, such as `pod.bound`. */

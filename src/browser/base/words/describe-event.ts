@@ -277,6 +277,8 @@ export function describeEvent(event: TraceEvent): string {
       return 'Both schedulers finish a day';
     case 'comparison.ended':
       return 'The comparison is over';
+    case 'setup.ended':
+      return 'The cluster is set up';
     case 'program.noted':
       return data.message;
   }

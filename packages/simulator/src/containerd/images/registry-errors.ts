@@ -30,7 +30,8 @@ const RETRY_MICROS = millis(9);
 /** Returns the image with this name, or undefined. If the name has both a tag and a digest, the digest wins. */
 export function resolveImage(registry: Registry, name: string): RegistryImage | undefined {
   const reference = parseReference(name);
-  const tagged = imageExists(reference) ? registry.image(reference) : undefined;
+  const tagged =
+    (registry.lists(reference) ?? imageExists(reference)) ? registry.image(reference) : undefined;
   const [, digest] = name.split('@');
   if (!digest) return tagged;
   const known = [...registry.images.values()].find(

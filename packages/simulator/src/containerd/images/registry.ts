@@ -9,7 +9,13 @@
 
 import { hexadecimal, sha256 } from '../../api/encoding/sha256.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
-import { formatReference, type ImageReference, parseReference } from '../../api/image-reference.ts';
+import {
+  formatReference,
+  fullImageName,
+  type ImageReference,
+  parseReference,
+} from '../../api/image-reference.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { memoized } from '../../sim/memoized.ts';
 import { nginxVersion } from '../../userland/servers/nginx-version.ts';
 
@@ -179,10 +185,22 @@ export class Registry {
   /** The content of each requested image (index, manifest, config and layers), by digest. */
   readonly blobs: Map<string, string> = new Map();
   readonly #nonRoot: readonly string[];
+  readonly #listed: Readonly<Record<string, readonly string[]>>;
 
-  /** @param nonRoot the names of images that should run as a non-root user (65532) */
-  constructor(nonRoot: readonly string[] = []) {
+  /**
+   * @param nonRoot the names of images that should run as a non-root user (65532)
+   * @param listed all the images of some registries, by host
+   */
+  constructor(nonRoot: readonly string[] = [], listed: Readonly<Record<string, readonly string[]>> = {}) {
     this.#nonRoot = nonRoot.map((name) => repositoryOf(parseReference(name)));
+    this.#listed = listed;
+  }
+
+  /** Whether an image is on its registry's list. Undefined if that registry has no list. */
+  lists(reference: ImageReference): boolean | undefined {
+    return ownValue(this.#listed, reference.registry)?.some(
+      (name) => fullImageName(`${reference.registry}/${name}`) === formatReference(reference),
+    );
   }
 
   /** Generates and stores an image for any name. The same name always gets the same digests. */

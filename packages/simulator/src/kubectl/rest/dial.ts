@@ -5,6 +5,7 @@
 
 import type { ApiResponse } from '../../api/client/client.ts';
 import { TransportError } from '../../api/client/transport-error.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import { isPem, subjectOf } from '../clientcmd/certificate-text.ts';
 import { quote } from '../command-line/flags.ts';
@@ -90,6 +91,9 @@ function certificateError(
   if (!alike.includes(host.toLowerCase())) return `certificate is valid for ${alike.join(', ')}, not ${host}`;
   // Only the simulator's plain-text certificates (`subject=CN=…`) are parsed. For real PEM, use the root CAs
   // that the simulated machine trusts.
-  const trusted = authority && !isPem(authority) ? [subjectOf(authority)] : machineOf(session).roots;
+  const { env, files } = session.environment;
+  // Without a CA in the kubeconfig, Go trusts the system's, which SSL_CERT_FILE replaces.
+  const text = authority || ownValue(files ?? {}, env?.SSL_CERT_FILE ?? '');
+  const trusted = text && !isPem(text) ? [subjectOf(text)] : machineOf(session).roots;
   return trusted.includes(issuer) ? undefined : 'certificate signed by unknown authority';
 }
