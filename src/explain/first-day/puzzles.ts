@@ -14,6 +14,8 @@ export interface Puzzle {
   readonly steps: readonly number[];
   /** The tab that the page opens with. */
   readonly tab: string;
+  /** A tab that earlier puzzles don't show. */
+  readonly newTab?: string;
   readonly goal: string;
 }
 
@@ -59,6 +61,7 @@ export const puzzles: readonly Puzzle[] = [
     station: 'Sandbox',
     steps: [16],
     tab: 'pod.yaml',
+    newTab: 'webhook.ts',
     goal: 'Get intranet past `ContainerCreating`, with everything that your team’s Pods need.',
   },
   {

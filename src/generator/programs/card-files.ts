@@ -2,7 +2,7 @@
  * Reads a card's files. A program `NAME.ts` has its extra files, starters and answers in the folder `NAME`.
  */
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, isAbsolute, join, relative, resolve } from 'node:path';
+import { basename, isAbsolute, join, posix, relative, resolve } from 'node:path';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { isRule, isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { parseCard } from '../../runtime/parse-card.ts';
@@ -73,12 +73,23 @@ export function readCard(key: string, opens?: string): CellSource {
   const path = `content/cells/${firstFile ?? key}`;
   if (isSmallPart(path))
     return { key, firstFile, original: text, driver: driverOf(path), beside: readSupportingFiles(path) };
-  if (!hasYamlAnswers(key)) return { key, original: text, filesInUse: parseCard(text).used };
+  if (!hasYamlAnswers(key))
+    return { key, original: text, filesInUse: parseCard(text).used, ...readSiblings(path, text) };
   const { first: program, others } = splitFiles(text);
   const [file, another] = Object.entries(others);
   if (!file || another)
     throw new Error(`${key} has answers in YAML, so its folder needs exactly one YAML file to start from.`);
   return { key, original: file[1], yaml: { name: file[0], program } };
+}
+
+/** Reads the files that a program imports from next to itself, such as `./company.ts`. They get no tab. */
+function readSiblings(path: string, text: string): Pick<CellSource, 'beside'> {
+  const { first, others } = splitFiles(text);
+  const siblings = relativeImports(first)
+    .filter((each) => /^\.\/[^/]+$/.test(each.path) && !(each.path.slice(2) in others))
+    .map((each) => posix.join(path, '..', each.path))
+    .map((file) => [file, readText(resolve(file))]);
+  return siblings.length > 0 ? { beside: Object.fromEntries(siblings) } : {};
 }
 
 /** Returns the path of an exercise's answer, such as `solution`. Both paths are relative to content/cells. */

@@ -1,0 +1,152 @@
+/** Works out how far intranet got. It reads only the run, never the reader's text, so any honest repair counts. */
+import { fullImageName } from '@one-pod/simulator/internal/api/image-reference.ts';
+import type { KubeObject, Micros, Pod, TraceEvent } from '#engine';
+import type { Output } from '../../runtime/protocol.ts';
+import { columnsOf } from '../questions/pod-columns.ts';
+import { ofKind, PODS } from '../questions/run.ts';
+import { hasCertificates } from './certificates.ts';
+import { nearMisses } from './near-misses.ts';
+
+export interface FirstDayRun {
+  readonly events: readonly TraceEvent[];
+  /** How many events the program caused. Later ones come from the terminal, and don't count. */
+  readonly programEvents?: number;
+  readonly outputs?: readonly Output[];
+}
+
+interface Verdict {
+  /** How many puzzles in a row are honestly repaired, from 0 to 7. */
+  readonly passed: number;
+  /** Why the reader's way around the next puzzle doesn't count. Backticks mark code. */
+  readonly nearMiss?: string;
+  /** The error, if a broken file stops the Pod instead of a puzzle's fault. It may hide repairs from `passed`. */
+  readonly mistake?: string;
+  /** What intranet answered, once all puzzles are passed. */
+  readonly welcome?: { readonly address: string; readonly body: string };
+}
+
+export interface Progress extends Verdict {
+  /** What kubectl shows: the Pod's STATUS, such as `Pending`, or else the output of `kubectl apply`. */
+  readonly symptom: string;
+}
+
+export const IMAGE = 'private.example.com/library/nginx';
+
+export function readProgress({ events: all, programEvents, outputs = [] }: FirstDayRun): Progress {
+  const events = all.slice(0, programEvents || undefined);
+  const afterSetup = events.slice(events.findIndex(({ kind }) => kind === 'setup.ended') + 1);
+  const applied = ofKind(afterSetup, 'command.finished')[0]?.data;
+  const versions = ofKind(afterSetup, 'etcd.put').flatMap(({ data }) =>
+    data.key === `${PODS}web/intranet` ? (data.value as Pod) : [],
+  );
+  const pod = versions.at(-1);
+  const error = outputs.find((output) => output.kind === 'error')?.error.message;
+  const printed = (applied?.stderr || applied?.stdout || error || '').trim();
+  const verdict =
+    judgeConnection(afterSetup, printed) ??
+    judgeRequest(afterSetup, printed, pod) ??
+    judgePod(events, afterSetup, versions[0] as Pod, pod as Pod);
+  const symptom = pod ? columnsOf(pod, 0 as Micros).status : printed;
+  // If another object in pod.yaml is refused, the Pod is still created, but may wait for that object.
+  const mistake = verdict.mistake ?? (pod && !verdict.welcome && applied?.exitCode ? printed : undefined);
+  return { ...verdict, symptom, ...(mistake && { mistake }) };
+}
+
+function judgeConnection(events: readonly TraceEvent[], printed: string): Verdict | undefined {
+  const connections = ofKind(events, 'connection.opened').filter(({ data }) => data.client === 'kubectl');
+  if (printed.includes('x509: certificate signed by unknown authority')) return { passed: 0 };
+  if (connections.length === 0) return { passed: 0, mistake: printed };
+  return connections.some(({ data }) => data.insecure)
+    ? { passed: 0, nearMiss: nearMisses.unchecked }
+    : undefined;
+}
+
+/** Judges the API server's answer. Returns undefined if it has stored intranet, by the company's rules. */
+function judgeRequest(
+  events: readonly TraceEvent[],
+  printed: string,
+  pod: Pod | undefined,
+): Verdict | undefined {
+  const requests = ofKind(events, 'request.sent').filter(({ actor }) => actor === 'kubectl');
+  const isFromKubectl = ({ data }: { data: { request: number } }): boolean =>
+    requests.some((each) => each.data.request === data.request);
+  const isSomeoneElse =
+    ofKind(events, 'request.authenticated').some((each) => isFromKubectl(each) && !isYou(each.data)) ||
+    ofKind(events, 'response.sent').some((each) => isFromKubectl(each) && each.data.status === 401) ||
+    ofKind(events, 'request.authorized').some((each) => isFromKubectl(each) && each.data.impersonated);
+  if (isSomeoneElse) return { passed: 1, nearMiss: nearMisses.otherUser };
+
+  const posts = requests.flatMap(({ data }) =>
+    data.method === 'POST' ? { ...data, object: data.body as KubeObject } : [],
+  );
+  const post = posts.findLast(({ object }) => object?.kind === 'Pod' && object.metadata?.name === 'intranet');
+  if (!post) {
+    if (posts.some(({ object }) => object?.kind === 'Pod' && object.metadata?.name))
+      return { passed: 1, nearMiss: nearMisses.renamed };
+    if (posts.some(({ path }) => /^\/apis\/(apps|batch)\//.test(path)))
+      return { passed: 1, nearMiss: nearMisses.notAPod };
+    return { passed: 1, mistake: /^error|^Error/m.test(printed) ? printed : 'pod.yaml has no Pod.' };
+  }
+  if (post.path.includes('/namespaces/default/')) return { passed: 1 };
+  if (!post.path.includes('/namespaces/web/')) return { passed: 1, nearMiss: nearMisses.otherNamespace };
+  if (pod) return runsAsRoot(pod) ? { passed: 2, nearMiss: nearMisses.root } : undefined;
+
+  const denial = ofKind(events, 'policy.evaluated').find(
+    ({ data }) => data.request === post.request && data.result === 'denied',
+  );
+  if (!denial) return { passed: 2, mistake: printed };
+  // A Pod that already has the registry's credentials has been further, so the reader went back to root.
+  const hasBeenFurther = (denial.data.object as Pod | undefined)?.spec.imagePullSecrets;
+  return { passed: 2, ...(hasBeenFurther && { nearMiss: nearMisses.root }) };
+}
+
+const isYou = ({ user, groups }: { user: string; groups: readonly string[] }): boolean =>
+  user === 'you' && groups.every((group) => ['staff', 'system:authenticated'].includes(group));
+
+const containersOf = ({ spec }: Pod): Pod['spec']['containers'] => [
+  ...(spec.initContainers ?? []),
+  ...spec.containers,
+];
+
+const runsAsRoot = (pod: Pod): boolean =>
+  containersOf(pod).some(({ securityContext }) => {
+    const { runAsUser, runAsNonRoot } = { ...pod.spec.securityContext, ...securityContext };
+    return runAsUser === undefined ? !runAsNonRoot : runAsUser === 0;
+  });
+
+function judgePod(
+  events: readonly TraceEvent[],
+  afterSetup: readonly TraceEvent[],
+  created: Pod,
+  pod: Pod,
+): Verdict {
+  const { nodeName } = pod.spec;
+  if (created.spec.nodeName) return { passed: 3, nearMiss: nearMisses.nodeName };
+  if (!nodeName) return { passed: 3 };
+  if (nodeName === 'node-1') return { passed: 3, nearMiss: nearMisses.reservedNode };
+  if (nodeName === 'control-plane') return { passed: 3, nearMiss: nearMisses.controlPlane };
+
+  const hasSandbox = pod.status.podIP !== undefined;
+  if (!hasCertificates(pod, events))
+    return { passed: 4, ...(hasSandbox && { nearMiss: nearMisses.noCertificates }) };
+  if (!hasSandbox) return { passed: 4, nearMiss: nearMisses.otherVolume };
+
+  const image = fullImageName(IMAGE);
+  if (containersOf(pod).some((each) => !fullImageName(each.image ?? '').startsWith(`${IMAGE}:`)))
+    return { passed: 5, nearMiss: nearMisses.otherImage };
+  if (!ofKind(afterSetup, 'image.created').some(({ data }) => data.image === image)) return { passed: 5 };
+
+  const curl = ofKind(afterSetup, 'command.finished').findLast(({ data }) =>
+    data.line.includes(' curl '),
+  )?.data;
+  if (!curl)
+    return {
+      passed: 6,
+      ...(columnsOf(pod, 0 as Micros).status === 'Completed' && { nearMiss: nearMisses.noAnswer }),
+    };
+  const [, headers = '', body = ''] = /^(.*?)\r\n\r\n(.*)$/s.exec(curl.stdout) ?? [];
+  if (!/^Server: nginx/m.test(headers)) return { passed: 6, nearMiss: nearMisses.noAnswer };
+  if (!headers.startsWith('HTTP/1.1 200')) return { passed: 6, nearMiss: nearMisses.errorPage };
+  const address = `http://${curl.line.split(' ').at(-1)?.replace(/:80$/, '')}/`;
+  return { passed: 7, welcome: { address, body } };
+}
