@@ -12,10 +12,11 @@ import { closeUp as mutate } from '../../src/browser/pictures/close-ups/workbenc
 import type { Starter } from '../../src/browser/widgets/cell/source.ts';
 import { workbenches, workbenchKey } from '../../src/explain/workbenches.ts';
 import { startersOf } from '../../src/generator/programs/starters.ts';
-import { fileIn, splitFiles, withFile } from '../../src/runtime/card-text.ts';
+import { splitFiles, withFile } from '../../src/runtime/card-text.ts';
 import { withClusterInView } from '../../src/workshop/participant/contest.ts';
 import { closeUpOf } from '../released/recordings.ts';
 import { programOf, runText } from './run-cell.ts';
+import { asSingleFile } from './single-file.ts';
 
 async function open(key: string) {
   const [original, starters, { settings }] = [programOf(key), startersOf(key), await closeUpOf(key)];
@@ -64,8 +65,7 @@ describe('on the Score workbench', async () => {
   });
 
   test('choosing a starter replaces a single-file program, and preserves its YAML', () => {
-    const inlined = fileIn(original)?.replace(/^import .*plugin\.ts';/gm, '');
-    const pasted = withFile(original, undefined, `${fileIn(original, 'plugin.ts')}\n${inlined}`);
+    const pasted = asSingleFile(original);
     const edit = (text: string): string =>
       withFile(text.replace('cpu: 8', 'cpu: 16'), 'scheduler.yaml', 'a: b');
     expect(choose(edit(pasted), 'Pack tightly')).toBe(edit(choose(original, 'Pack tightly')));

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { fileIn, withFile } from '../../src/runtime/card-text.ts';
+import { asSingleFile } from '../content/single-file.ts';
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { clickTool, codeOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
@@ -146,16 +146,7 @@ test('a pasted Deployment isn’t trimmed, and “Copy link” asks first and ca
 
 test('replacing a single-file program with a starter needs consent and can be undone', async ({ page }) => {
   const { card, closeUp } = await openWorkbench(page, 'score');
-  await rewrite(card, (text) => {
-    const inlined = fileIn(text)
-      ?.replace(/^import .*plugin\.ts';/gm, '')
-      .replace('{ ...yours }', '{}');
-    return withFile(
-      text,
-      undefined,
-      `${fileIn(text, 'plugin.ts')?.replace(/^export const weight.*/m, '')}\n${inlined?.replace('  figures,', '$& days: 1,')}`,
-    );
-  });
+  await rewrite(card, (text) => asSingleFile(text).replace('  figures,', '$& days: 1,'));
   await run(card);
   await expect(closeUp).toContainText('of 1 day');
   const editedCode = await codeOf(card);

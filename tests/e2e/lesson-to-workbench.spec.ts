@@ -10,7 +10,8 @@ import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
-import { recordedProgram, releases } from '../released/recordings.ts';
+import { asSingleFile } from '../content/single-file.ts';
+import { releases } from '../released/recordings.ts';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { openWarmUp } from './close-up-controls.ts';
 import { withFewDays } from './few-days.ts';
@@ -100,14 +101,11 @@ test('an edited webhook.ts carries over from its lesson to the workbench, and do
     );
     await run(lesson);
     await expect(outputOf(lesson)).toContainText('doesn’t create a missing parent');
-    await rewrite(lesson, () =>
-      recordedProgram('steps/mutating-admission.ts', releases[3]).replace(
-        '  return {',
-        "cluster.pod('other');\n$&",
-      ),
-    );
+    const book = readCardText(key);
+    await rewrite(lesson, () => asSingleFile(book).replace('  return {', "cluster.pod('other');\n$&"));
     await run(lesson);
     await expect(outputOf(lesson)).toContainText('only works in the book');
+    await rewrite(lesson, () => book);
   });
 
   await rewrite(lesson, (text) => withFile(text, 'webhook.ts', WEBHOOK));

@@ -4,7 +4,7 @@ import { type Settings, withSettings } from '../../../../src/browser/pictures/cl
 import { lessonKey, type Workbench, workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
 import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
-import { parseCard } from '../../../../src/runtime/parse-card.ts';
+import { asSingleFile } from '../../../content/single-file.ts';
 import { closeUpOf } from '../../../released/recordings.ts';
 
 /** Loads a workbench and its lesson. `merge` imports a lesson's text into the workbench's text. */
@@ -79,11 +79,9 @@ test.each(['filter', 'score', 'mutate'] as const)(
   '%s: a rule in the lesson’s program stays there',
   async (name) => {
     const { book, merge } = await open(name);
-    const { first, others, ruleFile = '' } = parseCard(book);
-    const inlined = first.replace(/^import .* from '\.\/.*/m, () => others[ruleFile] ?? '');
-    expect(merge(withFile(book, undefined, inlined))).toBe('in the program');
-    expect(merge(withFile(book, undefined, `${first}\nconst mine = { filter: () => undefined };`))).toBe(
-      'in the program',
-    );
+    expect(merge(asSingleFile(book))).toBe('in the program');
+    expect(
+      merge(withFile(book, undefined, `${fileIn(book)}\nconst mine = { filter: () => undefined };`)),
+    ).toBe('in the program');
   },
 );

@@ -1,5 +1,6 @@
 // @module-tag slow
 /** Tests the Mutate and Validate workbenches' table with a reader's own webhooks, policies and objects. */
+
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { Cluster, type MutatingHook } from '#engine';
 import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
@@ -16,7 +17,7 @@ import { buildPolicyFile } from '../../../../src/explain/admission/policy-file.t
 import { readAdmissions } from '../../../../src/explain/questions/admission.ts';
 import { startersOf } from '../../../../src/generator/programs/starters.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
-import { recordedProgram, releases } from '../../../released/recordings.ts';
+import { asSingleFile } from '../../../content/single-file.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 async function runWorkbench<Facts>(
@@ -334,7 +335,7 @@ describe('a webhook', () => {
   });
 
   test('that accesses the cluster object gets a warning, and no hint', async () => {
-    const inOneFile = recordedProgram(mutating.program, releases[4]);
+    const inOneFile = asSingleFile(programOf(mutating));
     expect(
       await play(mutating, () => inOneFile.replace(/metadata.labels = .*/, "cluster.pod('a');")),
     ).toMatchObject({

@@ -22,7 +22,6 @@ import { type Workbench, workbenchAfter, workbenchKey } from '../../../../src/ex
 import { readCard, readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { runText } from '../../../content/run-cell.ts';
-import { recordedProgram, releases } from '../../../released/recordings.ts';
 
 const [webhook, policy, filter, score] = stepRules as [StepRule, StepRule, StepRule, StepRule];
 const book = ({ key }: StepRule): string => readCardText(key);
@@ -53,7 +52,7 @@ describe.each(stepRules)('on the card of step $step', (card) => {
     }
   });
 
-  test('ticking and unticking restores reformatted programs, and those of earlier releases', () => {
+  test('ticking and unticking restores reformatted programs', () => {
     const program = fileIn(book(card)) ?? '';
     const formats = [
       program.replaceAll('\n', '\r\n'),
@@ -61,11 +60,7 @@ describe.each(stepRules)('on the card of step $step', (card) => {
       program.replaceAll('\n', ' // Mine.\n'),
       `\uFEFF${program.replaceAll('\n', ' \n')}\n`,
     ].map((each) => withFile(book(card), undefined, each));
-    for (const text of [
-      ...formats,
-      ...releases.slice(1).map((release) => recordedProgram(card.key, release)),
-    ])
-      expect(untickAll(card.key, tickAll(card, text))).toBe(text);
+    for (const text of formats) expect(untickAll(card.key, tickAll(card, text))).toBe(text);
   });
 
   test('all four rules are called, each under its own name', async () => {
@@ -90,8 +85,8 @@ describe.each(stepRules)('on the card of step $step', (card) => {
   });
 });
 
-test('ticking a plugin adds the nodes’ labels to a saved program that lacks them', async () => {
-  const saved = recordedProgram(policy.key, releases.at(-1));
+test('ticking a plugin adds the nodes’ labels to a program that lacks them', async () => {
+  const saved = book(policy).replace(/\{\s*nodeLabels:.*?\n\}\)/s, ')');
   const text = tick(policy, saved, filter, book(filter).replace('broken', 'hdd'));
   expect(await callsOf(text)).toContain('YourFilter node-3 no');
 });

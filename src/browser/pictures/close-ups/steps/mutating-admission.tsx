@@ -19,7 +19,7 @@ const hasSuggestedLimits = ({ limitMillis, rejection, invalid }: Facts): boolean
 const hadToken = ({ lines }: Facts): boolean => lines.some(({ tokenOf }) => tokenOf);
 
 /** The base of the close-up, which follows one Pod. `closeUp` adds a table of requests to it. */
-export const onePod = {
+const onePod = {
   program: 'steps/mutating-admission.ts',
   subject: 'nginx',
   read,

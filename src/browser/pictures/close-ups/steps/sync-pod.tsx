@@ -14,12 +14,12 @@ const volumeKinds: readonly ControlOption[] = [
   ['configMap', 'ConfigMap'],
 ];
 
-export const GOAL_MILLIS = 700;
+const GOAL_MILLIS = 700;
 
 /** A pull that takes this long isn't nginx's, which needs a third of a second. */
 const LARGE_IMAGE_MILLIS = 1000;
 
-export const isFast = (facts: Facts): boolean =>
+const isFast = (facts: Facts): boolean =>
   facts.isHeard && !firstIncompletePhase(facts) && totalMillis(facts.phases) < GOAL_MILLIS;
 
 export const closeUp: CloseUp<Facts> = {

@@ -16,7 +16,7 @@ export const levels: readonly ControlOption[] = [
 ];
 
 /** The part of the close-up that draws a single Pod. `withTable` adds the table of requests. */
-export const onePod = {
+const onePod = {
   program: 'steps/validating-admission.ts',
   subject: 'risky',
   read,

@@ -43,9 +43,6 @@ export interface Facts {
   readonly node?: { readonly name: string } & Readonly<Record<Resource, number>>;
 }
 
-export const isAboutResources = ({ field }: ValidationMistake): boolean =>
-  field.includes('containers[0].resources');
-
 export const subjects = (run: Run): string[] => [
   ...new Set([...podsOf(run), ...findUndecodablePods(run).keys()]),
 ];
