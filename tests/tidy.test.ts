@@ -118,7 +118,7 @@ describe('the lint rules', () => {
   });
 
   test('the legacy busyDay flag is only allowed in the code for old saved work and embeds', () => {
-    const paths = ['content/cells/steps/score.ts', 'src/browser/state/saved-work/owning-card.ts'];
+    const paths = ['content/cells/steps/score.ts', 'src/browser/state/saved-work/migration/owning-card.ts'];
     expect(
       busyDayIsOnlyForOldWork(paths.map((path) => file(path, 'withBusyDay();\nawait busyDay();'))),
     ).toEqual([

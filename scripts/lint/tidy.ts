@@ -62,11 +62,11 @@ export const genericNamesAreUnique: Rule = (files) =>
       ),
     );
 
-/** Matches the files that open saved work and embeds from earlier releases. */
+/** Matches the files that convert saved work, and those of the embeds' "Busy day" switch. */
 const forOldWork =
-  /^src\/browser\/(?:state\/saved-work\/owning-card|pictures\/close-ups\/(?:embed-top|share\/[\w-]+))\.tsx?$/;
+  /^src\/browser\/(?:state\/saved-work\/migration\/owning-card|pictures\/close-ups\/(?:embed-top|share\/[\w-]+))\.tsx?$/;
 
-/** Confines the legacy `busyDay` flag to those files. New code uses the workbench's own program instead. */
+/** Confines the `busyDay` flag to those files. New code uses the workbench's own program instead. */
 export const busyDayIsOnlyForOldWork: Rule = (files) =>
   files
     .filter(

@@ -1,4 +1,5 @@
 /** Tests the protections against losing work to a closed page, a changed port or evicted storage. */
+import { readFileSync } from 'node:fs';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { cell, pageOf, pasteProgram, programOf, revealCard } from './cell-card.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
@@ -21,7 +22,7 @@ test('a reader’s edits survive closing the page', async ({ page, context, base
         new Promise<void>((busy) => {
           const opening = indexedDB.open('one-pod');
           opening.onsuccess = () => {
-            const store = opening.result.transaction('revisions', 'readwrite').objectStore('revisions');
+            const store = opening.result.transaction('texts', 'readwrite').objectStore('texts');
             const keepBusy = (): void => store.count().addEventListener('success', keepBusy);
             keepBusy();
             busy();
@@ -60,12 +61,18 @@ test('a reader’s edits survive closing the page', async ({ page, context, base
 });
 
 test('work outside of cards is exported, deleted and imported with the other work', async ({ page }) => {
-  const key = 'one-pod.lab.programs';
-  const inLab = () => page.evaluate((name) => JSON.parse(localStorage[name])['cluster.ts'], key);
-  const changeInLab = (text: string) =>
-    page.evaluate((items) => void Object.assign(localStorage, items), {
-      [key]: JSON.stringify({ 'cluster.ts': text }),
-    });
+  const inLab = async (): Promise<string | undefined> => {
+    const { revisions } = JSON.parse(readFileSync(await saveWorkAsFile(page.locator('main')), 'utf8'));
+    return revisions.findLast(({ cell }: { cell: string }) => cell === 'Lab: cluster.ts')?.text;
+  };
+  // The Lab's editor needs the internet, so the text comes in through its localStorage item.
+  const changeInLab = async (text: string): Promise<void> => {
+    await page.evaluate(
+      (value) => localStorage.setItem('one-pod.lab.programs', value),
+      JSON.stringify({ 'cluster.ts': text }),
+    );
+    await page.reload();
+  };
   const deleteAll = async (): Promise<void> => {
     await page.getByRole('button', { name: 'Delete all', exact: true }).click();
     await page.getByRole('button', { name: 'Delete all now' }).click();
@@ -88,7 +95,8 @@ test('work outside of cards is exported, deleted and imported with the other wor
     await expect(page.getByText('Added 1 version')).toBeVisible();
     expect(await inLab()).toBe('// at home');
     await page.getByRole('button', { name: 'Restore the version' }).click();
-    await expect.poll(inLab).toBe('// at the workshop');
+    await expect(page.getByText('Restored.')).toBeVisible();
+    expect(await inLab()).toBe('// at the workshop');
   });
 
   await test.step('a manifest from the terminal’s editor', async () => {

@@ -32,7 +32,7 @@ const savedTexts = (page: Page): Promise<string[]> =>
       new Promise<string[]>((resolve) => {
         const opening = indexedDB.open('one-pod');
         opening.onsuccess = () => {
-          const all = opening.result.transaction('revisions').objectStore('revisions').getAll();
+          const all = opening.result.transaction('texts').objectStore('texts').getAll();
           all.onsuccess = () => resolve(all.result.map(({ text }: { text: string }) => text));
         };
       }),

@@ -172,7 +172,7 @@ test('an edited plugin.ts carries over to the workbench and its download, but on
   });
 });
 
-test('old saved work with “Busy day” on moves to the workbench, and the lesson says so', async ({ page }) => {
+test('old saved work with “Busy day” on moves to the workbench', async ({ page }) => {
   const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];
   await page.goto('your-work/');
   await page
@@ -185,7 +185,7 @@ test('old saved work with “Busy day” on moves to the workbench, and the less
   await page.goto(pageOf(LESSON));
   await expect.poll(() => codeOf(lesson)).toBe(withOwnCluster);
   await expect(lesson.getByRole('tab')).toHaveText(['score.ts', 'cluster.yaml']);
-  await noticeOf(page, 'moved').getByRole('button', { name: 'Open the workbench' }).click();
+  await page.goto(pageOf(WORKBENCH));
   await expect(page.locator('#picture')).toHaveAttribute('data-ready');
   await expect.poll(() => codeOf(workbench)).toBe(onBusyDay);
   await clickTool(workbench, 'History');

@@ -21,7 +21,6 @@ test('the reader’s webhook on the title page survives edits to linked code, an
 }) => {
   const scene = page.locator('#scene-check');
   const card = scene.locator('one-pod-cell');
-  const trusted = () => page.evaluate(() => localStorage.getItem('one-pod.story.webhook'));
   const type = async (keys: string): Promise<void> => {
     await button(scene, 'Edit code').click();
     await openEditor(card);
@@ -40,7 +39,6 @@ test('the reader’s webhook on the title page survives edits to linked code, an
   await expect(page.locator('.offer')).toBeHidden();
   await type(' ');
   await expect(card).toContainText('// theirs');
-  expect(await trusted()).toBe(`${webhook.trimEnd()} // mine\n`);
   await page.reload();
   await button(scene, 'Edit code').click();
   await button(card, 'Show my own program').click();
@@ -51,7 +49,7 @@ test('the reader’s webhook on the title page survives edits to linked code, an
   await button(page, 'Delete all').click();
   await button(page, 'Delete all now').click();
   await expect(page.getByText('Deleted.')).toBeVisible();
-  expect(await trusted()).toBeNull();
+  await expect(page.getByRole('link', { name: 'The title page’s webhook' })).toHaveCount(0);
   await page.getByLabel('Open a file').setInputFiles(file);
   await page.getByRole('link', { name: 'The title page’s webhook' }).click();
   await page.waitForURL(({ pathname }) => pathname === '/');
@@ -61,7 +59,6 @@ test('the reader’s webhook on the title page survives edits to linked code, an
   await expect(scene.getByRole('switch')).not.toBeChecked();
   await button(card, 'Run').click();
   await expect(scene.getByRole('switch')).toBeChecked();
-  expect(await trusted()).toBeNull();
 });
 
 test('a slider edits code from a link without running it', async ({ page }) => {

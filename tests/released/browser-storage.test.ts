@@ -4,9 +4,9 @@
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
-import { labKey, MYSTERY_KEY, storyKey } from '../../src/browser/state/saved-work/mirrors.ts';
 import { filesPrefix, newAttempt } from '../../src/browser/state/saved-work/mystery-attempts.ts';
 import type { Revision } from '../../src/browser/state/saved-work/revision.ts';
+import { labKey, MYSTERY_KEY, storyKey } from '../../src/browser/state/saved-work/text-keys.ts';
 import { PageFiles } from '../../src/browser/state/terminal/page-files.ts';
 import { progressKey } from '../../src/explain/mystery-keys.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';

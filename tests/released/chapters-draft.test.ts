@@ -2,26 +2,32 @@
  * Checks the draft that the five chapters share, and a link from each chapter, as earlier releases wrote them.
  * Each file has its warm-up's change, and each chapter has typed commands. From 00191c5a on, all tasks are done.
  */
-import { openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
-import { DATABASE, migrate, type WorkSchema } from '../../src/browser/state/saved-work/schema.ts';
-import { originalFor, shownTabs } from '../../src/browser/widgets/cell/source.ts';
+import { convertText, REWORDED_LINES } from '../../src/browser/state/saved-work/migration/convert.ts';
+import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { CHAPTER_FILES, chapterOfFile, clusterChapters } from '../../src/explain/chapters/chapters.ts';
-import { answerTask, editedFiles, filesIn, RELEASED_LINES } from '../../src/explain/chapters/files.ts';
+import { answerTask, editedFiles, filesIn } from '../../src/explain/chapters/files.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { doesTask, judgeTestRun } from '../../src/explain/chapters/tasks.ts';
 import { chaptersInClass } from '../../src/generator/content/workshop/chapters-in-class.ts';
 import { readChapterCard } from '../../src/generator/programs/chapter-card.ts';
-import { fileIn } from '../../src/runtime/card-text.ts';
-import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
+import {
+  allSaved,
+  createOldDatabase,
+  openBrowser,
+  openFile,
+  openTab,
+} from '../browser/state/saved-work/fake-browser.ts';
 import { runChapter } from '../compact/run-chapter.ts';
 import { type RecordedLink, readFixture, readFixtureRows } from './recordings.ts';
 
 interface ChapterLink extends RecordedLink {
   readonly path: string;
 }
+
+const converted = (text: string): string => convertText({ cell: CHAPTERS_KEY, text }).text;
 
 const samples = ['8dcd4cb2', '00191c5a', 'b1d8e353'].flatMap((release) => {
   const workFile = readFixture(`${release}/chapter-work.json`);
@@ -45,7 +51,7 @@ describe.each(samples)('$path from $release', ({ path, hash, workFile, text }) =
     expect(await openFile(workFile)).toEqual([]);
     const draft = new Draft({ ...card, isShared: true });
     await draft.open(await openTab());
-    expect(draft.text.value).toBe(text);
+    expect(draft.text.value).toBe(converted(text));
     expect(await decodeLink(hash)).toEqual({ cell: card.key, code: text });
     expect(shownTabs(card, text)).toEqual(CHAPTER_FILES.slice(0, chapter.number));
   });
@@ -56,13 +62,11 @@ describe.each(['8dcd4cb2', '00191c5a', 'b1d8e353'])(
   (release) => {
     const { text } = JSON.parse(readFixture(`${release}/chapter-work.json`)).revisions[0];
     const card = readChapterCard(chapterOfFile('report.ts'));
-    const [own, book] = [filesIn(text, 5), filesIn(card.original, 5)];
+    const [own, book] = [filesIn(converted(text), 5), filesIn(card.original, 5)];
 
     test('its other files count as unedited, although they have the old wording', () => {
-      for (const [released] of RELEASED_LINES) expect(text).toContain(released);
+      for (const [released] of REWORDED_LINES) expect(text).toContain(released);
       expect(editedFiles(own, book)).toEqual(['run.ts']);
-      for (const file of ['sync.ts', 'report.ts'])
-        expect(fileIn(originalFor(card, text), file)).toBe(fileIn(text, file));
     });
 
     test.each(clusterChapters.slice(3).flatMap(({ tasks }) => tasks))(
@@ -89,19 +93,14 @@ describe.each(['8dcd4cb2', '00191c5a', 'b1d8e353'])(
 
 test('a browser that used release 00191c5a keeps its draft, its edit times and its done tasks', async () => {
   const saved = JSON.parse(readFixture('00191c5a/chapter-storage.json'));
-  const { version, revisions, solved } = saved.database;
+  const { revisions } = saved.database;
   Object.assign(localStorage, saved.localStorage);
-  const database = await openDB<WorkSchema>(DATABASE, version, {
-    upgrade: (created, from, _, transaction) => migrate(created, from, transaction),
-  });
-  for (const revision of revisions) await database.put('revisions', revision);
-  for (const task of solved) await database.put('solved', task);
-  database.close();
+  (await createOldDatabase(saved.database)).close();
 
   const tab = await openTab();
   const draft = new Draft({ ...readChapterCard(chapterOfFile('report.ts')), isShared: true });
   await draft.open(tab);
-  expect(draft.text.value).toBe(revisions.at(-1).text);
+  expect(draft.text.value).toBe(converted(revisions.at(-1).text));
   expect((await tab.history(CHAPTERS_KEY)).at(-1)?.editedAt).toEqual(revisions.at(-1).editedAt);
   const done = (await tab.contents()).solved.map(({ cell }) => cell);
   expect(done).toHaveLength(8);

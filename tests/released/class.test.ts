@@ -6,7 +6,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { owningCardOf } from '../../src/browser/state/saved-work/owning-card.ts';
+import { owningCardOf } from '../../src/browser/state/saved-work/migration/owning-card.ts';
 import { filesIn } from '../../src/cli/site/book-files.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { GET } from '../../src/pages/cells.json.ts';

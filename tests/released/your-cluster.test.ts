@@ -8,8 +8,8 @@ import { expect, test } from 'vitest';
 import { tabOriginLabels, tabOriginOf } from '../../src/browser/pages/small/answers.ts';
 import { bookCluster } from '../../src/browser/pages/small/book-cluster.ts';
 import { ClusterWork } from '../../src/browser/pages/small/cluster-work.ts';
-import { savedOrigins } from '../../src/browser/state/saved-work/file-origins.ts';
-import type { Revision } from '../../src/browser/state/saved-work/revision.ts';
+import { convertRevisions } from '../../src/browser/state/saved-work/migration/convert.ts';
+import type { OldRevision, Revision } from '../../src/browser/state/saved-work/revision.ts';
 import { buildCardProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { readLogOrError } from '../../src/browser/widgets/cluster/run-in-background.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
@@ -24,7 +24,7 @@ interface RecordedRun {
 
 interface RecordedCluster {
   /** The revisions as stored in the browser's database. An exported work file would omit `isFromOutside`. */
-  readonly revisions: readonly Revision[];
+  readonly revisions: readonly OldRevision[];
   /**
    * The label of each editor tab in the reader's cluster, which says whose code it has, such as "the book’s".
    */
@@ -36,7 +36,8 @@ interface RecordedCluster {
 const { revisions, owners, own, link }: RecordedCluster = JSON.parse(
   readFileSync(new URL('f580c93a/cluster.json', import.meta.url), 'utf8'),
 );
-const history = async (key: string): Promise<Revision[]> => revisions.filter(({ cell }) => cell === key);
+const history = async (key: string): Promise<Revision[]> =>
+  convertRevisions(revisions).filter(({ cell }) => cell === key);
 
 test('loading restores the reader’s trusted code, and which tabs hold their exercise answers', async () => {
   const work = new ClusterWork({ tab: 'today', history, saveRevision: async () => {} }, bookCluster);
@@ -49,9 +50,11 @@ test('loading restores the reader’s trusted code, and which tabs hold their ex
       expect(tabOriginLabels[tabOriginOf(own.text, tab, work.sources)], tab).toBe(owner);
 });
 
-test('a revision with `isFromOutside` counts as someone else’s code, even if it was saved as typed', async () => {
-  const typed = (await history(YOUR_CLUSTER.key)).map((each): Revision => ({ ...each, reason: 'typed' }));
-  expect(typed.map((revision) => savedOrigins([revision], bookCluster)[0]?.kind)).toEqual(['own', 'outside']);
+test('a revision with `isFromOutside` counts as someone else’s code, even if it was saved as typed', () => {
+  const typed = revisions
+    .filter(({ cell }) => cell === YOUR_CLUSTER.key)
+    .map((each): OldRevision => ({ ...each, reason: 'typed' }));
+  expect(convertRevisions(typed).map(({ isFromOutside }) => isFromOutside)).toEqual([undefined, true]);
 });
 
 test('the permalink decodes to the same code', async () => {

@@ -12,7 +12,7 @@ import {
   lastChapter,
 } from '../../explain/chapters/chapters.ts';
 import type { Edit } from '../../explain/chapters/definitions/definition.ts';
-import { applyEdits, filesIn, RELEASED_LINES, withFiles } from '../../explain/chapters/files.ts';
+import { applyEdits, filesIn, withFiles } from '../../explain/chapters/files.ts';
 import { cutToGuess } from '../../explain/chapters/guesses.ts';
 import { CHAPTERS_KEY } from '../../explain/chapters/key.ts';
 import {
@@ -55,7 +55,6 @@ export function readChapterCard(chapter: ClusterChapter): CellSource {
       [WITHOUT_ENTRY]: writeEntry(chapter, chapter.number - 1, commands),
     },
     hiddenFile,
-    releasedLines: RELEASED_LINES,
     unusedFiles: [
       ...CHAPTER_FILES.slice(chapter.number),
       ...commandsFiles.filter((name) => name !== hiddenFile),

@@ -1,7 +1,9 @@
 /** The instructor's client for the class server. Polls every second, and exposes the responses as signals. */
+
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { download } from '../../browser/base/dom/download.ts';
 import { fetchJson } from '../../browser/base/dom/fetch-json.ts';
+import { convertText } from '../../browser/state/saved-work/migration/convert.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { type Files, programOfText } from '../../runtime/card-text.ts';
 import { bookUrl, getJson, readErrorMessage, sendClassRequest } from '../client/class-api.ts';
@@ -202,7 +204,7 @@ export class Instructor {
         : {
             title: submission.isOutdated ? `${name}, before solving it` : name,
             submission,
-            files: filesOf(sent.text),
+            files: filesOf(convertText({ cell, text: sent.text }).text),
             originals: original === undefined ? undefined : filesOf(original),
             answer: chooseAnswer(programs?.answers ?? [], submission, this.room),
           };

@@ -3,8 +3,8 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { storedItem } from '../../browser/base/dom/browser-storage.ts';
 import { reveal } from '../../browser/base/dom/reveal.ts';
+import { convertText } from '../../browser/state/saved-work/migration/convert.ts';
 import { FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
-import { owningCardOf } from '../../browser/state/saved-work/owning-card.ts';
 import { pageProgress } from '../../browser/state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../browser/state/saved-work/used-solutions.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
@@ -137,7 +137,12 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
     cell.loadSavedDraft(),
   ]);
   if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', message: handout.error });
-  const { text, answer, solves } = handout;
+  const {
+    cell: targetKey,
+    text,
+    answer,
+    solves,
+  } = convertText({ ...handout, cell: draftKeyOf(handout.cell) });
   const chapter = chapterOfCard(handout.cell);
   if (solves) noteUsedSolution(solves);
   // The answer to a chapter's further task includes the warm-up's.
@@ -145,12 +150,11 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
   if (answer && saved) return previewHandout({ cell, files: text, isBooksAnswer: true });
   if (chapter && saved)
     return previewHandout({ cell, files: withFiles('', { [chapter.file]: text }), isBooksAnswer: false });
-  const targetKey = owningCardOf(draftKeyOf(handout.cell), handout.text);
   if (targetKey !== cell.source.key)
     return void (await redirectToCell(targetKey, `#handout/${id}/${targetKey}`));
-  if (!saved || handout.text === cell.text.peek()) return;
+  if (!saved || text === cell.text.peek()) return;
   const previousText = cell.draft.savedText;
-  await cell.change(handout.text, 'restored', FROM_OUTSIDE);
+  await cell.change(text, 'restored', FROM_OUTSIDE);
   const runHint = cell.origin.peek().waitsForRun ? ' Press Run to try them.' : '';
   cell.notices.show('waits', undefined);
   cell.notices.show('handout', {

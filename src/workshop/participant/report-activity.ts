@@ -2,7 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { unfinishedSeeds } from '../../browser/state/saved-work/mystery-attempts.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
-import { originalFor, tabsOf } from '../../browser/widgets/cell/source.ts';
+import { tabsOf } from '../../browser/widgets/cell/source.ts';
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { sendClassRequest } from '../client/class-api.ts';
 import { chapterOfCard, classKeyOf } from '../protocol/chapter-cards.ts';
@@ -72,7 +72,7 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
 
 /** Whether the reader has edited a chapter's own file, or typed a command there. */
 function hasEditedChapter({ source, text }: Cell): boolean {
-  const [own, book] = [tabsOf(source, text.peek()), tabsOf(source, originalFor(source, text.peek()))];
+  const [own, book] = [tabsOf(source, text.peek()), tabsOf(source, source.original)];
   return [source.tab, source.hiddenFile].some((name = '') => own[name] !== book[name]);
 }
 

@@ -59,9 +59,8 @@ export class SharedState {
   }
 
   #receive(state: ShowState): void {
-    const { version, movedAt } = this.#state.peek();
-    // Ignore a window of an older release, and a message that crossed with a newer move in this window.
-    if (state.version === version && state.movedAt >= movedAt) this.setAndSave(state);
+    // Ignore a message that crossed with a newer move in this window.
+    if (state.movedAt >= this.#state.peek().movedAt) this.setAndSave(state);
   }
 
   /** Changes the state in this window only. */

@@ -3,8 +3,8 @@
  * until the instructor presses Run, and their own program is restored when they leave the projector view.
  */
 
+import { convertText } from '../../browser/state/saved-work/migration/convert.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
-import { owningCardOf } from '../../browser/state/saved-work/owning-card.ts';
 import { cellsIn } from '../../browser/widgets/cell/cell-element.tsx';
 import { changedLines, isStepProgram, tabsOf } from '../../browser/widgets/cell/source.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
@@ -28,7 +28,10 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   const [, id, named] = hash.split('/');
   const submission = await getJson<WithText<Submission>>(`submissions/${Number(id)}`, loadInstructorKey());
   if ('error' in submission) return submission.error;
-  const targetKey = owningCardOf(draftKeyOf(submission.cell), submission.text);
+  const { cell: targetKey, text: sentText } = convertText({
+    ...submission,
+    cell: draftKeyOf(submission.cell),
+  });
   const card = cellsIn(document).find(({ cell }) => cell.source.key === targetKey);
   if (!card && (await redirectToCell(targetKey))) return undefined;
   if (!card) return `This page doesn’t have the program ${submission.cell}.`;
@@ -37,13 +40,13 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   // The instructor may have opened another submission in the meantime.
   if (location.hash !== hash) return undefined;
   const { key, original, tab } = cell.source;
-  const fullText = addMissingYamlFiles(submission.text, cell.draft.savedText ?? original);
+  const fullText = addMissingYamlFiles(sentText, cell.draft.savedText ?? original);
   const text =
     key === CONTEST_CELL
       ? buildContestProgram(fullText, contestCluster(cell.draft.savedText, original))
       : fullText;
   cell.swapText(() => cell.draft.show(text, SUBMITTED));
-  const [sent, book] = [tabsOf(cell.source, submission.text), tabsOf(cell.source, original)];
+  const [sent, book] = [tabsOf(cell.source, sentText), tabsOf(cell.source, original)];
   cell.tabs.pick(
     [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab,
   );

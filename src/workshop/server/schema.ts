@@ -1,7 +1,4 @@
-/**
- * The migrations of class.sqlite. Tables and columns are only ever added, so an older server can still open
- * the file.
- */
+/** The migrations of class.sqlite. Never edit one, because a file is upgraded by running them in order. */
 import type { DatabaseSync } from 'node:sqlite';
 import { inTransaction } from './transaction.ts';
 
@@ -79,7 +76,9 @@ const migrations: readonly string[] = [
 
 export function migrate(database: DatabaseSync): void {
   const version = Number(database.prepare('PRAGMA user_version').get()?.['user_version']);
-  if (version >= migrations.length) return;
+  if (version > migrations.length)
+    throw new Error('A newer version of One Pod saved this class. Open it with that version');
+  if (version === migrations.length) return;
   inTransaction(database, () =>
     database.exec(`${migrations.slice(version).join('\n')} PRAGMA user_version = ${migrations.length}`),
   );

@@ -10,6 +10,7 @@ import { parseMystery } from '../../../src/extras/mysteries/core/parse.ts';
 import { playtestMystery } from '../../../src/extras/mysteries/core/playtest.ts';
 import { buildVariant } from '../../../src/extras/mysteries/core/variant.ts';
 import { FILES_MAX, MysteryFolder } from '../../../src/workshop/server/mystery-folder.ts';
+import { migrate } from '../../../src/workshop/server/schema.ts';
 import type { Files } from '../../cli/running-service.ts';
 import { readExampleMystery } from './small-book.ts';
 import { newFolder, startClass } from './started-class.ts';
@@ -188,6 +189,12 @@ test('migrating a class.sqlite of version 1 keeps its participants, tokens and s
   const database = new DatabaseSync(file);
   expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 10 });
   database.close();
+});
+
+test('a class that a newer version saved is refused', () => {
+  const database = new DatabaseSync(':memory:');
+  database.exec('PRAGMA user_version = 1000');
+  expect(() => migrate(database)).toThrow('A newer version of One Pod saved this class');
 });
 
 test('a result is saved even if its mystery’s file is invalid, and the response lists missing mysteries', async () => {

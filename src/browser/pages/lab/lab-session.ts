@@ -5,7 +5,7 @@ import type { ClusterServer } from '../../../runtime/webcontainer/cluster-server
 import type { ContainerState } from '../../../runtime/webcontainer/page-container.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
-import { labKey } from '../../state/saved-work/mirrors.ts';
+import { labKey } from '../../state/saved-work/text-keys.ts';
 import { checkIsolation, type Isolation } from '../../widgets/offline/isolation.ts';
 import type { Lab } from './container.ts';
 import { programs } from './programs.ts';

@@ -9,7 +9,7 @@ import { isWorkbench, lessonKey, workbenchOf } from '../../../explain/workbenche
 import { fileIn } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
-import { savedOrigins } from '../../state/saved-work/file-origins.ts';
+import { savedOrigin } from '../../state/saved-work/file-origins.ts';
 import { FROM_LINK } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
@@ -44,7 +44,7 @@ export async function importFromLesson(hash: string): Promise<void> {
     if (typeof merged === 'string') return;
     cell.tabs.pick(merged.tab);
     const before = cell.text.peek();
-    if (lesson === stored) await cell.write(merged.text, 'restored', savedOrigins(revisions).at(-1));
+    if (lesson === stored) await cell.write(merged.text, 'restored', savedOrigin(revisions.at(-1)));
     else showUntilRun(cell, merged.text);
     const message = `Your ${merged.tab} from ${step} came along. Any changes to ${program} stay on ${step}.`;
     showNotice({

@@ -9,8 +9,8 @@ import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { mount } from '../../base/dom/mount.ts';
 import { reveal } from '../../base/dom/reveal.ts';
+import { convertText } from '../../state/saved-work/migration/convert.ts';
 import { FROM_LINK, isForeign } from '../../state/saved-work/origin.ts';
-import { owningCardOf } from '../../state/saved-work/owning-card.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
@@ -30,12 +30,12 @@ import { redirectToCell } from '../../widgets/permalink/redirect-to-cell.ts';
 export async function openLink(hash: string): Promise<void> {
   try {
     const link = await decodeLink(hash);
-    const key = owningCardOf(link.cell, link.code);
+    const { cell: key, text } = convertText({ cell: link.cell, text: link.code ?? '' });
     const card = cellsIn(document).find(({ cell }) => cell.source.key === key);
     if (!card && (await redirectToCell(key))) return;
     if (!card)
       throw new LinkError(`This page no longer has the program ${link.cell}, which this link belongs to.`);
-    await showLinkInCell(card.cell, link);
+    await showLinkInCell(card.cell, link.code ? { ...link, code: text } : link);
     reveal(card);
     card.scrollIntoView({ block: 'start' });
   } catch (error) {

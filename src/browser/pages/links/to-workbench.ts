@@ -2,6 +2,7 @@
 import { effect } from '@preact/signals';
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { addIndexHtml } from '../../base/dom/page-address.ts';
+import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
@@ -29,22 +30,23 @@ export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void>
     link.href = hasOwnWork ? address + buildLessonHash(cell.text.value) : address;
   });
   offerToListFunctions(cell);
-  if (readMarker().texts.includes(cell.source.key)) await pointToMovedWork(cell, address);
+  if (hasStoragePerPage() && readMarker().texts.includes(cell.source.key))
+    await pointToMovedWork(cell, address);
 }
 
+/** Where each page has its own storage, a text that the upgrade gave to the workbench can only get there by link. */
 async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
   const work = await cell.loadSavedDraft();
   const workbench = workbenchAfter(cell.source.key);
-  if (!workbench || !(await work?.hasMoved(cell.source.key))) return;
-  // On `file:` URLs, the workbench may not share this page's storage, so pass the code in the hash.
-  const moved = location.protocol === 'file:' && (await work?.history(workbenchKey(workbench)))?.at(-1);
+  const moved = workbench && (await work?.history(workbenchKey(workbench)))?.at(-1);
+  if (!moved) return;
   cell.notices.show('moved', {
     tone: 'plain',
     message: 'The version that you saved with Busy day on is now on the workbench.',
     actions: [
       {
         label: 'Open the workbench',
-        press: () => location.assign(address + (moved ? buildLessonHash(moved.text) : '')),
+        press: () => location.assign(address + buildLessonHash(moved.text)),
       },
     ],
   });

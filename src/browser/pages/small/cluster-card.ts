@@ -109,16 +109,6 @@ export class ClusterCard {
       this.#work.value = work;
       for (const [tab, answer] of Object.entries(work.sources.passed))
         draft.rememberOrigin(answer, work.originOfAnswer(tab));
-      // Revisions from earlier releases lack `waitsForRun`. Those releases set `notes.beforeLink` instead,
-      // while the saved text came from a link and hadn't been run.
-      if (
-        draft.savedText &&
-        draft.history.peek().at(-1)?.waitsForRun === undefined &&
-        !isForeign(this.cell.origin.peek())
-      ) {
-        if (work.notes.beforeLink === undefined) draft.allowRuns();
-        else draft.distrust();
-      }
       this.#importAnswers();
       if (this.#isStale) this.cell.runs.rerunAfterPause();
     };

@@ -7,9 +7,9 @@ import { type Files, splitFiles } from '../../../runtime/card-text.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { CLUSTER_NOTES, type ClusterNotes, parseClusterNotes } from '../../state/saved-work/cluster-notes.ts';
 import { Draft, type DraftStorage } from '../../state/saved-work/draft.ts';
-import { savedOrigins, strictestOrigin } from '../../state/saved-work/file-origins.ts';
+import { savedOrigin, strictestOrigin } from '../../state/saved-work/file-origins.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
-import { afterRun, type Origin, OWN } from '../../state/saved-work/origin.ts';
+import { type Origin, OWN } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import { loadPassedRevision } from '../../state/saved-work/passed-texts.ts';
 import { mergeHistories, type Revision, revise } from '../../state/saved-work/revision.ts';
@@ -48,9 +48,7 @@ export class ClusterWork {
 
   /** Returns the newest text in `history` that may run without the reader pressing Run first. */
   trustedTextIn(history: readonly Revision[]): string {
-    const trusted = history.findLast(({ waitsForRun }) => !waitsForRun);
-    if (!trusted) return this.#original;
-    return trusted.waitsForRun === undefined ? (this.notes.beforeLink ?? trusted.text) : trusted.text;
+    return history.findLast(({ waitsForRun }) => !waitsForRun)?.text ?? this.#original;
   }
 
   /**
@@ -76,7 +74,7 @@ export class ClusterWork {
       const answer = await loadPassedRevision(this.#work, exercise);
       if (!answer) continue;
       passed[fileNameOf(exercise)] = splitFiles(answer.text).first;
-      origins[fileNameOf(exercise)] = strictestOrigin(...savedOrigins([{ waitsForRun: false, ...answer }]));
+      origins[fileNameOf(exercise)] = strictestOrigin(savedOrigin(answer));
     }
     const cluster = await this.#work.history(YOUR_CLUSTER.key);
     this.#saved.value = { passed, origins, cluster, notes: await this.#work.history(CLUSTER_NOTES) };
@@ -87,7 +85,7 @@ export class ClusterWork {
     const saved = this.#saved.peek();
     const revision = revise(
       saved.notes.at(-1),
-      { cell: CLUSTER_NOTES, tab: this.#work.tab, reason: 'typed', text },
+      { cell: CLUSTER_NOTES, tab: this.#work.tab, reason: 'typed', text, waitsForRun: false },
       Date.now(),
     );
     this.#saved.value = { ...saved, notes: mergeHistories(saved.notes, [revision]) };
@@ -105,10 +103,10 @@ export class ClusterWork {
   async importAnswer(tab: string): Promise<void> {
     const answer = { [tab]: this.sources.passed[tab] ?? '' };
     const text = withTabs(this.trustedText, answer);
-    const ran = this.#saved.peek().cluster.filter(({ waitsForRun }) => !waitsForRun);
+    const ran = this.#saved.peek().cluster.findLast(({ waitsForRun }) => !waitsForRun);
     const taken = { ...findAnswersToImport(text, this.sources), ...answer };
     const origin = strictestOrigin(
-      afterRun(savedOrigins(ran, this.#original).at(-1) ?? OWN),
+      savedOrigin(ran),
       ...Object.keys(taken).map((each) => this.originOfAnswer(each)),
     );
     const source = { key: YOUR_CLUSTER.key, original: this.#original };

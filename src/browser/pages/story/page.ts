@@ -6,8 +6,9 @@ import { type Clock, createClock } from '../../pictures/clock/clock.ts';
 import { buildScript, type StoryScript } from '../../pictures/world/story/frame.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
-import { storyFileOf, storyKey, textOfStoryFile } from '../../state/saved-work/mirrors.ts';
+import { readMirrors } from '../../state/saved-work/migration/mirrors.ts';
 import { afterRun, FROM_LINK } from '../../state/saved-work/origin.ts';
+import { isStoryKey, storyFileOf, storyKey, textOfStoryFile } from '../../state/saved-work/text-keys.ts';
 import { type SwitchName, switchNames } from './examples.ts';
 import type { StoryLink } from './link.ts';
 import type { StoryStore } from './story-store.ts';
@@ -97,8 +98,9 @@ export function createStoryPage(
  * Loads the webhook and plugin drafts from the saved-work database. Skips loading it if neither was ever
  * saved.
  */
-export async function openDrafts({ drafts }: StoryPage): Promise<void> {
-  if (!switchNames.some((name) => readMarker().texts.includes(storyKey(name)))) return;
+export async function openDrafts({ drafts }: Pick<StoryPage, 'drafts'>): Promise<void> {
+  const keys = [...readMarker().texts, ...readMirrors().map(([key]) => key)];
+  if (!keys.some(isStoryKey)) return;
   const work = await (await import('../../state/saved-work/page-work.ts')).pageWork();
   await Promise.all(switchNames.map((name) => drafts[name].open(work)));
 }
@@ -122,6 +124,7 @@ export async function runStoryLink(
   focusesNext = false,
 ): Promise<boolean> {
   if (!(await storyStore.rerun({ ...premise, interventions: interventions.filter(isLasting) }))) return false;
+  await openDrafts({ drafts }).catch(console.warn);
   for (const name of switchNames) showLinkedProgram(drafts[name], premise.programs[name]);
   goTo(scene, focusesNext);
   if (!interventions.every(isLasting)) void storyStore.intervene(interventions, scene);

@@ -7,7 +7,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { storeOf } from '../../state/run/store-of.ts';
-import { storyFileOf, storyKey, textOfStoryFile } from '../../state/saved-work/mirrors.ts';
+import { storyFileOf, storyKey, textOfStoryFile } from '../../state/saved-work/text-keys.ts';
 import { Card } from '../../widgets/cell/card.tsx';
 import { Cell } from '../../widgets/cell/cell.ts';
 import { tokenizeLines } from '../../widgets/cell/custom-card.tsx';

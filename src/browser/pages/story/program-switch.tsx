@@ -4,9 +4,9 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { storyFileOf } from '../../state/saved-work/mirrors.ts';
+import { storyFileOf } from '../../state/saved-work/text-keys.ts';
 import type { SwitchName } from './examples.ts';
-import { type PageProps, showLinkedProgram } from './page.ts';
+import { openDrafts, type PageProps, showLinkedProgram } from './page.ts';
 import { ProblemNote } from './problem-note.tsx';
 
 const labels: Readonly<Record<SwitchName, string>> = {
@@ -28,14 +28,16 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
     page.warmUp();
     import('./program-card.tsx').then(setCards, () => setCards('missing'));
   };
-  const toggle = (input: HTMLInputElement): void => {
+  const toggle = async (input: HTMLInputElement): Promise<void> => {
+    const isOn = input.checked;
+    await openDrafts(page).catch(console.warn);
     // Don't run someone else's code unseen. Open its card instead, where the reader can press Run.
-    if (input.checked && draft.origin.peek().waitsForRun) {
+    if (isOn && draft.origin.peek().waitsForRun) {
       input.checked = false;
       return open();
     }
-    if (!input.checked) showLinkedProgram(draft, undefined);
-    void storyStore.setProgram(name, input.checked ? storyFileOf(draft.text.peek()) : undefined);
+    if (!isOn) showLinkedProgram(draft, undefined);
+    void storyStore.setProgram(name, isOn ? storyFileOf(draft.text.peek()) : undefined);
   };
   return (
     <div class="switch" data-tone="reader">

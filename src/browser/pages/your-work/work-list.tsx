@@ -4,7 +4,6 @@ import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { formatCount } from '../../../explain/wording/format-count.ts';
 import { type ExportedWork, hasNoCard } from '../../state/saved-work/all-work.ts';
 import { CLUSTER_NOTES } from '../../state/saved-work/cluster-notes.ts';
-import { withOwningCard } from '../../state/saved-work/owning-card.ts';
 import { isPassedText } from '../../state/saved-work/passed-texts.ts';
 import type { Revision } from '../../state/saved-work/revision.ts';
 import { isTerminalFile } from '../../state/saved-work/terminal-files.ts';
@@ -19,7 +18,7 @@ interface WorkListProps {
 }
 
 export function WorkList({ contents, places, onRestore }: WorkListProps): VNode {
-  const [revisions, solved] = [contents.revisions.map(withOwningCard), contents.solved];
+  const { revisions, solved } = contents;
   const cells = [...new Set([...revisions, ...solved].map(({ cell }) => cell))]
     .filter(
       (cell) =>

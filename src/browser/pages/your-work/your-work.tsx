@@ -15,6 +15,7 @@ import {
   exportWork,
   importWork,
   restoreText,
+  type WorkInFile,
 } from '../../state/saved-work/all-work.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import { type CellPlaces, WorkList } from './work-list.tsx';
@@ -55,6 +56,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
       const saved = await exportWork(work);
       const isEmpty = saved.revisions.length + saved.solved.length === 0;
       setContents(saved);
+      void work.lateOpening?.then(() => queueAction(async () => work.saveError ?? ''));
       setStatus(
         (newer) =>
           newer ||
@@ -136,7 +138,7 @@ async function deleteAll(): Promise<string> {
   return 'Deleted.';
 }
 
-function describeContents({ revisions, solved, read, images = [] }: ExportedWork): string {
+function describeContents({ revisions, solved, read, images = [] }: WorkInFile): string {
   const cells = new Set(revisions.map(({ cell }) => cell)).size;
   const keys = solved.map(({ cell }) => cell);
   const [goals, questions] = [countOfKind(keys, 'goal'), countOfKind(keys, 'question')];

@@ -12,13 +12,8 @@ interface ContainerFailure {
   readonly isBoot: boolean;
 }
 
-/** Stands in for the details, if an earlier release only saved the time. */
-const UNKNOWN_FAILURE: ContainerFailure = {
-  reason: 'A WebContainer failed on an earlier page.',
-  isBoot: false,
-};
-
-export const hasFailedLately = (): boolean => Math.abs(Date.now() - Number(timeItem.read())) < DAY_MS;
+export const hasFailedLately = (): boolean =>
+  detailsItem.read() !== null && Math.abs(Date.now() - Number(timeItem.read())) < DAY_MS;
 
 /** Saves a failure, unless the reader is offline. */
 export function rememberFailure(failure: ContainerFailure): void {
@@ -37,7 +32,7 @@ export function forgetFailure(): void {
  */
 export function restoreFailure(): string | undefined {
   if (!hasFailedLately()) return undefined;
-  const { reason, isBoot } = readJson<ContainerFailure>(detailsItem) ?? UNKNOWN_FAILURE;
+  const { reason, isBoot } = readJson<Partial<ContainerFailure>>(detailsItem) ?? {};
   const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   if (!isBoot || visit?.type !== 'reload') return reason;
   forgetFailure();

@@ -1,7 +1,6 @@
 /** Exports, imports and deletes everything that the reader has saved: drafts, files, images and progress. */
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { clearShareChoices } from '../../base/dom/share-choices.ts';
-import { refusedTexts } from '../../base/dom/unsaved-edits.ts';
 import { deleteTerminalFiles } from '../terminal/page-files.ts';
 import { isAgendaKey, SHOW_ITEM } from './agendas.ts';
 import { Draft } from './draft.ts';
@@ -9,12 +8,13 @@ import { marksOf } from './file-origins.ts';
 import type { SavedImage } from './image-data.ts';
 import { renameImages } from './image-names.ts';
 import { deleteImages, importImages, loadImages } from './images.ts';
-import { mirroredKeys, mirrorOf } from './mirrors.ts';
+import { convertRevisions } from './migration/convert.ts';
 import { deleteAttempts } from './mystery-attempts.ts';
 import { FROM_OUTSIDE } from './origin.ts';
 import type { PageWork } from './page-work.ts';
-import { mergeHistories, revisionKeyOf, savedTextOf } from './revision.ts';
+import { mergeHistories, type OldRevision, revisionKeyOf, savedTextOf } from './revision.ts';
 import { addTerminalFile, isTerminalFile, terminalRevisions } from './terminal-files.ts';
+import { isEditorKey } from './text-keys.ts';
 import type { WorkContents } from './work.ts';
 
 export interface ExportedWork extends WorkContents {
@@ -22,8 +22,10 @@ export interface ExportedWork extends WorkContents {
   readonly images?: readonly SavedImage[];
 }
 
+/** The contents of a work file, whose revisions have no marks. */
+export type WorkInFile = Omit<ExportedWork, 'revisions'> & { readonly revisions: readonly OldRevision[] };
+
 export async function exportWork(work: PageWork): Promise<ExportedWork> {
-  await syncMirrors(work);
   const { revisions, ...progress } = await work.contents();
   return {
     revisions: [...revisions, ...terminalRevisions(revisions, work.tab)],
@@ -38,15 +40,13 @@ export async function exportWork(work: PageWork): Promise<ExportedWork> {
  */
 export async function importWork(
   work: PageWork,
-  { images = [], ...contents }: ExportedWork,
+  { images = [], ...contents }: WorkInFile,
 ): Promise<string[]> {
   const notes: (string | undefined)[] = [];
   const newNames = await importImages(images).catch(({ message }: Error) => void notes.push(message));
-  await syncMirrors(work);
-  const stored = new Map(
-    (await work.contents()).revisions.map((revision) => [revisionKeyOf(revision), revision.text]),
-  );
-  const revisions = mergeHistories([], contents.revisions).map((imported) => {
+  const { revisions: before } = await work.contents();
+  const stored = new Map(before.map((revision) => [revisionKeyOf(revision), revision.text]));
+  const revisions = mergeHistories([], convertRevisions(contents.revisions)).map((imported) => {
     const each =
       newNames && isAgendaKey(imported.cell)
         ? { ...imported, text: renameImages(imported.text, newNames) }
@@ -57,22 +57,21 @@ export async function importWork(
     return { ...each, ...marksOf(FROM_OUTSIDE), tab: clashes ? `${each.tab} ${each.at}` : each.tab };
   });
   const newest = new Map(revisions.map((revision) => [revision.cell, revision]));
-  for (const [key, revision] of newest) {
-    const text = savedTextOf(revision);
-    // Pages without a card have no History button, so never replace a text that the reader already has there.
-    if (text !== undefined && hasNoCard(key) && mirrorOf(key)?.read() === undefined)
-      notes.push(await restoreText(work, key, text));
-  }
   await work.merge({
     ...contents,
     revisions: revisions.filter((each) => !isTerminalFile(each.cell) || each !== newest.get(each.cell)),
   });
-  await syncMirrors(work);
+  for (const [key, revision] of newest) {
+    if (!hasNoCard(key)) continue;
+    // Pages without a card have no History button, so never replace a text that the reader already has there.
+    const own = isEditorKey(key) ? savedTextOf(before.findLast(({ cell }) => cell === key)) : undefined;
+    const text = own ?? savedTextOf(revision);
+    if (text !== undefined) notes.push(await restoreText(work, key, text));
+  }
   return notes.filter((note) => note !== undefined);
 }
 
 export async function deleteWork(work: PageWork): Promise<void> {
-  for (const key of mirroredKeys()) mirrorOf(key)?.write(undefined);
   deleteTerminalFiles(browserStorage());
   browserStorage()?.removeItem(SHOW_ITEM);
   deleteAttempts();
@@ -81,7 +80,7 @@ export async function deleteWork(work: PageWork): Promise<void> {
 }
 
 /** Whether a key's text is edited outside a card: in the terminal, the Lab page, or the mystery editor. */
-export const hasNoCard = (key: string): boolean => isTerminalFile(key) || mirrorOf(key)?.isTrusted === false;
+export const hasNoCard = (key: string): boolean => isTerminalFile(key) || isEditorKey(key);
 
 /**
  * Makes `text` the current text for `key`. It's untrusted unless the history shows that the reader wrote it.
@@ -89,23 +88,9 @@ export const hasNoCard = (key: string): boolean => isTerminalFile(key) || mirror
  */
 export async function restoreText(work: PageWork, key: string, text: string): Promise<string | undefined> {
   if (isTerminalFile(key)) return addTerminalFile(key, text);
-  (await readDraft(work, key)).write(text, 'restored', FROM_OUTSIDE);
-  return mirrorOf(key)?.read() === text ? undefined : `Your browser couldn’t save “${key}”.`;
-}
-
-/**
- * Copies the texts in localStorage (mirrors.ts) into the database, which is a side effect of reading their
- * drafts.
- */
-async function syncMirrors(work: PageWork): Promise<void> {
-  const stored = (await work.contents()).revisions.map(({ cell }) => cell).filter(mirrorOf);
-  // A mirror that refused an edit has an older text, which would replace that edit.
-  for (const key of new Set([...mirroredKeys(), ...stored]))
-    if (!refusedTexts.has(key)) await readDraft(work, key);
-}
-
-async function readDraft(work: PageWork, key: string): Promise<Draft> {
   const draft = new Draft({ key, original: '' });
   await draft.load(work);
-  return draft;
+  if (draft.savedText !== text) draft.write(text, 'restored', FROM_OUTSIDE);
+  await work.save();
+  return work.saveError && `Your browser couldn’t save “${key}”.`;
 }

@@ -14,17 +14,11 @@ export interface ClusterNotes {
    * it.
    */
   readonly taken: Files;
-  /**
-   * A backup of the reader's code, from before they edited a shared link's code without running it. Only
-   * earlier releases write this.
-   */
-  readonly beforeLink?: string | undefined;
 }
 
 export function parseClusterNotes(json = '{}'): ClusterNotes {
   try {
-    const { taken, beforeLink } = JSON.parse(json);
-    return { taken: { ...taken }, beforeLink: typeof beforeLink === 'string' ? beforeLink : undefined };
+    return { taken: { ...JSON.parse(json).taken } };
   } catch {
     // Without notes, every changed tab counts as edited, so none is replaced.
     return { taken: {} };

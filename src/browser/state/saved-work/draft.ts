@@ -8,8 +8,7 @@ import { batch, type ReadonlySignal, signal } from '@preact/signals';
 import { withChangedFiles } from '../../../runtime/card-text.ts';
 import { reportWrite } from '../../base/dom/unsaved-edits.ts';
 import { combineEdits, withEditTimes } from './file-edits.ts';
-import { FileOrigins, marksOf, mirroredOrigin, savedOrigins, strictestOrigin } from './file-origins.ts';
-import { type Mirror, mirrorOf } from './mirrors.ts';
+import { FileOrigins, marksOf, savedOrigin, strictestOrigin } from './file-origins.ts';
 import { afterRun, FROM_OUTSIDE, isForeign, type Origin, OWN } from './origin.ts';
 import type { PageWork } from './page-work.ts';
 import {
@@ -21,6 +20,7 @@ import {
   revise,
   savedTextOf,
 } from './revision.ts';
+import { isOneFile } from './text-keys.ts';
 
 export interface DraftSource {
   /** The name that the text is saved under. */
@@ -62,9 +62,6 @@ export class Draft {
   readonly #work = signal<DraftStorage | undefined>(undefined);
   /** The changes that were made before the database was open. */
   readonly #pendingChanges: Change[] = [];
-  readonly #mirror: Mirror | undefined;
-  /** The last text seen in the mirror (the copy in localStorage). */
-  #mirrored: { readonly text: string | undefined } | undefined;
   #opening: Promise<void> | undefined;
   #isRevisionEnded = false;
 
@@ -77,11 +74,8 @@ export class Draft {
   constructor(source: DraftSource) {
     const { original, bookTexts = [original], isFromOutside } = source;
     this.#source = source;
-    this.#mirror = mirrorOf(source.key);
-    this.#origins = new FileOrigins(isFromOutside ? [] : bookTexts, this.#mirror !== undefined);
-    this.#text.value = this.savedText ?? original;
-    // Distrust a text from localStorage until the history has loaded and shows where it came from.
-    if (this.#text.peek() !== original && !this.#mirror?.isTrusted) this.distrust();
+    this.#origins = new FileOrigins(isFromOutside ? [] : bookTexts, isOneFile(source.key));
+    this.#text.value = original;
     if (isFromOutside) this.#origin.value = afterRun(FROM_OUTSIDE);
     this.#origin.subscribe(() => this.#saveThatItRan());
   }
@@ -109,7 +103,7 @@ export class Draft {
 
   /** The reader's saved text, or undefined if they haven't changed the original or have reset it. */
   get savedText(): string | undefined {
-    return this.isOpen ? savedTextOf(this.#history.value.at(-1)) : this.#mirror?.read();
+    return savedTextOf(this.#history.value.at(-1));
   }
 
   /** Like `savedText`, but it skips the texts that have someone else's code. */
@@ -164,12 +158,6 @@ export class Draft {
     // A tab that was asleep may have missed an edit.
     document.addEventListener('visibilitychange', () => document.hidden || void this.load(work));
     await loaded;
-    // Earlier releases didn't save `waitsForRun`. If the card's last saved run has this text, the reader
-    // already ran it.
-    if (this.#origin.peek().waitsForRun && this.#history.peek().at(-1)?.waitsForRun === undefined) {
-      const last = await work.lastRun(key);
-      if (last?.code === this.#text.peek()) this.allowRuns();
-    }
   }
 
   /** Loads the saved history once. Unlike `open`, it doesn't follow other tabs' edits. */
@@ -178,7 +166,6 @@ export class Draft {
     batch(() => {
       this.#work.value = work;
       this.#merge(revisions);
-      this.#merge(this.#importMirrorEdit(work));
       const saved = this.#source.isShared ? this.savedText : undefined;
       for (const change of this.#pendingChanges.splice(0))
         if (saved === undefined) this.#save(change);
@@ -231,11 +218,6 @@ export class Draft {
     this.#origin.value = { ...this.#origin.peek(), mayUseNetwork: true };
   }
 
-  /** Treats the current text as someone else's, so that it won't run until the reader presses Run. */
-  distrust(): void {
-    this.#origin.value = FROM_OUTSIDE;
-  }
-
   /** Returns the origin of a text. One that this draft has never held counts as someone else's. */
   originOf(text: string): Origin {
     return text === this.#text.peek() ? this.#origin.peek() : this.#origins.of(text, FROM_OUTSIDE);
@@ -265,58 +247,20 @@ export class Draft {
     const work = this.#work.peek();
     if (!work) {
       this.#pendingChanges.push(change);
-      // Only copy the reader's own typing to localStorage. Other changes would overwrite a text that the
-      // history may not have yet.
-      if (change.reason === 'typed' && !change.isFromOutside) this.#mirror?.write(change.text);
       return;
     }
-    this.#addToHistory(this.#importMirrorEdit(work));
     const newest = this.#history.peek().at(-1);
     const { key: cell, original, isShared } = this.#source;
     const revision = revise(newest, { ...change, cell, tab: work.tab }, Date.now(), this.#isRevisionEnded);
     this.#saveRevision(isShared ? withEditTimes(revision, newest, original) : revision);
     this.#isRevisionEnded = false;
-    if (!this.#mirror || (this.#mirror.isTrusted && change.isFromOutside)) return;
-    reportWrite(cell, this.#mirror.write(savedTextOf(change)) ? undefined : change.text);
-    this.#mirrored = { text: this.#mirror.read() };
-  }
-
-  /**
-   * Saves an edit that an older release made to the mirror in localStorage. Returns the new revision, if any.
-   */
-  #importMirrorEdit(work: DraftStorage): Revision[] {
-    const seen = this.#mirrored;
-    const text = this.#mirror?.read();
-    if (!this.#mirror || (seen && seen.text === text)) return [];
-    this.#mirrored = { text };
-    const { isTrusted } = this.#mirror;
-    if (text === (isTrusted ? this.ownText : this.savedText)) return [];
-    const history = this.#history.peek();
-    // The revision that records this text's origin may be unreadable, or still on its way from another tab.
-    const mayLackMarks = work.saveError || (seen && history.at(-1)?.isFromOutside);
-    const origin =
-      isTrusted || text === undefined
-        ? OWN
-        : (mirroredOrigin(history, text) ?? (mayLackMarks ? FROM_OUTSIDE : OWN));
-    const change: Change =
-      text === undefined ? { text: this.#source.original, reason: 'reset' } : { text, reason: 'typed' };
-    // Use a different tab ID, so that the next keystroke starts a new revision instead of overwriting this
-    // one.
-    const tab = `${work.tab} mirror`;
-    const revision = revise(
-      history.at(-1),
-      { ...change, ...marksOf(origin), cell: this.#source.key, tab },
-      Date.now(),
-    );
-    void work.saveRevision(revision);
-    return [revision];
   }
 
   #saveThatItRan(): void {
     const origin = this.#origin.peek();
     const newest = this.#history.peek().at(-1);
     const hasRun = origin.kind === 'outside' && !origin.waitsForRun;
-    if (hasRun && newest?.text === this.#text.peek() && newest.waitsForRun !== false)
+    if (hasRun && newest?.text === this.#text.peek() && newest.waitsForRun)
       this.#saveRevision({ ...newest, ...marksOf(origin), at: newest.at + 1 });
   }
 
@@ -329,14 +273,8 @@ export class Draft {
 
   #addToHistory(revisions: readonly Revision[]): void {
     if (revisions.length === 0) return;
-    const history = (this.#history.value = mergeHistories(this.#history.peek(), revisions));
-    const origins = savedOrigins(history, this.#source.original);
-    for (const [index, revision] of history.entries()) {
-      if (!revisions.includes(revision)) continue;
-      const isUnmarked = this.#mirror && revision.waitsForRun === undefined;
-      const origin = isUnmarked ? mirroredOrigin(history, revision.text) : origins[index];
-      this.#origins.remember(revision.text, origin ?? FROM_OUTSIDE);
-    }
+    this.#history.value = mergeHistories(this.#history.peek(), revisions);
+    for (const revision of revisions) this.#origins.remember(revision.text, savedOrigin(revision));
   }
 
   /** Saves a revision with both tabs' edits, if one tab has saved without knowing the other's. */

@@ -6,27 +6,14 @@
 import { isYaml } from '../../../runtime/card-text.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
 import { filesByName } from './file-edits.ts';
-import { FROM_OUTSIDE, type Origin, OWN } from './origin.ts';
-import { inferOutsideFlags } from './outside-text.ts';
-import type { OriginMarks, Revision } from './revision.ts';
+import { type Origin, OWN } from './origin.ts';
+import type { OriginMarks } from './revision.ts';
 
 export const marksOf = ({ kind, waitsForRun }: Origin): OriginMarks =>
   kind === 'own' ? { waitsForRun } : { isFromOutside: true, waitsForRun };
 
-/** Returns each revision's origin. Someone else's code only runs automatically if it's known to have run. */
-export const savedOrigins = (history: readonly Revision[], original?: string): Origin[] =>
-  inferOutsideFlags(history, original).map((isOutside, index) =>
-    isOutside ? { kind: 'outside', waitsForRun: history[index]?.waitsForRun ?? true } : OWN,
-  );
-
-/**
- * Returns the origin of a text from localStorage (mirrors.ts). It uses the first revision with that text,
- * because older releases save the text again without its origin.
- */
-export function mirroredOrigin(history: readonly Revision[], text: string): Origin | undefined {
-  const first = history.find((revision) => revision.text === text);
-  return first && (first.isFromOutside ? FROM_OUTSIDE : OWN);
-}
+export const savedOrigin = (marks: OriginMarks | undefined): Origin =>
+  marks?.isFromOutside ? { kind: 'outside', waitsForRun: marks.waitsForRun } : OWN;
 
 /** Combines several origins into the most restrictive one, for a text with parts from each. */
 export function strictestOrigin(...origins: readonly Origin[]): Origin {

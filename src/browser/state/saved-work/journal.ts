@@ -5,7 +5,7 @@
  */
 
 import { storedItem } from '../../base/dom/browser-storage.ts';
-import { type Revision, revisionKeyOf } from './revision.ts';
+import { type OldRevision, type Revision, revisionKeyOf } from './revision.ts';
 
 const PREFIX = 'one-pod.unsaved.';
 
@@ -15,14 +15,14 @@ export function addToJournal(revision: Revision): void {
 }
 
 /** Removes the entries for revisions that are now in the database, unless an entry is newer. */
-export function removeFromJournal(revisions: readonly Revision[]): void {
+export function removeFromJournal(revisions: readonly OldRevision[]): void {
   const saved = new Map(revisions.map((revision) => [revisionKeyOf(revision), revision.at]));
   for (const entry of readJournal())
     if (entry.at <= (saved.get(revisionKeyOf(entry)) ?? -1))
       localStorage.removeItem(PREFIX + revisionKeyOf(entry));
 }
 
-export function readJournal(): Revision[] {
+export function readJournal(): OldRevision[] {
   try {
     return Object.keys(localStorage)
       .filter((key) => key.startsWith(PREFIX))

@@ -1,7 +1,4 @@
-/**
- * The last result of each changed program. Results have a database of their own, so that the one with the reader's work
- * stays at the version that the first release can open. Running a program again restores its result, so errors are ignored.
- */
+/** The last result of each changed program. Running a program again restores its result, so errors are ignored. */
 import { type IDBPObjectStore, openDB } from 'idb';
 import { runAndCommit } from './run-and-commit.ts';
 import type { SavedRun } from './schema.ts';

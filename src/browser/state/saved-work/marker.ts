@@ -8,9 +8,7 @@ import { readJson, storedItem } from '../../base/dom/browser-storage.ts';
 const markerItem = storedItem('localStorage', 'one-pod.kept');
 
 export interface ProgressMarker {
-  /**
-   * The keys of the cards that may have saved code. A step's key implies its workbench's (owning-card.ts).
-   */
+  /** The keys of the cards that may have saved code. */
   readonly texts: readonly string[];
   /**
    * Maps each solved task's key to its step number, or to 0 if it's not in a step, as for a chapter question.
@@ -35,6 +33,7 @@ export function readMarker(): ProgressMarker {
       latest,
       warmUps,
     } = readJson<Partial<ProgressMarker>>(markerItem) ?? {};
+    // The database's upgrade can move a step's text to its workbench, and pages read the marker before that.
     const moved = texts.flatMap((key) => workbenchAfter(key) ?? []).map(workbenchKey);
     return { texts: [...new Set([...texts, ...moved])], solved, read, latest, warmUps };
   } catch {

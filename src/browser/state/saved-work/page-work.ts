@@ -3,12 +3,13 @@
  * (marker.ts) in sync.
  */
 
+import { reportWrite } from '../../base/dom/unsaved-edits.ts';
 import { readMarker } from './marker.ts';
 import { rememberPort } from './other-port.ts';
 import { requestPersistentStorage } from './persistence.ts';
 import { saveUsedSolutions, updateMarker } from './progress.ts';
 import type { Revision } from './revision.ts';
-import type { SavedRun, SolvedExercise } from './schema.ts';
+import { type SavedRun, type SolvedExercise, VERSION } from './schema.ts';
 import { Work, type WorkContents } from './work.ts';
 
 type TabMessage = { readonly type: 'revision'; readonly revision: Revision } | { readonly type: 'replaced' };
@@ -17,7 +18,9 @@ export class PageWork {
   /** Identifies this tab in the revisions that it writes. */
   readonly tab: string = randomId();
   readonly #work: Work;
-  readonly #channel = 'BroadcastChannel' in window ? new BroadcastChannel('one-pod.work') : undefined;
+  /** The name has the database's version, so that tabs only exchange revisions of the same shape. */
+  readonly #channel =
+    'BroadcastChannel' in window ? new BroadcastChannel(`one-pod.work.${VERSION}`) : undefined;
   readonly #listeners = new Set<(message: TabMessage) => void>();
 
   constructor(work: Work) {
@@ -25,6 +28,14 @@ export class PageWork {
     this.#channel?.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => {
       for (const listener of this.#listeners) listener(data);
     });
+    void work.lateOpening?.then(() => {
+      if (!work.saveError) reportWrite('database', undefined);
+      for (const listener of this.#listeners) listener({ type: 'replaced' });
+    });
+  }
+
+  get lateOpening(): Promise<void> | undefined {
+    return this.#work.lateOpening;
   }
 
   get saveError(): string | undefined {
@@ -35,8 +46,9 @@ export class PageWork {
     return this.#work.history(cell);
   }
 
-  hasMoved(cell: string): Promise<boolean> {
-    return this.#work.hasMoved(cell);
+  /** Resolves when all earlier changes are written, or `saveError` says why not. */
+  save(): Promise<void> {
+    return this.#work.save();
   }
 
   async contents(): Promise<WorkContents> {

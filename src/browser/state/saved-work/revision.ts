@@ -10,8 +10,8 @@ export type RevisionReason = 'typed' | 'reset' | 'solution' | 'undone' | 'restor
 export interface OriginMarks {
   /** Set if the text came from a link, a handout or a file, or is an edit of such a text. */
   readonly isFromOutside?: true;
-  /** Whether the code won't run until the reader presses Run. Missing in revisions from earlier releases. */
-  readonly waitsForRun?: boolean;
+  /** Whether the code won't run until the reader presses Run. */
+  readonly waitsForRun: boolean;
 }
 
 export interface Revision extends OriginMarks {
@@ -28,6 +28,9 @@ export interface Revision extends OriginMarks {
   readonly editedAt?: Readonly<Record<string, number>>;
 }
 
+/** A revision from a work file, the journal or a database below version 5, which may lack its marks. */
+export type OldRevision = Omit<Revision, 'waitsForRun'> & Partial<OriginMarks>;
+
 /** Typing starts a new revision once the current one reaches this age, or has been idle for `IDLE_MS`. */
 const AGE_MAX_MS = 60_000;
 const IDLE_MS = 30_000;
@@ -36,12 +39,12 @@ const IDLE_MS = 30_000;
 const updatableReasons: readonly RevisionReason[] = ['typed', 'link'];
 
 /** Orders revisions by time. Ties are broken by tab ID, so that all tabs agree on the order. */
-export function compareRevisions(a: Revision, b: Revision): number {
+export function compareRevisions(a: OldRevision, b: OldRevision): number {
   return a.at - b.at || a.began - b.began || (a.tab < b.tab ? -1 : a.tab > b.tab ? 1 : 0);
 }
 
 /** Returns a revision's unique key. */
-export const revisionKeyOf = ({ cell, began, tab }: Revision): string => `${cell}\n${began}\n${tab}`;
+export const revisionKeyOf = ({ cell, began, tab }: OldRevision): string => `${cell}\n${began}\n${tab}`;
 
 /** Returns a revision's text, or undefined if there's no revision or it's a reset to the book's text. */
 export const savedTextOf = (revision: Pick<Revision, 'reason' | 'text'> | undefined): string | undefined =>
@@ -73,8 +76,8 @@ export function revise(
 }
 
 /** Merges two histories, oldest first. If a revision is in both, its later state wins. */
-export function mergeHistories(a: readonly Revision[], b: readonly Revision[]): Revision[] {
-  const merged = new Map<string, Revision>();
+export function mergeHistories<T extends OldRevision = Revision>(a: readonly T[], b: readonly T[]): T[] {
+  const merged = new Map<string, T>();
   for (const revision of [...a, ...b]) {
     const known = merged.get(revisionKeyOf(revision));
     if (!known || compareRevisions(known, revision) < 0) merged.set(revisionKeyOf(revision), revision);

@@ -1,8 +1,5 @@
-/**
- * The IndexedDB schema for a reader's work, and its migrations. Never change a released migration, because
- * old databases are upgraded by running the migrations in order.
- */
-import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
+/** The IndexedDB schema for a reader's work. migration/upgrade.ts creates it, and converts older versions. */
+import type { DBSchema } from 'idb';
 import type { Output } from '../../../runtime/protocol.ts';
 import type { Revision } from './revision.ts';
 
@@ -39,38 +36,10 @@ export interface WorkSchema extends DBSchema {
   /**
    * The revisions of all cells. The key starts with the cell, so one range query returns a cell's history.
    */
-  revisions: { key: [cell: string, began: number, tab: string]; value: Revision };
+  texts: { key: [cell: string, began: number, tab: string]; value: Revision };
   solved: { key: string; value: SolvedExercise };
   read: { key: number; value: ReadStep };
-  /** Each cell's last run. This store only exists in version 4, and new results go to last-runs.ts. */
-  runs: { key: string; value: SavedRun };
 }
 
 export const DATABASE = 'one-pod';
-
-type Migration = (
-  database: IDBPDatabase<WorkSchema>,
-  transaction: IDBPTransaction<WorkSchema, StoreNames<WorkSchema>[], 'versionchange'>,
-) => void;
-
-/**
- * The migrations, in order. Releases on one host share the database, so a migration may only add to it. The
- * first release can't open a version above 3, and another release has already used version 4. So prefer a
- * separate database for new data.
- */
-const migrations: readonly Migration[] = [
-  (database) => database.createObjectStore('revisions', { keyPath: ['cell', 'began', 'tab'] }),
-  (database) => database.createObjectStore('solved', { keyPath: 'cell' }),
-  (database) => database.createObjectStore('read', { keyPath: 'step' }),
-];
-
-export const VERSION = migrations.length;
-
-/** Brings a database of an older version to this one. */
-export function migrate(
-  database: IDBPDatabase<WorkSchema>,
-  from: number,
-  transaction: IDBPTransaction<WorkSchema, StoreNames<WorkSchema>[], 'versionchange'>,
-): void {
-  for (const migration of migrations.slice(from)) migration(database, transaction);
-}
+export const VERSION = 5;

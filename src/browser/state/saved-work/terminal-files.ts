@@ -20,7 +20,7 @@ export const isTerminalFile = (key: string): boolean => KEY.test(key);
 
 /**
  * Returns a revision for each terminal file that's new, changed or removed, compared with `stored`.
- * @param stored the database's revisions, oldest first. Older releases saved the terminal's files there.
+ * @param stored the database's revisions, oldest first. They may include versions of the terminal's files.
  */
 export function terminalRevisions(stored: readonly Revision[], tab: string): Revision[] {
   const texts = new Map([undefined, ...variantsWithFiles()].flatMap(textsIn));
@@ -34,7 +34,7 @@ export function terminalRevisions(stored: readonly Revision[], tab: string): Rev
     const last = stored.findLast((revision) => revision.cell === cell);
     if (text === savedTextOf(last)) return [];
     const reason = text === undefined ? 'reset' : 'restored';
-    return revise(last, { cell, tab, reason, text: text ?? '' }, Date.now());
+    return revise(last, { cell, tab, reason, text: text ?? '', waitsForRun: false }, Date.now());
   });
 }
 

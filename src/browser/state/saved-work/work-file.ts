@@ -2,26 +2,26 @@
 
 import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
 import { isJsonObject } from '@one-pod/simulator/api/object.ts';
-import type { ExportedWork } from './all-work.ts';
+import type { WorkInFile } from './all-work.ts';
 import { isSavedImage } from './image-data.ts';
-import type { Revision } from './revision.ts';
+import type { OldRevision } from './revision.ts';
 import type { ReadStep, SolvedExercise } from './schema.ts';
 
 const FORMAT = 'one-pod work';
 /** The version of the format. Version 1 has no `read` list. The list `images` is optional. */
 const VERSION = 2;
 
-export function writeWorkFile({ revisions: all, solved, read, images = [] }: ExportedWork): string {
+export function writeWorkFile({ revisions: all, solved, read, images = [] }: WorkInFile): string {
   // Omit the fields about trust, because all imported code is untrusted anyway. Only tabs need `editedAt`.
   const revisions = all.map(({ isFromOutside, waitsForRun, editedAt, ...revision }) => revision);
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read, ...(images.length > 0 && { images }) }, null, 1)}\n`;
 }
 
-export const openWorkFile = async (file: Blob): Promise<ExportedWork> =>
+export const openWorkFile = async (file: Blob): Promise<WorkInFile> =>
   readWorkFile(fileText(new Uint8Array(await file.arrayBuffer())));
 
 /** Parses and validates a work file. If it's invalid, throws an error with a message for the reader. */
-export function readWorkFile(text: string): ExportedWork {
+export function readWorkFile(text: string): WorkInFile {
   const file = parse(text);
   if (!isJsonObject(file) || file['format'] !== FORMAT)
     throw new Error('This book didn’t save this file. Choose one that you made with “Save as a file”.');
@@ -39,7 +39,7 @@ export function readWorkFile(text: string): ExportedWork {
   if (!read.every(isRead)) throw new Error(damaged('the list of steps you’ve read is incomplete'));
   if (!Array.isArray(images) || !images.every(isSavedImage)) throw new Error(damaged('an image is invalid'));
   return {
-    revisions: revisions.map(({ cell, began, at, tab, reason, text }: Revision) => ({
+    revisions: revisions.map(({ cell, began, at, tab, reason, text }: OldRevision) => ({
       cell,
       began,
       at,
@@ -67,7 +67,7 @@ function parse(text: string): unknown {
 
 const reasons: readonly string[] = ['typed', 'reset', 'solution', 'undone', 'restored', 'link'];
 
-function isRevision(value: unknown): value is Revision {
+function isRevision(value: unknown): value is OldRevision {
   if (!isJsonObject(value)) return false;
   const { cell, began, at, tab, reason, text } = value;
   return (

@@ -3,15 +3,16 @@
  * can't save, as in a private window or on a full disk, the work stays in memory and `saveError` is set.
  */
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
-import { lessonKey, workbenchOf } from '../../../explain/workbenches.ts';
 import { addToJournal, readJournal, removeFromJournal } from './journal.ts';
 import { deleteRuns, loadRun, saveRun } from './last-runs.ts';
-import { owningCardOf, withOwningCard } from './owning-card.ts';
+import { readMarker, writeMarker } from './marker.ts';
+import { MIRROR_TAB, revisionsFrom } from './migration/leftovers.ts';
+import { readMirrors, removeMirrors } from './migration/mirrors.ts';
+import { readWithoutUpgrade, upgrade } from './migration/upgrade.ts';
 import { mergeHistories, type Revision, revisionKeyOf } from './revision.ts';
 import { runAndCommit } from './run-and-commit.ts';
 import {
   DATABASE,
-  migrate,
   type ReadStep,
   type SavedRun,
   type SolvedExercise,
@@ -26,68 +27,99 @@ export interface WorkContents {
   readonly read: readonly ReadStep[];
 }
 
+/** How long a page waits for the database. A frozen tab holds up an upgrade, and no event always says so. */
+const WAIT_MS = 5000;
+export const WAITING_MESSAGE =
+  'Your saved work hasn’t opened yet. Close the book’s other tabs, and it will appear.';
+const NOT_UPGRADED_MESSAGE =
+  'Couldn’t update your saved work for this version of the book. Free up some space, and reload this page.';
+const OUTDATED_MESSAGE = 'A newer version of the book has opened your work. Reload this page.';
+
 export class Work {
   /** A message for the reader about why their work isn't being saved, or undefined if saving works. */
   saveError: string | undefined;
+  /** Set while the page goes on without the database. Resolves when the database has opened after all. */
+  lateOpening: Promise<void> | undefined;
   #database: IDBPDatabase<WorkSchema> | undefined;
   /** Changes that haven't been written to the database yet. */
   readonly #unsaved = new Map<string, Revision>();
   readonly #unsavedSolved = new Map<string, SolvedExercise>();
   readonly #unsavedRead = new Map<number, ReadStep>();
-  #reconnected: Promise<void> | undefined;
+  /** Removes the imported leftovers from localStorage. It's called once the database has them. */
+  #removeLeftovers: (() => void) | undefined;
   #saving: Promise<void> | undefined;
   #writing: Promise<void> = Promise.resolve();
 
   static async open(): Promise<Work> {
     const work = new Work();
-    await work.#connect(VERSION);
-    const revisions = readJournal();
-    if (revisions.length > 0) await work.merge({ revisions, solved: [], read: [] });
+    const connected = work.#connect();
+    const isLate = await new Promise<boolean>((resolve) => {
+      const timer = setTimeout(resolve, WAIT_MS, true);
+      void connected.then(() => resolve(false)).then(() => clearTimeout(timer));
+    });
+    if (isLate && !work.#database) work.saveError ??= WAITING_MESSAGE;
+    await work.#importLeftovers();
+    if (isLate)
+      work.lateOpening = connected.then(async () => {
+        await work.#importLeftovers();
+        await work.save();
+        work.lateOpening = undefined;
+      });
     return work;
   }
 
-  /**
-   * Opens the database. If a newer release has upgraded it, opens that version, which is safe because
-   * migrations only add.
-   */
-  async #connect(version?: number): Promise<void> {
+  async #connect(): Promise<void> {
+    let upgraded: ReturnType<typeof upgrade> | undefined;
     try {
-      this.#database = await openDB<WorkSchema>(DATABASE, version, {
-        upgrade: (database, from, _to, transaction) => migrate(database, from, transaction),
-        // Another tab wants to upgrade or delete the database, and waits until this one has closed it.
-        blocking: (_current, wanted) => {
-          this.close();
-          if (wanted === null) this.#handleLostDatabase();
-          else this.#reconnected = this.#connect();
+      this.#database = await openDB<WorkSchema>(DATABASE, VERSION, {
+        upgrade(_database, _from, _to, transaction) {
+          upgraded = upgrade(transaction as never);
+          // Without the abort, an exception would commit half of the upgrade. `openDB` reports the failure.
+          upgraded.catch(() => transaction.abort()).catch(() => {});
+          transaction.done.catch(() => {});
         },
+        // Another tab wants to upgrade or delete the database, and waits until this one has closed it.
+        blocking: (_current, wanted) =>
+          this.#handleLostDatabase(wanted === null ? undefined : OUTDATED_MESSAGE),
         terminated: () => this.#handleLostDatabase(),
       });
+      this.saveError = undefined;
+      const finishUpgrade = await upgraded;
+      for (const revision of (await finishUpgrade?.()) ?? []) await this.saveRevision(revision);
     } catch (error) {
-      if ((error as Error).name === 'VersionError') await this.#connect();
-      else this.saveError = describeStorageError(error);
+      this.saveError = upgraded ? NOT_UPGRADED_MESSAGE : describeStorageError(error);
+      if (upgraded) this.#addUnsaved(await readWithoutUpgrade());
     }
   }
 
-  /**
-   * Returns this cell's revisions, oldest first. Some may be stored under another key (see owning-card.ts).
-   */
+  /** Imports the texts in localStorage. They stay there until a write to the database has committed. */
+  async #importLeftovers(): Promise<void> {
+    const [journal, mirrors] = [readJournal(), readMirrors()];
+    if (journal.length + mirrors.length === 0) return;
+    const { revisions: stored } = await this.contents();
+    const revisions = revisionsFrom({ journal, mirrors }, stored, this.saveError === undefined);
+    this.#addUnsaved(revisions);
+    // If the write fails, the journal tells the next page that a mirror's text is older than later edits.
+    for (const revision of revisions) if (revision.tab === MIRROR_TAB) addToJournal(revision);
+    this.#removeLeftovers = () => {
+      removeFromJournal(journal);
+      if (JSON.stringify(readMirrors()) === JSON.stringify(mirrors)) removeMirrors();
+      const marker = readMarker();
+      const texts = new Set([...marker.texts, ...[...stored, ...revisions].map(({ cell }) => cell)]);
+      writeMarker({ ...marker, texts: [...texts] });
+    };
+    await this.save();
+  }
+
+  #addUnsaved(revisions: readonly Revision[]): void {
+    for (const revision of mergeHistories([...this.#unsaved.values()], revisions))
+      this.#unsaved.set(revisionKeyOf(revision), revision);
+  }
+
+  /** Returns this cell's revisions, oldest first. */
   async history(cell: string): Promise<Revision[]> {
-    const workbench = workbenchOf(cell);
-    const keys = new Set([cell, workbench ? lessonKey(workbench) : cell]);
-    const stored = await Promise.all([...keys].map((key) => this.#loadRevisions(key)));
-    return mergeHistories([], stored.flat().map(withOwningCard)).filter((revision) => revision.cell === cell);
-  }
-
-  /**
-   * Whether the newest text saved under this step's key opens on its workbench instead (see owning-card.ts).
-   */
-  async hasMoved(cell: string): Promise<boolean> {
-    return owningCardOf(cell, (await this.#loadRevisions(cell)).at(-1)?.text) !== cell;
-  }
-
-  async #loadRevisions(cell: string): Promise<Revision[]> {
     const stored = await this.#load([], (database) =>
-      runAndCommit(database.transaction('revisions'), ({ store }) =>
+      runAndCommit(database.transaction('texts'), ({ store }) =>
         store.getAll(IDBKeyRange.bound([cell], [cell, []])),
       ),
     );
@@ -99,17 +131,17 @@ export class Work {
   saveRevision(revision: Revision): Promise<void> {
     this.#unsaved.set(revisionKeyOf(revision), revision);
     addToJournal(revision);
-    return this.#save();
+    return this.save();
   }
 
   markSolved(solved: SolvedExercise): Promise<void> {
     this.#unsavedSolved.set(solved.cell, solved);
-    return this.#save();
+    return this.save();
   }
 
   markRead(read: ReadStep): Promise<void> {
     this.#unsavedRead.set(read.step, read);
-    return this.#save();
+    return this.save();
   }
 
   /** Saves a program's last run. Errors are ignored, because the run can be repeated. */
@@ -117,14 +149,13 @@ export class Work {
     await saveRun(run);
   }
 
-  async lastRun(cell: string): Promise<SavedRun | undefined> {
-    const run = (await loadRun(cell)) ?? (await this.#withOlderRuns((runs) => runs.get(cell)));
-    return owningCardOf(cell, run?.code) === cell ? run : undefined;
+  lastRun(cell: string): Promise<SavedRun | undefined> {
+    return loadRun(cell);
   }
 
   async contents(): Promise<WorkContents> {
     const stored = await this.#load({ revisions: [], solved: [], read: [] }, async (database) => ({
-      revisions: await runAndCommit(database.transaction('revisions'), ({ store }) => store.getAll()),
+      revisions: await runAndCommit(database.transaction('texts'), ({ store }) => store.getAll()),
       solved: await runAndCommit(database.transaction('solved'), ({ store }) => store.getAll()),
       read: await runAndCommit(database.transaction('read'), ({ store }) => store.getAll()),
     }));
@@ -138,32 +169,22 @@ export class Work {
   /** Merges `more` into the saved work. */
   async merge(more: WorkContents): Promise<void> {
     const { revisions, solved, read } = mergeContents(await this.contents(), more);
-    for (const revision of revisions) this.#unsaved.set(revisionKeyOf(revision), revision);
+    this.#addUnsaved(revisions);
     for (const one of solved) this.#unsavedSolved.set(one.cell, one);
     for (const one of read) this.#unsavedRead.set(one.step, one);
-    await this.#save();
+    await this.save();
   }
 
   async deleteAll(): Promise<void> {
     await this.#saving;
+    this.#removeLeftovers = undefined;
     this.#unsaved.clear();
     this.#unsavedSolved.clear();
     this.#unsavedRead.clear();
     await this.#write((revisions, solved, read) => [revisions.clear(), solved.clear(), read.clear()]);
     removeFromJournal(readJournal());
-    await Promise.all([deleteRuns(), this.#withOlderRuns((runs) => runs.clear())]);
-  }
-
-  /** Calls `use` with the legacy `runs` store, which only version 4 has. Otherwise resolves to undefined. */
-  async #withOlderRuns<T>(
-    use: (runs: IDBPObjectStore<WorkSchema, ['runs'], 'runs', 'readwrite'>) => Promise<T>,
-  ): Promise<T | undefined> {
-    try {
-      const transaction = this.#database?.transaction('runs', 'readwrite');
-      return transaction && (await runAndCommit(transaction, ({ store }) => use(store)));
-    } catch {
-      return undefined;
-    }
+    removeMirrors();
+    await deleteRuns();
   }
 
   close(): void {
@@ -171,13 +192,14 @@ export class Work {
     this.#database = undefined;
   }
 
-  #handleLostDatabase(): void {
+  #handleLostDatabase(
+    message = 'The browser closed its storage, so your changes aren’t being saved. Reload this page.',
+  ): void {
     this.close();
-    this.saveError = 'The browser closed its storage, so your changes aren’t being saved. Reload this page.';
+    this.saveError = message;
   }
 
   async #load<T>(fallback: T, read: (database: IDBPDatabase<WorkSchema>) => Promise<T>): Promise<T> {
-    await this.#reconnected;
     if (!this.#database) return fallback;
     try {
       return await read(this.#database);
@@ -190,7 +212,7 @@ export class Work {
   /**
    * Queues a write of all unsaved changes. Calls in the same tick share one write, and writes never overlap.
    */
-  #save(): Promise<void> {
+  save(): Promise<void> {
     this.#saving ??= Promise.resolve().then(async () => {
       this.#saving = undefined;
       this.#writing = this.#writing.then(() => this.#saveNow());
@@ -203,12 +225,15 @@ export class Work {
     const revisions = [...this.#unsaved];
     const solved = [...this.#unsavedSolved];
     const read = [...this.#unsavedRead];
+    const removeLeftovers = this.#removeLeftovers;
     const isWritten = await this.#write((revisionStore, solvedStore, readStore) => [
       ...revisions.map(([, revision]) => revisionStore.put(revision)),
       ...solved.map(([, one]) => solvedStore.put(one)),
       ...read.map(([, one]) => readStore.put(one)),
     ]);
     if (!isWritten) return;
+    removeLeftovers?.();
+    if (this.#removeLeftovers === removeLeftovers) this.#removeLeftovers = undefined;
     removeFromJournal(revisions.map(([, revision]) => revision));
     for (const [key, revision] of revisions)
       if (this.#unsaved.get(key) === revision) this.#unsaved.delete(key);
@@ -220,19 +245,18 @@ export class Work {
   /** Runs `write` in one transaction over all three stores, and returns whether it succeeded. */
   async #write(
     write: (
-      revisions: WritableStore<'revisions'>,
+      revisions: WritableStore<'texts'>,
       solved: WritableStore<'solved'>,
       read: WritableStore<'read'>,
     ) => readonly Promise<unknown>[],
   ): Promise<boolean> {
-    await this.#reconnected;
     if (!this.#database) return false;
     try {
-      const transaction = this.#database.transaction(['revisions', 'solved', 'read'], 'readwrite');
+      const transaction = this.#database.transaction(['texts', 'solved', 'read'], 'readwrite');
       await runAndCommit(transaction, () =>
         Promise.all(
           write(
-            transaction.objectStore('revisions'),
+            transaction.objectStore('texts'),
             transaction.objectStore('solved'),
             transaction.objectStore('read'),
           ),
@@ -247,9 +271,9 @@ export class Work {
   }
 }
 
-type WritableStore<Name extends 'revisions' | 'solved' | 'read'> = IDBPObjectStore<
+type WritableStore<Name extends 'texts' | 'solved' | 'read'> = IDBPObjectStore<
   WorkSchema,
-  ('revisions' | 'solved' | 'read')[],
+  ('texts' | 'solved' | 'read')[],
   Name,
   'readwrite'
 >;
@@ -274,6 +298,7 @@ function firstOfEach<T extends { readonly at: number }>(all: readonly T[], keyOf
 
 function describeStorageError(error: unknown): string {
   const { name = '' } = error as { name?: string };
+  if (name === 'VersionError') return OUTDATED_MESSAGE;
   return name === 'QuotaExceededError'
     ? 'Your browser has no more room for this site. Free up some space, or use another browser.'
     : 'Your browser doesn’t let this page save anything. Allow site data, or use another browser.';

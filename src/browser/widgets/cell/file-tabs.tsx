@@ -4,14 +4,14 @@
  */
 import type { VNode } from 'preact';
 import type { Cell } from './cell.ts';
-import { fileNameOf, originalFor, shownTabs, tabsOf } from './source.ts';
+import { fileNameOf, shownTabs, tabsOf } from './source.ts';
 
 const moves: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
   const [files, originals] = [
     tabsOf(cell.source, cell.text.value),
-    tabsOf(cell.source, originalFor(cell.source, cell.text.value)),
+    tabsOf(cell.source, cell.source.original),
   ];
   const open = fileNameOf(cell.tabs.file);
   const folded = cell.extensions.get('foldedFiles')?.();

@@ -2,6 +2,7 @@
 import { computed } from '@preact/signals';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
+import { WAITING_MESSAGE } from '../../state/saved-work/work.ts';
 import type { Notice, Notices } from './notices.tsx';
 import { type CellSource, yamlExerciseOf } from './source.ts';
 
@@ -13,6 +14,8 @@ const WAITS_FOR_RUN_NOTICE: Notice = {
 export async function openDraft(draft: Draft, source: CellSource, notices: Notices): Promise<PageWork> {
   const work = await pageWork();
   await draft.open(work);
+  if (work.lateOpening) notices.show('late', { tone: 'warning', message: WAITING_MESSAGE });
+  void work.lateOpening?.then(() => notices.show('late', undefined));
   draft.origin.subscribe(({ kind, waitsForRun }) => {
     const hasLinkNotice = notices.byName.peek()['link'] && draft.undoable === 'link';
     notices.show(

@@ -11,7 +11,6 @@ import { splitIntoSpans } from '../../base/code/spans.ts';
 import type { Cell } from './cell.ts';
 import { offsetAt, selectedOffsets } from './click-offset.ts';
 import { CodeLines, type TokensByLine } from './code-lines.tsx';
-import { originalFor } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -41,7 +40,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     () => (
       <CodeLines
         lines={lines}
-        original={fileIn(originalFor(cell.source, text), cell.tabs.open.value) ?? ''}
+        original={fileIn(cell.source.original, cell.tabs.open.value) ?? ''}
         language={isYaml(cell.tabs.file) ? 'yaml' : 'ts'}
         colors={colors}
         wrong={wrong}

@@ -1,24 +1,20 @@
 /** Hands the mystery that an instructor is writing to the page that plays it. */
-import { MYSTERY_KEY, mirrorOf } from '../../../browser/state/saved-work/mirrors.ts';
+import { storedItem } from '../../../browser/base/dom/browser-storage.ts';
+import { savedTextOf } from '../../../browser/state/saved-work/revision.ts';
+import { MYSTERY_KEY } from '../../../browser/state/saved-work/text-keys.ts';
 
-const KEY = 'one-pod.own-mystery';
+const item = storedItem('sessionStorage', 'one-pod.own-mystery');
 
 /**
  * Saves the text for "Try it" in session storage. The editor's own draft isn't enough, because an unchanged
  * example isn't saved.
  */
-export function saveDraftToTry(text: string): void {
-  try {
-    sessionStorage.setItem(KEY, text);
-  } catch {
-    // Storage is unavailable, so `loadDraftToTry` can only fall back to the editor's saved draft.
-  }
-}
+export const saveDraftToTry = (text: string): void => void item.write(text);
 
-export function loadDraftToTry(): string | undefined {
-  try {
-    return sessionStorage.getItem(KEY) ?? mirrorOf(MYSTERY_KEY)?.read();
-  } catch {
-    return undefined;
-  }
+/** Returns the text for "Try it". In a tab that doesn't have one, returns the editor's saved draft. */
+export async function loadDraftToTry(): Promise<string | undefined> {
+  const text = item.read();
+  if (text !== null) return text;
+  const { pageWork } = await import('../../../browser/state/saved-work/page-work.ts');
+  return savedTextOf((await (await pageWork()).history(MYSTERY_KEY)).at(-1));
 }

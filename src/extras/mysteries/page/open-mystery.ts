@@ -29,7 +29,7 @@ export interface MysteryCatalog {
  */
 export async function openMystery(name: string, { ids, list }: MysteryCatalog): Promise<OpenedMystery> {
   if (isPackedFile(name) || name === DRAFT) {
-    const text = name === DRAFT ? loadDraftToTry() : await unpackFile(name);
+    const text = name === DRAFT ? await loadDraftToTry() : await unpackFile(name);
     if (text === undefined)
       throw new LinkError(
         hasStoragePerPage()

@@ -15,9 +15,12 @@ export class MysteryEditorElement extends HTMLElement {
   connectedCallback(): void {
     // Start from the example YAML, which the build puts in a `<pre>` for readers without JavaScript.
     const own = new MysteryEditor(this.querySelector('pre')?.textContent ?? '');
-    void whileOpening(pageWork().then((work) => own.draft.open(work)));
-    this.replaceChildren();
-    render(<OwnView own={own} play={new URL(this.dataset['playUrl'] ?? '', location.href)} />, this);
+    const opening = pageWork().then(async (work) => {
+      await own.draft.open(work);
+      this.replaceChildren();
+      render(<OwnView own={own} play={new URL(this.dataset['playUrl'] ?? '', location.href)} />, this);
+    });
+    void whileOpening(opening);
   }
 }
 

@@ -2,8 +2,8 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { confirmAndShare } from '../../../browser/base/dom/confirm-share.ts';
 import { Draft } from '../../../browser/state/saved-work/draft.ts';
-import { MYSTERY_KEY } from '../../../browser/state/saved-work/mirrors.ts';
 import { FROM_OUTSIDE } from '../../../browser/state/saved-work/origin.ts';
+import { MYSTERY_KEY } from '../../../browser/state/saved-work/text-keys.ts';
 import { formatCount } from '../../../explain/wording/format-count.ts';
 import type { YamlProblem } from '../../../explain/yaml-file/file-format.ts';
 import { readPickedFile } from '../../../explain/yaml-file/file-text.ts';

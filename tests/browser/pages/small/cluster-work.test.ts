@@ -3,7 +3,8 @@ import { findTabsWithOfferedAnswers, tabOriginOf } from '../../../../src/browser
 import { bookCluster } from '../../../../src/browser/pages/small/book-cluster.ts';
 import { tabsIn, withTabs } from '../../../../src/browser/pages/small/cluster-text.ts';
 import { ClusterWork } from '../../../../src/browser/pages/small/cluster-work.ts';
-import type { OriginMarks, Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+import { convertRevisions } from '../../../../src/browser/state/saved-work/migration/convert.ts';
+import type { OldRevision, OriginMarks } from '../../../../src/browser/state/saved-work/revision.ts';
 import {
   commandsIn,
   parseCommandLines,
@@ -15,9 +16,11 @@ const BOOK = tabsIn(bookCluster)[TAB] ?? '';
 const clusterWith = (text: string): string => withTabs(bookCluster, { [TAB]: text });
 
 /** Loads a ClusterWork from fake storage. `texts` maps each storage key to its saved text. */
-async function workWith(texts: Record<string, string | undefined>, marks: OriginMarks = {}) {
-  const revisions = Object.entries(texts).flatMap(([cell, text]): Revision[] =>
-    text === undefined ? [] : [{ cell, text, began: 0, at: 0, tab: 'earlier', reason: 'typed', ...marks }],
+async function workWith(texts: Record<string, string | undefined>, marks: Partial<OriginMarks> = {}) {
+  const revisions = convertRevisions(
+    Object.entries(texts).flatMap(([cell, text]): OldRevision[] =>
+      text === undefined ? [] : [{ cell, text, began: 0, at: 0, tab: 'earlier', reason: 'typed', ...marks }],
+    ),
   );
   const history = async (key: string) => revisions.filter(({ cell }) => cell === key);
   const work = new ClusterWork(
@@ -65,9 +68,10 @@ test('importing an exercise’s answer keeps the tab’s edit in the history, ev
 });
 
 test('code from a link isn’t trusted until it has run', async () => {
-  const { work } = await workWith({ 'small/cluster.ts': clusterWith('linked') });
-  work.updateNotes({ beforeLink: clusterWith('edit') });
-  await work.load();
+  const { work } = await workWith({
+    'small/cluster.ts': clusterWith('linked'),
+    'Notes: small/cluster.ts': JSON.stringify({ beforeLink: clusterWith('edit') }),
+  });
   expect(work.trustedText).toBe(clusterWith('edit'));
 });
 

@@ -230,7 +230,6 @@ describe.each(draftNames)('the history of %s', (name) => {
       waitsForRun: false,
       mayUseNetwork: false,
     });
-    expect(Object.keys(localStorage).join()).not.toContain('one-pod.story.');
   });
 
   test('a workshop participant’s submission is never saved in the viewer’s browser', async () => {
@@ -256,44 +255,23 @@ describe.each(draftNames)('the history of %s', (name) => {
   });
 });
 
-describe.each([
-  ['the story’s webhook', 'one-pod.story.webhook', (text: string) => `${text}\n`],
-  ['the Lab', 'one-pod.lab.programs', (text: string) => JSON.stringify({ 'cluster.ts': text })],
-  ['a mystery’s editor', 'one-pod.own-mystery', (text: string) => text],
-] as const)('%s, sharing storage with the older release 990543a0', (name, item, valueFor) => {
-  test('each release sees the other’s edits, and the history has them all', async () => {
-    localStorage.setItem(item, valueFor('// old 1'));
-    const draft = await openDraft(name);
-    expect([draft.text.value, draft.origin.value]).toEqual(['// old 1', OWN]);
-    draft.write('// new 1', 'typed');
-    expect(localStorage.getItem(item)).toBe(valueFor('// new 1'));
-    localStorage.setItem(item, valueFor('// old 2'));
-    draft.write('// new 2', 'typed');
-    expect(textsOf(await openDraft(name))).toEqual(['// old 1', '// new 1', '// old 2', '// new 2']);
-  });
-
-  test('a Reset in the older release can be undone', async () => {
-    (await openDraft(name)).write(MINE, 'typed');
-    localStorage.removeItem(item);
-    const draft = await openDraft(name);
-    expect([draft.savedText, draft.replacedText]).toEqual([undefined, MINE]);
-  });
-
-  test('the work file includes a text that only the older release has saved', async () => {
-    localStorage.setItem(item, valueFor(MINE));
-    expect(await saveAsFile()).toContain(MINE);
-  });
+test.each([
+  ['the story’s webhook', 'one-pod.story.webhook', `${MINE}\n`],
+  ['the Lab', 'one-pod.lab.programs', JSON.stringify({ 'cluster.ts': MINE })],
+  ['a mystery’s editor', 'one-pod.own-mystery', MINE],
+] as const)('%s opens the text in %s as the reader’s own', async (name, item, value) => {
+  localStorage.setItem(item, value);
+  const draft = await openDraft(name);
+  expect([textsOf(draft), draft.origin.value, localStorage.getItem(item)]).toEqual([[MINE], OWN, null]);
 });
 
-test('an imported Lab program gets no network, even if release 990543a0 dropped its origin flags', async () => {
-  const work = await openTab();
-  const revision = { cell: 'Lab: cluster.ts', tab: 'old', reason: 'restored', text: THEIRS } as const;
-  await work.saveRevision({ ...revision, began: 1, at: 1, isFromOutside: true, waitsForRun: true });
-  await work.saveRevision({ ...revision, began: 2, at: 2, text: MINE });
-  await work.saveRevision({ ...revision, began: 3, at: 3 });
-  localStorage.setItem('one-pod.lab.programs', JSON.stringify({ 'cluster.ts': THEIRS }));
+test('an import doesn’t replace the reader’s text in the Lab, which has no History button', async () => {
+  (await openDraft('the Lab')).write(MINE, 'typed');
+  const contents = readWorkFile(await saveAsFile());
+  const revisions = contents.revisions.map((each) => ({ ...each, text: THEIRS, at: each.at + 60_000 }));
+  await openFile(writeWorkFile({ ...contents, revisions }));
   const draft = await openDraft('the Lab');
-  expect([draft.origin.value.mayUseNetwork, draft.originOf(MINE)]).toEqual([false, OWN]);
+  expect([draft.text.value, draft.origin.value]).toEqual([MINE, OWN]);
 });
 
 test('terminal files have no history, and an imported file is renamed if its name is taken', async () => {

@@ -37,6 +37,7 @@ test('a work file carries images to a browser that has another image of the same
     tab: 't',
     reason: 'typed',
     text: '![A](logo.png)',
+    waitsForRun: false,
   });
   const file = await saveAsFile();
   openBrowser();

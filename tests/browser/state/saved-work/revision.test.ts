@@ -8,7 +8,8 @@ import {
   revisionKeyOf,
 } from '../../../../src/browser/state/saved-work/revision.ts';
 
-const typed = (text: string, tab = 'a') => ({ cell: 'c.ts', tab, reason: 'typed', text }) as const;
+const typed = (text: string, tab = 'a') =>
+  ({ cell: 'c.ts', tab, reason: 'typed', text, waitsForRun: false }) as const;
 
 test('continuous typing updates a single revision', () => {
   const first = revise(undefined, typed('a'), 1_000);
@@ -46,6 +47,7 @@ test('a new revision sorts last even if the clock was set back', () => {
 
 const revisions = fc.array(
   fc.record({
+    waitsForRun: fc.constant(false),
     cell: fc.constant('c.ts'),
     began: fc.integer({ min: 0, max: 5 }),
     at: fc.integer({ min: 0, max: 9 }),

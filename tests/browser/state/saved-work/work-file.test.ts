@@ -1,12 +1,19 @@
 import { expect, test } from 'vitest';
-import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+import type { OldRevision } from '../../../../src/browser/state/saved-work/revision.ts';
 import {
   openWorkFile,
   readWorkFile,
   writeWorkFile,
 } from '../../../../src/browser/state/saved-work/work-file.ts';
 
-const revision: Revision = { cell: 'a.ts', began: 1, at: 2, tab: 't', reason: 'typed', text: 'let a = 1;\n' };
+const revision: OldRevision = {
+  cell: 'a.ts',
+  began: 1,
+  at: 2,
+  tab: 't',
+  reason: 'typed',
+  text: 'let a = 1;\n',
+};
 const contents = {
   revisions: [revision],
   solved: [{ cell: 'a.ts', at: 3, step: 14 }],

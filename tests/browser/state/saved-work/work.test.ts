@@ -1,8 +1,8 @@
-/** Tests saving the reader's work in IndexedDB, the in-memory fallback, and database migrations. */
+/** Tests saving the reader's work in IndexedDB, and the in-memory fallback. */
 import 'fake-indexeddb/auto';
 import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { openDB } from 'idb';
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { DATABASE, type SavedRun, VERSION } from '../../../../src/browser/state/saved-work/schema.ts';
 import { Work } from '../../../../src/browser/state/saved-work/work.ts';
@@ -14,6 +14,7 @@ const revision = (text: string, at: number, cell = 'a.ts', tab = 'tab'): Revisio
   tab,
   reason: 'typed',
   text,
+  waitsForRun: false,
 });
 
 beforeEach(() => {
@@ -35,25 +36,6 @@ test('saved work survives reopening, with each cell’s history in chronological
   expect((await again.history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
   expect((await again.contents()).solved).toEqual([{ cell: 'a.ts', at: 30, step: 14 }]);
   expect((await again.contents()).read).toEqual([{ step: 13, at: 25 }]);
-});
-
-test('a lesson’s revisions that call busyDay() appear in the workbench’s history, without being rewritten', async () => {
-  const [lesson, workbench] = ['steps/score.ts', 'workbench/score.ts'];
-  const work = await Work.open();
-  const textsOf = async (cell: string): Promise<string[]> =>
-    (await work.history(cell)).map(({ text }) => text);
-  const revisions = [revision('await onePod();', 10, lesson), revision('await busyDay();', 20, lesson)];
-  await work.merge({ revisions, solved: [], read: [] });
-  await work.saveRun({ cell: lesson, at: 20, code: 'await busyDay();', exitCode: 0, outputs: [] });
-  expect((await work.contents()).revisions).toEqual(revisions);
-  expect(await work.hasMoved(lesson)).toBe(true);
-  expect(await work.lastRun(lesson)).toBeUndefined();
-
-  await work.saveRevision(revision('on the workbench', 30, workbench));
-  await work.saveRevision(revision('in the lesson', 40, lesson));
-  expect(await textsOf(lesson)).toEqual(['await onePod();', 'in the lesson']);
-  expect(await textsOf(workbench)).toEqual(['await busyDay();', 'on the workbench']);
-  expect(await work.hasMoved(lesson)).toBe(false);
 });
 
 test('a revision that’s saved repeatedly appears once in the history', async () => {
@@ -133,66 +115,12 @@ test('a program’s last run is saved, until deleteAll removes it', async () => 
   expect(await again.lastRun('a.ts')).toBeUndefined();
 });
 
-describe('migrations', () => {
-  test('a version 3 database can save runs, and keeps its data', async () => {
-    const old = await openDB(DATABASE, 3, {
-      upgrade: (database) => {
-        database.createObjectStore('revisions', { keyPath: ['cell', 'began', 'tab'] });
-        database.createObjectStore('solved', { keyPath: 'cell' });
-        database.createObjectStore('read', { keyPath: 'step' });
-      },
-    });
-    await old.put('revisions', revision('old', 10));
-    await old.put('solved', { cell: 'a.ts', at: 20, step: 14 });
-    await old.put('read', { step: 13, at: 20 });
-    old.close();
-    const work = await Work.open();
-    expect(work.saveError).toBeUndefined();
-    expect(await work.contents()).toEqual({
-      revisions: [revision('old', 10)],
-      solved: [{ cell: 'a.ts', at: 20, step: 14 }],
-      read: [{ step: 13, at: 20 }],
-    });
-    await work.saveRun({ cell: 'a.ts', at: 30, code: '', exitCode: 0, outputs: [] });
-    expect((await work.lastRun('a.ts'))?.at).toBe(30);
-  });
-
-  test('a version 1 database is upgraded without losing data', async () => {
-    const old = await openDB(DATABASE, 1, {
-      upgrade: (database) => {
-        database.createObjectStore('revisions', { keyPath: ['cell', 'began', 'tab'] });
-      },
-    });
-    await old.put('revisions', revision('old', 10));
-    old.close();
-    const work = await Work.open();
-    expect(work.saveError).toBeUndefined();
-    expect((await work.history('a.ts')).map(({ text }) => text)).toEqual(['old']);
-    await work.markSolved({ cell: 'a.ts', at: 20, step: 14 });
-    await work.markRead({ step: 13, at: 20 });
-    const { solved, read } = await work.contents();
-    expect([solved, read].map(({ length }) => length)).toEqual([1, 1]);
-  });
-
-  test('the first release can still open the database', async () => {
-    const work = await Work.open();
+test('pages stop saving, and ask for a reload, once a newer book has upgraded the database', async () => {
+  const before = await Work.open();
+  const newer = await openDB(DATABASE, VERSION + 1);
+  for (const work of [before, await Work.open()]) {
     await work.saveRevision(revision('one', 10));
-    await work.saveRun({ cell: 'a.ts', at: 30, code: '', exitCode: 0, outputs: [] });
-    expect(await (await openDB(DATABASE, 3)).getAll('revisions')).toEqual([revision('one', 10)]);
-  });
-
-  test('pages keep saving after a newer book has upgraded the database', async () => {
-    const before = await Work.open();
-    await before.saveRevision(revision('one', 10));
-    const newer = await openDB(DATABASE, VERSION + 1, {
-      upgrade: (database) => void database.createObjectStore('runs', { keyPath: 'cell' }),
-    });
-    await newer.put('runs', { cell: 'a.ts', at: 15 });
-    await before.saveRevision(revision('two', 20));
-    const after = await Work.open();
-    await after.saveRevision(revision('three', 30));
-    expect([before.saveError, after.saveError]).toEqual([undefined, undefined]);
-    expect((await newer.getAll('revisions')).map(({ text }) => text)).toEqual(['one', 'two', 'three']);
-    expect((await after.lastRun('a.ts'))?.at).toBe(15);
-  });
+    expect(work.saveError).toContain('Reload this page');
+  }
+  expect(await newer.getAll('texts')).toEqual([]);
 });

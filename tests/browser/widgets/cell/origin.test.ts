@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseStarter } from '../../../../src/browser/pages/workbench/choose-starter.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
+import { convertRevisions } from '../../../../src/browser/state/saved-work/migration/convert.ts';
 import {
   afterRun,
   FROM_LINK,
@@ -24,7 +25,6 @@ const textBy = (who: string): string => joinFiles({ first: `${who}();`, others: 
 
 let cell: Cell;
 let stored: Revision[];
-let lastRun: { code: string } | undefined;
 let runs = 0;
 
 /** Opens a card, as a reader who has chosen WebContainers for all programs. */
@@ -34,7 +34,6 @@ async function openPage(source: CellSource = { key: 'a.ts', original: textBy('bo
     tab: `tab ${stored.length}`,
     history: async () => stored,
     saveRevision: async (revision: Revision) => (stored = mergeHistories(stored, [revision])),
-    lastRun: async () => lastRun,
     listen() {},
   };
   vi.stubGlobal('document', { work, addEventListener() {} });
@@ -45,7 +44,7 @@ async function openPage(source: CellSource = { key: 'a.ts', original: textBy('bo
 }
 
 beforeEach(() => {
-  [stored, lastRun] = [[], undefined];
+  stored = [];
 });
 afterEach(() => {
   cell.runs.cancelRerun();
@@ -53,7 +52,9 @@ afterEach(() => {
 });
 
 const store = (who: string, marks: Partial<Revision>): void => {
-  stored = [{ cell: 'a.ts', began: 0, at: 0, tab: '', reason: 'typed', text: textBy(who), ...marks }];
+  stored = convertRevisions([
+    { cell: 'a.ts', began: 0, at: 0, tab: '', reason: 'typed', text: textBy(who), ...marks },
+  ]);
 };
 
 const actions: Record<string, (who: string) => unknown> = {
@@ -74,7 +75,6 @@ const actions: Record<string, (who: string) => unknown> = {
   'old-own': (who) => store(who, {}),
   'old-link': (who) => store(who, { reason: 'link' }),
   'old-mark': (who) => store(who, { isFromOutside: true }),
-  'old-run': (who) => (lastRun = { code: textBy(who) }),
 };
 
 test.each([
@@ -106,7 +106,6 @@ test.each([
   ['old-link a, reload', 'nowhere'],
   ['old-mark a, reload', 'nowhere'],
   ['old-link a, reload, run, reload', 'sandbox'],
-  ['old-mark a, old-run a, reload', 'sandbox'],
 ])('after the actions “%s”, an automatic rerun uses this runtime: %s', async (steps, expected) => {
   await openPage();
   for (const [name = '', who = ''] of steps.split(', ').map((step) => step.split(' ')))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { owningCardOf } from '../../../../src/browser/state/saved-work/owning-card.ts';
-import { readWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
-import { releases } from '../../../released/recordings.ts';
+import { owningCardOf } from '../../../../../src/browser/state/saved-work/migration/owning-card.ts';
+import { readWorkFile } from '../../../../../src/browser/state/saved-work/work-file.ts';
+import { releases } from '../../../../released/recordings.ts';
 
 const workbenchByLesson: Readonly<Record<string, string>> = {
   'steps/mutating-admission.ts': 'workbench/mutate.ts',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { inferOutsideFlags } from '../../../../src/browser/state/saved-work/outside-text.ts';
-import type { RevisionReason } from '../../../../src/browser/state/saved-work/revision.ts';
+import { withOriginMarks } from '../../../../../src/browser/state/saved-work/migration/origin-marks.ts';
+import type { RevisionReason } from '../../../../../src/browser/state/saved-work/revision.ts';
 
 test.each([
   ['typed a, solution b, undone a', false],
@@ -20,5 +20,5 @@ test.each([
     const revision = { cell: 'a.ts', tab: '', began: at, at, reason: reason as RevisionReason, text };
     return imported ? { ...revision, isFromOutside: true as const } : revision;
   });
-  expect(inferOutsideFlags(history, 'book').at(-1)).toBe(expected);
+  expect(withOriginMarks(history).at(-1)?.waitsForRun).toBe(expected);
 });

@@ -1,22 +1,12 @@
-/**
- * Decides which card opens a saved or shared program. In earlier releases, a lesson's card had a "Busy day"
- * mode with many Pods. A program saved in that mode opens on the lesson's workbench. Its stored key isn't
- * changed, because older releases may share the database.
- */
-import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
-import { splitFiles } from '../../../runtime/card-text.ts';
-import type { Revision } from './revision.ts';
+/** Decides which card opens an incoming program. A step's program in "Busy day" mode opens on its workbench. */
+import { workbenchAfter, workbenchKey } from '../../../../explain/workbenches.ts';
+import { splitFiles } from '../../../../runtime/card-text.ts';
 
 /** Returns the key of the card that opens this text: `key` itself, or the key of the lesson's workbench. */
 export function owningCardOf(key: string, text = ''): string {
   const workbench = workbenchAfter(key);
   return workbench && hasBusyDayOn(splitFiles(text).first) ? workbenchKey(workbench) : key;
 }
-
-export const withOwningCard = (revision: Revision): Revision => ({
-  ...revision,
-  cell: owningCardOf(revision.cell, revision.text),
-});
 
 const STRING_OR_COMMENT = /(['"`])(?:\\.|[^\\\n])*?\1|\/\/.*|\/\*[\s\S]*?\*\//g;
 
