@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { formatCount } from '../../explain/wording/format-count.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { CONTEST_CELL, selectContestEntries } from '../participant/contest.ts';
-import type { Submission } from '../protocol/shared-code.ts';
+import { cardOfCode, type Submission } from '../protocol/shared-code.ts';
 import { CodeLinks, type InstructorCardProps } from './code-links.tsx';
 import { ContestView } from './contest-view.tsx';
 import type { ClassState, Instructor } from './instructor.ts';
@@ -24,9 +24,8 @@ export function RoomCode({
   const withRankedVerdict = (sent: Submission): Submission =>
     rows.find(({ submission }) => submission?.id === sent.id)?.submission ?? sent;
   // Reverse the book's order, so that the card that the class reached last is at the top.
-  const cards = plan.cards
-    .toReversed()
-    .map((card) => ({ card, sent: sentFor(card.cell) }))
+  const cards = [...new Set([...plan.cards.toReversed(), ...submissions].map(({ cell }) => cell))]
+    .map((cell) => ({ card: cardOfCode(plan.cards, cell), sent: sentFor(cell) }))
     .filter(({ sent }) => sent.length > 0);
   return (
     <section data-part="code">

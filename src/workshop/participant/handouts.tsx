@@ -8,8 +8,8 @@ import { FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
 import { pageProgress } from '../../browser/state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../browser/state/saved-work/used-solutions.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
-import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
 import { canOpen } from '../../browser/widgets/cell/source.ts';
+import { reachCard } from '../../browser/widgets/permalink/reach-card.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
 import { withFiles } from '../../explain/chapters/files.ts';
 import { chapterTaskKey } from '../../explain/progress-keys.ts';
@@ -110,9 +110,9 @@ function HandoutLinks({ label, handouts, onOpen }: LinksProps): VNode | null {
  * Opens the handout in the URL's fragment. Removes the fragment, so that a reload doesn't replace later
  * edits.
  */
-export async function openLinkedHandout(cards: readonly CellElement[]): Promise<void> {
+export async function openLinkedHandout(): Promise<void> {
   const [, id, key = ''] = /^#handout\/(\d+)\/(.+)$/.exec(location.hash) ?? [];
-  const card = cards.find(({ cell }) => cell.source.key === draftKeyOf(key));
+  const card = key && (await reachCard(draftKeyOf(key)));
   if (!card) return;
   history.replaceState(history.state, '', location.pathname + location.search);
   await openHandout(Number(id), card.cell);

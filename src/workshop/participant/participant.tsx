@@ -54,8 +54,8 @@ export async function mountClassWidgets(): Promise<void> {
     cell.extensions.add({ classButtons: <ParticipantButtons {...props} />, classTask });
     return props;
   });
-  addEventListener('hashchange', () => whileOpening(openLinkedHandout(cards)));
-  await openLinkedHandout(cards);
+  addEventListener('hashchange', () => whileOpening(openLinkedHandout()));
+  await openLinkedHandout();
 }
 
 /**

@@ -10,6 +10,7 @@ import { CodeLinks } from '../instructor/code-links.tsx';
 import type { ClassState, Instructor } from '../instructor/instructor.ts';
 import { SendAnswer } from '../instructor/send-answer.tsx';
 import { draftKeyOf } from '../protocol/chapter-cards.ts';
+import { cardOfCode } from '../protocol/shared-code.ts';
 import type { ParticipantActivity } from '../protocol/room.ts';
 import { labelForCount } from '../slides/count-labels.ts';
 import { ContestPanel } from './contest-panel.tsx';
@@ -236,7 +237,7 @@ function Names({
   isWaitingForHelp,
 }: NamesProps & { readonly isWaitingForHelp?: true }): VNode {
   const submission = people.find(({ number }) => number === selected.value)?.submission;
-  const card = state.plan.cards.find(({ cell }) => cell === submission?.cell);
+  const card = submission && cardOfCode(state.plan.cards, submission.cell);
   return (
     <>
       <ul class="names" role="list">

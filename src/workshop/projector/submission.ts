@@ -5,9 +5,8 @@
 
 import { convertText } from '../../browser/state/saved-work/migration/convert.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
-import { cellsIn } from '../../browser/widgets/cell/cell-element.tsx';
 import { changedLines, isStepProgram, tabsOf } from '../../browser/widgets/cell/source.ts';
-import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
+import { reachCard } from '../../browser/widgets/permalink/reach-card.ts';
 import { functionAtLine } from '../../explain/chapters/functions.ts';
 import { getJson } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';
@@ -32,9 +31,8 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
     ...submission,
     cell: draftKeyOf(submission.cell),
   });
-  const card = cellsIn(document).find(({ cell }) => cell.source.key === targetKey);
-  if (!card && (await redirectToCell(targetKey))) return undefined;
-  if (!card) return `This page doesn’t have the program ${submission.cell}.`;
+  const card = await reachCard(targetKey);
+  if (!card) return undefined;
   const { cell } = card;
   await cell.loadSavedDraft();
   // The instructor may have opened another submission in the meantime.

@@ -3,6 +3,7 @@
  * of a card's files. The server stores it and never runs it.
  */
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
+import { PLAYGROUND } from '../../explain/playground.ts';
 
 interface SharedCode {
   readonly id: number;
@@ -89,3 +90,7 @@ export interface ClassCard {
   /** The key of the card's default task: its exercise, or the last goal of its step. */
   readonly task?: string;
 }
+
+/** Returns the card for stored code. If the book doesn't have that card, the code opens in the Playground. */
+export const cardOfCode = (cards: readonly ClassCard[], cell: string): ClassCard =>
+  cards.find((card) => card.cell === cell) ?? { cell, title: cell, path: PLAYGROUND.path };

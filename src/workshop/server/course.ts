@@ -6,7 +6,7 @@ import { progressKey } from '../../explain/mystery-keys.ts';
 import type { CatalogTask } from '../agenda/catalog.ts';
 import type { ClassContents, ClassPlan, CustomVote } from '../protocol/contents.ts';
 import type { ContentChoice, Lesson } from '../protocol/lesson.ts';
-import type { ClassCard, Handout } from '../protocol/shared-code.ts';
+import { type ClassCard, cardOfCode, type Handout } from '../protocol/shared-code.ts';
 import { indexTasks } from '../protocol/tasks.ts';
 import { type InstructorMystery, isMysteryId, type MysteryFolder } from './mystery-folder.ts';
 
@@ -27,11 +27,11 @@ export class Course {
       ...choice,
       mysteries: this.visibleMysteries(choice).map(({ id, title, version }) => ({ id, title, version })),
       handouts: handouts.flatMap((handout) => {
-        const card = this.card(handout.cell);
+        const card = cardOfCode(this.#book.cards, handout.cell);
         const task = tasks.find(({ id }) => id === handout.answer);
         // A participant may get the same answer twice: alone, and with the room.
         const isRepeated = task && handouts.some(({ id, answer }) => answer === task.id && id > handout.id);
-        if (!card || isRepeated) return [];
+        if (isRepeated) return [];
         return { ...handout, ...card, ...(task && { title: `The answer to “${task.title}”` }) };
       }),
     };

@@ -12,7 +12,6 @@ import { reveal } from '../../base/dom/reveal.ts';
 import { convertText } from '../../state/saved-work/migration/convert.ts';
 import { FROM_LINK, isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
-import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
 import { canOpen, tabsOf } from '../../widgets/cell/source.ts';
@@ -24,17 +23,18 @@ import {
   LinkError,
   type TraceBookmark,
 } from '../../widgets/permalink/link.ts';
-import { redirectToCell } from '../../widgets/permalink/redirect-to-cell.ts';
+import { findCardOnPage, reachCard } from '../../widgets/permalink/reach-card.ts';
+import { findPageOfCell } from '../../widgets/permalink/redirect-to-cell.ts';
 
 /** Opens the permalink in `hash`. If the link is invalid, shows an error at the top of the page. */
 export async function openLink(hash: string): Promise<void> {
   try {
     const link = await decodeLink(hash);
     const { cell: key, text } = convertText({ cell: link.cell, text: link.code ?? '' });
-    const card = cellsIn(document).find(({ cell }) => cell.source.key === key);
-    if (!card && (await redirectToCell(key))) return;
-    if (!card)
-      throw new LinkError(`This page no longer has the program ${link.cell}, which this link belongs to.`);
+    if (link.code === undefined && !findCardOnPage(key) && !(await findPageOfCell(key)))
+      throw new LinkError(`This link is to the program ${link.cell}, which is no longer in the book.`);
+    const card = await reachCard(key);
+    if (!card) return;
     await showLinkInCell(card.cell, link.code ? { ...link, code: text } : link);
     reveal(card);
     card.scrollIntoView({ block: 'start' });
@@ -66,7 +66,7 @@ async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
       return describeLink(link, savedText !== undefined, waits);
     },
     actions: [
-      ...(isForeign(cell.origin.value)
+      ...(isForeign(cell.origin.value) && (savedText ?? cell.source.original)
         ? [
             {
               label: savedText === undefined ? 'Show the book’s program' : 'Show my own program',
@@ -97,14 +97,18 @@ async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
     const newest = cell.draft.history.value.at(-1);
     return newest?.began !== before?.began && newest?.reason !== 'link' && newest?.reason !== 'typed';
   });
-  // Remove the hash once the reader edits or dismisses the link's code, so that a reload doesn't reopen it.
+  clearHashOnChange(cell);
+  if (link.place) goToAfterRun(cell, link.place);
+}
+
+/** Removes the URL hash once the reader edits or dismisses the card's text, so that a reload doesn't reopen it. */
+export function clearHashOnChange(cell: Cell): void {
   const [shown, { hash }] = [cell.text.value, location];
   const stop = effect(() => {
     if (cell.text.value === shown) return;
     if (location.hash === hash) history.replaceState(history.state, '', location.pathname + location.search);
     stop();
   });
-  if (link.place) goToAfterRun(cell, link.place);
 }
 
 /**

@@ -11,6 +11,7 @@ import { shortHash } from '../../base/dom/short-hash.ts';
 import { tokensOf } from '../editor/highlight.ts';
 import { CellElement, cellsIn, createCell } from './cell-element.tsx';
 import type { TokensByLine } from './code-lines.tsx';
+import type { CellSource } from './source.ts';
 import '../../pictures/output/output.css';
 import './beside.css';
 import './cell.css';
@@ -48,6 +49,14 @@ export function openCard({ program: { files, entry }, note, opens, isFromOutside
   const key = entry.includes('/')
     ? entry.replace(/^content\/cells\//, '')
     : `own/${shortHash(joinFiles({ first: text, others }))}/${entry}`;
+  const besideIfAny = Object.keys(beside).length > 0 ? beside : undefined;
+  const card = appendCard({ key, opens, original, isFromOutside, beside: besideIfAny }, note);
+  card.parentElement?.scrollIntoView({ block: 'start' });
+  card.querySelector<HTMLElement>('button.run')?.focus({ preventScroll: true });
+}
+
+/** Adds a card at the end of the page's text, below the sentence `note`. */
+export function appendCard(source: CellSource, note: string): CellElement {
   if (!customElements.get('one-pod-cell')) customElements.define('one-pod-cell', CellElement);
 
   const section = document.createElement('section');
@@ -59,7 +68,7 @@ export function openCard({ program: { files, entry }, note, opens, isFromOutside
   render(
     <>
       <p class="label">{note}</p>
-      <one-pod-cell data-file={key}>
+      <one-pod-cell data-file={source.key}>
         <div class="card" />
         <div class="beside">
           <div class="live" />
@@ -68,17 +77,9 @@ export function openCard({ program: { files, entry }, note, opens, isFromOutside
     </>,
     section,
   );
-  const source = {
-    key,
-    opens,
-    original,
-    isFromOutside,
-    beside: Object.keys(beside).length > 0 ? beside : undefined,
-  };
   const element = section.querySelector('one-pod-cell') as CellElement;
-  element.start(createCell(element, source), tokenizeLines(original));
-  section.scrollIntoView({ block: 'start' });
-  section.querySelector<HTMLElement>('button.run')?.focus({ preventScroll: true });
+  element.start(createCell(element, source), tokenizeLines(source.original));
+  return element;
 }
 
 export function tokenizeLines(code: string): TokensByLine {

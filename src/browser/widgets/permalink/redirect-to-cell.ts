@@ -1,20 +1,20 @@
 import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { addIndexHtml } from '../../base/dom/page-address.ts';
 
-/**
- * Redirects to the page that has the given program, keeping the URL hash. Returns false if no other page has
- * it.
- */
-export async function redirectToCell(file: string, hash = location.hash): Promise<boolean> {
-  const list = document.querySelector<HTMLElement>('[data-cells-url]')?.dataset['cellsUrl'];
-  if (!list) return false;
-  const address = new URL(list, document.baseURI);
-  const paths = await fetchJson<Readonly<Record<string, string>>>(address);
-  const path = Object.hasOwn(paths, file) ? paths[file] : undefined;
-  if (path === undefined) return false;
-  const target = addIndexHtml(new URL(path + hash, address));
-  // Avoid a redirect loop.
-  if (target.pathname === location.pathname) return false;
-  location.replace(target);
+/** Returns the URL of the page that has a program's card, or undefined if the book has no such card. */
+export async function findPageOfCell(key: string): Promise<URL | undefined> {
+  const list = new URL(document.body.dataset['cellsUrl'] ?? '', document.baseURI);
+  const path = new Map(Object.entries(await fetchJson<Record<string, string>>(list))).get(key);
+  return path === undefined ? undefined : addIndexHtml(new URL(path, list));
+}
+
+/** Redirects to a page, with the given URL hash. Returns false if there's no page, or if it's this one. */
+export function redirectTo(page: URL | undefined, hash = location.hash): boolean {
+  if (!page || page.pathname === location.pathname) return false;
+  location.replace(page.href + hash);
   return true;
 }
+
+/** Redirects to the page that has the given program. Returns false if no other page has it. */
+export const redirectToCell = async (key: string, hash = location.hash): Promise<boolean> =>
+  redirectTo(await findPageOfCell(key), hash);
