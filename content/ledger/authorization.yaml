@@ -17,7 +17,7 @@ claims:
     - { recording: api/auth.json, at: node-secret, holds: ['403'] }
     - { source: plugin/pkg/auth/authorizer/node/node_authorizer.go, function: NodeAuthorizer.Authorize }
   who-read-it:
-    - { cell: gate/who-may-read.ts, holds: [pod/nginx created, cannot get resource] }
+    - { cell: evidence/who-may-read.ts, holds: [pod/nginx created, cannot get resource] }
   masters:
     - { source: pkg/kubeapiserver/authorizer/config.go, function: Config.New }
     - { recording: story/nginx.json, at: e0002, holds: 'system:masters' }

@@ -16,7 +16,7 @@ claims:
     - { source: pkg/scheduler/schedule_one.go, function: Scheduler.bindingCycle }
   events-of-this-step:
     - { ledger: c23 }
-    - { cell: handoff/binding.ts, holds: [node-1, PodScheduled] }
+    - { cell: evidence/binding.ts, holds: [node-1, PodScheduled] }
   undone:
     - { cell: handoff/diary.ts, holds: unlucky }
   first-binder:

@@ -45,7 +45,7 @@ claims:
     - { cell: node/cut-the-cable.ts, holds: [10.244.1.1/32, 200 OK] }
     - { source: plugins/main/ptp/ptp.go, function: setupContainerVeth, project: CNI plugins }
   routes:
-    - { cell: node/between-nodes.ts, holds: [10.244.1.2 dev, 10.244.2.0/24 via] }
+    - { cell: evidence/between-nodes.ts, holds: [10.244.1.2 dev, 10.244.2.0/24 via] }
     - { source: plugins/main/ptp/ptp.go, function: setupHostVeth, project: CNI plugins }
   first-file:
     - { ledger: c27 }

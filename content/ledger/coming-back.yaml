@@ -6,7 +6,6 @@ claims:
     - { cell: steps/coming-back.ts, holds: [web-7887448d46-n87hz, web-7887448d46-rpshk] }
   two-again:
     - { cell: steps/coming-back.ts, holds: [web-7887448d46-n87hz, web-7887448d46-rpshk] }
-    - { cell: life/coming-back.ts, holds: [web-7887448d46-n87hz, web-7887448d46-rpshk] }
   new-name:
     - { recording: life/coming-back.json, at: [a17, a22], holds: [web-7887448d46-n2fks, web-7887448d46-qgxmw] }
     - { cell: steps/coming-back.ts, holds: web-7887448d46-n87hz }

@@ -21,7 +21,7 @@ claims:
   two-values:
     - { ledger: c01 }
   after-the-dashes:
-    - { cell: client/two-dashes.ts, holds: '"args":["ls","-l","a=b"]' }
+    - { cell: evidence/two-dashes.ts, holds: '"args":["ls","-l","a=b"]' }
   exists-already:
     - { recording: kubectl/run-dryrun.json, at: dry-client-exists, holds: "pod/nginx created (dry run)" }
     - { cell: client/two-rehearsals.ts, holds: already exists }

@@ -27,7 +27,7 @@ claims:
     - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.makeEnvironmentVariables }
     - { cell: node/service-variables.ts, holds: SHOP_SERVICE_HOST }
   created:
-    - { cell: node/starts-nothing.ts, holds: [container created, runc create] }
+    - { cell: evidence/starts-nothing.ts, holds: [container created, runc create] }
     - { ledger: m22 }
   read-only:
     - { cell: node/read-only.ts, holds: [/run/nginx.pid, Read-only file system] }

@@ -12,7 +12,7 @@ claims:
     - { recording: story/nginx.json, at: e0002, holds: ['status: 201', 'resourceVersion: 426', 'generation: 1', 'phase: Pending', 'qosClass: BestEffort'] }
   typing-error:
     - { cell: steps/created.ts, whatIf: Mistype the image, holds: [pod/nginx created, ErrImagePull] }
-    - { cell: gate/promise.ts, holds: [exit code 0, 0/1] }
+    - { cell: evidence/promise.ts, holds: [exit code 0, 0/1] }
   two-managers:
     - { cell: gate/two-owners.ts, holds: conflict }
     - { recording: kubectl/apply.json, at: apply-ssa-conflict, holds: conflict }

@@ -38,11 +38,11 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/compact.go, function: compactor.runCompactLoop }
   not-written:
     - { recording: api/etcd.json, at: w-noop-put, holds: '200' }
-    - { cell: gate/what-writes.ts, holds: '200' }
+    - { cell: evidence/what-writes.ts, holds: '200' }
   plain-text:
     - { source: staging/src/k8s.io/apiserver/pkg/server/options/etcd.go, function: EtcdOptions.maybeApplyResourceTransformers }
   timed-out:
-    - { cell: gate/stored-anyway.ts, holds: ['etcdserver: request timed out', Running] }
+    - { cell: evidence/stored-anyway.ts, holds: ['etcdserver: request timed out', Running] }
   one-answer:
     - { ledger: c12 }
 waived:

@@ -52,7 +52,7 @@ claims:
   twelve-cpus:
     - { cell: handoff/requests-vs-limits.ts, holds: [three, Running] }
   not-helpful:
-    - { cell: handoff/no-node.ts, holds: Preemption is not helpful for scheduling }
+    - { cell: errors/no-node.ts, holds: Preemption is not helpful for scheduling }
     - { source: pkg/scheduler/framework/preemption/preemption.go, function: Evaluator.findCandidates }
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
   idle-and-full:

@@ -42,10 +42,10 @@ claims:
     - { claim: image-pull/default-policy }
     - { claim: image-pull/private-images }
     - { source: pkg/kubelet/images/image_manager.go, function: imageManager.imagePullPrecheck }
-    - { cell: node/image-names.ts, holds: 'Always        nginx' }
+    - { cell: evidence/image-names.ts, holds: 'Always        nginx' }
   default-policy:
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Container }
-    - { cell: node/image-names.ts, holds: 'IfNotPresent  nginx:1.30' }
+    - { cell: evidence/image-names.ts, holds: 'IfNotPresent  nginx:1.30' }
   private-images:
     - { source: pkg/kubelet/images/image_manager.go, function: trackedToImagePullCreds }
     - { source: pkg/kubelet/images/pullmanager/image_pull_policies.go, function: NeverVerifyPreloadedPullPolicy }

@@ -33,7 +33,7 @@ claims:
       }
     - { recording: kubectl/kubeconfig.json, at: kc-env-merge-ab, holds: "current-context: a" }
     - { recording: kubectl/kubeconfig.json, at: kc-env-merge-ba, holds: "current-context: b" }
-    - { cell: client/two-files.ts, holds: toys }
+    - { cell: evidence/two-files.ts, holds: toys }
   kubeadm-names:
     - {
         source: staging/src/k8s.io/client-go/tools/clientcmd/loader.go,

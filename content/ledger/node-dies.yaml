@@ -9,7 +9,7 @@ claims:
   program:
     - { cell: steps/node-dies.ts, holds: [NotReady, Terminating] }
   puzzle:
-    - { cell: life/lose-a-node.ts, holds: [NotReady, 1/1, Running] }
+    - { cell: evidence/lose-a-node.ts, holds: [NotReady, 1/1, Running] }
   last-report:
     - { recording: story/scenarios/kubelet-down-long.json, at: kubectlWatch, holds: [NotReady, Running] }
   lease:

@@ -38,7 +38,7 @@ claims:
     - { cell: steps/pleg.ts, holds: [1/1, Running] }
   crash-loop:
     - { ledger: m32 }
-    - { cell: first-breath/crash-loop.ts, holds: CrashLoopBackOff }
+    - { cell: errors/crash-loop.ts, holds: CrashLoopBackOff }
   forgiven:
     - { source: pkg/kubelet/kubelet.go, function: NewMainKubelet }
   sandbox-too:

@@ -31,13 +31,12 @@ claims:
     - { cell: steps/rollout.ts, whatIf: Add a preStop sleep, holds: 'Lost requests: 0' }
     - { recording: life/rollout-prestop.json, at: runs.0.requests, holds: "lost: 0" }
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
-    - { cell: life/late-pre-stop.ts, holds: "Second: no loss" }
   too-early:
     - { ledger: c44 }
     - { source: pkg/controller/deployment/rolling.go, function: DeploymentController.reconcileOldReplicaSets }
   late-pre-stop:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
-    - { cell: life/late-pre-stop.ts, holds: ["First: loses requests", "Second: no loss"] }
+    - { cell: evidence/late-pre-stop.ts, holds: ["First: loses requests", "Second: no loss"] }
   fenceposts:
     - { source: pkg/apis/apps/v1/defaults.go, function: SetDefaults_Deployment }
     - { source: pkg/controller/deployment/util/deployment_util.go, function: ResolveFenceposts }

@@ -67,7 +67,7 @@ claims:
     - { ledger: c21 }
   highest-becomes-hundred:
     - { source: pkg/scheduler/framework/plugins/helper/normalize_score.go, function: DefaultNormalizeScore }
-    - { cell: handoff/most-memory.ts, holds: MostMemory }
+    - { cell: evidence/most-memory.ts, holds: MostMemory }
   most-allocated:
     - { source: pkg/scheduler/framework/plugins/podtopologyspread/plugin.go, function: systemDefaultConstraints }
     - { source: pkg/scheduler/framework/plugins/noderesources/most_allocated.go, function: mostResourceScorer }

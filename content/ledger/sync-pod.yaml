@@ -23,7 +23,7 @@ claims:
     - { ledger: m16 }
     - { recording: story/nginx.json, at: [e0061, e0068, e0075, e0076] }
   longest-part:
-    - { cell: node/where-time-goes.ts, holds: 341 ms }
+    - { cell: evidence/where-time-goes.ts, holds: 341 ms }
     - { recording: story/timings.json, at: results.cached.phases, holds: [204.7, 108.4, 185.4] }
   shows-nothing-else:
     - { cell: node/missing-settings.ts, holds: ContainerCreating }

@@ -25,7 +25,7 @@ claims:
     - { recording: wire/run-warm.json, at: [connections.0.tlsRecords.7, connections.0.tlsRecords.9, connections.0.tlsRecords.10], holds: [Finished, CN=kubernetes-admin, CertificateVerify] }
   who-can-read:
     - { source: staging/src/k8s.io/client-go/transport/transport.go, function: TLSConfigFor }
-    - { cell: client/impostor.ts, holds: failed to verify certificate }
+    - { cell: evidence/impostor.ts, holds: failed to verify certificate }
   router:
     - { recording: wire/real-run-warm.json, at: [connections.0.tlsRecords.0, connections.0.tlsRecords.1, connections.0.tlsRecords.3], holds: [ClientHello, ServerHello, 'encrypted: true'] }
   decrypt:

@@ -136,8 +136,8 @@ const entryPoints = [
   /\.mdx$/,
   // Each of these is shown on the source page of the built-in plugin that it replaces.
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
-  // src/generator/programs/small.ts finds these by their folder.
-  /^(?:src\/compact\/driver|content\/cells\/small\/chapters\/[\w-]+)\/driver\.ts$/,
+  // src/generator/programs/small.ts finds this by its folder.
+  /^src\/compact\/driver\/driver\.ts$/,
   // src/generator/stills/still-cluster.ts finds these by their challenge's ID.
   /^content\/cells\/small\/challenges\/[\w-]+\/solution\.ts$/,
   // A documented command starts this.
@@ -146,8 +146,8 @@ const entryPoints = [
   /^content\/recipes\/[\w-]+\.ts$/,
   // src/browser/pages/small/programs.ts starts these by their paths.
   /^(?:src\/compact\/driver\/your-cluster|content\/cells\/small\/challenges\/check-challenge)\.ts$/,
-  // retired.test.ts checks that each of these is in the list of retired programs.
-  /^content\/cells\/retired\//,
+  // tests/content/cells.test.ts checks that content/ledger cites each of these.
+  /^content\/cells\/evidence\//,
   // Close-ups, their styles and workbench programs are looked up by the name of their step or workbench.
   /^content\/cells\/workbench\//,
   /^src\/browser\/pictures\/close-ups\/(?:steps|workbench)\/[\w-]+(?:\.tsx|\/style\.css)$/,

@@ -33,7 +33,7 @@ const write = (file: string, content: string | Uint8Array): void =>
 const node = (...args: string[]) =>
   runToEnd(process.execPath, args, { cwd: folder, env: { KUBECONFIG: 'none' } });
 
-function onePod(line: string, program: string | Uint8Array = readCellFile('retired/scores.ts')) {
+function onePod(line: string, program: string | Uint8Array = readCellFile('playground/own.ts')) {
   write('a.ts', program);
   return node('node_modules/one-pod/lib/one-pod.js', ...line.split(' '));
 }

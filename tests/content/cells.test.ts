@@ -2,14 +2,13 @@
  * Checks that every program in the book runs and prints something, and that its suggested edit has the effect
  * that the book describes.
  */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fewThenSlow, isQuickStep, isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { afterAll, describe, expect, test } from 'vitest';
 import { isPrinted } from '../../src/explain/change/written-sentence.ts';
 import { contentIndex } from '../../src/generator/content/content-index.ts';
 import { withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
-import { fileOfCell } from '../../src/generator/programs/card-files.ts';
 import { isSmallPart } from '../../src/generator/programs/small.ts';
 import { type CellRun, programOf, runAsBuilt, runCell, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
@@ -43,12 +42,17 @@ function signOf(evidence: string, before: string, after: string): string {
   return isPrinted(evidence, after) ? '+' : '(in neither output)';
 }
 
-test('every program, except exercises and retired ones, suggests an edit and describes its effect', () => {
+test('every program, except exercises, suggests an edit and describes its effect', () => {
   const without = placed.filter(
-    ({ exercise, isRetired, edits, outcome }) =>
-      exercise === undefined && !isRetired && (edits.length === 0 || !outcome),
+    ({ exercise, edits, outcome }) => exercise === undefined && (edits.length === 0 || !outcome),
   );
   expect(without.map(({ file }) => file)).toEqual([]);
+});
+
+test('the ledger cites each program in content/cells/evidence', () => {
+  const ledger = globSync('content/ledger/*.yaml').map((file) => readFileSync(file, 'utf8'));
+  const isCited = (name: string): boolean => ledger.some((text) => text.includes(`cell: evidence/${name}`));
+  expect(globSync('*.ts', { cwd: 'content/cells/evidence' }).filter((name) => !isCited(name))).toEqual([]);
 });
 
 describe('a program runs, and its suggested change alters the output as the book says', () => {
@@ -70,7 +74,7 @@ describe('a program runs, and its suggested change alters the output as the book
         writeFileSync(join(folder, plugin), withEdits(opens, source, edits));
         writeFileSync(path, program.replace(`../../../packages/simulator/src/${opens}`, `./${plugin}`));
       }
-      const part = `content/cells/${fileOfCell(file)}`;
+      const part = `content/cells/${file}`;
       const runEdited = (text: string) => (isSmallPart(part) ? runAsBuilt(part, text) : runText(text));
       const rerun = await (opens ? runCell(path) : runEdited(withEdits(file, program, edits)));
       expect(rerun.error).toBeUndefined();

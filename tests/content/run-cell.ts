@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { dirname, join, resolve } from 'node:path';
 import { type Cluster, host, type TraceEvent, type UntracedWrite } from '#engine';
 import { buildCardProgram } from '../../src/browser/widgets/cell/source.ts';
-import { fileOfCell, readCard, readCardText } from '../../src/generator/programs/card-files.ts';
+import { readCard, readCardText } from '../../src/generator/programs/card-files.ts';
 import { runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { isSmallPart } from '../../src/generator/programs/small.ts';
 import { type Files, joinFiles, splitFiles, yamlFilesOf } from '../../src/runtime/card-text.ts';
@@ -61,8 +61,8 @@ export async function runCell(
   rewound?: RewindRequest,
 ): Promise<CellRun> {
   if (file.endsWith('.yaml')) return runText(programOf(file));
-  const path = resolve(CELLS_FOLDER, fileOfCell(file));
-  if (isSmallPart(`content/cells/${fileOfCell(file)}`)) return runAsBuilt(path);
+  const path = resolve(CELLS_FOLDER, file);
+  if (isSmallPart(`content/cells/${file}`)) return runAsBuilt(path);
   const code = readFileSync(path, 'utf8');
   if (needsNode({ [file]: code })) return runAsBuilt(path);
   const isComparison = code.includes('compareSchedulers(');

@@ -10,9 +10,6 @@ import { type CellRun, runCell } from './run-cell.ts';
  * Programs whose output depends on when the controllers start, and why. Their controllers still start lazily.
  */
 const seeControllersStart: Readonly<Record<string, string>> = {
-  'client/connections.ts': 'it prints the numbers of connections, and each controller opens one',
-  'handoff/binding.ts': "it prints the numbers of events, and the controllers' watches add some",
-  'handoff/no-node.ts': 'it creates a Pod in the milliseconds in which its cordoned node gets a taint',
   'life/greeter.ts': 'the garbage collector starts with its ConfigMap, and asks whether the owner exists',
   'steps/node-dies.ts':
     "it prints a replacement's age, and the nodes are checked every 5 s from their controller's start",

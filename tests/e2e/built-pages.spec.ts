@@ -7,7 +7,6 @@ import { stepTitles } from '../../src/explain/step-titles.ts';
 import { guidePath, guides } from '../../src/generator/content/guides.ts';
 import { PACK_BYTES_MAX, readPackInfo } from '../../src/generator/pack/pack.ts';
 import { chapterPages, pages, readingOrder, referencePages, stepPages } from './fixtures.ts';
-import { oldStepAnchors } from './old-step-anchors.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
 /** The base URL for resolving links. Any URL works, because the links are relative. */
@@ -177,14 +176,6 @@ test('each step has its question, its title, a program with its output, and a ma
     has(/data-part="output"[^>]*>\s*<[a-z]/);
     has(/<svg class=.world-locator\b/);
     expect(html.includes(stepTitles[index]?.title ?? 'no such step'), `/${path} has its title`).toBe(true);
-  }
-});
-
-test('each old anchor of a step is next to the link to that step', () => {
-  for (const [chapter, anchor, name] of oldStepAnchors) {
-    const item = new RegExp(`<li id="${anchor}".*?</li>`, 's').exec(textOf(chapter))?.[0];
-    for (const part of [`href="${name}/"`, `id="${anchor}-title"`, `id="${name}"`])
-      expect(item, `/${chapter}#${anchor}`).toContain(part);
   }
 });
 

@@ -383,19 +383,6 @@ test('neither a second tab, Reset nor a link loses an edit of the chapters', asy
     await page.goto('5-first-breath/');
     expect(await codeOf(card)).toBe(own);
   });
-
-  await test.step('a link and the projector open a retired cell', async () => {
-    const key = 'chapters/scheduler.ts';
-    await page.goto(
-      `3-handoff/${await encodeLink({ cell: key, code: readCardText(key).replace('return room;', 'return -room;') })}`,
-    );
-    await run(cell(page, key));
-    await expect(outputOf(cell(page, key))).toContainText('redis → node-1');
-    expect(await codeOf(card)).toBe(own);
-    await other.goto(`3-handoff/#projector/${key}`);
-    await expect(cell(other, key)).toBeVisible();
-    await expect(other.locator('#picture')).toBeHidden();
-  });
 });
 
 test.describe('without JavaScript', () => {

@@ -101,22 +101,10 @@ test('a control updates the program, its output and its picture, without shiftin
     await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
   });
 
-  await test.step('running other programs doesn’t change the close-up, and an older release’s program gets its own picture', async () => {
+  await test.step('running other programs doesn’t change the close-up', async () => {
     await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
     await expect(closeUp).not.toBeInViewport();
     await expect(page.locator('.result-picture')).toHaveCount(0);
-
-    const card = cell(page, 'handoff/scores.ts');
-    const heading = page.getByRole('heading', { name: /older program/ });
-    await expect(heading, 'a retired program only appears when a link names it').toHaveCount(0);
-    await page.goto(`${score}#handoff/scores.ts`);
-    await expect(card).toBeInViewport();
-    await expect(heading).toBeVisible();
-    await rewrite(card, (text) =>
-      text.replace('run nginx', 'run NGINX').replace(/await cluster\.until[\s\S]*/, ''),
-    );
-    await run(card);
-    await expect(card.locator('.result-picture')).toContainText('The API server rejected NGINX');
     await scrollToMiddle(cell(page, 'steps/score.ts'));
     await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
   });

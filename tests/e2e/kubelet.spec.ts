@@ -3,7 +3,6 @@
  * the same in Node.js, so these only run in `npm run soak`.
  */
 import type { Page } from '@playwright/test';
-import { cell, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { kubectl } from './run-column.ts';
 import { jumpToEnd } from './terminal.ts';
@@ -102,8 +101,7 @@ test('init containers and hooks run in order, and a crashing container restarts 
 test('a node is NotReady without containerd, and loses its Pods without a kubelet', { tag: '@soak' }, async ({
   page,
 }) => {
-  await page.goto('mysteries/programs/');
-  await run(cell(page, 'first-breath/not-ready.ts'));
+  await type(page, 'ssh node-1 systemctl stop containerd', 'sleep 60');
   expect(await type(page, 'kubectl describe node node-1')).toContain('container runtime is down');
   await type(page, 'ssh node-1 systemctl start containerd', 'sleep 20');
   expect(await type(page, 'kubectl get node node-1')).toMatch(/node-1 +Ready/);

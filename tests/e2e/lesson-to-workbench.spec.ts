@@ -192,7 +192,7 @@ test('old saved work with “Busy day” on moves to the workbench', async ({ pa
   await expect(workbench.locator('.history li')).toHaveCount(2);
 });
 
-test('old links with “Busy day” on, and an old anchor, redirect to the workbench', async ({ page }) => {
+test('old links with “Busy day” on redirect to the workbench', async ({ page }) => {
   // owning-card.test.ts checks which page each release's programs belong to.
   for (const release of fewUnlessSoak(releases.slice(0, 3), 1)) {
     const code = textsOf(release.workFile).at(-1) ?? '';
@@ -200,9 +200,6 @@ test('old links with “Busy day” on, and an old anchor, redirect to the workb
     await expect(noticeOf(page, 'link')).toContainText('It doesn’t run until you press Run.');
     await expect.poll(() => codeOf(cell(page, WORKBENCH))).toBe(code);
   }
-  await page.goto(`${pageOf(LESSON)}#use-it-on-your-cluster`, { waitUntil: 'commit' });
-  await expect(page).toHaveURL(/workbench\/score\/#use-it-on-your-cluster$/);
-  await expect(page.getByRole('button', { name: 'Download your' })).toBeVisible();
 });
 
 test('a handout or a submission with “Busy day” on opens in the workbench', async ({
@@ -230,6 +227,19 @@ test('a handout or a submission with “Busy day” on opens in the workbench', 
     await page.route('**/class/api/handouts/2', (route) => route.fulfill({ json }));
     await page.goto(`${pageOf(json.cell)}#handout/2/${json.cell}`);
     await expect(page.getByRole('heading', { name: 'Keep them together' })).toBeInViewport();
+  });
+  await test.step('code whose card is gone opens in the Playground, and waits for Run', async () => {
+    const json = { id: 3, cell: 'handoff/gone.ts', text: "console.log('from the class');" };
+    await page.route('**/class/api/{handouts,submissions}/3', (route) => route.fulfill({ json }));
+    for (const hash of ['#submission/3', `#handout/3/${json.cell}`]) {
+      await page.goto(pageOf(LESSON) + hash, { waitUntil: 'commit' });
+      const card = cell(page, json.cell);
+      await expect(card).toContainText(/Not run yet|Press Run to try them/);
+      await expect(page).toHaveURL(/playground\//);
+      await expect(card.locator('.result')).toHaveCount(0);
+      await run(card);
+      await expect(outputOf(card)).toContainText('from the class');
+    }
   });
   await page.goto('your-work/');
   await expect(page.getByRole('link', { name: 'download the book' })).toHaveAttribute(

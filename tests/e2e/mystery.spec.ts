@@ -163,7 +163,9 @@ test('“Surprise me” starts a mystery on the chosen topic, and the list remem
   await expect(page.locator(`#${id} .status`)).toHaveText('Saw the solution');
 });
 
-test('mystery progress, saved programs and links from an older release still open', async ({ page }) => {
+test('a work file’s mystery counts as solved, and a program under its key opens in the Playground', async ({
+  page,
+}) => {
   const file = 'gate/forbidden.ts';
   const work = {
     format: 'one-pod work',
@@ -178,20 +180,15 @@ test('mystery progress, saved programs and links from an older release still ope
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify(work)),
   });
-  await page.getByRole('link', { name: 'Mystery: Forbidden' }).click();
-  await page.waitForURL(/mysteries/);
+  await expect(page.getByRole('link', { name: 'Mystery: Forbidden' })).toHaveAttribute('href', /#forbidden$/);
+  await page.getByText(/^Version from/).click();
+  await page.getByRole('link', { name: 'Open in the Playground' }).click();
+  await expect(cell(page, file)).toContainText('It doesn’t run until you press Run.');
   await expect(cell(page, file).locator('[data-part="code"]')).toContainText('mine');
   await cell(page, file).getByRole('button', { name: 'Run', exact: true }).click();
   await expect(outputOf(cell(page, file))).toContainText('mine');
   await page.goto('mysteries/');
   await expect(page.locator('#forbidden .status')).toHaveText('✓ Solved');
-
-  await page.goto(`3-handoff/filter/${await encodeLink({ cell: 'handoff/stuck-pending.ts', seed: 7 })}`);
-  const linked = cell(page, 'handoff/stuck-pending.ts');
-  await expect(linked).toContainText('the seed 7');
-  await expect(linked.locator('[data-part="code"]')).toBeHidden();
-  await page.goto('3-handoff/filter/#mystery-stuck-in-pending');
-  await expect(page.getByRole('link', { name: 'Mystery: Stuck in Pending' })).toBeInViewport();
 });
 
 test('an instructor corrects their own mystery and shares it by link, with its HTML escaped', async ({

@@ -1,46 +1,19 @@
-/**
- * In early releases, each chapter was a single page. This checks that links from those releases still lead to
- * the right step.
- */
+/** Checks that a permalink opens even if its page or its program has moved, or is gone. */
 
-import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { readFixture } from '../released/recordings.ts';
-import { cell, outputOf, run } from './cell-card.ts';
-import { desktop, expect, firstVisit, phone, test } from './fixtures.ts';
+import { cell, codeOf, outputOf, rewrite, run } from './cell-card.ts';
+import { expect, firstVisit, test } from './fixtures.ts';
 import { mapCaptionOf } from './run-column.ts';
 
 test.use(firstVisit);
-
-// One step is enough here. built-pages.spec.ts checks that every step has these three anchors.
-test('a step’s anchors on its chapter’s page lead to the step’s page', async ({ page }) => {
-  for (const hash of ['step-14-score', 'step-14-score-title', 'score']) {
-    await page.goto('about:blank');
-    await page.goto(`3-handoff/#${hash}`, { waitUntil: 'commit' });
-    await page.waitForURL('3-handoff/score/', { waitUntil: 'commit' });
-  }
-});
-
-test.describe('without JavaScript', () => {
-  test.use({ javaScriptEnabled: false });
-
-  test('an old anchor of a step or a phase scrolls to a link to its new page', async ({ page }) => {
-    for (const viewport of isSoak ? [phone, desktop] : [phone]) {
-      await page.setViewportSize(viewport);
-      await page.goto('4-node/#step-20-container-create', { waitUntil: 'load' });
-      await expect(page.locator('#step-20-container-create').getByRole('link')).toBeInViewport();
-      await page.goto('#phase-4', { waitUntil: 'load' });
-      await expect(page.locator('#phase-4').getByRole('link')).toBeInViewport();
-    }
-  });
-});
 
 test('an old permalink to a chapter restores its code, seed and position on the map', async ({ page }) => {
   // Don't change this link. An old release made it, with seed 7 and the map at nginx's binding.
   await page.goto(
     '3-handoff/#v1.d.dZBBT8MwDIX_imUO6aSsWxEIlIkT_4DzLmnidmGZXTWJBqr631FX4II4Wu99z36e0FGMaPBk2UvX7ZKTkVKdE2p04gkNhssgY4YJXmNJmUYNPqQh2k-YoRvlAuqOuA9M6nDkIzvhlMGtXngBpusPWW0OR7ZXG371-lxacjlWaiwMS8oHbLfhYntaJ_UXKZxDrCYYxBtQq0vDcLKJDKi3why4VzAv5PelVfXP1p7ykpNgK3ANntRmU6fspeSFXqpIpDpKX6lbVcsg0UMrcr5dhhoTkUfzpHGI1hGaCVOmAU3zqPEc2KPBQXzdSmGPGqV9J5fRoKfOlph3twKLMPrANqJpNPrQU1pMzcPzY-Pv96hx_TEa3NdNvcd5_gI',
   );
-  await expect(page).toHaveURL(/3-handoff\/score\/#v1\./);
+  await expect(page).toHaveURL(/playground\/#v1\./);
   const card = cell(page, 'handoff/scores.ts');
   await expect(card.locator('[data-notice="link"]')).toContainText('the seed 7 and a moment');
   await expect(card).toBeInViewport();
@@ -70,19 +43,34 @@ test('an old link to a program in a collapsed section opens that section', async
 });
 
 test('an old projector link to a chapter redirects to the program’s step', async ({ page }) => {
-  await page.goto('3-handoff/#projector/handoff/scores.ts');
-  await expect(page).toHaveURL(/3-handoff\/score\/#projector\/handoff\/scores\.ts$/);
+  await page.goto('3-handoff/#projector/handoff/tie.ts');
+  await expect(page).toHaveURL(/3-handoff\/score\/#projector\/handoff\/tie\.ts$/);
 });
 
-test('an unknown anchor on a chapter’s page doesn’t redirect', async ({ page }) => {
-  await page.goto('3-handoff/#nowhere');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The scheduler');
-  await expect(page).toHaveURL(/3-handoff\/#nowhere$/);
-});
-
-test('a permalink to the source page of a plugin that has moved opens its program', async ({ page }) => {
+test('a permalink to a page that’s gone opens its program', async ({ page }) => {
   const file = 'admission-plugins/default-storage-class.ts';
   const hash = await encodeLink({ cell: file, code: '// from an old link\n' });
   await page.goto(`source/apiserver/admission/plugins/default-storage-class.ts/${hash}`);
   await expect(cell(page, file).locator('[data-part="code"]')).toContainText('from an old link');
+
+  await test.step('a program without a card opens in the Playground, and leaves the reader’s own alone', async () => {
+    const [own, gone] = [cell(page, 'playground/own.ts'), cell(page, 'gate/forbidden.ts')];
+    await page.goto('playground/#typescript');
+    await rewrite(own, () => '// Mine.');
+    await page.goto(
+      `mysteries/programs/${await encodeLink({ cell: 'gate/forbidden.ts', code: '// Theirs.' })}`,
+    );
+    await expect(gone).toContainText('It doesn’t run until you press Run.');
+    await expect(gone).toBeInViewport();
+    await rewrite(gone, (text) => `${text} Edited.`);
+    await page.reload();
+    await expect.poll(() => codeOf(own)).toBe('// Mine.');
+    await page.goto('your-work/');
+    await expect(page.locator('one-pod-work pre')).toHaveText('// Theirs. Edited.');
+  });
+
+  await test.step('without code, the link says that its program is gone', async () => {
+    await page.goto(`mysteries/programs/${await encodeLink({ cell: 'gate/forbidden.ts' })}`);
+    await expect(page.locator('.link-error')).toContainText('no longer in the book');
+  });
 });

@@ -24,8 +24,8 @@ import { goToEvent, mapCaptionOf, openMap, quietNodes, scrubberOf } from './run-
 
 test.use(firstVisit);
 
-const stepPath = pageOf('handoff/scores.ts');
-const file = 'handoff/scores.ts';
+const file = quietNodes;
+const stepPath = pageOf(file);
 const theirs = "console.log('theirs');\n";
 
 /** Opens a permalink. If the page is already open, only its hash changes. */
@@ -199,7 +199,11 @@ test('links without code open their program, or explain what’s wrong', async (
 
   for (const [what, hash, message] of [
     ['is cut off', '#v1.d.eNqr', 'is missing or has changed'],
-    ['is about a cell that is not here', '#v1.p.eyJjZWxsIjoiYS50cyJ9', 'no longer has the program a.ts'],
+    [
+      'is about a cell that is not here',
+      '#v1.p.eyJjZWxsIjoiYS50cyJ9',
+      'a.ts, which is no longer in the book',
+    ],
   ] as const)
     await test.step(`the page says if a link ${what}`, async () => {
       await page.goto(stepPath + hash);

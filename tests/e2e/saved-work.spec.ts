@@ -14,17 +14,28 @@ const work = JSON.parse(readFileSync(file, 'utf8'));
 
 /** Expects the saved program with its history, the solved exercise, and the step that was read. */
 async function expectWork(page: Page): Promise<void> {
-  await page.goto(pageOf('handoff/scores.ts'));
-  const card = cell(page, 'handoff/scores.ts');
-  await expect(card.locator('[data-part="code"]')).toContainText("console.log('my own line');");
-  await clickTool(card, 'History');
-  await expect(card.locator('.history li')).toHaveCount(2);
+  await page.goto(pageOf('handoff/gather.ts'));
   await expect(cell(page, 'handoff/gather.ts').getByText('✓ solved')).toBeVisible();
   const steps = await openContents(page);
   await expect(steps.getByRole('link', { name: /^Step 13: .* Filter, read/ })).toBeVisible();
   await expect(
     steps.getByRole('link', { name: /^Step 14: .* Score, read, 1 exercise solved$/ }),
   ).toBeVisible();
+
+  // The book has no card for this program.
+  await page.goto('your-work/');
+  const versions = page.getByRole('listitem').filter({ hasText: 'handoff/scores.ts' }).locator('details');
+  await expect(versions).toHaveCount(2);
+  await versions
+    .first()
+    .getByText(/^Version from/)
+    .click();
+  await expect(versions.first().locator('pre')).toContainText("console.log('my own line');");
+  await versions.first().getByRole('link', { name: 'Open in the Playground' }).click();
+  const card = cell(page, 'handoff/scores.ts');
+  await expect(card.locator('[data-part="code"]')).toContainText("console.log('my own line');");
+  await clickTool(card, 'History');
+  await expect(card.locator('.history li')).toHaveCount(2);
 }
 
 test('work from the first release opens from the browser’s storage', async ({ page }) => {
@@ -56,7 +67,6 @@ test('work from the first release opens from the browser’s storage', async ({ 
     work as { revisions: object[]; solved: { cell: string; step: number }[]; read: object[] },
   );
   await expectWork(page);
-  await page.keyboard.press('Escape');
   await run(cell(page, 'handoff/scores.ts'));
   await expect(resultOf(page)).toContainText('my own line');
 });

@@ -347,13 +347,6 @@ test.describe('in a WebContainer', () => {
         await runBy(card, () => chooseRuntime(card, 'WebContainer'));
         await expectChoice(card, 'WebContainer');
         await expect(card.locator('.result .tray').first()).toHaveText('node-1nginx Running');
-        await test.step('a chapter’s cell runs there too', async () => {
-          await page.goto('5-first-breath/');
-          const inChapter = cell(page, 'chapters/report.ts');
-          await run(inChapter);
-          await expectChoice(inChapter, 'WebContainer');
-          await expect(inChapter.locator('.result')).toContainText(/nginx +Running +1/);
-        });
         await closeAfterPage(page, standIn);
       },
     );

@@ -7,7 +7,7 @@ test.each([
   ['src/compact/store.ts', 'content/cells/small/store.ts'],
   ['src/compact/driver/rows.ts', 'content/cells/small/driver/rows.ts'],
   ['src/compact/chapters/node.ts', 'src/compact/chapters/node.ts'],
-  ['content/cells/small/chapters/node.ts', 'content/cells/small/chapters/node.ts'],
+  ['content/cells/small/grading/play.ts', 'content/cells/small/grading/play.ts'],
 ])('%s on disk is %s in a program', (onDisk, inProgram) => {
   expect(toProgramFile(onDisk, '')).toEqual([inProgram, '']);
   expect(diskPathOf(inProgram)).toBe(onDisk);

@@ -26,10 +26,10 @@ test('the package installs from a Git URL, without a compiler on the PATH', asyn
   expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['one-pod']);
   const book = await readArchive(readFileSync(join(cwd, 'node_modules/one-pod/lib', ARCHIVE)));
   expect(String(await book.read('index.html'))).toContain('One Pod');
-  writeFileSync(join(cwd, 'scores.ts'), readCellFile('retired/scores.ts'));
+  writeFileSync(join(cwd, 'own.ts'), readCellFile('playground/own.ts'));
   const { stdout } = await runToEnd(
     process.execPath,
-    ['node_modules/one-pod/lib/one-pod.js', 'trace', 'scores.ts'],
+    ['node_modules/one-pod/lib/one-pod.js', 'trace', 'own.ts'],
     {
       cwd,
     },

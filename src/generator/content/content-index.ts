@@ -1,6 +1,6 @@
 import { cacheUntilFilesChange } from '../until-files-change.ts';
 import { chapterSlugs } from './chapters.ts';
-import { type MdxCell as CellInText, cellsOnPage } from './mdx/mdx-cells.ts';
+import { type MdxCell as CellInText, cellsIn } from './mdx/mdx-cells.ts';
 import { sectionsOf } from './sections.ts';
 import { allowsDrafts, bookSteps } from './steps.ts';
 
@@ -28,7 +28,7 @@ export const contentIndex = cacheUntilFilesChange((): ContentIndex => {
   for (const slug of chapterSlugs()) {
     const steps = all.filter(({ path }) => path.startsWith(`${slug}/`));
     for (const { name: section, title, path, text } of sectionsOf({ slug, title: slug, steps })) {
-      for (const cell of cellsInDraft(section, text)) cells.set(cell.file, { ...cell, section: title, path });
+      for (const cell of cellsInDraft(text)) cells.set(cell.file, { ...cell, section: title, path });
       for (const [, id] of text.matchAll(/<Claim id="([^"]+)"/g)) claims.add(`${section}/${id}`);
       for (const [, id = ''] of text.matchAll(/<TrueOrFalse id="([^"]+)"/g))
         if (!beliefs.has(id)) beliefs.set(id, `${path}#${id}`);
@@ -37,15 +37,12 @@ export const contentIndex = cacheUntilFilesChange((): ContentIndex => {
   return { cells, claims, beliefs };
 });
 
-function cellsInDraft(name: string, text: string): readonly CellInText[] {
+function cellsInDraft(text: string): readonly CellInText[] {
   try {
-    return cellsOnPage({ name, text });
+    return cellsIn(text);
   } catch (error) {
     // In `npm run dev`, a syntax error in an MDX file should only break that file's page.
     if (allowsDrafts) return [];
     throw error;
   }
 }
-
-/** The page that hosts the mysteries' older programs, which saved work and permalinks still refer to. */
-export const MYSTERY_PROGRAMS = 'mysteries/programs/';

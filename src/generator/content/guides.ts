@@ -6,8 +6,6 @@ export interface Guide {
   readonly summary: string;
   /** What people search for when they need this guide. Leave Kubernetes' own terms to the steps. */
   readonly searches?: readonly string[];
-  /** Maps a section's ID to an extra ID that links from earlier releases use. */
-  readonly oldAnchors?: Readonly<Record<string, string>>;
 }
 
 interface GuideGroup {
@@ -56,7 +54,6 @@ export const guideGroups: readonly GuideGroup[] = [
       {
         name: 'build-your-own',
         summary: 'Write a compact control plane, and run it on your computer.',
-        oldAnchors: { 'the-five-chapters': 'the-chapters-cells' },
       },
     ],
   },
@@ -67,13 +64,6 @@ export const guideGroups: readonly GuideGroup[] = [
         name: 'class',
         summary: 'Serve the book to a room, and follow the participants’ progress.',
         searches: ['one-pod book', 'running a class'],
-        oldAnchors: {
-          'your-first-class': 'start-the-server',
-          'share-code-with-the-class': 'code',
-          'rank-scheduler-plugins': 'ranking',
-          'what-the-class-sees': 'choose-what-the-class-sees',
-          results: 'read-the-results',
-        },
       },
       {
         name: 'class-reference',
@@ -98,7 +88,6 @@ export const guideGroups: readonly GuideGroup[] = [
       {
         name: 'runtimes',
         summary: 'Decide whether your site should offer WebContainers, which run Node.js in the browser.',
-        oldAnchors: { 'the-web-worker': 'the-sandbox' },
       },
     ],
   },

@@ -33,13 +33,10 @@ export function withSiteLinks(html: string, { base, repository }: Addresses): st
 
 /**
  * Removes the title, and wraps each `h2` and its text in a `<section>`, which becomes a separate search
- * result. `oldAnchors` maps a section's ID to an extra ID that older links use.
+ * result.
  */
-export function wrapInSections(html: string, oldAnchors: Readonly<Record<string, string>> = {}): string {
+export function wrapInSections(html: string): string {
   return html
     .replace(/<h1\b.*?<\/h1>/s, '')
-    .replace(/<h2 id="([^"]+)">(.*?)(?=<h2 |$)/gs, (_part, id: string, rest: string) => {
-      const heading = Object.hasOwn(oldAnchors, id) ? `<h2 id="${oldAnchors[id]}">` : '<h2>';
-      return `<section id="${id}">${heading}${rest}</section>`;
-    });
+    .replace(/<h2 id="([^"]+)">(.*?)(?=<h2 |$)/gs, '<section id="$1"><h2>$2</section>');
 }

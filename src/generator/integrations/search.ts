@@ -17,7 +17,7 @@ import { extractSearchEntries, type SearchEntry } from '../html/search-entries.t
  * and the engine's source, whose names the reference covers.
  */
 const notSearched =
-  /^(?:\d+-[\w-]+\/questions|claims|embed|kubernetes-source|mysteries\/(?:play|programs)|search|source|workshop\/(?:steps|solutions))\/|^404\.html$/;
+  /^(?:\d+-[\w-]+\/questions|claims|embed|kubernetes-source|mysteries\/play|search|source|workshop\/(?:steps|solutions))\/|^404\.html$/;
 /**
  * Selectors for content that isn't indexed, such as drawings, buttons, program output and type declarations.
  */

@@ -2,43 +2,24 @@
  * Reads a card's files. A program `NAME.ts` has its extra files, starters and answers in the folder `NAME`.
  */
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, isAbsolute, join, relative, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { isRule, isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { parseCard } from '../../runtime/parse-card.ts';
 import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
 import { readText } from '../content/read-text.ts';
-import { programFileExists } from './program-file.ts';
-import {
-  driverOf,
-  isChapterCell,
-  isSmallExercise,
-  isSmallPart,
-  readSupportingFiles,
-  smallStarter,
-} from './small.ts';
+import { driverOf, isSmallExercise, isSmallPart, readSupportingFiles, smallStarter } from './small.ts';
 
 const STARTER_OR_ANSWER = /^(?:starter-|solution\.|other-solution\.|near-miss-)/;
 
-/**
- * Returns the path of a cell's file, relative to content/cells. Falls back to `retired/`, because a program
- * that moves there keeps its key. A chapter's cell is in `small/chapters`, or shares its file with the course.
- */
-export function fileOfCell(key: string): string {
-  if (isAbsolute(key)) return key;
-  const name = basename(key);
-  const files = isChapterCell(key) ? [`small/chapters/${name}`, `small/${name}`] : [key, `retired/${name}`];
-  return files.find((file) => programFileExists(resolve('content/cells', file))) ?? key;
-}
-
-const folderOf = (file: string): string => resolve('content/cells', fileOfCell(file).replace(/\.ts$/, ''));
+const folderOf = (file: string): string => resolve('content/cells', file.replace(/\.ts$/, ''));
 
 /**
  * Joins a program, the files that it imports from its folder, and its YAML files into one string. A card has
  * no folders, so `./score/plugin.ts` becomes `./plugin.ts`. `file` is relative to content/cells, or absolute.
  */
 export function readCardText(file: string): string {
-  const path = relative('.', resolve('content/cells', fileOfCell(file))).replaceAll('\\', '/');
+  const path = relative('.', resolve('content/cells', file)).replaceAll('\\', '/');
   const folder = folderOf(file);
   const names = file.endsWith('.ts') && existsSync(folder) ? readdirSync(folder).sort() : [];
   const program = isSmallPart(path) ? smallStarter(path) : readText(resolve(path)).trimEnd();
@@ -69,10 +50,9 @@ export function readCard(key: string, opens?: string): CellSource {
     const original = readText(resolve('packages/simulator/src', opens)).trimEnd();
     return { key, opens, original, beside: { [`content/cells/${key}`]: text } };
   }
-  const firstFile = isChapterCell(key) ? fileOfCell(key) : undefined;
-  const path = `content/cells/${firstFile ?? key}`;
+  const path = `content/cells/${key}`;
   if (isSmallPart(path))
-    return { key, firstFile, original: text, driver: driverOf(path), beside: readSupportingFiles(path) };
+    return { key, original: text, driver: driverOf(path), beside: readSupportingFiles(path) };
   if (!hasYamlAnswers(key)) return { key, original: text, filesInUse: parseCard(text).used };
   const { first: program, others } = splitFiles(text);
   const [file, another] = Object.entries(others);

@@ -6,8 +6,6 @@ import { readText } from '../content/read-text.ts';
 
 const locate = (path: string): string => diskPathOf(relative('.', path).replaceAll('\\', '/'));
 
-export const programFileExists = (path: string): boolean => existsSync(locate(path));
-
 /** Returns a file's text as a reader sees it. `path` is absolute, or relative to the repository's root. */
 export function readProgramFile(path: string): string {
   const file = locate(path);

@@ -19,17 +19,9 @@ export const isSmallPart = (path: string): boolean => path.startsWith(`${COURSE_
 export const isSmallExercise = (path: string): boolean =>
   [...courseExercises, LOOP_EXERCISE].some((key) => path === `content/cells/${key}`);
 
-/** Whether a key belongs to the cell on a chapter's opening page, such as `chapters/run.ts`. */
-export const isChapterCell = (key: string): boolean => key.startsWith('chapters/');
-
-/**
- * Returns a card's entry file: an exercise's fixed scenario, the part's own `NAME/driver.ts`, or else the
- * driver that runs `commands.yaml`.
- */
-export function driverOf(part: string): string {
-  const own = part.replace(/\.ts$/, isSmallExercise(part) ? '/scenario.ts' : '/driver.ts');
-  return existsSync(own) ? own : `${COURSE_FOLDER}/driver/driver.ts`;
-}
+/** Returns a card's entry file: an exercise's fixed scenario, or else the driver that runs `commands.yaml`. */
+export const driverOf = (part: string): string =>
+  isSmallExercise(part) ? part.replace(/\.ts$/, '/scenario.ts') : `${COURSE_FOLDER}/driver/driver.ts`;
 
 /**
  * Reads another version of a part, such as `NAME/starter.ts`, and adjusts its imports so that it can replace

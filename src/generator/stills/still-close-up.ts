@@ -19,7 +19,7 @@ import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import type { Run } from '../../explain/questions/run.ts';
 import type { BookStep } from '../content/steps.ts';
 import { whatIfsIn } from '../content/what-ifs.ts';
-import { fileOfCell, readCardText } from '../programs/card-files.ts';
+import { readCardText } from '../programs/card-files.ts';
 import { loadEmbedContent } from '../programs/embedded.ts';
 import { runAtBuild } from '../programs/prerender.ts';
 import { cacheUntilFilesChange } from '../until-files-change.ts';
@@ -53,7 +53,7 @@ async function renderCloseUp(step: string, target: 'page' | 'embed' = 'page'): P
   const { closeUp, program, workbenchProgram } = isEmbed
     ? await loadEmbedContent(step)
     : { closeUp: stepCloseUp, program: readCardText(stepCloseUp.program) };
-  const file = join('content/cells', fileOfCell(closeUp.program));
+  const file = join('content/cells', closeUp.program);
   const { trace, untraced } = await runAtBuild(file, { text: program });
   const scene = (isEmbed ? buildScene : buildSceneWithMoments)(closeUp, { events: trace, untraced });
   if (scene.facts === undefined)

@@ -2,7 +2,7 @@
 import { isStepProgram } from '../../browser/widgets/cell/source.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';
 import { exercisesOf } from '../../generator/content/exercises.ts';
-import { cellsOnPage } from '../../generator/content/mdx/mdx-cells.ts';
+import { cellsIn } from '../../generator/content/mdx/mdx-cells.ts';
 import { bookMysteries } from '../../generator/content/mysteries.ts';
 import { outline } from '../../generator/content/outline.ts';
 import { workbenchTaskTitles } from '../../generator/content/workshop/catalog-tasks.ts';
@@ -43,8 +43,8 @@ export async function GET(): Promise<Response> {
     ],
     cards: [
       ...cluster.cards,
-      ...steps.flatMap(({ name, number, title, text, path }) =>
-        cellsOnPage({ name, text }).map(({ file, exercise, heading }) => {
+      ...steps.flatMap(({ number, title, text, path }) =>
+        cellsIn(text).map(({ file, exercise, heading }) => {
           const task = lastGoalOf(file) ?? (exercise && file);
           return {
             cell: file,

@@ -33,9 +33,7 @@ const root = document.documentElement;
 export function openProjectorFromHash(hash: string): (() => void) | undefined {
   const isNamed = ({ cell }: CellElement): boolean =>
     hash.replace(WHAT_IF_SUFFIX, '') === `${prefix}/${cell.source.key}`;
-  const cells = cellsIn(document).filter(
-    (cell) => isNamed(cell) || !cell.closest('[data-unlisted]:not([open])'),
-  );
+  const cells = cellsIn(document);
   const named = cells.findIndex(isNamed);
   if (named < 0 && hash !== prefix) return void redirectToCell(hash.slice(prefix.length + 1));
   const first = Math.max(0, named);

@@ -40,9 +40,8 @@ const programsWithFewEvents = new Set([
   'errors/server-down.ts',
   'errors/unauthorized.ts',
   'errors/unknown-authority.ts',
-  'retired/believed.ts',
-  'retired/impostor.ts',
-  'retired/two-files.ts',
+  'evidence/impostor.ts',
+  'evidence/two-files.ts',
   // The workbench's scheduler comparisons don't use etcd.
   'workbench/filter.ts',
   'workbench/score.ts',

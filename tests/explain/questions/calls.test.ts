@@ -50,7 +50,7 @@ test('a webhook’s patch is listed as it was returned, without the defaults tha
 });
 
 test('a policy has one call for each Pod', async () => {
-  expect(linesOf(await runCell('gate/gates.ts'))).toEqual([
+  expect(linesOf(await runCell('steps/validating-admission.ts'))).toEqual([
     'policy nginx → allowed',
     'policy risky → allowed',
   ]);

@@ -37,8 +37,8 @@ test('a page’s path in <code> becomes a link, unless it already is one', () =>
   expect(withSiteLinks(linked, { base: '/' })).toBe(linked);
 });
 
-test('each h2 starts a section, which can keep an old anchor', () => {
-  expect(wrapInSections('<h1 id="t">T</h1>0<h2 id="a">A</h2>1\n<h2 id="b">B</h2>2', { b: 'old' })).toBe(
-    '0<section id="a"><h2>A</h2>1\n</section><section id="b"><h2 id="old">B</h2>2</section>',
+test('each h2 starts a section', () => {
+  expect(wrapInSections('<h1 id="t">T</h1>0<h2 id="a">A</h2>1\n<h2 id="b">B</h2>2')).toBe(
+    '0<section id="a"><h2>A</h2>1\n</section><section id="b"><h2>B</h2>2</section>',
   );
 });

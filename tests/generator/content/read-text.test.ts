@@ -16,13 +16,7 @@ test('a byte order mark and Windows line endings are dropped', () => {
 test('the steps and their programs are the same with Windows line endings', { tags: ['slow'] }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-crlf-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const part of [
-    'content/steps',
-    'content/chapters',
-    'content/course',
-    'content/searches.yaml',
-    'content/cells/retired.yaml',
-  ])
+  for (const part of ['content/steps', 'content/chapters', 'content/course', 'content/searches.yaml'])
     cpSync(part, join(folder, part), { recursive: true });
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = join(entry.parentPath, entry.name);

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { withOldAnchors } from '../../../src/generator/content/retired.ts';
 import { splitStepHtml } from '../../../src/generator/html/step-parts.ts';
 
 const lesson = '<h2 id="try-it">Try it</h2><div class="step-ending">Answer</div>';
@@ -14,8 +13,3 @@ test.each([
 ])('splitStepHtml folds the sections between the step’s ending and More: %s', (between, folds) =>
   expect(splitStepHtml(lesson + between + rest)).toEqual({ lesson, folds, more: '<p>Deeper</p>' }),
 );
-
-test('an old anchor goes into the fold that it leads to', () => {
-  const { folds } = splitStepHtml(withOldAnchors(lesson + question + rest, [['old', 'your-turn']]));
-  expect(folds.map(({ body }) => body.includes('id="old"'))).toEqual([false, true]);
-});

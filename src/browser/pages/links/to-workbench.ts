@@ -12,16 +12,6 @@ import { buildLessonHash } from './lesson-link.ts';
 
 export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void> {
   const address = addIndexHtml(new URL(link.href)).href;
-  // Redirects old URLs of sections that moved to the workbench. Their anchors (see retired.yaml) are siblings
-  // of this link.
-  const forward = (): void => {
-    const target = document.getElementById(location.hash.slice(1));
-    if (target?.matches('.old-anchor') && target.parentElement === link.parentElement)
-      location.replace(address + location.hash);
-  };
-  addEventListener('hashchange', forward);
-  forward();
-
   await customElements.whenDefined('one-pod-cell');
   const cell = (document.getElementById(link.dataset['lesson'] ?? '') as CellElement | null)?.cell;
   if (!cell) return;

@@ -88,7 +88,6 @@ async function fallBackToStaticCode(cell: EditedCell, holder: Element | null, er
   const before = cell.editors.opening?.field;
   cell.editors.detach();
   await cell.load('the editor', () => Promise.reject(error));
-  holder?.querySelector('.veil')?.setAttribute('open', '');
   const field = holder?.querySelector('textarea');
   field?.focus({ preventScroll: true });
   if (before) field?.setSelectionRange(before.selectionStart, before.selectionEnd, before.selectionDirection);

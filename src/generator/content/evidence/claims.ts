@@ -12,7 +12,6 @@ import { textOf } from '../../../compact/driver/store-log.ts';
 import { chapterOfFile, experimentOfFile } from '../../../explain/chapters/chapters.ts';
 import { clusterAt } from '../../../explain/chapters/cluster-at.ts';
 import { CHAPTERS_KEY } from '../../../explain/chapters/key.ts';
-import { fileOfCell } from '../../programs/card-files.ts';
 import { prerenderChapter, prerenderExperiment, prerenderGuess } from '../../programs/chapter-card.ts';
 import { runAtBuild } from '../../programs/prerender.ts';
 import { cacheUntilFilesChange } from '../../until-files-change.ts';
@@ -145,7 +144,7 @@ async function resolvePiece(piece: Exclude<LedgerEvidence, { claim: string }>): 
   }
   if ('cell' in piece) {
     const text = piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
-    const { outputs } = await runAtBuild(join('content/cells', fileOfCell(piece.cell)), { text });
+    const { outputs } = await runAtBuild(join('content/cells', piece.cell), { text });
     assertContains(toSearchableText(outputs), piece.holds, `what ${piece.cell} shows`);
     return { words: 'shown by', name: describeProgram(piece) };
   }

@@ -1,6 +1,5 @@
 /** Finds the `<Cell>` and `<Exercise>` elements in an MDX text, and reads their props. */
 import { type MdastNode, mdxToMdast } from 'satteri';
-import { retiredPrograms } from '../retired.ts';
 import { attribute, childrenOf, componentNameOf, htmlOf, textOf, textWithBackticks } from './mdx.ts';
 
 /** A search-and-replace edit to a program. */
@@ -25,7 +24,6 @@ export interface MdxCell {
   readonly minutes?: number | undefined;
   /** The heading above the cell, or the title of the collapsed `<More>` section that contains it. */
   readonly heading: string;
-  readonly isRetired?: true;
 }
 
 const exerciseHeading = /^(?:Your turn|Exercise): (.+)$/;
@@ -38,22 +36,6 @@ export function cellsIn(text: string): readonly MdxCell[] {
   cache.set(text, cells);
   return cells;
 }
-
-/** Returns the cells in a page's text, followed by the step's retired cells, which remain for old links. */
-export const cellsOnPage = ({ name, text }: { name: string; text: string }): readonly MdxCell[] => [
-  ...cellsIn(text),
-  ...retiredPrograms(name).map(({ file, title }) => ({ ...retiredDefaults, file, heading: title })),
-];
-
-const retiredDefaults = {
-  opens: undefined,
-  edits: [],
-  change: '',
-  outcome: undefined,
-  evidence: [],
-  exercise: undefined,
-  isRetired: true,
-} as const;
 
 function readCells(text: string): MdxCell[] {
   const cells: MdxCell[] = [];

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import {
@@ -73,7 +72,13 @@ test('editing the plugin changes a node’s reason, and the picture shows each c
 });
 
 test('a node’s used CPU includes a Pod that the scheduler has assumed but not yet bound', async () => {
-  const run = await runText(readFileSync('content/cells/retired/last-spot.ts', 'utf8'));
+  const run = await runText(`import { Cluster } from '#engine';
+    const cluster = new Cluster({ nodes: [{ name: 'node-1', cpu: '1' }] });
+    const resources = { requests: { cpu: '600m' } };
+    const create = (name) =>
+      cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers: [{ name, image: name, resources }] } });
+    await Promise.all([create('nginx'), cluster.sleep('0ms').then(() => create('redis'))]);
+    await cluster.sleep('50ms');`);
   const { facts, at } = draw(closeUp, run, { subject: 'default/redis' });
   expect(facts.lanes.at(-1)?.traits).toMatchObject({ cpuMillis: 1000, takenMillis: 600 });
   expect(at('Room').caption).toBe('node-1 has less than 0.6\u00a0CPU left.');

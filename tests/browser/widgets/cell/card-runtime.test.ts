@@ -28,7 +28,6 @@ const typing = {
 test.each<[Partial<typeof typing>, number]>([
   [{}, 1],
   [{ key: CHAPTERS_KEY, step: 0 }, 1],
-  [{ key: 'chapters/scheduler.ts', step: 0 }, 1],
   [{ choice: 'webcontainer' }, 1],
   [{ choice: 'sandbox' }, 0],
   [{ texts: [] }, 0],

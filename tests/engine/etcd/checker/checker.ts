@@ -3,6 +3,7 @@
  * short program that reproduces it. See packages/simulator/docs/etcd.md.
  */
 import { encodeLink } from '../../../../src/browser/widgets/permalink/link.ts';
+import { PLAYGROUND } from '../../../../src/explain/playground.ts';
 import type { Violation } from './invariants.ts';
 import { Nemesis } from './nemesis.ts';
 import { generateProgram, type Schedule, shrink } from './schedule.ts';
@@ -43,6 +44,6 @@ export async function shrinkFailure(implementation: Implementation, failure: Fai
 
 export async function describeFailure({ violation, schedule }: Failure): Promise<string> {
   const code = generateProgram(schedule);
-  const link = `2-gate/etcd-and-raft/${await encodeLink({ cell: 'gate/three-members.ts', code })}`;
+  const link = PLAYGROUND.path + (await encodeLink({ cell: PLAYGROUND.key, code }));
   return `Seed ${schedule.seed} violates ${violation.message}\n\n${code}\nTo open it, add this to the book's address:\n${link}`;
 }

@@ -14,7 +14,7 @@ export const needsConsent = ({ source, text, origin }: Cell): boolean =>
 
 /** Whether the card is part of a chapter's or a step's lesson, as opposed to an exercise or a workbench. */
 export const isLessonCard = ({ step, source }: Cell): boolean =>
-  (step > 0 || /^(?:cluster|chapters)\//.test(source.key)) &&
+  (step > 0 || source.key.startsWith('cluster/')) &&
   !source.check &&
   !/^(?:workbench|small)\//.test(source.key);
 

@@ -1,6 +1,5 @@
 import { Cluster, display } from '#engine';
 
-// The picture's controls change these three lines.
 const asker: string = '--as jane';
 const nodeName: string = 'node-1';
 const rule: string = '--verb create --resource pods';

@@ -1,6 +1,5 @@
 import { Cluster, display } from '#engine';
 
-// Settings. The picture's controls change the first two.
 const failure: 'power' | 'network' | 'kubelet' = 'power';
 const downSeconds = 3600;
 const lookSeconds = 180;

@@ -1,8 +1,0 @@
-import { Cluster, display } from '#engine';
-
-const cluster = new Cluster({ nodes: 1 });
-await cluster.kubectl('run web --image nginx');
-await cluster.until({ pod: 'web', condition: 'Ready' });
-await cluster.stop('containerd/node-1');
-await cluster.sleep('1m');
-display((await cluster.kubectl('get nodes')).stdout);

@@ -1,2 +1,0 @@
-- kubectl run nginx --image nginx
-- kubectl get pods --show-labels

@@ -1,4 +1,0 @@
-/** Runs commands.yaml with a kubelet that stops at sync.ts. */
-import { runOnNode } from '../node.ts';
-
-await runOnNode();

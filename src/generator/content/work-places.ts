@@ -1,0 +1,24 @@
+/** Lists the page that "Your work" links to for each key of saved work. */
+import { switchNames } from '../../browser/pages/story/examples.ts';
+import type { CellPlaces } from '../../browser/pages/your-work/work-list.tsx';
+import { agendaKey } from '../../browser/state/saved-work/agendas.ts';
+import { storyKey } from '../../browser/state/saved-work/text-keys.ts';
+import { progressKey } from '../../explain/mystery-keys.ts';
+import { type CardPlace, listCardPlaces } from './card-places.ts';
+import { page } from './links.ts';
+import { bookMysteries } from './mysteries.ts';
+import { AGENDA_IDS } from './workshop/catalog.ts';
+
+export function listWorkPlaces(): CellPlaces {
+  const places: CardPlace[] = [
+    ...listCardPlaces().map((card) => ({ ...card, path: `${card.path}#${card.key}` })),
+    ...switchNames.map((name) => ({ key: storyKey(name), title: `The title page’s ${name}`, path: '' })),
+    ...bookMysteries().map(({ id, mystery }) => ({
+      key: progressKey(id),
+      title: `Mystery: ${mystery.title.replaceAll('`', '')}`,
+      path: `mysteries/#${id}`,
+    })),
+    ...AGENDA_IDS.map((id) => ({ key: agendaKey(id), title: 'Your agenda', path: `class/#edit/${id}` })),
+  ];
+  return Object.fromEntries(places.map(({ key, title, path }) => [key, { title, href: page(path) }]));
+}
