@@ -3,8 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
-import { readCardText } from '../../src/generator/programs/card-files.ts';
-import { cell, codeOf, openEditor, outputOf, run } from './cell-card.ts';
+import { cell, codeOf, openEditor } from './cell-card.ts';
 import { expect, findAxeViolations, firstVisit, overflow, phone, test } from './fixtures.ts';
 
 test.use(firstVisit);

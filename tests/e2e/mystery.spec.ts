@@ -5,7 +5,6 @@
 import { readFileSync } from 'node:fs';
 import { isSoak, oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
-import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { buildVariant } from '../../src/extras/mysteries/core/variant.ts';
 import { bookMysteries, bookMystery } from '../../src/generator/content/mysteries.ts';
 import { cell, outputOf } from './cell-card.ts';

@@ -13,9 +13,6 @@ export const PARTS: readonly Column[] = [
   { title: 'controller', tone: 'scheduler', file: 'reconcile.ts' },
   { title: 'scheduler', tone: 'scheduler', file: 'schedule.ts' },
   { title: 'kubelets', tone: 'kubelet' },
-  // The chapters' cells have one kubelet, and its runtime.
-  { title: 'kubelet', tone: 'kubelet' },
-  { title: 'runtime', tone: 'runtime' },
   { title: 'custom', tone: 'scheduler', file: 'custom.ts' },
 ];
 

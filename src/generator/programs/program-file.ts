@@ -1,5 +1,4 @@
 /** Reads a file by its path in a program. For the compact control plane, that isn't its path on disk. */
-import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { diskPathOf, toProgramFile } from '../../explain/course-folder.ts';
 import { readText } from '../content/read-text.ts';
