@@ -4,35 +4,33 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { WorkList } from '../../src/browser/pages/your-work/work-list.tsx';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { PLAYGROUND } from '../../src/explain/playground.ts';
 import { listCardPlaces } from '../../src/generator/content/card-places.ts';
 import { listWorkPlaces } from '../../src/generator/content/work-places.ts';
-import { GET as getContents } from '../../src/pages/class/contents.json.ts';
-import { draftKeyOf } from '../../src/workshop/protocol/chapter-cards.ts';
-import type { ClassContents } from '../../src/workshop/protocol/contents.ts';
-import { cardOfCode } from '../../src/workshop/protocol/shared-code.ts';
-import { newFolder } from '../workshop/server/started-class.ts';
+import { cardOfCode, type Submission } from '../../src/workshop/protocol/shared-code.ts';
+import { contents } from '../workshop/server/small-book.ts';
+import { newFolder, startClass } from '../workshop/server/started-class.ts';
 
 const pages = new Map(listCardPlaces().map(({ key, path }) => [key, path]));
 const places = listWorkPlaces();
 
 /** Renders "Your work" for the contents of a work file. */
-const renderWork = (contents: ReturnType<typeof readWorkFile>): string =>
-  renderToString(h(WorkList, { contents, places, onRestore() {} }));
+const renderWork = (work: ReturnType<typeof readWorkFile>): string =>
+  renderToString(h(WorkList, { contents: work, places, onRestore() {} }));
 
 const asShown = (text: string): string => renderToString(h('pre', { translate: false }, text));
 
 test.each([...globSync('tests/released/*/*work.json'), 'tests/e2e/saved-work.json'])(
   'each version in %s has a page that edits it, or "Your work" shows it',
   (file) => {
-    const contents = readWorkFile(readFileSync(file, 'utf8'));
-    const html = renderWork(contents);
+    const work = readWorkFile(readFileSync(file, 'utf8'));
+    const html = renderWork(work);
     const hasEditor = (key: string): boolean => pages.has(key) || /^(?:story\/|Agenda: )/.test(key);
-    const unreadable = contents.revisions.filter(
+    const unreadable = work.revisions.filter(
       ({ cell, text }) =>
         text !== '' && !(hasEditor(cell) && cell in places) && !html.includes(asShown(text)),
     );
@@ -53,28 +51,32 @@ test.each(globSync('tests/released/*/*links.jsonl'))(
   },
 );
 
-test('each handout and submission in a class leads to its card’s page, or else to the Playground', {
-  tags: ['slow'],
-}, async () => {
-  const { cards }: ClassContents = await (await getContents()).json();
-  const keys = globSync(['tests/released/*/*.sqlite', 'tests/workshop/server/*.sqlite']).flatMap(
-    readCodeKeys,
-  );
-  expect(keys.map((key) => cardOfCode(cards, key).path)).toContain(PLAYGROUND.path);
-  for (const key of keys) {
-    // Each chapter has a card for the chapters' draft.
-    const page =
-      draftKeyOf(key) === key ? (pages.get(key) ?? PLAYGROUND.path) : expect.stringMatching(/^\d-/);
-    expect(cardOfCode(cards, key).path, key).toEqual(page);
-  }
-});
+test.each(globSync(['tests/released/*/*.sqlite', 'tests/workshop/server/*.sqlite']))(
+  'each handout and submission in %s is served, and leads to its card or else to the Playground',
+  async (file) => {
+    const folder = newFolder();
+    copyFileSync(file, join(folder, 'class.sqlite'));
+    const { get } = await startClass(folder);
+    const database = new DatabaseSync(join(folder, 'class.sqlite'), { readOnly: true });
+    onTestFinished(() => database.close());
+    // This class's book lacks most of the cards.
+    const pathOf = (key: unknown): string =>
+      contents.cards.find(({ cell }) => cell === key)?.path ?? PLAYGROUND.path;
 
-function readCodeKeys(file: string): string[] {
-  const copy = join(newFolder({}), 'class.sqlite');
-  copyFileSync(file, copy);
-  const database = new DatabaseSync(copy);
-  const tables = database.prepare("SELECT name FROM sqlite_master WHERE name IN ('handouts', 'submissions')");
-  const rows = tables.all().flatMap(({ name }) => database.prepare(`SELECT cell FROM ${name}`).all());
-  database.close();
-  return rows.map(({ cell }) => String(cell));
-}
+    const handouts = database
+      .prepare('SELECT id, cell, CAST(text AS TEXT) AS text FROM handouts WHERE recipient IS NULL')
+      .all();
+    const listed = (await get('lesson', '')).handouts;
+    for (const { id, cell, text } of handouts) {
+      expect(listed).toContainEqual(expect.objectContaining({ id, path: pathOf(cell) }));
+      expect(await get(`handouts/${id}`, '')).toMatchObject({ text });
+    }
+    for (const { id, cell, text } of database
+      .prepare('SELECT id, cell, CAST(text AS TEXT) AS text FROM submissions')
+      .all()) {
+      const served: Submission = await get(`submissions/${id}`);
+      expect(served).toMatchObject({ text });
+      expect(cardOfCode(contents.cards, served.cell).path).toBe(pathOf(cell));
+    }
+  },
+);

@@ -6,7 +6,6 @@ import { isWatch } from '../queries.ts';
 import { Registry } from '../registry.ts';
 import { Status } from '../status.ts';
 import type { Store } from '../store.ts';
-import { type Columns, columnsByKind } from '../tables.ts';
 import { changesBetween } from '../words.ts';
 import { withBufferedBody } from './buffered-response.ts';
 import { bugOf } from './bugs.ts';
@@ -19,8 +18,6 @@ export const URL_OF_SERVER = 'http://127.0.0.1:8080';
 export interface NetworkOptions {
   /** The part that the reader has written. */
   own?: string | undefined;
-  /** The columns of kubectl's tables, by kind. */
-  columns?: Record<string, Columns>;
   /** Replaces the API server, and its rules for writing. */
   server?: Server;
 }
@@ -43,11 +40,11 @@ export class Network {
   /** One request at a time, so each run has the same order. */
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(store: Store, { own, columns = columnsByKind, server }: NetworkOptions) {
+  constructor(store: Store, { own, server }: NetworkOptions) {
     this.own = own;
     this.store = store;
     const registry = new Registry(store);
-    this.#server = server ?? apiServer(store, { columns, registry });
+    this.#server = server ?? apiServer(store, { registry });
     wrap(registry, {
       admit: (next, sent) => {
         const before = structuredClone(sent);

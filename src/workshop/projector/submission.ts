@@ -5,8 +5,8 @@
 
 import { convertText } from '../../browser/state/saved-work/migration/convert.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
+import { reachCard } from '../../browser/widgets/cell/reach-card.ts';
 import { changedLines, isStepProgram, tabsOf } from '../../browser/widgets/cell/source.ts';
-import { reachCard } from '../../browser/widgets/permalink/reach-card.ts';
 import { functionAtLine } from '../../explain/chapters/functions.ts';
 import { getJson } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readCalls } from '../../../src/explain/questions/calls.ts';
 import { ofKind } from '../../../src/explain/questions/run.ts';
 import { runWith } from '../../browser/pictures/close-ups/play.ts';
-import { runCell } from '../../content/run-cell.ts';
+import { programOf, runCell, runText } from '../../content/run-cell.ts';
 
 const linesOf = (run: Parameters<typeof readCalls>[0]): string[] =>
   readCalls(run).map(({ kind, input, result }) => `${kind} ${input} → ${result}`);
@@ -50,10 +50,12 @@ test('a webhook’s patch is listed as it was returned, without the defaults tha
 });
 
 test('a policy has one call for each Pod', async () => {
-  expect(linesOf(await runCell('steps/validating-admission.ts'))).toEqual([
-    'policy nginx → allowed',
-    'policy risky → allowed',
-  ]);
+  const program = `await cluster.kubectl('run redis --image redis');`;
+  const twoPods = programOf('steps/validating-admission.ts').replace(
+    'display(await cluster.kubectl(',
+    `${program}\n$&`,
+  );
+  expect(linesOf(await runText(twoPods))).toEqual(['policy redis → allowed', 'policy nginx → allowed']);
 });
 
 test('a reconcile call is listed with its writes', async () => {

@@ -14,6 +14,7 @@ import { FROM_LINK, isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
+import { findCardOnPage, reachCard } from '../../widgets/cell/reach-card.ts';
 import { canOpen, tabsOf } from '../../widgets/cell/source.ts';
 import { findBookmark } from '../../widgets/permalink/bookmark.ts';
 import {
@@ -23,7 +24,6 @@ import {
   LinkError,
   type TraceBookmark,
 } from '../../widgets/permalink/link.ts';
-import { findCardOnPage, reachCard } from '../../widgets/permalink/reach-card.ts';
 import { findPageOfCell } from '../../widgets/permalink/redirect-to-cell.ts';
 
 /** Opens the permalink in `hash`. If the link is invalid, shows an error at the top of the page. */

@@ -1,7 +1,7 @@
 /** Opens a saved version from the "Your work" page. The card shows it without running or saving it. */
 import { reveal } from '../../base/dom/reveal.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
-import { reachCard } from '../../widgets/permalink/reach-card.ts';
+import { reachCard } from '../../widgets/cell/reach-card.ts';
 import { clearHashOnChange, showError } from './open-link.tsx';
 
 /** @param hash `#version/TIME/KEY`, where TIME is when the revision began */
