@@ -3,8 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
-import { readCardText } from '../../src/generator/programs/card-files.ts';
-import { cell, codeOf, openEditor, outputOf, run } from './cell-card.ts';
+import { cell, codeOf, openEditor } from './cell-card.ts';
 import { expect, findAxeViolations, firstVisit, overflow, phone, test } from './fixtures.ts';
 
 test.use(firstVisit);
@@ -382,19 +381,6 @@ test('neither a second tab, Reset nor a link loses an edit of the chapters', asy
     await expect(page.getByRole('button', { name: 'Remove curl nginx' })).toBeVisible();
     await page.goto('5-first-breath/');
     expect(await codeOf(card)).toBe(own);
-  });
-
-  await test.step('a link and the projector open a retired cell', async () => {
-    const key = 'chapters/scheduler.ts';
-    await page.goto(
-      `3-handoff/${await encodeLink({ cell: key, code: readCardText(key).replace('return room;', 'return -room;') })}`,
-    );
-    await run(cell(page, key));
-    await expect(outputOf(cell(page, key))).toContainText('redis → node-1');
-    expect(await codeOf(card)).toBe(own);
-    await other.goto(`3-handoff/#projector/${key}`);
-    await expect(cell(other, key)).toBeVisible();
-    await expect(other.locator('#picture')).toBeHidden();
   });
 });
 

@@ -10,7 +10,8 @@ import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
-import { recordedProgram, releases } from '../released/recordings.ts';
+import { asSingleFile } from '../content/single-file.ts';
+import { releases } from '../released/recordings.ts';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { openWarmUp } from './close-up-controls.ts';
 import { withFewDays } from './few-days.ts';
@@ -100,14 +101,11 @@ test('an edited webhook.ts carries over from its lesson to the workbench, and do
     );
     await run(lesson);
     await expect(outputOf(lesson)).toContainText('doesn’t create a missing parent');
-    await rewrite(lesson, () =>
-      recordedProgram('steps/mutating-admission.ts', releases[3]).replace(
-        '  return {',
-        "cluster.pod('other');\n$&",
-      ),
-    );
+    const book = readCardText(key);
+    await rewrite(lesson, () => asSingleFile(book).replace('  return {', "cluster.pod('other');\n$&"));
     await run(lesson);
     await expect(outputOf(lesson)).toContainText('only works in the book');
+    await rewrite(lesson, () => book);
   });
 
   await rewrite(lesson, (text) => withFile(text, 'webhook.ts', WEBHOOK));
@@ -174,7 +172,7 @@ test('an edited plugin.ts carries over to the workbench and its download, but on
   });
 });
 
-test('old saved work with “Busy day” on moves to the workbench, and the lesson says so', async ({ page }) => {
+test('old saved work with “Busy day” on moves to the workbench', async ({ page }) => {
   const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];
   await page.goto('your-work/');
   await page
@@ -187,14 +185,14 @@ test('old saved work with “Busy day” on moves to the workbench, and the less
   await page.goto(pageOf(LESSON));
   await expect.poll(() => codeOf(lesson)).toBe(withOwnCluster);
   await expect(lesson.getByRole('tab')).toHaveText(['score.ts', 'cluster.yaml']);
-  await noticeOf(page, 'moved').getByRole('button', { name: 'Open the workbench' }).click();
+  await page.goto(pageOf(WORKBENCH));
   await expect(page.locator('#picture')).toHaveAttribute('data-ready');
   await expect.poll(() => codeOf(workbench)).toBe(onBusyDay);
   await clickTool(workbench, 'History');
   await expect(workbench.locator('.history li')).toHaveCount(2);
 });
 
-test('old links with “Busy day” on, and an old anchor, redirect to the workbench', async ({ page }) => {
+test('old links with “Busy day” on redirect to the workbench', async ({ page }) => {
   // owning-card.test.ts checks which page each release's programs belong to.
   for (const release of fewUnlessSoak(releases.slice(0, 3), 1)) {
     const code = textsOf(release.workFile).at(-1) ?? '';
@@ -202,9 +200,6 @@ test('old links with “Busy day” on, and an old anchor, redirect to the workb
     await expect(noticeOf(page, 'link')).toContainText('It doesn’t run until you press Run.');
     await expect.poll(() => codeOf(cell(page, WORKBENCH))).toBe(code);
   }
-  await page.goto(`${pageOf(LESSON)}#use-it-on-your-cluster`, { waitUntil: 'commit' });
-  await expect(page).toHaveURL(/workbench\/score\/#use-it-on-your-cluster$/);
-  await expect(page.getByRole('button', { name: 'Download your' })).toBeVisible();
 });
 
 test('a handout or a submission with “Busy day” on opens in the workbench', async ({
@@ -232,6 +227,19 @@ test('a handout or a submission with “Busy day” on opens in the workbench', 
     await page.route('**/class/api/handouts/2', (route) => route.fulfill({ json }));
     await page.goto(`${pageOf(json.cell)}#handout/2/${json.cell}`);
     await expect(page.getByRole('heading', { name: 'Keep them together' })).toBeInViewport();
+  });
+  await test.step('code whose card is gone opens in the Playground, and waits for Run', async () => {
+    const json = { id: 3, cell: 'handoff/gone.ts', text: "console.log('from the class');" };
+    await page.route('**/class/api/{handouts,submissions}/3', (route) => route.fulfill({ json }));
+    for (const hash of ['#submission/3', `#handout/3/${json.cell}`]) {
+      await page.goto(pageOf(LESSON) + hash, { waitUntil: 'commit' });
+      const card = cell(page, json.cell);
+      await expect(card).toContainText(/Not run yet|Press Run to try them/);
+      await expect(page).toHaveURL(/playground\//);
+      await expect(card.locator('.result')).toHaveCount(0);
+      await run(card);
+      await expect(outputOf(card)).toContainText('from the class');
+    }
   });
   await page.goto('your-work/');
   await expect(page.getByRole('link', { name: 'download the book' })).toHaveAttribute(

@@ -11,6 +11,7 @@ import type { ClassState, Instructor } from '../instructor/instructor.ts';
 import { SendAnswer } from '../instructor/send-answer.tsx';
 import { draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { ParticipantActivity } from '../protocol/room.ts';
+import { cardOfCode } from '../protocol/shared-code.ts';
 import { labelForCount } from '../slides/count-labels.ts';
 import { ContestPanel } from './contest-panel.tsx';
 import { JoinAddress } from './join-address.tsx';
@@ -236,7 +237,7 @@ function Names({
   isWaitingForHelp,
 }: NamesProps & { readonly isWaitingForHelp?: true }): VNode {
   const submission = people.find(({ number }) => number === selected.value)?.submission;
-  const card = state.plan.cards.find(({ cell }) => cell === submission?.cell);
+  const card = submission && cardOfCode(state.plan.cards, submission.cell);
   return (
     <>
       <ul class="names" role="list">
