@@ -5,31 +5,30 @@ import { webhook } from './intranet/webhook.ts';
 const cluster = await companyCluster(webhook, {
   KUBECONFIG: 'config.yaml:work.yaml',
 });
+const pod = () => cluster.pod('web/intranet');
+const status = () => pod()?.status.containerStatuses?.[0];
+
+await kubectl('apply -f pod.yaml');
+if (pod()) {
+  await cluster.sleep('20s');
+  for (let i = 0; i < 40 && hasJustFailed(); i++)
+    await cluster.sleep('5s');
+  await kubectl('get pods -n web');
+}
+if (status()?.state?.running) {
+  const [port] = pod()?.spec.containers[0]?.ports ?? [];
+  const url = `http://${pod()?.status.podIP}:${port?.containerPort ?? 80}/`;
+  await kubectl(`exec intranet -n web -- curl -sSi ${url}`);
+}
 
 async function kubectl(line: string) {
   const { stdout, stderr } = await cluster.kubectl(line);
   display(`$ kubectl ${line}\n${stdout}${stderr}`.trim());
 }
 
-const status = () => cluster.pod('web/intranet')?.status;
-const state = () => status()?.containerStatuses?.[0]?.state;
-
-await kubectl('apply -f pod.yaml');
-if (status()) {
-  await cluster.sleep('20s');
-  // After a failure, the back-off takes a while to show.
-  const hasJustFailed = () =>
-    state()?.terminated ||
-    state()?.waiting?.reason === 'ErrImagePull';
-  for (let i = 0; i < 60 && hasJustFailed(); i++)
-    await cluster.sleep('5s');
-  await kubectl('get pods -n web');
-}
-if (state()?.running) {
-  const [app] =
-    cluster.pod('web/intranet')?.spec.containers ?? [];
-  const port = app?.ports?.[0]?.containerPort ?? 80;
-  await kubectl(
-    `exec intranet -n web -- curl -sSi ${status()?.podIP}:${port}`,
-  );
+// After a failure, the back-off takes a while to show.
+function hasJustFailed() {
+  const reason = status()?.state?.waiting?.reason;
+  if (reason) return reason === 'ErrImagePull';
+  return Boolean(status()?.restartCount);
 }

@@ -20,8 +20,8 @@ export const nearMisses = {
     'intranet has stopped waiting, but it doesn’t have the company’s certificates, which your team’s Pods need. Find out where they went.',
   otherVolume:
     'intranet can have the company’s certificates now, but the kubelet is waiting for another volume.',
-  otherImage: `That isn’t the image that the company has checked. intranet has to run \`private.example.com/library/nginx\`.`,
-  noAnswer:
-    'The container doesn’t crash, but nginx doesn’t answer on its port. intranet has to serve a page.',
+  otherImage:
+    'That isn’t the image that the company has checked. intranet has to run `private.example.com/library/nginx`.',
+  noAnswer: 'The container doesn’t fail, but nginx doesn’t answer on its port. intranet has to serve a page.',
   errorPage: 'nginx stays up, but it answers with an error. intranet has to serve a page.',
 } as const;

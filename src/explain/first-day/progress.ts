@@ -46,11 +46,13 @@ export function readProgress({ events: all, programEvents, outputs = [] }: First
     judgeConnection(afterSetup, printed) ??
     judgeRequest(afterSetup, printed, pod) ??
     judgePod(events, afterSetup, versions[0] as Pod, pod as Pod);
-  const symptom = pod ? columnsOf(pod, 0 as Micros).status : printed;
+  const symptom = pod ? statusOf(pod) : printed;
   // If another object in pod.yaml is refused, the Pod is still created, but may wait for that object.
   const mistake = verdict.mistake ?? (pod && !verdict.welcome && applied?.exitCode ? printed : undefined);
   return { ...verdict, symptom, ...(mistake && { mistake }) };
 }
+
+const statusOf = (pod: Pod): string => columnsOf(pod, 0 as Micros).status;
 
 function judgeConnection(events: readonly TraceEvent[], printed: string): Verdict | undefined {
   const connections = ofKind(events, 'connection.opened').filter(({ data }) => data.client === 'kubectl');
@@ -136,17 +138,14 @@ function judgePod(
     return { passed: 5, nearMiss: nearMisses.otherImage };
   if (!ofKind(afterSetup, 'image.created').some(({ data }) => data.image === image)) return { passed: 5 };
 
-  const curl = ofKind(afterSetup, 'command.finished').findLast(({ data }) =>
-    data.line.includes(' curl '),
-  )?.data;
-  if (!curl)
-    return {
-      passed: 6,
-      ...(columnsOf(pod, 0 as Micros).status === 'Completed' && { nearMiss: nearMisses.noAnswer }),
-    };
-  const [, headers = '', body = ''] = /^(.*?)\r\n\r\n(.*)$/s.exec(curl.stdout) ?? [];
+  const hasQuit = pod.status.containerStatuses?.[0]?.lastState?.terminated?.exitCode === 0;
+  if (statusOf(pod) !== 'Running') return { passed: 6, ...(hasQuit && { nearMiss: nearMisses.noAnswer }) };
+  const { line = '', stdout = '' } = ofKind(afterSetup, 'command.finished').at(-1)?.data ?? {};
+  const [, headers = '', body = ''] = /^(.*?)\r\n\r\n(.*)$/s.exec(stdout) ?? [];
   if (!/^Server: nginx/m.test(headers)) return { passed: 6, nearMiss: nearMisses.noAnswer };
   if (!headers.startsWith('HTTP/1.1 200')) return { passed: 6, nearMiss: nearMisses.errorPage };
-  const address = `http://${curl.line.split(' ').at(-1)?.replace(/:80$/, '')}/`;
-  return { passed: 7, welcome: { address, body } };
+  return {
+    passed: 7,
+    welcome: { address: line.slice(line.lastIndexOf(' ') + 1).replace(':80/', '/'), body },
+  };
 }

@@ -64,6 +64,7 @@ const nameThePod = editPod((pod, { metadata }) => {
 });
 
 const leaveRoot = editPod((pod, { spec }) => {
+  if (spec.securityContext === null) remove(pod, 'spec', 'securityContext');
   if (!spec.securityContext?.runAsUser) pod.setIn(['spec', 'securityContext', 'runAsUser'], 101);
   for (const list of ['initContainers', 'containers'] as const)
     for (const [at, { securityContext }] of (spec[list] ?? []).entries())
@@ -119,6 +120,9 @@ const applyRepairs = (text: string, from: number, to: number): string =>
     .flatMap(({ repairs }) => repairs)
     .reduce((all, repair) => repair(all), text);
 
+/** Returns the book's own card, with its first `count` puzzles repaired. */
+export const bookTextAfter = (original: string, count: number): string => applyRepairs(original, 0, count);
+
 export interface RepairOptions {
   /** The card's text as the book has it. */
   readonly original: string;
@@ -146,20 +150,20 @@ export async function withBookRepairs(
       text = candidate;
       break;
     }
-    if (passed <= before) return applyRepairs(original, 0, count);
+    if (passed <= before) return bookTextAfter(original, count);
   }
   return text;
 }
 
 /** Returns texts that may get past a puzzle, beginning with those that keep the most of the reader's work. */
 function candidatesFor(text: string, original: string, puzzle: number, count: number): Set<string> {
-  const book = applyRepairs(original, 0, count);
+  const book = bookTextAfter(original, count);
   const restore = (all: string, file: FileName): string => withFile(all, file, fileIn(book, file) ?? '');
   const edited = applyRepairs(text, puzzle, puzzle + 1);
   const files = [...new Set<FileName>([...(puzzleRepairs[puzzle]?.files ?? []), 'webhook.ts', undefined])];
   const candidates = new Set([
     edited,
-    ...files.map((file) => restore(edited, file)),
+    ...files.flatMap((file) => [restore(text, file), restore(edited, file)]),
     files.reduce(restore, edited),
   ]);
   candidates.delete(text);
