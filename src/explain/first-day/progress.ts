@@ -3,7 +3,7 @@ import { fullImageName } from '@one-pod/simulator/internal/api/image-reference.t
 import type { KubeObject, Micros, Pod, TraceEvent } from '#engine';
 import type { Output } from '../../runtime/protocol.ts';
 import { columnsOf } from '../questions/pod-columns.ts';
-import { ofKind, PODS } from '../questions/run.ts';
+import { ofKind, ofRequest, PODS } from '../questions/run.ts';
 import { hasCertificates } from './certificates.ts';
 import { nearMisses } from './near-misses.ts';
 
@@ -70,12 +70,11 @@ function judgeRequest(
   pod: Pod | undefined,
 ): Verdict | undefined {
   const requests = ofKind(events, 'request.sent').filter(({ actor }) => actor === 'kubectl');
-  const isFromKubectl = ({ data }: { data: { request: number } }): boolean =>
-    requests.some((each) => each.data.request === data.request);
+  const first = ofRequest({ events, untraced: [] }, requests[0]?.data.request ?? 0);
+  // kubectl begins with a request that every known user may send.
   const isSomeoneElse =
-    ofKind(events, 'request.authenticated').some((each) => isFromKubectl(each) && !isYou(each.data)) ||
-    ofKind(events, 'response.sent').some((each) => isFromKubectl(each) && each.data.status === 401) ||
-    ofKind(events, 'request.authorized').some((each) => isFromKubectl(each) && each.data.impersonated);
+    ofKind(first, 'request.authenticated').some(({ data }) => !isYou(data)) ||
+    ofKind(first, 'response.sent').some(({ data }) => [401, 403].includes(data.status));
   if (isSomeoneElse) return { passed: 1, nearMiss: nearMisses.otherUser };
 
   const posts = requests.flatMap(({ data }) =>
