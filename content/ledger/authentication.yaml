@@ -40,6 +40,8 @@ claims:
   tokens:
     - { source: staging/src/k8s.io/apiserver/plugin/pkg/authenticator/token/oidc/oidc.go, function: jwtAuthenticator.AuthenticateToken }
     - { source: staging/src/k8s.io/apiserver/plugin/pkg/authenticator/token/webhook/webhook.go, function: WebhookTokenAuthenticator.AuthenticateToken }
+  posted:
+    - { claim: post/name-taken }
 waived:
   guess:
     - You might guess your kubeconfig

@@ -29,6 +29,14 @@ claims:
   roles:
     - { ledger: c11 }
     - { source: plugin/pkg/auth/authorizer/rbac/rbac.go, function: RBACAuthorizer.Authorize }
+  one-namespace:
+    - { source: pkg/registry/rbac/validation/rule.go, function: DefaultRuleResolver.VisitRulesFor }
+    - { source: pkg/printers/internalversion/printers.go, function: printRoleBinding }
+  can-i:
+    - { recording: kubectl/auth.json, holds: [can-i, team-a] }
+  names-a-namespace:
+    - { source: staging/src/k8s.io/client-go/tools/clientcmd/client_config.go, function: DirectClientConfig.Namespace }
+    - { source: staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go, function: SetNamespace }
 waived:
   said again:
     - Her request comes down

@@ -57,9 +57,14 @@ claims:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
   idle-and-full:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
+  heard:
+    - { claim: created/two-words }
+    - { claim: watch-fan-out/a-line-of-json }
+  describe-node:
+    - { recording: kubectl/describe.json, holds: ['Taints:', 'Labels:', 'Allocatable:'] }
 waived:
   said again:
-    - The scheduler has its copy
+    - The scheduler has four nodes
     - To match them up
   direction:
     - Try your plugin on 30 busy days

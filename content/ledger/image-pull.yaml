@@ -72,6 +72,9 @@ claims:
     - { claim: image-pull/asks-at-once }
   network-first:
     - { ledger: c29 }
+  pull-secret:
+    - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.getPullSecretsForPod }
+    - { cell: node/private-image.ts, holds: [Running, ErrImagePull] }
 waived:
   comparison:
     - The real nginx image is about ten times

@@ -82,9 +82,10 @@ claims:
     - { cell: client/config-view.ts, holds: DATA+OMITTED }
   no-cluster:
     - { recording: kubectl/kubeconfig.json, at: kc-none, holds: "localhost:8080 was refused" }
+  from-flags:
+    - { claim: command-line/document }
 waived:
   direction:
     - Your colleague's prod.yaml
     - Before you change anything
-    - Then write the result to a
     - To merge two files for good

@@ -67,7 +67,7 @@ waived:
     - Each container has its own files
     - The NSFS column shows the file
     - That's why crictl ps doesn't
-    - Your Pod's volume is ready
+    - Your nginx has its volume
     - It's called pause
     - When nginx starts
   direction:

@@ -66,6 +66,11 @@ claims:
     - { ledger: c39 }
   own-namespaces:
     - { claim: runc/namespaces }
+  written-down:
+    - { claim: create-container/args }
+    - { claim: create-container/starts-nothing }
+  roots-folders:
+    - { source: libcontainer/init_linux.go, function: setupUser, project: runc }
 waived:
   direction:
     - To ask the node for its containers

@@ -77,6 +77,10 @@ claims:
   token-wait:
     - { claim: sync-pod/longest-part }
     - { claim: sync-pod/fills-volume }
+  two-lists:
+    - { source: pkg/kubelet/kubelet_pods.go, function: makeMounts }
+    - { source: pkg/volume/configmap/configmap.go, function: configMapVolumeMounter.SetUpAt }
+    - { source: pkg/volume/emptydir/empty_dir.go, function: emptyDir.setupDir }
 waived:
   direction:
     - Steps 17 to 21

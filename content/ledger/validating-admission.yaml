@@ -53,6 +53,11 @@ claims:
     - { source: pkg/registry/core/pod/storage/eviction.go, function: EvictionREST.Create }
   only-says-no:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.create }
+  security-context:
+    - { source: pkg/kubelet/kuberuntime/security_context.go, function: kubeGenericRuntimeManager.determineEffectiveSecurityContext }
+    - { recording: story/scenarios/run-as-nonroot.json, holds: container has runAsNonRoot and image will run as root }
+  read-policy:
+    - { recording: api/policies.json, holds: [validatingadmissionpolicies, expression] }
 waived:
   said again:
     - In chapter 2
