@@ -27,6 +27,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   pages: [
     'chapter',
     'column',
+    'first-day',
     'prologue',
     'story',
     'playground',

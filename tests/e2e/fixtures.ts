@@ -59,6 +59,7 @@ export const onePageOfEachKind: readonly string[] = [
   '0-prologue/',
   '3-handoff/',
   '3-handoff/score/',
+  'first-day/pending/',
   'lab/',
   'playground/',
 ];

@@ -2,6 +2,7 @@
 import { lastChapter } from '../../explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../explain/chapters/key.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
+import { FIRST_DAY_KEY, puzzlePath } from '../../explain/first-day/puzzles.ts';
 import { PLAYGROUND } from '../../explain/playground.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';
 import { builtIns } from '../programs/built-ins.ts';
@@ -28,6 +29,7 @@ export function listCardPlaces(): CardPlace[] {
       path: workbenchPath(each),
     })),
     { key: CHAPTERS_KEY, title: 'The five chapters', path: `${lastChapter.slug}/` },
+    { key: FIRST_DAY_KEY, title: 'Your first day', path: puzzlePath({ id: 'connect' }) },
     YOUR_CLUSTER,
     PLAYGROUND,
   ];

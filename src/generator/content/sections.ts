@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { laterPagesOf } from '../../explain/course.ts';
+import { puzzlePath, puzzles } from '../../explain/first-day/puzzles.ts';
 import { workbenches, workbenchPath } from '../../explain/workbenches.ts';
 import { chapterFile } from './chapters.ts';
 import { sectionOf } from './mdx/claim-paragraphs.ts';
@@ -42,6 +43,13 @@ export const workbenchSections = (): BookSection[] =>
       const title = `${workbench.title}: ${workbench.label}`;
       return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file), file };
     });
+
+export const puzzleSections = (): BookSection[] =>
+  puzzles.map((puzzle) => {
+    const file = `content/first-day/${puzzle.id}.mdx`;
+    const title = puzzle.question.replaceAll('`', '');
+    return { name: puzzle.id, title, path: puzzlePath(puzzle), text: readText(file), file };
+  });
 
 /** Returns a chapter's opening text, followed by the texts of its other pages, its steps and its recap. */
 export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): BookSection[] {

@@ -3,6 +3,7 @@ import { switchNames } from '../../browser/pages/story/examples.ts';
 import type { CellPlaces } from '../../browser/pages/your-work/work-list.tsx';
 import { agendaKey } from '../../browser/state/saved-work/agendas.ts';
 import { storyKey } from '../../browser/state/saved-work/text-keys.ts';
+import { puzzleKey, puzzlePath, puzzles } from '../../explain/first-day/puzzles.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
 import { type CardPlace, listCardPlaces } from './card-places.ts';
 import { page } from './links.ts';
@@ -12,6 +13,11 @@ import { AGENDA_IDS } from './workshop/catalog.ts';
 export function listWorkPlaces(): CellPlaces {
   const places: CardPlace[] = [
     ...listCardPlaces().map((card) => ({ ...card, path: `${card.path}#${card.key}` })),
+    ...puzzles.map((each) => ({
+      key: puzzleKey(each),
+      title: each.question.replaceAll('`', ''),
+      path: puzzlePath(each),
+    })),
     ...switchNames.map((name) => ({ key: storyKey(name), title: `The title page’s ${name}`, path: '' })),
     ...bookMysteries().map(({ id, mystery }) => ({
       key: progressKey(id),

@@ -23,7 +23,8 @@ export function WorkList({ contents, places, onRestore }: WorkListProps): VNode 
   const cells = [...new Set([...revisions, ...solved].map(({ cell }) => cell))]
     .filter(
       (cell) =>
-        !['goal', 'question'].includes(kindOfKey(cell)) && !isPassedText(cell) && cell !== CLUSTER_NOTES,
+        Object.hasOwn(places, cell) ||
+        (!['goal', 'question'].includes(kindOfKey(cell)) && !isPassedText(cell) && cell !== CLUSTER_NOTES),
     )
     .sort();
   const imageNames = contents.images?.map(({ name }) => name).join(', ');

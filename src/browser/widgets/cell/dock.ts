@@ -205,5 +205,7 @@ function topEdge(): number {
 function bottomEdge(): number {
   const { clientHeight, dataset, style } = document.documentElement;
   const keyboard = 'keyboard' in dataset ? Number.parseFloat(style.getPropertyValue('--keyboard-block')) : 0;
-  return Math.min(clientHeight - keyboard, terminal()?.getClientRects()[0]?.top ?? clientHeight);
+  const box = terminal()?.getClientRects()[0];
+  // A terminal in the right column doesn't cover the card.
+  return Math.min(clientHeight - keyboard, box?.left === 0 ? box.top : clientHeight);
 }

@@ -11,7 +11,8 @@ export function resetActionOf(cell: Cell): CardAction | undefined {
   const { undoable } = cell.draft;
   if (undoable && !hasSeparateUndo(cell))
     return { label: undoable === 'reset' ? 'Undo reset' : 'Undo', press: () => undo(cell) };
-  return cell.text.value === cell.source.original ? undefined : { label: 'Reset', press: () => reset(cell) };
+  const text = cell.extensions.get('resetText')?.value ?? cell.source.original;
+  return cell.text.value === text ? undefined : { label: 'Reset', press: () => reset(cell, text) };
 }
 
 /** Whether Reset has to stay, because a step's card has taken in a text, such as with "Update from step 7". */
@@ -34,7 +35,9 @@ export async function undo(cell: Cell): Promise<void> {
   cell.showStatusText('Your program is back', 'done');
 }
 
-async function reset(cell: Cell): Promise<void> {
-  await cell.write(cell.source.original, 'reset');
-  cell.showStatusText('Reset to the original', 'done');
+async function reset(cell: Cell, text: string): Promise<void> {
+  const isOriginal = text === cell.source.original;
+  // A draft doesn't save the text of a change with the reason `reset`.
+  await cell.write(text, isOriginal ? 'reset' : 'restored');
+  cell.showStatusText(isOriginal ? 'Reset to the original' : 'Reset to this page’s start', 'done');
 }

@@ -65,7 +65,7 @@ export function ResultView({
   const advice = !showsOriginal && (
     <>
       {cell.extensions.get('resultHint')}
-      {feedback.advice && (
+      {feedback.advice && (hasError || !cell.source.startsBroken) && (
         <p class="advice">
           <TextWithCode of={feedback.advice} />
         </p>
@@ -81,7 +81,7 @@ export function ResultView({
   const isTyping = !result.wasAskedFor && cell.editors.current.value !== undefined;
 
   useEffect(() => {
-    const canDock = cell.source.bookLines || element.current?.closest('.beside');
+    const canDock = cell.source.bookLines || cell.source.startsBroken || element.current?.closest('.beside');
     return isTyping && canDock && element.current ? edited?.dockResult(element.current) : undefined;
   }, [isTyping, edited]);
   useEffect(() => {

@@ -147,7 +147,7 @@ function buildRunRequest(cell: Cell, { from, trigger = 'button' }: RunOptions): 
   const seeded = (text: string): Program =>
     seed === undefined ? buildCardProgram(source, text) : withSeed(buildCardProgram(source, text), seed);
   const program = seeded(code);
-  const isEdited = code !== source.original;
+  const isEdited = code !== source.original && !source.startsBroken;
   // The book's programs are known to end, so they get more time.
   const isBookCode =
     hasOnlySettingChanges(cell) ||

@@ -75,9 +75,9 @@ export class Tabs {
     return holdsRule(this.file) || !Object.keys(splitFiles(this.#text.value).others).some(holdsRule);
   }
 
-  /** Opens a file's tab. Pass undefined for the first file. */
+  /** Opens a file's tab. Pass undefined for the first file, or for the default tab if the card lists its tabs. */
   pick(name: string | undefined): void {
-    this.#picked.value = name;
+    this.#picked.value = name ?? (this.#source.tabs && this.#source.tab);
   }
 
   /** Folds each file down to the lines that `findLines` finds in it, if there are any. */

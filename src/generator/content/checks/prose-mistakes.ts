@@ -16,6 +16,7 @@ const folders = [
   'content/chapters',
   'content/course',
   'content/steps',
+  'content/first-day',
   'content/questions',
   'content/workbenches',
   'content/workshop',

@@ -36,10 +36,10 @@ export function findUnprovenFacts(file: string): string[] {
 
 /**
  * Whether a file's facts need evidence. Steps inherit `needsEvidence` from their chapter's frontmatter. The
- * recaps, the story and the workbenches always need it.
+ * puzzles, the recaps, the story and the workbenches always need it.
  */
 function needsEvidence(file: string): boolean {
-  if (/content.(?:questions|story|workbenches)/.test(file)) return true;
+  if (/content.(?:first-day|questions|story|workbenches)/.test(file)) return true;
   const [chapter] =
     bookSteps()
       .find((step) => resolve(step.file) === resolve(file))

@@ -1,0 +1,86 @@
+/** Connects a puzzle's page (components/Puzzle.astro) to its card's runs. */
+import { effect, signal } from '@preact/signals';
+import { render } from 'preact';
+import type { Progress } from '../../../explain/first-day/progress.ts';
+import { puzzleKey, puzzles, puzzleTaskId } from '../../../explain/first-day/puzzles.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { mount } from '../../base/dom/mount.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
+import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
+import type { CellElement } from '../../widgets/cell/cell-element.tsx';
+import { loadEditedResult } from '../../widgets/cell/explain.ts';
+import { buildCardProgram } from '../../widgets/cell/source.ts';
+import { PuzzleState } from './puzzle-state.ts';
+import { ArrivalNote, describeSetback, Verdict, WelcomePage } from './puzzle-views.tsx';
+
+const CLUSTER = { title: 'the company’s cluster', isClusterTitle: true } as const;
+/** Longer than other cards' pause, because a half-typed value often gets a verdict of its own. */
+const PAUSE_MS = 600;
+
+export const connectPuzzle = (section: HTMLElement): Promise<unknown> => whileOpening(connect(section));
+
+async function connect(section: HTMLElement): Promise<void> {
+  await Promise.all(['one-pod-cell', 'one-pod-column'].map((name) => customElements.whenDefined(name)));
+  const find = (selector: string) => document.querySelector(selector) as HTMLElement;
+  const { cell } = find('one-pod-cell') as CellElement;
+  const { index, start: bookStart = '' } = section.dataset;
+  const state = new PuzzleState(cell, Number(index), bookStart);
+
+  cell.extensions.add({
+    pauseMs: PAUSE_MS,
+    resetText: state.start,
+    successText: signal('Applied to a fresh cluster'),
+    resultHint: <Verdict state={state} explanation={find('.explanation').innerHTML} />,
+    amendRun: async (request) => ({ ...request, ...CLUSTER }),
+    async lastVerdict() {
+      await cell.runs.settled();
+      const progress = state.progress.peek();
+      if (!progress) return undefined;
+      const problem = describeSetback(progress, state.index) ?? `kubectl says: ${progress.symptom}`;
+      return { task: puzzleTaskId(state.puzzle), verdict: state.isSolved.peek() ? 'Solved.' : problem };
+    },
+  });
+  cell.store.setClusterSource({
+    async firstRun() {
+      await cell.loadSavedDraft();
+      // A command mustn't run someone else's code before the reader has pressed Run.
+      const text = cell.origin.peek().waitsForRun ? bookStart : cell.text.peek();
+      const program = buildCardProgram(cell.source, text);
+      return { program, trigger: 'page', timeoutMs: BOOK_RUN_TIMEOUT_MS, ...CLUSTER };
+    },
+    canRestore: async () => false,
+  });
+
+  render(<ArrivalNote state={state} />, find('.arrival'));
+  if (state.index === puzzles.length - 1)
+    mount(<WelcomePage state={state} />, (host) => find('.explanation').after(host));
+  find('.hint .hint').addEventListener('toggle', () => noteUsedSolution(puzzleKey(state.puzzle)));
+  effect(() => showProgress(section, state.index, state.progress.value));
+  state.isSolved.subscribe((isSolved) => {
+    section.toggleAttribute('data-solved', isSolved);
+    find('.afterward').toggleAttribute('open', isSolved);
+    find('.onward a').classList.toggle('main-button', isSolved);
+    find('.bar [rel="next"]').classList.toggle('earned', isSolved);
+  });
+
+  await cell.loadSavedDraft();
+  // A permalink's code and moment wait for Run.
+  if (!/^#v\d+\./.test(location.hash)) await cell.run({ trigger: 'page' });
+  // That module docks the result while the reader types.
+  await cell.load('the output', loadEditedResult);
+}
+
+/** Fills in the stations, and the symptom in the story. A broken file leaves them as they were. */
+function showProgress(section: HTMLElement, index: number, progress: Progress | undefined): void {
+  const stations = section.querySelector('.stations') as HTMLElement;
+  stations.toggleAttribute('data-outdated', !progress || !!progress.mistake);
+  if (!progress || progress.mistake) return;
+  const { passed, nearMiss, symptom } = progress;
+  for (const [at, mark] of stations.querySelectorAll('i').entries()) {
+    const here = nearMiss ? 'not quite' : 'stuck';
+    mark.role = 'img';
+    mark.ariaLabel = at < passed ? 'passed' : at === passed ? here : 'not reached';
+  }
+  const inStory = document.querySelector('.symptom code');
+  if (inStory && passed === index && !nearMiss && symptom !== 'Running') inStory.textContent = symptom;
+}

@@ -1,0 +1,87 @@
+/** Judges the card's runs for one puzzle, and applies the book's repairs for the puzzles before it. */
+import { computed, effect, signal } from '@preact/signals';
+import { type Progress, readProgress } from '../../../explain/first-day/progress.ts';
+import { type Puzzle, puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
+import { BookRunCache } from '../../state/run/book-run.ts';
+import { readMarker } from '../../state/saved-work/marker.ts';
+import { noteSolved } from '../../state/saved-work/note-progress.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
+import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { buildCardProgram } from '../../widgets/cell/source.ts';
+
+/** How the reader's files differ from the story when the page opens. `caught up` follows `behind`. */
+export type Arrival = 'behind' | 'caught up' | 'early' | 'solved before';
+
+export class PuzzleState {
+  readonly cell: Cell;
+  readonly index: number;
+  readonly puzzle: Puzzle;
+  /** The progress of the run that the card shows. */
+  readonly progress = signal<Progress | undefined>(undefined);
+  readonly isSolved = computed(() => (this.progress.value?.passed ?? 0) > this.index);
+  readonly arrival = signal<Arrival | undefined>(undefined);
+  readonly isRepairing = signal(false);
+  /** The text that Reset restores: the reader's own files when they reached this puzzle, or else the book's. */
+  readonly start = signal('');
+  #hasArrived = false;
+  #hasOwnStart = false;
+
+  constructor(cell: Cell, index: number, bookStart: string) {
+    this.cell = cell;
+    this.index = index;
+    this.puzzle = puzzles[index] as Puzzle;
+    this.start.value = bookStart;
+    computed(() => cell.runs.result.value?.run).subscribe((id) => this.#judge(id));
+    effect(() => {
+      if (cell.origin.value.waitsForRun) this.progress.value = undefined;
+    });
+  }
+
+  #judge(id: number | undefined): void {
+    const { cell, index } = this;
+    // A half-typed file's run is only in `latest`.
+    const run = [cell.store.latest.peek(), cell.store.run.peek()].find((each) => each && each.id === id);
+    const progress = run?.status === 'done' || run?.status === 'failed' ? readProgress(run) : undefined;
+    this.progress.value = progress;
+    if (!progress || !run?.cell) return;
+    const { passed, nearMiss, mistake } = progress;
+    const key = puzzleKey(this.puzzle);
+    if (!this.#hasArrived && passed < index) this.arrival.value = 'behind';
+    if (!this.#hasArrived && passed > index)
+      this.arrival.value = key in readMarker().solved ? 'solved before' : 'early';
+    this.#hasArrived = true;
+    if (isForeign(cell.draft.originOf(run.cell.code))) return;
+    if (passed > index) noteSolved(key, 0);
+    if (passed !== index || nearMiss || mistake || this.#hasOwnStart) return;
+    this.#hasOwnStart = true;
+    this.start.value = run.cell.code;
+  }
+
+  /** Repairs the earlier puzzles, keeps the reader's other edits, and runs the card. */
+  async catchUp(): Promise<void> {
+    const { cell, index } = this;
+    const [before, { original }] = [cell.text.peek(), cell.source];
+    if (this.isRepairing.peek()) return;
+    this.isRepairing.value = true;
+    const skipped = puzzles.slice(this.progress.peek()?.passed, index);
+    const runs = new BookRunCache();
+    const judge = async (text: string): Promise<Progress> => {
+      const run = await runs.getOrRun(buildCardProgram(cell.source, text), cell.store.runtimes.sandbox);
+      run?.realm.kill();
+      return readProgress(run ?? { events: [] });
+    };
+    const repaired = await cell.load('the repairs', async () => {
+      const { withBookRepairs } = await import('../../../explain/first-day/repairs.ts');
+      return withBookRepairs(before, { original, count: index, judge });
+    });
+    // Don't overwrite what the reader has typed in the meantime.
+    if (repaired !== undefined && cell.text.peek() === before) {
+      for (const each of skipped) noteUsedSolution(puzzleKey(each));
+      await cell.write(repaired, 'restored');
+      await cell.run({ trigger: 'page' });
+      if (this.arrival.peek() === 'behind') this.arrival.value = 'caught up';
+    }
+    this.isRepairing.value = false;
+  }
+}
