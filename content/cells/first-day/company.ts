@@ -1,4 +1,4 @@
-/** The company's cluster and your work laptop, as you find them on your first day. */
+/** The company's cluster, and your work laptop. */
 import { Cluster, type MutatingHook } from '#engine';
 
 const objects = `
@@ -25,14 +25,15 @@ kind: ClusterRole
 metadata: { name: look-around }
 rules:
 - apiGroups: ['']
-  resources: [configmaps, events, limitranges, namespaces, nodes, pods, resourcequotas, serviceaccounts, services]
+  resources: [configmaps, events, limitranges, namespaces,
+    nodes, pods, replicationcontrollers, resourcequotas,
+    serviceaccounts, services]
   verbs: [get, list, watch]
-- apiGroups: [admissionregistration.k8s.io, apps, autoscaling, batch, coordination.k8s.io, events.k8s.io, rbac.authorization.k8s.io, resource.k8s.io]
+- apiGroups: [admissionregistration.k8s.io, apps, autoscaling,
+    batch, coordination.k8s.io, events.k8s.io,
+    rbac.authorization.k8s.io, resource.k8s.io]
   resources: ['*']
   verbs: [get, list, watch]
-- apiGroups: ['']
-  resources: [replicationcontrollers]
-  verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -50,18 +51,24 @@ kind: Secret
 metadata: { name: company-registry, namespace: web }
 type: kubernetes.io/dockerconfigjson
 stringData:
-  .dockerconfigjson: '{"auths":{"private.example.com":{"username":"web","password":"open-sesame"}}}'
+  .dockerconfigjson: '{"auths": {"private.example.com":
+    {"username": "web", "password": "open-sesame"}}}'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: { name: no-root }
 spec:
   matchConstraints:
-    resourceRules: [{ apiGroups: [''], apiVersions: [v1], resources: [pods], operations: [CREATE] }]
+    resourceRules:
+    - apiGroups: ['']
+      apiVersions: [v1]
+      resources: [pods]
+      operations: [CREATE]
   validations:
   - message: Pods may not run as root
     expression: |-
-      (object.spec.containers + object.spec.?initContainers.orValue([])).all(c,
+      (object.spec.containers +
+       object.spec.?initContainers.orValue([])).all(c,
         c.?securityContext.?runAsUser
           .or(object.spec.?securityContext.?runAsUser)
           .optMap(user, user != 0)
@@ -80,8 +87,13 @@ metadata: { name: web-team }
 webhooks:
 - name: certs.web.example.com
   clientConfig: { url: 'https://certs.web.example.com' }
-  namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: web } }
-  rules: [{ apiGroups: [''], apiVersions: [v1], resources: [pods], operations: [CREATE] }]
+  namespaceSelector:
+    matchLabels: { kubernetes.io/metadata.name: web }
+  rules:
+  - apiGroups: ['']
+    apiVersions: [v1]
+    resources: [pods]
+    operations: [CREATE]
   admissionReviewVersions: [v1]
   sideEffects: None
 `;
@@ -131,7 +143,8 @@ export async function companyCluster(
       },
     ],
     registries: { 'private.example.com': ['library/nginx'] },
-    // The function does the webhook's work. Its configuration above is only there for kubectl to show.
+    // The function does the webhook's work. The configuration
+    // above is only there for kubectl to show.
     admission: { mutating: [webhook] },
     standIns: { webhooks: true },
     explainsWaits: false,

@@ -16,8 +16,9 @@ if (pod()) {
   await kubectl('get pods -n web');
 }
 if (status()?.state?.running) {
-  const [port] = pod()?.spec.containers[0]?.ports ?? [];
-  const url = `http://${pod()?.status.podIP}:${port?.containerPort ?? 80}/`;
+  const [app] = pod()?.spec.containers ?? [];
+  const port = app?.ports?.[0]?.containerPort ?? 80;
+  const url = `http://${pod()?.status.podIP}:${port}/`;
   await kubectl(`exec intranet -n web -- curl -sSi ${url}`);
 }
 

@@ -1,5 +1,4 @@
 /** Works out how far intranet got. It reads only the run, never the reader's text, so any honest repair counts. */
-import { fullImageName } from '@one-pod/simulator/internal/api/image-reference.ts';
 import type { KubeObject, Micros, Pod, TraceEvent } from '#engine';
 import type { Output } from '../../runtime/protocol.ts';
 import { columnsOf } from '../questions/pod-columns.ts';
@@ -14,7 +13,7 @@ export interface FirstDayRun {
   readonly outputs?: readonly Output[];
 }
 
-interface Verdict {
+interface Outcome {
   /** How many puzzles in a row are honestly repaired, from 0 to 7. */
   readonly passed: number;
   /** Why the reader's way around the next puzzle doesn't count. Backticks mark code. */
@@ -25,7 +24,7 @@ interface Verdict {
   readonly welcome?: { readonly address: string; readonly body: string };
 }
 
-export interface Progress extends Verdict {
+export interface Progress extends Outcome {
   /** What kubectl shows: the Pod's STATUS, such as `Pending`, or else the output of `kubectl apply`. */
   readonly symptom: string;
 }
@@ -42,19 +41,19 @@ export function readProgress({ events: all, programEvents, outputs = [] }: First
   const pod = versions.at(-1);
   const error = outputs.find((output) => output.kind === 'error')?.error.message;
   const printed = (applied?.stderr || applied?.stdout || error || '').trim();
-  const verdict =
+  const outcome =
     judgeConnection(afterSetup, printed) ??
     judgeRequest(afterSetup, printed, pod) ??
     judgePod(events, afterSetup, versions[0] as Pod, pod as Pod);
   const symptom = pod ? statusOf(pod) : printed;
   // If another object in pod.yaml is refused, the Pod is still created, but may wait for that object.
-  const mistake = verdict.mistake ?? (pod && !verdict.welcome && applied?.exitCode ? printed : undefined);
-  return { ...verdict, symptom, ...(mistake && { mistake }) };
+  const mistake = outcome.mistake ?? (pod && !outcome.welcome && applied?.exitCode ? printed : undefined);
+  return { ...outcome, symptom, ...(mistake && { mistake }) };
 }
 
 const statusOf = (pod: Pod): string => columnsOf(pod, 0 as Micros).status;
 
-function judgeConnection(events: readonly TraceEvent[], printed: string): Verdict | undefined {
+function judgeConnection(events: readonly TraceEvent[], printed: string): Outcome | undefined {
   const connections = ofKind(events, 'connection.opened').filter(({ data }) => data.client === 'kubectl');
   if (printed.includes('x509: certificate signed by unknown authority')) return { passed: 0 };
   if (connections.length === 0) return { passed: 0, mistake: printed };
@@ -68,7 +67,7 @@ function judgeRequest(
   events: readonly TraceEvent[],
   printed: string,
   pod: Pod | undefined,
-): Verdict | undefined {
+): Outcome | undefined {
   const requests = ofKind(events, 'request.sent').filter(({ actor }) => actor === 'kubectl');
   const first = ofRequest({ events, untraced: [] }, requests[0]?.data.request ?? 0);
   // kubectl begins with a request that every known user may send.
@@ -109,6 +108,8 @@ const containersOf = ({ spec }: Pod): Pod['spec']['containers'] => [
   ...spec.containers,
 ];
 
+const isCompanyImage = (image = ''): boolean => image.split(/[:@]/)[0] === IMAGE;
+
 const runsAsRoot = (pod: Pod): boolean =>
   containersOf(pod).some(({ securityContext }) => {
     const { runAsUser, runAsNonRoot } = { ...pod.spec.securityContext, ...securityContext };
@@ -120,22 +121,22 @@ function judgePod(
   afterSetup: readonly TraceEvent[],
   created: Pod,
   pod: Pod,
-): Verdict {
+): Outcome {
   const { nodeName } = pod.spec;
   if (created.spec.nodeName) return { passed: 3, nearMiss: nearMisses.nodeName };
   if (!nodeName) return { passed: 3 };
   if (nodeName === 'node-1') return { passed: 3, nearMiss: nearMisses.reservedNode };
   if (nodeName === 'control-plane') return { passed: 3, nearMiss: nearMisses.controlPlane };
 
-  const hasSandbox = pod.status.podIP !== undefined;
+  const hasSandbox = ofKind(afterSetup, 'cri.called').some(({ data }) => data.method === 'RunPodSandbox');
   if (!hasCertificates(pod, events))
     return { passed: 4, ...(hasSandbox && { nearMiss: nearMisses.noCertificates }) };
   if (!hasSandbox) return { passed: 4, nearMiss: nearMisses.otherVolume };
 
-  const image = fullImageName(IMAGE);
-  if (containersOf(pod).some((each) => !fullImageName(each.image ?? '').startsWith(`${IMAGE}:`)))
+  if (!containersOf(pod).every(({ image }) => isCompanyImage(image)))
     return { passed: 5, nearMiss: nearMisses.otherImage };
-  if (!ofKind(afterSetup, 'image.created').some(({ data }) => data.image === image)) return { passed: 5 };
+  const isPulled = ofKind(afterSetup, 'image.created').some(({ data }) => isCompanyImage(data.image));
+  if (!isPulled || statusOf(pod).includes('Image')) return { passed: 5 };
 
   const hasQuit = pod.status.containerStatuses?.[0]?.lastState?.terminated?.exitCode === 0;
   if (statusOf(pod) !== 'Running') return { passed: 6, ...(hasQuit && { nearMiss: nearMisses.noAnswer }) };

@@ -67,7 +67,7 @@ describe('etcdAt matches the live etcd at 200 random trace positions', () => {
       name.endsWith('.ts') &&
       !/[\\/](check|solution|(near-miss|starter)-[\w-]+|other-solution)\.ts$/.test(name) &&
       // Skip modules that other programs import.
-      !/[\\/](plugin|webhook|figures)\.ts$/.test(name) &&
+      !/[\\/](plugin|webhook|figures|company)\.ts$/.test(name) &&
       // The programs in small/ and cluster/ have their own control plane, which isn't traced.
       !/^(small|cluster)[\\/]/.test(name) &&
       // Skip programs that need a separate Node.js process.

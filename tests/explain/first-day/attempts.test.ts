@@ -181,6 +181,7 @@ spec:
       "'certs', projected: { sources: [{ configMap: { name: 'company-certs-v2' } }] }",
     ),
   ),
+  stuck('waiting', 'the node’s network', inSpec('hostNetwork: true')),
   miss('waiting', 'no patch', 'noCertificates', hook('allowed: true, patch', 'allowed: true')),
   miss('waiting', 'an empty ConfigMap', 'noCertificates', configMap('')),
   miss('waiting', 'made-up certificates', 'noCertificates', configMap('root.crt: hello')),
