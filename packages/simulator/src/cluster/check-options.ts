@@ -101,7 +101,6 @@ const auditRule = options<AuditRule & IgnoredFields<'omitManagedFields'>>(
 const clusterOptions = options<ClusterOptions>({
   nodes,
   images: recordOf(strings),
-  registries: recordOf(strings),
   scheduler: options<NonNullable<ClusterOptions['scheduler']>>({
     plugins: schedulerPlugins,
     score: schedulerPlugins,
@@ -155,6 +154,7 @@ const clusterOptions = options<ClusterOptions>({
   faults: listOf(object),
   deadline: duration,
   nodeLabels: recordOf(recordOf(string)),
+  registries: recordOf(strings),
   explainsWaits: anything,
   kubeSystem: anything,
   standIns: options<NonNullable<ClusterOptions['standIns']>>({
