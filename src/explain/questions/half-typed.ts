@@ -47,6 +47,8 @@ export const hasBrokenYaml = (events: readonly TraceEvent[]): boolean =>
     ({ kind, data }) =>
       kind === 'command.finished' &&
       BROKEN.test(data.stderr) &&
+      // kubectl also says "error validating" if it can't connect.
+      !data.stderr.includes('failed to download openapi') &&
       `${data.line} ${data.stderr}`.includes('.yaml'),
   );
 

@@ -89,8 +89,9 @@ export async function answerPrompt(
     return answerInThePast(request, request.at, cluster, context);
   const line = request.kind === 'kubectl' ? request.line : '';
   const pausesCluster = request.kind === 'kubectl' && request.pausesCluster;
-  const needsMetrics = needsMetricsServer(line, cluster.trace);
-  const earlier = needsMetrics ? await installMetricsServer(cluster) : [];
+  const earlier = needsMetricsServer(line, cluster.trace) ? await installMetricsServer(cluster) : [];
+  // The install fails for a user who isn't an administrator.
+  const needsMetrics = earlier[0]?.exitCode === 0;
   if (
     !pausesCluster &&
     [shouldWaitForKubeProxy, shouldWaitForKubelet].some((needs) => needs(line, cluster.trace, cluster.now))

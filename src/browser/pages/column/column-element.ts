@@ -73,6 +73,8 @@ export class ColumnElement extends HTMLElement {
     const root = new URL(this.dataset['rootUrl'] ?? '', document.baseURI).href;
     if (onClose && !store.run.peek()) void store.open();
     try {
+      if (this.dataset['opensWith'] === 'card')
+        return (await import('../../widgets/player/show-outcome.tsx')).showOutcome(place, store);
       const [{ showPlayer }, Picture, opening] = await Promise.all([
         import('../../widgets/player/show-player.tsx'),
         document.querySelector('one-pod-playground')

@@ -97,6 +97,8 @@ export interface SmallPod {
   readonly size: number;
   readonly tone: Tone;
   readonly mark: Mark | undefined;
+  /** The part that the kubelet can't create. It's drawn as an outline. */
+  readonly lacks?: 'sandbox' | 'container' | undefined;
   /** The letter that identifies the Pod's owner. */
   readonly letter?: string | undefined;
   readonly isOld?: boolean;

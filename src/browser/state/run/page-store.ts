@@ -83,7 +83,7 @@ export class PageStore extends RunStore {
   /** Whether restoring the cluster after a reload failed. The terminal reports that, and resets this flag. */
   readonly hasLostCluster = signal(false);
 
-  /** The YAML files of the card that ran last, or of the step's card. The terminal offers them. */
+  /** The YAML files and listed tabs of the card that ran last, or of the step's card. The terminal offers them. */
   readonly cardFiles = signal<Readonly<Record<string, string>>>({});
 
   /** @param storage saves the terminal's cluster across reloads */

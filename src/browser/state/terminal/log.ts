@@ -20,6 +20,8 @@ export interface CommandEntry {
   readonly sign: string;
   readonly line: string;
   readonly printed: Signal<CommandOutput>;
+  /** Whether a newer run has replaced the cluster that answered. */
+  readonly isOutdated?: boolean;
 }
 
 export interface NoteEntry {
@@ -44,6 +46,22 @@ export class TerminalLog {
   /** Adds a sentence from the page, at the end or above an entry. */
   addNote(text: string, before?: TerminalEntry): void {
     this.#insert({ kind: 'note', id: ++this.#lastId, text }, before);
+  }
+
+  /** Marks the commands that have ended as outdated, and says so below the last one. */
+  markOutdated(): void {
+    const entries = this.entries.peek();
+    const hasEnded = (entry: TerminalEntry): boolean =>
+      entry.kind === 'command' && !entry.isOutdated && entry.printed.peek().exitCode !== undefined;
+    if (!entries.some(hasEnded)) return;
+    this.entries.value = entries.map((entry) => (hasEnded(entry) ? { ...entry, isOutdated: true } : entry));
+    const running = entries.find(
+      (entry) => entry.kind === 'command' && !entry.isOutdated && !hasEnded(entry),
+    );
+    this.addNote(
+      'The output above is from an earlier run. Your next command goes to the new cluster.',
+      running,
+    );
   }
 
   clear(): void {

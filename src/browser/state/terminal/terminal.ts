@@ -33,10 +33,24 @@ const INCOMPLETE =
   'Your command isn’t complete. Close the quotation mark or the loop, or end the text with the word after << on a line of its own.';
 const BACK_AT_MOMENT = 'Time passed during that command. The next one starts at the picture’s moment again.';
 const DOTFILE_NOT_SAVED = 'This file only lasts until you leave the page.';
+const ONLY_FILES_COUNT =
+  'That change only lasts until the next run. To keep it, make it in the files, because only they count.';
+const editInTab = (name: string): string => `The terminal can’t change ${name}. Edit it in its tab instead.`;
+
+interface TerminalSettings {
+  /**
+   * A storage prefix for a separate set of files, as for an attempt at a mystery. With a prefix, files that
+   * commands write are saved too.
+   */
+  readonly filesPrefix?: string;
+  /** Whether the terminal only inspects a card's runs. It then can't change the card's files. */
+  readonly followsCard?: boolean;
+}
 
 export class Terminal {
   readonly store: PageStore;
   readonly files: PageFiles;
+  readonly followsCard: boolean;
   followedMs: number = FOLLOWED_MS;
   readonly log: TerminalLog = new TerminalLog();
   /** A message for the reader, which is shown until the next command. */
@@ -58,17 +72,24 @@ export class Terminal {
   #following: ReturnType<typeof setInterval> | undefined;
   #isClosed = false;
 
-  /**
-   * @param filesPrefix a storage prefix for a separate set of files, as for an attempt at a mystery. With a
-   * prefix, files that commands write are saved too.
-   */
-  constructor(store: PageStore, filesPrefix?: string) {
+  constructor(store: PageStore, { filesPrefix, followsCard = false }: TerminalSettings = {}) {
     this.store = store;
+    this.followsCard = followsCard;
     this.files = new PageFiles(browserStorage(), filesPrefix);
     this.#hasOwnFiles = filesPrefix !== undefined;
     store.cardFiles.subscribe((files) => {
       for (const [name, text] of Object.entries(files)) this.files.addExample(name, text);
     });
+    if (followsCard) computed(() => store.run.value?.id).subscribe(() => this.log.markOutdated());
+  }
+
+  /** The files that only the card can change. */
+  get #cardFiles(): Readonly<Record<string, string>> {
+    return this.followsCard ? this.store.cardFiles.peek() : {};
+  }
+
+  #isCardFile(name: string): boolean {
+    return Object.hasOwn(this.#cardFiles, name.replace(/^\.\//, ''));
   }
 
   get line(): InputLine {
@@ -122,10 +143,14 @@ export class Terminal {
   /** Opens one of the terminal's files, by default the last one. Resolves when the editor has closed. */
   async edit(name: string = this.#lastFile, hasViKeys = false): Promise<void> {
     if (this.file.value) return;
+    if (this.#isCardFile(name)) return this.log.addNote(editInTab(name));
     this.#lastFile = name;
     // Fetch a missing file from the simulated workstation, which has the kubeconfig and a mystery's setup
     // files.
-    if ((this.#hasOwnFiles || name.startsWith('~/')) && this.files.read(name) === undefined) {
+    if (
+      (this.#hasOwnFiles || this.followsCard || name.startsWith('~/')) &&
+      this.files.read(name) === undefined
+    ) {
       const { stdout, exitCode } = await this.store.command({ kind: 'kubectl', line: `cat ${name};` });
       if (exitCode === exitCodes.ok) this.files.addFromCommand(name, stdout);
     }
@@ -200,21 +225,26 @@ export class Terminal {
     const result = await this.store.command(
       typed.kind === 'sleep'
         ? typed
-        : { kind: 'kubectl', line: typed.line, files: this.files.neededBy(typed.line) },
+        : {
+            kind: 'kubectl',
+            line: typed.line,
+            files: { ...this.files.neededBy(typed.line), ...this.#cardFiles },
+          },
       running.pace,
     );
     // Save files written with `<<EOF`, since the reader typed their content.
     const shouldSave = this.#hasOwnFiles || (typed.kind === 'kubectl' && typed.hasDocument);
     for (const [name, text] of Object.entries(result.files ?? {}))
-      this.files[shouldSave ? 'write' : 'addFromCommand'](name, text);
-    for (const name of result.removed ?? []) this.files.remove(name);
+      if (!this.#isCardFile(name)) this.files[shouldSave ? 'write' : 'addFromCommand'](name, text);
+    for (const name of result.removed ?? []) if (!this.#isCardFile(name)) this.files.remove(name);
     running.finish(result);
     this.running.value = undefined;
     this.login.value = result.login;
     this.message.value = '';
     this.#rescueEdit();
     if (wasAtPicture) this.#lastRunId = 'picture';
-    if (!wasAtPicture || this.store.isClusterChanged.value) this.#noteClusterChange(running.entry);
+    if (this.followsCard) this.#noteWhatCounts(result);
+    else if (!wasAtPicture || this.store.isClusterChanged.value) this.#noteClusterChange(running.entry);
     if (result.hasPassedTime) this.log.addNote(BACK_AT_MOMENT);
     this.#followRealTime();
     return !running.isInterrupted;
@@ -253,6 +283,13 @@ export class Terminal {
       this.log.addNote(`On ${isClusterTitle ? title : `the cluster of ${title}`}:`, entry);
     hasLostCluster.value = false;
     this.#lastRunId = id;
+  }
+
+  /** Says that a command's change to the cluster, to the kubeconfigs in use or to a card's file doesn't count. */
+  #noteWhatCounts({ files = {}, removed = [], env = {}, hasChangedCluster }: CommandResult): void {
+    const file = [...Object.keys(files), ...removed].find((name) => this.#isCardFile(name));
+    if (file) this.log.addNote(editInTab(file));
+    if (hasChangedCluster || 'KUBECONFIG' in env) this.log.addNote(ONLY_FILES_COUNT);
   }
 
   #followRealTime(): void {

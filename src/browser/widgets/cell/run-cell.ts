@@ -91,7 +91,9 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   // End the previous run to reuse its warmed-up worker. That's safe, because changing only settings always
   // yields a new cluster.
   if (options.trigger === 'control' && inSandbox && hasOnlySettingChanges(cell)) store.end();
-  store.cardFiles.value = yamlFilesOf(request.program.files);
+  const { files } = request.program;
+  const tabs = Object.entries(files).filter(([name]) => cell.source.tabs?.includes(name));
+  store.cardFiles.value = { ...Object.fromEntries(tabs), ...yamlFilesOf(files) };
   void store.runtimes.warmParts(cell.source.key);
   const amendRun = cell.extensions.get('amendRun');
   const amended = amendRun ? await amendRun(request) : request;

@@ -102,11 +102,11 @@ function Sides({ playback }: Props): ComponentChildren {
  * of a long run.
  */
 function More({ playback }: Props): ComponentChildren {
-  const { store, film } = playback;
+  const { store, startsAtCommand } = playback;
   const unloadedCount = store.side.value === 'yours' ? (store.run.value?.kept ?? 0) : 0;
   return (
     <>
-      {Boolean(film.value.stops[0]?.position) && (
+      {startsAtCommand.value && (
         <button type="button" onClick={() => playback.playAll()}>
           Play the whole run
         </button>

@@ -53,8 +53,8 @@ export function TerminalView({
     <>
       {file && <FileView key={file} file={file} terminal={terminal} />}
       <div class="shell" hidden={file !== undefined}>
-        <Tools terminal={terminal} makesPrograms={makesPrograms} />
-        <LogView log={terminal.log}>
+        {!terminal.followsCard && <Tools terminal={terminal} makesPrograms={makesPrograms} />}
+        <LogView log={terminal.log} showsEnds={terminal.followsCard}>
           {note && <p class="note">{note}</p>}
           {suggestions.length > 0 && (
             <p class="suggestions" aria-live="off">

@@ -138,7 +138,9 @@ export class Game {
 
   #openTerminal(transcript: readonly ExecutedCommand[]): void {
     const { attempt } = this.state.value;
-    const terminal = new Terminal(this.store, filesPrefix(this.opened.key, this.variant.seed, attempt));
+    const terminal = new Terminal(this.store, {
+      filesPrefix: filesPrefix(this.opened.key, this.variant.seed, attempt),
+    });
     for (const { line, output, exitCode } of transcript) terminal.showEarlier(line, output, exitCode);
     terminal.line.write(attempt.line);
     terminal.login.value = attempt.login;

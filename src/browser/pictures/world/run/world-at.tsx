@@ -8,8 +8,8 @@ import { formatClusterTime } from '../../../../runtime/format-time.ts';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../clock/clock.ts';
 import { shifted } from '../../shapes/projection.ts';
-import { clusterShot, fitCamera } from '../camera.ts';
-import { placeLabels } from '../labels.ts';
+import { clusterShot, fitCamera, onScreen } from '../camera.ts';
+import { type Label, placeLabels } from '../labels.ts';
 import { Labels, Scenery } from '../picture.tsx';
 import { BOARD, Board } from './board.tsx';
 import type { BoardRow, Census } from './census.ts';
@@ -22,12 +22,22 @@ export interface WorldAtProps {
   readonly time?: number;
   readonly width: number;
   readonly height: number;
+  /** Whether a small picture zooms in on what has gone wrong. It's for stills, because the camera would jump. */
+  readonly zoomsIn?: boolean;
 }
 
 const MAX_ROWS = 6;
+/** How far `zoomsIn` shows the ground around its subject, in each direction. */
+const SURROUNDINGS = 215;
 
 /** Draws one frame. Pods have the attribute `data-pod="namespace/name"`, and nodes have `data-node`. */
-export function WorldAt({ film, time = film.stops.length, width, height }: WorldAtProps): ComponentChildren {
+export function WorldAt({
+  film,
+  time = film.stops.length,
+  width,
+  height,
+  zoomsIn,
+}: WorldAtProps): ComponentChildren {
   const { state, labels, census, now } = frameAt(film, time);
   // If all Pods have one owner, hide child rows such as the ReplicaSet's, which would repeat their parent's.
   const rowsOf = ({ rows }: Census): BoardRow[] =>
@@ -47,7 +57,10 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
   ];
   // Only include the edges of the ground if the picture is large enough.
   if (!isSmall) shot.push([-326, -78, 0], [end[0] - 24, end[1] - 24, 0], [-20, end[1] - 23, -24]);
-  const camera = fitCamera(shot, {
+  const problems = labels.filter(({ tone }) => tone === 'bad');
+  const subject = zoomsIn && isSmall ? problems[0]?.at : undefined;
+  const closeShot = subject && [-SURROUNDINGS, SURROUNDINGS].map((up) => shifted(subject, 0, 0, up));
+  const camera = fitCamera(closeShot ?? shot, {
     left: 4,
     top: Math.min(top, height / 3),
     right: width - 10,
@@ -58,6 +71,11 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
     { left: width - 80, top: 0, right: width, bottom: 40 },
   ];
   const bounds = { left: 4, top: 4, right: width - 4, bottom: height - 4 };
+  const isInView = ({ at }: Label): boolean => {
+    const [x, y] = onScreen(camera, at);
+    return !subject || (x > 0 && x < width && y > 0 && y < height);
+  };
+  const summary = problems.map(({ text, note = '' }) => ` ${`${text} ${note}`.trim()}.`).join('');
   const ready = census.pods.filter(({ state }) => state === 'ready').length;
   return (
     <div class="world" data-small={isSmall ? '' : undefined}>
@@ -66,7 +84,7 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
         height={height}
         viewBox={`0 0 ${width} ${height}`}
         role="img"
-        aria-label={`The cluster. Nodes: ${census.nodes.length}. Pods: ${census.pods.length}. Ready: ${ready}.`}
+        aria-label={`The cluster. Nodes: ${census.nodes.length}. Pods: ${census.pods.length}. Ready: ${ready}.${summary}`}
       >
         <Scenery layout={film.layout} state={state} camera={camera} />
       </svg>
@@ -77,7 +95,7 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
         viewBox={`0 0 ${width} ${height}`}
         aria-hidden="true"
       >
-        <Labels labels={placeLabels(labels, camera, { bounds, taken, isSmall })} />
+        <Labels labels={placeLabels(labels.filter(isInView), camera, { bounds, taken, isSmall })} />
       </svg>
       {rows.length > 0 && (
         <Board rows={rows} letters={rows.map(({ uid }) => film.letters.get(uid))} most={most} />

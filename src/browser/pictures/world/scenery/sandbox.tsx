@@ -143,6 +143,20 @@ export const Pod = memo<{ place: FloorArea; pod: SmallPod }>(({ place, pod }) =>
     depth: side * 0.86,
   };
   const hasTray = side >= SMALLEST_TRAY;
+  if (hasTray && pod.lacks)
+    return (
+      <g data-pod={pod.id}>
+        {pod.lacks === 'sandbox' ? (
+          <Missing d={lidOf(footprintOf(area), 0)} transform={facing(area.at)} />
+        ) : (
+          <>
+            <TrayHalf area={area} grown={pod.tray} />
+            <TrayHalf area={area} grown={pod.tray} isFront />
+            <Missing d={`M0 0a${side / 4} ${side / 4} 0 1 0-.1 0`} transform={facing(middleOf(place))} />
+          </>
+        )}
+      </g>
+    );
   return (
     <g data-pod={pod.id}>
       {hasTray && <TrayHalf area={area} grown={pod.tray} />}
