@@ -20,4 +20,9 @@ waived:
     - Each step starts with a question
     - If you skipped the five chapters
     - Try kubectl get pods
-    - One day, a Pod of yours
+    - Now it's your first day
+    - You have one job
+    - Seven things are wrong
+    - Then you go back to work
+    - Next leads you through
+    - If you're in a hurry
