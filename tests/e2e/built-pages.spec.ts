@@ -60,6 +60,7 @@ test('each step’s ending follows its “Try it” section, including on /book/
       'class="step-ending"',
     );
   expect(textOf('book/').match(/class="step-ending"/g)).toHaveLength(stepPages.length);
+  expect(textOf('book/')).toMatch(/id="step-15-bind".*id="first-day-pending".*Your goal:.*id="step-16-/s);
 });
 
 test('the epilogue names the statuses of a stuck Pod', () => {
@@ -126,10 +127,11 @@ test('no link within the book is broken', () => {
       isTerminal(pathname, hash) ||
       forScripts.includes(pathname + hash) ||
       textOf(pathname).includes(`id="${decodeURI(hash.slice(1))}"`));
-  const links = [...pages, ...stepPages, ...referencePages, ...others].flatMap((from) =>
-    [...textOf(from).matchAll(/<a\b[^>]*?\shref="([^"]+)"/g)]
-      .map(([, href = '']) => ({ from, to: new URL(href.replaceAll(/&(amp|#38);/g, '&'), baseUrl + from) }))
-      .filter(({ to }) => to.href.startsWith(baseUrl)),
+  const links = [...new Set([...pages, ...stepPages, ...readingOrder, ...referencePages, ...others])].flatMap(
+    (from) =>
+      [...textOf(from).matchAll(/<a\b[^>]*?\shref="([^"]+)"/g)]
+        .map(([, href = '']) => ({ from, to: new URL(href.replaceAll(/&(amp|#38);/g, '&'), baseUrl + from) }))
+        .filter(({ to }) => to.href.startsWith(baseUrl)),
   );
   expect(links.length).toBeGreaterThan(1_000);
   const broken = links.filter(({ to }) => !targetExists(to));
