@@ -1,7 +1,7 @@
 /**
  * Encodes and decodes links to a story. The fragment is `#story<version>.` and then packed JSON with the
  * input, the programs and the scene. An unedited program is stored as `true`, meaning the book's current one.
- * Version 2 adds `interventions`, and a link without any stays at version 1.
+ * Version 1 has no `interventions`.
  */
 import type { StoryInput } from '../../../explain/story/input.ts';
 import { isIntervention } from '../../../explain/story/interventions/intervention.ts';
@@ -108,14 +108,13 @@ export async function encodeStoryLink(
     name,
     programs[name] === originals[name] || programs[name],
   ]);
-  const isTouched = interventions.length > 0;
   const fields = {
     ...input,
     ...Object.fromEntries(programFields),
-    ...(isTouched && { interventions }),
+    ...(interventions.length > 0 && { interventions }),
     scene,
   };
-  return { fragment: await pack(isTouched ? FORMAT : { ...FORMAT, version: 1 }, fields), hadSecrets };
+  return { fragment: await pack(FORMAT, fields), hadSecrets };
 }
 
 /** Decodes a story's URL fragment. Rejects with a LinkError if it's invalid or from a newer version. */

@@ -25,10 +25,9 @@ test('a story link preserves the input, the programs and the scene', async () =>
   expect(await roundTrip(link)).toEqual(link);
 });
 
-test('a story link only uses version 2 for interventions such as a cordon, and rejects shell syntax in them', async () => {
+test('a story link preserves interventions such as a cordon, and rejects shell syntax in them', async () => {
   const plain = { input: { command: 'run a --image b' }, programs: {}, scene: 'watch' };
   const touched: StoryLink = { ...plain, interventions: ['cordon node-1', 'stop kube-scheduler'] };
-  expect((await encodeStoryLink(plain, originals)).fragment).toMatch(/^#story1\./);
   expect((await encodeStoryLink(touched, originals)).fragment).toMatch(/^#story2\./);
   expect(await roundTrip(touched)).toEqual(touched);
   await expect(roundTrip({ ...plain, interventions: ['as jane; ls'] })).rejects.toThrow();
