@@ -110,7 +110,9 @@ async function run({ program, listsModules }: ThreadRequest): Promise<void> {
   open = false;
   // Let the program's pending microtasks finish before the next program starts.
   await setImmediate();
-  reusable = (await hosted.reset()) ? realm : undefined;
+  const isReset = await hosted.reset();
+  // Don't replace the shared realm with a fresh one, in which V8 would have to optimize the engine again.
+  if (!listsModules) reusable = isReset ? realm : undefined;
   running = undefined;
   port?.ref();
   port?.postMessage({ type: 'free' } satisfies ThreadMessage);
