@@ -6,7 +6,7 @@ export interface Member {
   readonly number: number;
   readonly name: string;
   /**
-   * Whether the member has agreed to send their votes and activity. Records from older releases lack this
+   * Whether the member has agreed to send their votes and activity. Some saved records lack this
    * field, so those members are asked again.
    */
   readonly followsRoom?: true;

@@ -4,7 +4,7 @@ import type { Submission } from './shared-code.ts';
 
 export const CONTEST_CELL = 'workbench/score.ts';
 /**
- * The Score step's card. It also counts, because classes saved by older releases have their entries on it.
+ * The Score step's card. It also counts, because some saved classes have their entries on it.
  */
 export const LESSON_CELL = 'steps/score.ts';
 const LESSON_GOAL = goalKey('score', 1);

@@ -48,7 +48,7 @@ export type SubmissionPurpose = 'help' | 'answer';
 
 /** What a participant's page sends along with their code. */
 export interface SubmissionDetails extends TaskVerdict {
-  /** Empty or undefined if the code came from an older release, which had one button for both purposes. */
+  /** Empty or undefined in classes that were saved before `class.sqlite` had this column. */
   readonly purpose?: SubmissionPurpose | '';
 }
 

@@ -61,7 +61,7 @@ export async function unpackText(format: LinkFormat, link: string): Promise<stri
 /** Like `unpackText`, for an object. The caller has to validate the fields. */
 export async function unpackFields(format: LinkFormat, link: string): Promise<Record<string, unknown>> {
   const [packing, letters] = splitLink(format, link);
-  // Links from earlier releases can end in `_` or `-`, which GitHub and others cut off, so try adding them back.
+  // A link can end in `_` or `-`, which GitHub and others cut off, so try adding them back.
   for (const lost of ['', '_', '-', '__', '-_', '_-', '--']) {
     const json = await decodeText(format, packing, letters + lost);
     try {
