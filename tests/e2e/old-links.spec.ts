@@ -47,7 +47,7 @@ test('an old projector link to a chapter redirects to the program’s step', asy
   await expect(page).toHaveURL(/3-handoff\/score\/#projector\/handoff\/tie\.ts$/);
 });
 
-test('a permalink to a page that’s gone opens its program', async ({ page }) => {
+test('a permalink to a page that’s gone opens its program', async ({ page, consoleErrors }) => {
   const file = 'admission-plugins/default-storage-class.ts';
   const hash = await encodeLink({ cell: file, code: '// from an old link\n' });
   await page.goto(`source/apiserver/admission/plugins/default-storage-class.ts/${hash}`);
@@ -62,7 +62,8 @@ test('a permalink to a page that’s gone opens its program', async ({ page }) =
     );
     await expect(gone).toContainText('It doesn’t run until you press Run.');
     await expect(gone).toBeInViewport();
-    await rewrite(gone, (text) => `${text} Edited.`);
+    expect(await codeOf(gone)).toBe('// Theirs.');
+    await rewrite(gone, () => '// Theirs. Edited.');
     await page.reload();
     await expect.poll(() => codeOf(own)).toBe('// Mine.');
     await page.goto('your-work/');
@@ -73,4 +74,6 @@ test('a permalink to a page that’s gone opens its program', async ({ page }) =
     await page.goto(`mysteries/programs/${await encodeLink({ cell: 'gate/forbidden.ts' })}`);
     await expect(page.locator('.link-error')).toContainText('no longer in the book');
   });
+  // The browser logs each of the missing pages.
+  expect(consoleErrors.splice(0).filter((error) => !/status of 404 .*\/#v1\./.test(error))).toEqual([]);
 });

@@ -133,8 +133,8 @@ test('a permalink still opens if its run has changed, or if it was made in anoth
   });
 
   await test.step('a link that asks for a WebContainer offers one, but doesn’t start it', async () => {
-    await openLink(page, { cell: file, runtime: 'webcontainer' });
-    const card = cell(page, file);
+    await openLink(page, { cell: 'handoff/tie.ts', runtime: 'webcontainer' });
+    const card = cell(page, 'handoff/tie.ts');
     await expect(card.locator('.notice').getByRole('button', { name: 'Use a WebContainer' })).toBeVisible();
     await run(card);
     await expect(statusOf(card)).toHaveText('Ran');

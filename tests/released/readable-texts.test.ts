@@ -6,6 +6,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, onTestFinished, test } from 'vitest';
 import { WorkList } from '../../src/browser/pages/your-work/work-list.tsx';
+import { convertRevisions } from '../../src/browser/state/saved-work/migration/convert.ts';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { PLAYGROUND } from '../../src/explain/playground.ts';
@@ -18,17 +19,14 @@ import { newFolder, startClass } from '../workshop/server/started-class.ts';
 const pages = new Map(listCardPlaces().map(({ key, path }) => [key, path]));
 const places = listWorkPlaces();
 
-/** Renders "Your work" for the contents of a work file. */
-const renderWork = (work: ReturnType<typeof readWorkFile>): string =>
-  renderToString(h(WorkList, { contents: work, places, onRestore() {} }));
-
 const asShown = (text: string): string => renderToString(h('pre', { translate: false }, text));
 
 test.each([...globSync('tests/released/*/*work.json'), 'tests/e2e/saved-work.json'])(
   'each version in %s has a page that edits it, or "Your work" shows it',
   (file) => {
-    const work = readWorkFile(readFileSync(file, 'utf8'));
-    const html = renderWork(work);
+    const inFile = readWorkFile(readFileSync(file, 'utf8'));
+    const work = { ...inFile, revisions: convertRevisions(inFile.revisions) };
+    const html = renderToString(h(WorkList, { contents: work, places, onRestore() {} }));
     const hasEditor = (key: string): boolean => pages.has(key) || /^(?:story\/|Agenda: )/.test(key);
     const unreadable = work.revisions.filter(
       ({ cell, text }) =>
