@@ -52,7 +52,7 @@ const ON_LOOPBACK = /^--(bind-address=127\.0\.0\.1|listen-metrics-urls=http:\/\/
 
 /**
  * Adds `host: 127.0.0.1` to the liveness probe of a control plane component that only listens on loopback.
- * Manifests in readers' saved work can lack the host, and their probes would otherwise fail.
+ * A saved attempt at a mystery is replayed, and can lack the host. A failing probe would undo its solution.
  */
 function addProbeHost(sim: Simulation, { metadata, spec }: Pod): void {
   if (metadata.namespace !== 'kube-system' || !spec?.hostNetwork) return;
