@@ -123,10 +123,7 @@ export interface ApiServerEvents {
     readonly request: RequestId;
     readonly plugin: string;
     readonly hook?: string;
-    /**
-     * The binding that applied the policy, if `hook` is a policy. Older releases put both names in `hook`, as
-     * "policy (binding)". To get that text, use `binding ? hook + ' (' + binding + ')' : hook`.
-     */
+    /** The binding that applied the policy, if `hook` is a policy. */
     readonly binding?: string;
     readonly before: unknown;
     readonly object: unknown;
@@ -164,10 +161,7 @@ export interface ApiServerEvents {
     readonly request: RequestId;
     readonly plugin: string;
     readonly hook?: string;
-    /**
-     * The binding that applied the policy, if `hook` is a policy. Older releases put both names in `hook`, as
-     * "policy (binding)". To get that text, use `binding ? hook + ' (' + binding + ')' : hook`.
-     */
+    /** The binding that applied the policy, if `hook` is a policy. */
     readonly binding?: string;
     readonly allowed: boolean;
     readonly message?: string;

@@ -28,16 +28,7 @@ export async function create<T extends KubeObject>(
   const group = apiVersion.includes('/') ? `.${apiVersion.slice(0, apiVersion.indexOf('/'))}` : '';
   const { findType, resourcePath } = await sim.load(() => import('../kubectl/resource/resources.ts'));
   const path = resourcePath({ type: findType(`${kind}${group}`) }, metadata.namespace ?? 'default');
-  let response = await transport.roundTrip({ method: 'POST', path, body: object });
-  // Older saved programs create the `default` ServiceAccount, which a controller now creates first. Patch it
-  // instead.
-  if (response.status === 409 && kind === 'ServiceAccount' && metadata.name === 'default')
-    response = await transport.roundTrip({
-      method: 'PATCH',
-      path: `${path}/default`,
-      headers: { 'content-type': 'application/merge-patch+json' },
-      body: object,
-    });
+  const response = await transport.roundTrip({ method: 'POST', path, body: object });
   if (response.status >= 400) throw statusError(response.body);
   return response.body as T;
 }

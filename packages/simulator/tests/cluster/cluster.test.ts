@@ -409,14 +409,16 @@ describe('asynchronous hooks and plugins', () => {
   });
 });
 
-test('a program can create a new namespace’s default service account, even if the controller already did', async () => {
+test('create rejects a default service account that the controller has already created', async () => {
   const cluster = new Cluster();
   await cluster.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'team' } });
-  const account = await cluster.create({
-    apiVersion: 'v1',
-    kind: 'ServiceAccount',
-    metadata: { name: 'default', namespace: 'team', labels: { by: 'program' } },
-  });
-  expect(account.metadata).toMatchObject({ name: 'default', labels: { by: 'program' } });
+  await cluster.sleep('1s');
+  await expect(
+    cluster.create({
+      apiVersion: 'v1',
+      kind: 'ServiceAccount',
+      metadata: { name: 'default', namespace: 'team' },
+    }),
+  ).rejects.toThrow('serviceaccounts "default" already exists');
   expect((await cluster.kubectl('run web --image nginx -n team')).stdout).toBe('pod/web created\n');
 });
