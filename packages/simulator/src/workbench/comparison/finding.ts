@@ -13,15 +13,9 @@ const FACTS_MAX = 3;
 /** A headline that reports no change mentions the number of days if there were fewer than this. */
 const DAYS_ENOUGH = 30;
 
-/**
- * The word for a metric. The workbench page says "metric", while the output of saved programs says "figure".
- */
-export type MetricWord = 'figure' | 'metric';
-
 export function describeFinding(
   comparison: Comparison,
   result: ComparisonResult = analyzeComparison(comparison),
-  word: MetricWord = 'figure',
 ): string {
   const gaps = result.untested.filter(({ figure }) => figure === undefined);
   if (result.outcome === 'untested')
@@ -29,25 +23,22 @@ export function describeFinding(
   if (result.outcome === 'failed')
     return `A plugin failed on day ${comparison.days.length}, so the comparison stopped there.`;
   const headline =
-    result.outcome === 'changed'
-      ? describeChanges(comparison, result)
-      : describeNoChange(comparison, result, word);
+    result.outcome === 'changed' ? describeChanges(comparison, result) : describeNoChange(comparison, result);
   if (gaps.length > 0)
     return `${headline} Part of your rule couldn’t be tested: ${describeMissingFields(gaps)}.`;
   return result.untested.length > 0
-    ? `${headline} Your ${word} couldn’t be counted: ${describeMissingFields(result.untested)}.`
+    ? `${headline} Your metric couldn’t be counted: ${describeMissingFields(result.untested)}.`
     : headline;
 }
 
 function describeNoChange(
   { days, changesPreemption }: Comparison,
   { outcome, rows }: ComparisonResult,
-  word: MetricWord,
 ): string {
   const after = `After ${formatDays(days.length)}, `;
-  if (outcome === 'unmoved') return `${after}every ${word} is the same on both sides.`;
+  if (outcome === 'unmoved') return `${after}every metric is the same on both sides.`;
   const hasCustomMetric = rows.some((row) => isCustomMetric(row) && row.verdict !== 'not tested');
-  const none = `${hasCustomMetric ? `neither our ${word}s nor yours` : `none of our ${word}s`} changed by more than chance.`;
+  const none = `${hasCustomMetric ? 'neither our metrics nor yours' : 'none of our metrics'} changed by more than chance.`;
   const sentence = days.length < DAYS_ENOUGH ? after + none : capitalized(none);
   return changesPreemption ? `${describePreemptions(days)} ${sentence}` : sentence;
 }

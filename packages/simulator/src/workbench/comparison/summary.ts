@@ -3,7 +3,7 @@ import type { View } from '../../display/display.ts';
 import { formatDays } from './change-words.ts';
 import type { Comparison } from './comparison.ts';
 import { buildSeries, formatShortNumber, meanOf, type Side } from './figures.ts';
-import { describeFinding, describeMetricChange, type MetricWord } from './finding.ts';
+import { describeFinding, describeMetricChange } from './finding.ts';
 import { describeReads } from './read-words.ts';
 import { analyzeComparison, type ComparisonResult, type MetricRow } from './result.ts';
 import { adviceFor } from './untested-words.ts';
@@ -20,16 +20,12 @@ export function ruleNameOf({ isConfigured, days }: Comparison, both = 'your chan
 }
 
 /** Returns sentences about the limits of a comparison's result. Backticks mark code. */
-export const describeCaveats = (
-  comparison: Comparison,
-  result: ComparisonResult,
-  word: MetricWord,
-): string[] => [
+export const describeCaveats = (comparison: Comparison, result: ComparisonResult): string[] => [
   ...adviceFor(result.untested),
   ...describeReads(comparison, result),
   ...(hasLoop(comparison) ? [LOOPING] : []),
   ...(comparison.repeats === false
-    ? [`We ran day 1 twice, and its Pods went to different nodes, so these ${word}s may be skewed.`]
+    ? ['We ran day 1 twice, and its Pods went to different nodes, so these metrics may be skewed.']
     : []),
 ];
 
@@ -43,7 +39,7 @@ export const shortReason = (message: string): string =>
 /** Returns the caveats, and a sentence about the app that's worst affected by lacking a node. */
 export function remarksOf(comparison: Comparison, result: ComparisonResult): string[] {
   const { unfit, hasMovedPods } = result;
-  const caveats = describeCaveats(comparison, result, 'figure');
+  const caveats = describeCaveats(comparison, result);
   if (!unfit || hasLoop(comparison)) return caveats;
   const lack = `${unfit.name} lacks a node on ${unfit.with} of ${formatDays(comparison.days.length)}`;
   const sides = hasMovedPods
@@ -55,10 +51,7 @@ export function remarksOf(comparison: Comparison, result: ComparisonResult): str
 const LOOPING =
   'A preempted Pod kept coming back, only to be preempted again. To end the day, we stopped replacing it, so it counts as a Pod that doesn’t fit.';
 
-/**
- * Builds the view for `display(comparison.findings)`. The rows must stay the same for saved programs, so
- * additional metrics go in the caption.
- */
+/** Builds the view for `display(comparison.findings)`. Metrics without a row go in the caption. */
 export function buildFindingsView(comparison: Comparison): View {
   const result = analyzeComparison(comparison);
   const title = describeFinding(comparison, result);
@@ -78,7 +71,7 @@ export function buildFindingsView(comparison: Comparison): View {
   };
 }
 
-/** Builds the view for `display(comparison)`. Saved programs print this, so it mustn't change. */
+/** Builds the view for `display(comparison)`. */
 export function buildCountsView(comparison: Comparison): View {
   const { days } = comparison;
   const fits = (side: Side): number => days.filter((day) => day[side].figures.pending === 0).length;

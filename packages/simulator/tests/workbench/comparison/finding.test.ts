@@ -40,8 +40,8 @@ const findingFor = (...args: Parameters<typeof comparisonFor>): string =>
   describeFinding(comparisonFor(...args));
 
 test.for([
-  ['0213', '0213', 'After 30 days, every figure is the same on both sides.'],
-  ['0213 0202', '0202 0213', 'None of our figures changed by more than chance.'],
+  ['0213', '0213', 'After 30 days, every metric is the same on both sides.'],
+  ['0213 0202', '0202 0213', 'None of our metrics changed by more than chance.'],
   ['0213', '0202', 'Frees 2 of 4 nodes.'],
   ['0213', '0000', 'Frees 3 of 4 nodes, but auth and cart end up in one zone.'],
   ['0213', '0213 0213 0013', 'Frees a node on 10 of 30 days, but auth often ends up in one zone.'],

@@ -99,7 +99,7 @@ test.for(fewUnlessSoak([1, 2, 3, 4], 2))(
         seed,
       ) % 2;
     expect(await compareAndSummarize({ ...withPlugin({ score }, 1), days: 30 })).toMatchObject({
-      headline: 'None of our figures changed by more than chance.',
+      headline: 'None of our metrics changed by more than chance.',
       changes: [],
     });
   },
@@ -181,7 +181,7 @@ test('a custom metric that reads a Pod’s phase is untested, but the plugin is 
     ...withPlugin({ score: (_, { name }) => (name === 'a1' ? 100 : 0) }),
     figures: { running, nodes: (nodes) => nodes.length },
   });
-  expect(headline).toMatch(/^Frees 3 of 4 nodes\..* Your figure couldn’t be counted: it reads a Pod’s phase/);
+  expect(headline).toMatch(/^Frees 3 of 4 nodes\..* Your metric couldn’t be counted: it reads a Pod’s phase/);
   expect(rows.filter(({ figure }) => figure === 'own').map(({ verdict }) => verdict)).toEqual([
     'not tested',
     'same',
@@ -256,7 +256,7 @@ test('plugin state that only affects the first day gets a warning, even for a pa
     const { headline, remarks } = await compareAndSummarize({ ...rule, cluster, days: 1 });
     expect(headline).toMatch(/^After 1 day/);
     expect(remarks).toEqual([
-      'We ran day 1 twice, and its Pods went to different nodes, so these figures may be skewed.',
+      'We ran day 1 twice, and its Pods went to different nodes, so these metrics may be skewed.',
     ]);
   }
 });

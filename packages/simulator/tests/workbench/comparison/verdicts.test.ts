@@ -131,7 +131,7 @@ test('the table has each side’s mean and range, and the verdict', () => {
     ['nodes in use', '3.5 (3–4)', '1.7 (1–2)', 'better', 'good'],
     ['apps in one zone', '0', '1.3 (1–2)', 'worse', 'bad'],
   ]);
-  // Unlike `buildFindingsView`, `buildCountsView` (which saved programs print) counts an app as being in one
+  // Unlike `buildFindingsView`, `buildCountsView` counts an app as being in one
   // zone if its second Pod has no node.
   const unfit = buildComparison('0202', '020p');
   expect([buildFindingsView, buildCountsView].map((view) => rowsOf(view(unfit))[2]?.[2])).toEqual(['0', '1']);
@@ -189,7 +189,7 @@ test.for<[string, string, Options, string]>([
     'Frees 1–2 of 4 nodes and lowers the cost from 10 to 6 on average.',
   ],
   ['020p', '0202 0202 020p', {}, 'Makes room for cart more often.'],
-  ['0213', '2031', {}, 'None of our figures changed by more than chance.'],
+  ['0213', '2031', {}, 'None of our metrics changed by more than chance.'],
   [
     '02020202',
     '00220022 00220202',

@@ -43,7 +43,7 @@ export function buildAdvice(comparison: Comparison, result: ComparisonResult): s
   const mistakes = misread
     .slice(0, MISREADS_MAX)
     .map(({ read, instead }) => `\`${read}\` is always undefined. Read \`${instead}\` instead.`);
-  const advice = [...mistakes, ...describeCaveats(comparison, result, 'metric')];
+  const advice = [...mistakes, ...describeCaveats(comparison, result)];
   if (outcome !== 'untested' && untested.length > 0)
     advice.unshift(
       gaps.length > 0

@@ -58,7 +58,7 @@ export function describeComparison(
 ): DaysOutcome {
   const rule = ruleOf(comparison);
   const headlineOnly = (headline: string): DaysOutcome => ({ headline, lines: [] });
-  if (result.outcome === 'untested') return headlineOnly(describeFinding(comparison, result, 'metric'));
+  if (result.outcome === 'untested') return headlineOnly(describeFinding(comparison, result));
   if (result.outcome === 'failed')
     return headlineOnly(`Your plugin failed on day ${comparison.days.length}.`);
   if (result.outcome === 'unmoved')

@@ -127,7 +127,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     return loads;
   };
   const result = cachedResultOf(comparison);
-  const sentence = describeFinding(comparison, result, 'metric');
+  const sentence = describeFinding(comparison, result);
   const blocksOf = (side: Side): ChartBlock[] => {
     const blocks = arrived.flatMap((index): ChartBlock | [] => {
       const [pod, place] = [pods[index], day[side].places[index] ?? 'pending'];
