@@ -41,24 +41,3 @@ export function unquote(literal: string, isBytes: boolean): string | Uint8Array 
 }
 
 const isCodePoint = (code: number): boolean => code <= 0x10ffff && (code < 0xd800 || code > 0xdfff);
-
-/** Decodes UTF-8. Returns undefined if the bytes are invalid. */
-export function fromUtf8(bytes: Uint8Array): string | undefined {
-  let text = '';
-  for (let at = 0; at < bytes.length; ) {
-    const first = bytes[at] as number;
-    const length = first < 0x80 ? 1 : first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
-    let code = length === 1 ? first : first & (0xff >> (length + 1));
-    for (let next = 1; next < length; next++) {
-      const byte = bytes[at + next];
-      if (byte === undefined || (byte & 0xc0) !== 0x80) return undefined;
-      code = (code << 6) | (byte & 63);
-    }
-    // Reject overlong encodings, which use more bytes than the code point needs.
-    const minCodePoint = [0, 0, 0x80, 0x800, 0x10000][length] as number;
-    if (code < minCodePoint || !isCodePoint(code) || (first >= 0x80 && first < 0xc2)) return undefined;
-    text += String.fromCodePoint(code);
-    at += length;
-  }
-  return text;
-}

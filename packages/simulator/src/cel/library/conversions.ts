@@ -1,10 +1,9 @@
 /** CEL's type conversions, such as `int('42')`. Source: common/types, cel-go 0.26.0. */
 
-import { utf8 } from '../../api/encoding/utf8.ts';
+import { decodeUtf8, utf8 } from '../../api/encoding/utf8.ts';
 import { parseType } from '../cel-type.ts';
 import { INT_MAX, INT_MIN, intOverflow, toInt, toUint, UINT_MAX, uintOverflow } from '../integers.ts';
 import { type Overload, overload } from '../overload.ts';
-import { fromUtf8 } from '../unquote.ts';
 import { CelError, type CelValue, Duration, type Timestamp, Uint } from '../values.ts';
 import {
   parseDuration,
@@ -87,7 +86,7 @@ export const conversions: readonly Overload[] = [
     'bytes_to_string',
     'string(bytes): string',
     (bytes: Uint8Array) =>
-      fromUtf8(bytes) ?? new CelError('invalid UTF-8 in bytes, cannot convert to string'),
+      decodeUtf8(bytes) ?? new CelError('invalid UTF-8 in bytes, cannot convert to string'),
   ),
   overload('double_to_string', 'string(double): string', printDouble),
   overload('duration_to_string', 'string(duration): string', printDuration),

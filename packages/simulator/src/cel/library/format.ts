@@ -2,8 +2,7 @@
  * CEL's string formatting, as in `'%s has %d'.format(['a', 1])`. Source: ext/formatting.go, cel-go 0.26.0.
  */
 import { hexadecimal } from '../../api/encoding/sha256.ts';
-import { utf8 } from '../../api/encoding/utf8.ts';
-import { fromUtf8 } from '../unquote.ts';
+import { decodeUtf8, utf8 } from '../../api/encoding/utf8.ts';
 import {
   CelError,
   CelMap,
@@ -124,6 +123,6 @@ function textOf(value: CelValue, isNested: boolean): string {
   if (value instanceof Duration) return printDuration(value);
   if (value instanceof Timestamp) return printTimestamp(value);
   if (value instanceof TypeValue) return value.type.name;
-  if (value instanceof Uint8Array) return fromUtf8(value) ?? '\ufffd';
+  if (value instanceof Uint8Array) return decodeUtf8(value) ?? '\ufffd';
   throw new FormatError(describeUnprintableType(typeOf(value).name));
 }

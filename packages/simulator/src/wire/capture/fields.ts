@@ -1,6 +1,5 @@
 /** Helpers that build protocol messages from labeled fields, so that a viewer can explain every byte. */
-import { bytesToHex } from '@noble/hashes/utils.js';
-import { utf8 } from '../../api/encoding/utf8.ts';
+import { decodeUtf8, utf8Encoder } from '../../api/encoding/utf8.ts';
 import { byteRow } from '../../display/byte-row.ts';
 import type { ByteRow } from '../../display/display.ts';
 import type { RandomStream } from '../../sim/random.ts';
@@ -25,18 +24,12 @@ export interface LabeledBytes {
 
 export const byteCount = (count: number): string => `${count} ${count === 1 ? 'byte' : 'bytes'}`;
 
-/** Encodes text as UTF-8. ASCII runs are encoded separately, because `utf8` is much faster for pure ASCII. */
-export const bytesOf = (text: string): Uint8Array =>
-  concat(text.split(/([\u0080-\uffff]+)/).map((part) => new Uint8Array(utf8(part))));
+/** Encodes text as UTF-8. The copy is for the build's VM, whose `TextEncoder` belongs to another realm. */
+export const bytesOf = (text: string): Uint8Array => new Uint8Array(utf8Encoder.encode(text));
 
 /** Reads UTF-8. If the bytes aren't UTF-8, each one becomes a character. */
-export function textOf(bytes: Uint8Array): string {
-  try {
-    return decodeURIComponent(bytesToHex(bytes).replace(/../g, '%$&'));
-  } catch {
-    return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  }
-}
+export const textOf = (bytes: Uint8Array): string =>
+  decodeUtf8(bytes) ?? Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
 
 export const randomBytes = (random: RandomStream, length: number): Uint8Array =>
   Uint8Array.from({ length }, () => random.below(256));
