@@ -19,13 +19,12 @@ export class PageWork {
   readonly tab: string = randomId();
   readonly #work: Work;
   /** The name has the database's version, so that tabs only exchange revisions of the same shape. */
-  readonly #channel =
-    'BroadcastChannel' in window ? new BroadcastChannel(`one-pod.work.${VERSION}`) : undefined;
+  readonly #channel = new BroadcastChannel(`one-pod.work.${VERSION}`);
   readonly #listeners = new Set<(message: TabMessage) => void>();
 
   constructor(work: Work) {
     this.#work = work;
-    this.#channel?.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => {
+    this.#channel.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => {
       for (const listener of this.#listeners) listener(data);
     });
     void work.lateOpening?.then(() => {
@@ -69,7 +68,7 @@ export class PageWork {
 
   async saveRevision(revision: Revision): Promise<void> {
     const message: TabMessage = { type: 'revision', revision };
-    this.#channel?.postMessage(message);
+    this.#channel.postMessage(message);
     const marker = readMarker();
     const isFirst = !marker.texts.includes(revision.cell);
     if (isFirst) updateMarker({ ...marker, texts: [...marker.texts, revision.cell] });
@@ -77,7 +76,7 @@ export class PageWork {
     void requestPersistentStorage();
     await this.#work.saveRevision(revision);
     // Another tab may have opened this draft when the marker changed, before the database had the revision.
-    if (isFirst) this.#channel?.postMessage(message);
+    if (isFirst) this.#channel.postMessage(message);
   }
 
   async markSolved(solved: SolvedExercise): Promise<void> {
@@ -133,7 +132,7 @@ export class PageWork {
       solved: Object.fromEntries(solved.map(({ cell, step }) => [cell, step])),
       read: [...read].sort((a, b) => a.at - b.at).map(({ step }) => step),
     });
-    this.#channel?.postMessage({ type: 'replaced' } satisfies TabMessage);
+    this.#channel.postMessage({ type: 'replaced' } satisfies TabMessage);
   }
 }
 

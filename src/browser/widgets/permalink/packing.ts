@@ -33,7 +33,6 @@ export const createTooLongError = ({ subject, ifTooLong }: LinkFormat): LinkErro
 export async function pack(format: LinkFormat, data: string | object): Promise<string> {
   const isJson = typeof data !== 'string';
   const encodeBytes = async (bytes: Uint8Array<ArrayBuffer>): Promise<string> => {
-    if (typeof CompressionStream !== 'function') return `p.${toBase64Url(bytes)}`;
     const stream = new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate-raw'));
     return `d.${toBase64Url(new Uint8Array(await new Response(stream).arrayBuffer()))}`;
   };
@@ -95,8 +94,6 @@ async function decodeText(
 ): Promise<string | undefined> {
   const bytes = fromBase64Url(letters);
   if (!bytes || (packing !== 'd' && packing !== 'p')) return undefined;
-  if (packing === 'd' && typeof DecompressionStream !== 'function')
-    throw new LinkError('Your browser is too old to open this link.');
   try {
     const text = packing === 'd' ? await inflate(bytes, bytesMax) : bytes;
     if (text && text.length <= bytesMax) return new TextDecoder('utf-8', { fatal: true }).decode(text);

@@ -31,7 +31,13 @@ export function openBrowser(): void {
   vi.stubGlobal('sessionStorage', createStorage());
   vi.stubGlobal('location', {});
   vi.stubGlobal('addEventListener', () => {});
-  // This window has no BroadcastChannel, so tabs miss each other's edits, as sleeping tabs do.
+  // This channel delivers nothing, so tabs miss each other's edits, as sleeping tabs do.
+  vi.stubGlobal(
+    'BroadcastChannel',
+    class extends EventTarget {
+      postMessage(): void {}
+    },
+  );
   vi.stubGlobal('window', {});
 }
 

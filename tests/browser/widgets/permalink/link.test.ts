@@ -37,14 +37,6 @@ test('any code survives the round trip', { tags: ['slow'] }, async () => {
   );
 });
 
-test('without CompressionStream, the link is uncompressed and still decodes', async () => {
-  vi.stubGlobal('CompressionStream', undefined);
-  const hash = await encodeLink(link);
-  vi.unstubAllGlobals();
-  expect(hash).toMatch(/^#v1\.p\./);
-  expect(await decodeLink(hash)).toEqual(link);
-});
-
 // These stand for links that people have already shared. Never change them: give a new format a new version.
 describe('version 1 links still decode', () => {
   test.each([
