@@ -5,7 +5,6 @@ import { listImageNames, normalizeImageName } from '../../browser/state/saved-wo
 import { decodeTextFile, maxInputBytes } from '../../explain/yaml-file/file-text.ts';
 import { agendaFormat } from './format.ts';
 import { AGENDA_IMAGES_MB_MAX, describeLargeImage, IMAGE_FILE_BYTES_MAX, isImageName } from './image-file.ts';
-import { listDecodings } from './zip-names.ts';
 
 const IMAGES_BYTES_MAX = AGENDA_IMAGES_MB_MAX * 1e6;
 /** Leaves room for the agenda's text and the zip's index. */
@@ -70,29 +69,26 @@ export async function readAgendaZip(file: File): Promise<AgendaFiles> {
   if (typeof text !== 'string') throw new Error(`${agenda.name} wasn’t opened. ${text.error}`);
 
   const names = listImageNames(text);
-  const imageNameAt = (path: string): string =>
-    listDecodings(path)
-      .map(normalizeImageName)
-      .find((name) => names.has(name)) ?? '';
-  const images = visible.filter(({ name }) => isImageName(name) && imageNameAt(name));
+  const images = visible.filter(({ name }) => isImageName(name) && names.has(normalizeImageName(name)));
   const large = images.find((entry) => sizeOf(entry) > IMAGE_FILE_BYTES_MAX);
-  if (large) throw new Error(describeLargeImage(imageNameAt(large.name)));
+  if (large) throw new Error(describeLargeImage(normalizeImageName(large.name)));
   if (sum(images.map(sizeOf)) > IMAGES_BYTES_MAX) throw new Error(`${file.name} is too large. ${LIMIT}`);
-  const found = images.map(({ name }) => imageNameAt(name));
+  const found = images.map(({ name }) => normalizeImageName(name));
   const missing = [...names].find(
     (name) => isImageName(name) && /\P{ASCII}/u.test(name) && !found.includes(name),
   );
+  // fflate reads a path as Latin-1, unless the zip marks it as UTF-8.
   const hasUnreadName = visible.some(
-    ({ name }) => isImageName(name) && !imageNameAt(name) && listDecodings(name).length > 1,
+    (entry) => isImageName(entry.name) && !images.includes(entry) && /[\x80-\xff]/.test(entry.name),
   );
   return {
     text,
     warning:
       missing && hasUnreadName
-        ? `Couldn’t find ${missing}, probably because the names in ${file.name} aren’t in UTF-8. Unzip it, and drop its files here.`
+        ? `Couldn’t find ${missing}, probably because the names in ${file.name} aren’t marked as UTF-8. Unzip it, and drop its files here.`
         : undefined,
     files: unpack(images).map(
-      ([path, bytes]) => new File([bytes as Uint8Array<ArrayBuffer>], imageNameAt(path)),
+      ([path, bytes]) => new File([bytes as Uint8Array<ArrayBuffer>], normalizeImageName(path)),
     ),
   };
 }

@@ -18,14 +18,13 @@ test('an agenda’s zip round-trips its text and its images', async () => {
   expect(await read(zip)).toEqual([TEXT, 'logo.png: a', 'größe.png: b']);
 });
 
-test('a zip from macOS opens, with its folder, its hidden files and its names’ encoding', async () => {
-  const latin1Name = Buffer.from('größe.png'.normalize('NFD')).toString('latin1');
+test('a zip from macOS opens, with its folder, its hidden files and its decomposed accents', async () => {
   const zip = zipOf({
     'mine/': new Uint8Array(),
     'mine/a.yaml': agenda,
     'mine/.DS_Store': strToU8('x'),
     'mine/unused.png': strToU8('x'),
-    [`mine/${latin1Name}`]: strToU8('b'),
+    [`mine/${'größe.png'.normalize('NFD')}`]: strToU8('b'),
     '__MACOSX/mine/._a.yaml': strToU8('x'),
     '__MACOSX/mine/._logo.png': strToU8('x'),
   });
@@ -63,12 +62,12 @@ function zipWithRawName(text: string, bytes: string): Uint8Array<ArrayBuffer> {
   return Buffer.from(zip.toString('latin1').replaceAll(placeholder, bytes), 'latin1');
 }
 
-test('a zip from Windows opens, with its names in code page 437', async () => {
-  expect(await read(zipWithRawName(TEXT, 'Gr\x94\xe1e.png'))).toEqual([TEXT, 'größe.png: b']);
-});
-
-test('a zip with names in another code page opens, and says why an image is missing', async () => {
-  const zip = zipWithRawName('slide: "![A](узел.png)"', '\xe3\xa7\xa5\xab.png');
+test.each([
+  ['code page 437', 'größe.png', 'Gr\x94\xe1e.png'],
+  ['code page 866', 'узел.png', '\xe3\xa7\xa5\xab.png'],
+  ['unmarked UTF-8', 'größe.png', Buffer.from('größe.png').toString('latin1')],
+])('a zip with names in %s opens, and says why an image is missing', async (_, name, bytes) => {
+  const zip = zipWithRawName(`slide: "![A](${name})"`, bytes);
   const { files, warning } = await readAgendaZip(new File([zip], 'mine.zip'));
-  expect([files, warning]).toEqual([[], expect.stringMatching(/узел\.png.*aren’t in UTF-8/)]);
+  expect([files, warning]).toEqual([[], expect.stringContaining(`${name}, probably because the names`)]);
 });
