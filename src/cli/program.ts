@@ -119,7 +119,10 @@ function registerModuleHooks(): void {
       // A wrapper is TypeScript, even around a .js file.
       const module = wrapped
         ? readSource(wrapped.code, 'wrapper.ts')
-        : readSource(normalizeLineEndings(fileText(readFileSync(path))), relative('.', path));
+        : readSource(
+            normalizeLineEndings(fileText(readFileSync(path), relative('.', path))),
+            relative('.', path),
+          );
       if (!wrapped) modules.set(url, module);
       return { format: 'module', source: module.js, shortCircuit: true };
     },

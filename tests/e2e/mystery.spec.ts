@@ -207,7 +207,9 @@ test('an instructor corrects their own mystery and shares it by link, with its H
     .getByLabel('Open a file')
     .setInputFiles({ name: 'old.yaml', mimeType: 'text/yaml', buffer: windows1252 });
   await expect(
-    page.getByText('old.yaml wasn’t opened. This file isn’t text. Save it as UTF-8.'),
+    page.getByText(
+      /old\.yaml wasn’t opened\. Line \d+ of this file isn’t UTF-8 text\. Save the file as UTF-8\./,
+    ),
   ).toBeVisible();
   await replaceText(page.getByRole('textbox', { name: 'The mystery’s YAML' }), text);
   await page.reload();

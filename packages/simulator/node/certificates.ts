@@ -5,7 +5,7 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import * as x509 from '@peculiar/x509';
-import { fileText } from '../src/api/encoding/file-text.ts';
+import { lossyFileText } from '../src/api/encoding/file-text.ts';
 
 /** A problem with the user's certificate or key. Its `code` lets a command recognize it without this module. */
 class CertificateError extends Error {
@@ -54,8 +54,8 @@ export async function loadOrCreateAuthority(folder: string, commonName?: string)
 
 /** Reads a certificate and its key, and checks that they belong together. */
 export async function readKeyPair(certFile: string, keyFile: string): Promise<KeyPair> {
-  const cert = fileText(await readFile(certFile));
-  const key = fileText(await readFile(keyFile));
+  const cert = lossyFileText(await readFile(certFile));
+  const key = lossyFileText(await readFile(keyFile));
   try {
     if (new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))) return { cert, key };
   } catch (cause) {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
+import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
 import { readYaml } from '@one-pod/simulator/api/go-yaml/read-yaml.ts';
 import { isJsonObject } from '@one-pod/simulator/api/object.ts';
 import { loadConfiguration } from '@one-pod/simulator/internal/scheduler/configuration/configuration.ts';
@@ -100,8 +101,7 @@ export function setUpPlugins(
 
 function readConfiguration(file: string): SchedulerConfiguration {
   try {
-    const bytes = readFileSync(file);
-    const text = extractConfiguration(bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8'));
+    const text = extractConfiguration(fileText(readFileSync(file)));
     loadConfigurationText(text);
     return readYaml(text).value as SchedulerConfiguration;
   } catch (error) {

@@ -1,6 +1,6 @@
 /** Where a webhook or an extender listens, how the cluster reaches it, and which certificate it shows. */
 import { readFile } from 'node:fs/promises';
-import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
+import { lossyFileText } from '@one-pod/simulator/api/encoding/file-text.ts';
 import {
   issueServerCertificate,
   type KeyPair,
@@ -86,7 +86,7 @@ function parseHttpsUrl(text: string): URL {
  * manifest.
  */
 async function readCertificates(file: string): Promise<string> {
-  const certificates = fileText(await readFile(file)).match(
+  const certificates = lossyFileText(await readFile(file)).match(
     /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g,
   );
   if (!certificates) throw new UsageError(`There's no PEM certificate in ${file}.`);

@@ -1,4 +1,5 @@
 /** Decodes a YAML file that was saved as UTF-8 or UTF-16, with any style of line endings. */
+import { type EncodingError, fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
 import { normalizeLineEndings } from '../../runtime/line-endings.ts';
 import { type FileFormat, nameWithArticle } from './file-format.ts';
 
@@ -16,15 +17,20 @@ export const maxInputBytes = ({ bytesMax }: FileFormat): number => 4 * bytesMax 
 export function decodeTextFile(
   input: Uint8Array | string,
   format: FileFormat,
-): string | { readonly error: string } {
+): string | { readonly error: string; readonly line?: number } {
   const tooLarge = {
     error: `This file is too large. ${nameWithArticle(format)} can have ${format.sizeMax}.`,
   };
   if (input.length > maxInputBytes(format)) return tooLarge;
-  const decoded = decodeBytes(input);
-  if (decoded === undefined || decoded.includes('\0'))
-    return { error: 'This file isn’t text. Save it as UTF-8.' };
-  const text = normalizeLineEndings(decoded.replace(/^\uFEFF/, ''));
+  let text: string;
+  try {
+    text = normalizeLineEndings(
+      fileText(typeof input === 'string' ? new TextEncoder().encode(input) : input),
+    );
+  } catch (error) {
+    const { message, line } = error as EncodingError;
+    return { error: message, line };
+  }
   return new TextEncoder().encode(text).length > format.bytesMax ? tooLarge : text;
 }
 
@@ -36,19 +42,4 @@ export async function readPickedFile(
   // One byte past the limit is enough to detect an oversized file without loading all of it.
   const start = await file.slice(0, maxInputBytes(format) + 1).arrayBuffer();
   return decodeTextFile(new Uint8Array(start), format);
-}
-
-/**
- * Decodes bytes as UTF-8, or as UTF-16 if they start with its byte order mark. Returns undefined if they're
- * invalid.
- */
-function decodeBytes(input: Uint8Array | string): string | undefined {
-  if (typeof input === 'string') return input;
-  // Windows PowerShell writes UTF-16 with a byte order mark: FF FE (little-endian). FE FF is big-endian.
-  const encoding = input[0] === 0xff ? 'utf-16le' : input[0] === 0xfe ? 'utf-16be' : 'utf-8';
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(input);
-  } catch {
-    return undefined;
-  }
 }

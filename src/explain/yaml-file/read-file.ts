@@ -53,7 +53,8 @@ export function readYamlFile<Value>(
   prepare?: (document: Document) => void,
 ): ParsedFile<Value> | RejectedFile {
   const text = decodeTextFile(input, format);
-  if (typeof text !== 'string') return { problems: [{ line: 1, column: 1, message: text.error }] };
+  if (typeof text !== 'string')
+    return { problems: [{ line: text.line ?? 1, column: 1, message: text.error }] };
   const lineCounter = new LineCounter();
   const document = parseSingleDocument(text, format, lineCounter);
   if (!('contents' in document)) return { problems: withLines([document], lineCounter) };

@@ -6,7 +6,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
+import { lossyFileText } from '@one-pod/simulator/api/encoding/file-text.ts';
 import { filesNextTo } from '@one-pod/simulator/internal/workstation/program-files.ts';
 import { type Cluster, host } from '#engine';
 import { cellErrorFrom } from '../errors/errors.ts';
@@ -91,7 +91,7 @@ function readSources(within = ''): Record<string, string> {
     const path = within ? `${within}/${entry.name}` : entry.name;
     if (entry.isDirectory()) {
       if (!/^(?:node_modules|engine|\..*)$/.test(entry.name)) Object.assign(files, readSources(path));
-    } else if (/\.[jt]s$/.test(entry.name)) files[path] = fileText(readFileSync(path));
+    } else if (/\.[jt]s$/.test(entry.name)) files[path] = lossyFileText(readFileSync(path));
   }
   return files;
 }

@@ -1,6 +1,6 @@
 /** Reads a PNG, JPEG or SVG file for an agenda, and checks its size and its content. It needs a browser. */
 
-import { fileText } from '@one-pod/simulator/api/encoding/file-text.ts';
+import { lossyFileText } from '@one-pod/simulator/api/encoding/file-text.ts';
 import {
   type ImageSize,
   type SavedImage,
@@ -31,7 +31,7 @@ export async function readImageFile(file: File): Promise<SavedImage> {
   if (file.size > IMAGE_FILE_BYTES_MAX) throw new Error(describeLargeImage(file.name));
   const bytes = new Uint8Array(await file.arrayBuffer());
   const type = detectRasterType(bytes);
-  const text = type ? '' : fileText(bytes);
+  const text = type ? '' : lossyFileText(bytes);
   const wrapped = unwrapSvg(text);
   if (!wrapped && file.size > IMAGE_BYTES_MAX) throw new Error(describeLargeImage(file.name));
   if (!type && !text.includes('<svg')) throw new Error(`${file.name} isn’t a PNG, JPEG or SVG image.`);

@@ -115,7 +115,7 @@ test('secret values are dropped when a file is read', async () => {
 test.each([
   ['', "doesn't contain any Pods or nodes"],
   ['NAME  READY  STATUS\nweb   0/1    Pending\n', '`-o yaml`'],
-  ['\u001f\u008b\b\0', "isn't a text file"],
+  ['\u001f\u008b\b\0', 'unpack it first'],
   [`---\nkind: Pod\na: b: ${SECRET}\n`, "isn't valid near line 3"],
   [`{"a": ${SECRET}}`, "The JSON isn't valid"],
   [`{\n  // ${SECRET}\n  "kind": "Pod"\n}`, "Line 2 has a comment, which JSON doesn't allow"],

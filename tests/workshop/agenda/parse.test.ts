@@ -215,6 +215,6 @@ test('a BOM, CRLF, UTF-16 and empty documents are accepted, but an empty or Lati
     expect(rowsOf(input)).toEqual(rowsOf(SMALL_AGENDA));
   expect(problemsOf('')).toEqual(['1: This file is empty. An agenda starts with “format: 1”.']);
   expect(problemsOf(Buffer.from('title: Café', 'latin1'))).toEqual([
-    '1: This file isn’t text. Save it as UTF-8.',
+    '1: Line 1 of this file isn’t UTF-8 text. Save the file as UTF-8.',
   ]);
 });

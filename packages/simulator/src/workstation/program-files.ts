@@ -1,5 +1,5 @@
 /** Loads the YAML files next to a program: from `host.files` in a browser, or from the disk in Node.js. */
-import { fileText } from '../api/encoding/file-text.ts';
+import { EncodingError, findUnreadableLine, lossyFileText } from '../api/encoding/file-text.ts';
 import { host } from '../sim/host.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -21,6 +21,9 @@ export { FileError } from '../sim/file-error.ts';
 export function readFile(name: string): string {
   const text = programFiles()[name.replace(/^\.\//, '')];
   if (typeof text !== 'string') throw new Error(`There's no YAML file called ${name} next to this program.`);
+  // Files from the disk are decoded lossily, so that one that the program doesn't use can't stop it.
+  const line = typeof process !== 'undefined' && findUnreadableLine(text);
+  if (line) throw new EncodingError(line, name);
   return text;
 }
 
@@ -36,7 +39,7 @@ export function filesNextTo(program: string): Files {
   const files = [program.replace(/[^/\\]*$/, ''), program.replace(/\.\w+$/, '/')].flatMap((folder) =>
     ifReadable(() => disk().readdirSync(folder))
       .filter((name) => /\.ya?ml$/.test(name))
-      .flatMap((name) => ifReadable(() => [[name, fileText(disk().readFileSync(folder + name))]])),
+      .flatMap((name) => ifReadable(() => [[name, lossyFileText(disk().readFileSync(folder + name))]])),
   );
   return Object.fromEntries(files);
 }

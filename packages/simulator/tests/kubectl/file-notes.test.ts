@@ -11,6 +11,7 @@ const damaged: [string, (text: string) => string][] = [
   ['line 1 is a // comment', (text) => `// mine\n${text}`],
   ['line 2 has a no-break space', (text) => text.replace('kind: ', 'kind:\u00a0')],
   ['line 1 looks like UTF-16', (text) => Buffer.from(text, 'utf16le').toString()],
+  ['line 1 looks like UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le').toString()],
 ];
 
 test.each(damaged)('a YAML error is followed by a note that %s', async (cause, damage) => {
@@ -50,7 +51,10 @@ test('a note says that only a kubeconfig’s first YAML document is read', async
   expect(await notes(`# mine\n---\n${config}---\n`)).toBe('');
 });
 
-test('a kubeconfig can be in UTF-16', async () => {
-  const text = Buffer.from(`\ufeff${config}`, 'utf16le').toString();
-  expect((await run('config current-context --kubeconfig a', text)).stdout).toBe('home\n');
+test('a note names the line of a character that wasn’t UTF-8', async () => {
+  const text = Buffer.from(`${map('one')}data: {a: café}\n`, 'latin1').toString();
+  expect(await run('apply -f a', text)).toMatchObject({
+    stdout: 'configmap/one created\n',
+    stderr: "Note: line 5 of a has a character that couldn't be read. Save the file as UTF-8.\n",
+  });
 });

@@ -45,13 +45,6 @@ test.each([
   expect(await runWithFile(file)).toBe(both);
 });
 
-test('a file in UTF-16 keeps its characters, in both byte orders', async () => {
-  const bytes = Buffer.from(`\ufeff${map('one', 'a: łЖ中')}`, 'utf16le');
-  const line = 'create -f a.yaml -o jsonpath={.data.a}';
-  for (const file of [bytes.toString(), bytes.toString('latin1'), bytes.swap16().toString()])
-    expect(await runWithFile(file, line)).toBe('łЖ中');
-});
-
 test('a JSONPath file and variables on stdin may have a byte order mark and CRLF', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create deployment web --image nginx');
@@ -168,7 +161,7 @@ test('view-last-applied shows the manifest, and not what the server has added', 
 });
 
 test.each([
-  ['UTF-16 with only a byte order mark', '\ufffd\ufffd', 'no objects passed to apply'],
+  ['only a byte order mark', '\ufeff', 'no objects passed to apply'],
   ['a List without items', 'apiVersion: v1\nkind: List\nitems:\n', 'invalid object to validate'],
   [
     'a List with an item of no kind',

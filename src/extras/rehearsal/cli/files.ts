@@ -4,7 +4,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { Readable } from 'node:stream';
 import { checkSize } from '../../../explain/manifest/bad-input.ts';
-import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
+import { readDataFile, readManifestFiles } from '../../../explain/manifest/file-text.ts';
 import type { Disk } from '../core/sources/disk.ts';
 import { filesOfFolder, readSources, type SourceFile, type Sources } from '../core/sources/sources.ts';
 
@@ -24,9 +24,12 @@ export async function readArguments(names: readonly string[]): Promise<Sources> 
     else files.push({ path: diskPath(name), isFromFolder: false });
   const disk: Disk = {
     async read(path) {
-      if (path === STDIN) return readText(process.stdin);
+      if (path === STDIN) return readManifestFiles([await readBlob(process.stdin)]);
       const stats = await stat(systemPath(path)).catch(() => undefined);
-      return stats && !stats.isDirectory() ? readText(createReadStream(systemPath(path))) : undefined;
+      if (!stats || stats.isDirectory()) return undefined;
+      const file = await readBlob(createReadStream(systemPath(path)));
+      const isManifest = /\.(?:ya?ml|json)$/i.test(path) || names.some((name) => diskPath(name) === path);
+      return isManifest ? readManifestFiles([file]) : readDataFile(file);
     },
     nameOf(path) {
       if (path === STDIN) return STDIN;
@@ -48,7 +51,7 @@ async function listFilesRecursively(folder: string): Promise<string[]> {
   return paths;
 }
 
-async function readText(stream: Readable): Promise<string> {
+async function readBlob(stream: Readable): Promise<Blob> {
   const chunks: Buffer<ArrayBuffer>[] = [];
   let size = 0;
   for await (const chunk of stream) {
@@ -56,5 +59,5 @@ async function readText(stream: Readable): Promise<string> {
     checkSize((size += chunk.length) / 2);
     chunks.push(chunk);
   }
-  return readManifestFiles([new Blob(chunks)]);
+  return new Blob(chunks);
 }

@@ -1,6 +1,6 @@
 /** Reads the files and folders that a reader has chosen or dropped. */
 import { BadInput, checkSize } from '../../../explain/manifest/bad-input.ts';
-import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
+import { readDataFile, readManifestFiles } from '../../../explain/manifest/file-text.ts';
 
 export type ChosenFile = readonly [path: string, file: File];
 
@@ -53,12 +53,12 @@ export async function readFileTexts(files: readonly ChosenFile[]): Promise<Recor
   for (const [path, file] of files) {
     if (SKIPPED_FOLDERS.test(path)) continue;
     const isManifest = /\/[^./][^/]*\.(?:ya?ml|json)$/i.test(path);
-    const text = await readManifestFiles(isManifest || file.size <= OTHER_FILE_BYTES_MAX ? [file] : []).catch(
-      ({ message }: Error) => {
-        if (isManifest) throw new BadInput(`${path.slice(1)}: ${message}`);
-        return '';
-      },
-    );
+    let text = '';
+    if (isManifest)
+      text = await readManifestFiles([file]).catch(({ message }: Error) => {
+        throw new BadInput(`${path.slice(1)}: ${message}`);
+      });
+    else if (file.size <= OTHER_FILE_BYTES_MAX) text = await readDataFile(file).catch(() => '');
     checkSize((size += text.length));
     texts[path] = text;
   }

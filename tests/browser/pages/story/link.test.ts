@@ -96,18 +96,15 @@ test.for([
   expect((await roundTripInput({ command })).command).toBe(sent);
 });
 
-test('a manifest file decodes to the same text from UTF-8, UTF-16 and Latin-1', async () => {
+test('a manifest file decodes to the same text from UTF-8 and UTF-16, and Latin-1 is rejected', async () => {
   const text = 'kind: Pod\r\n# Zoë\r\n';
   const littleEndian = Buffer.from(`\ufeff${text}`, 'utf16le');
-  const files = [
-    Buffer.from(`\ufeff${text}`),
-    littleEndian,
-    Buffer.from(littleEndian).swap16(),
-    littleEndian.subarray(2),
-    Buffer.from(text, 'latin1'),
-  ];
+  const files = [Buffer.from(`\ufeff${text}`), littleEndian, Buffer.from(littleEndian).swap16()];
   for (const bytes of files)
     expect(await readManifestFiles([new Blob([new Uint8Array(bytes)])])).toBe('kind: Pod\n# Zoë\n');
+  await expect(readManifestFiles([new File([Buffer.from(text, 'latin1')], 'a.yaml')])).rejects.toThrow(
+    'Line 2 of a.yaml isn’t UTF-8 text. Save the file as UTF-8.',
+  );
 });
 
 test('a link preserves which assumptions about the cluster the reader turned off', async () => {

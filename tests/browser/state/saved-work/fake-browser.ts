@@ -36,6 +36,7 @@ export function openBrowser(): void {
     'BroadcastChannel',
     class extends EventTarget {
       postMessage(): void {}
+      close(): void {}
     },
   );
   vi.stubGlobal('window', {});

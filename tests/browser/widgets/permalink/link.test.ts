@@ -2,7 +2,7 @@
  * Tests that permalinks round-trip, that version 1 stays readable, and that invalid links get clear errors.
  */
 import fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { decodeLink, encodeLink, type Link } from '../../../../src/browser/widgets/permalink/link.ts';
 import { deflated } from './deflated.ts';
 

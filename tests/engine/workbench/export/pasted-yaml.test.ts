@@ -37,8 +37,7 @@ const readers: Record<string, (text: string) => [unknown, number | undefined][]>
   'objects.yaml': (text) =>
     parseManifests('objects.yaml', text).map((each) => [each.object.metadata.name, each.lineOf()]),
   'cluster.yaml': inClusterFile,
-  'a large cluster.yaml': (text) =>
-    inClusterFile(text + (text.startsWith('\ufffd') ? '\n\0' : '\n').repeat(30_000)),
+  'a large cluster.yaml': (text) => inClusterFile(text + '\n'.repeat(30_000)),
 };
 
 describe.each(Object.entries(readers))('the parser for %s', (_, read) => {
@@ -47,7 +46,6 @@ describe.each(Object.entries(readers))('the parser for %s', (_, read) => {
     ['empty documents and comments', `---\n# Mine\n--- # Next\n\n${a}\n---\n`, { a: 5 }],
     ['a byte order mark and CRLF', `\ufeff${a}\n---\n${b}`.replaceAll('\n', '\r\n'), { a: 1, b: 10 }],
     ['CR alone', `${a}\n---\n${b}`.replaceAll('\n', '\r'), { a: 1, b: 10 }],
-    ['UTF-16', Buffer.from(`\ufeff${a}\n---\n${b}\n`, 'utf16le').toString(), { a: 1, b: 10 }],
     ['a directive and an end mark', `%YAML 1.1\n---\n${a}\n...\n`, { a: 3 }],
     ['a missing ---', `${a}\n${b}`, { a: 1, b: 9 }],
     ['a missing --- before kind', `${a}\n${b.replace(/(.*)\n(.*)/, '$2\n$1')}`, { a: 1, b: 9 }],

@@ -22,7 +22,7 @@ describe('a mystery file', () => {
 
   test.each([
     ['nothing', '# Later.\n', '1: This file is empty.'],
-    ['binary data', new Uint8Array([0x89, 0x50, 0xc3]), '1: This file isn’t text.'],
+    ['binary data', new Uint8Array([0x89, 0x50, 0xc3]), '1: Line 1 of this file isn’t UTF-8 text.'],
     ['too many bytes', `# ${'é'.repeat(40_000)}`, '1: This file is too large.'],
     ['too many values', `a: [${'1,'.repeat(6_000)}]`, '1: A mystery can have 5000 values.'],
     ['too many levels', `${'['.repeat(20_000)}${']'.repeat(20_000)}`, '30 levels deep'],

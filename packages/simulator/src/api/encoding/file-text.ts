@@ -1,32 +1,53 @@
-/** Decodes a user's text file as UTF-8, UTF-16 (PowerShell) or Windows-1252 (old Windows editors). */
+/** Decodes a user's text file: UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. */
+import { getBOMEncoding } from './byte-order-mark.js';
 
 /** Declared here because the engine is compiled without the types of Node.js or the DOM. */
 declare const TextDecoder: new (
   encoding: string,
   options?: { fatal: boolean },
-) => { decode(bytes: Uint8Array, options?: { stream: boolean }): string };
+) => { readonly encoding: string; decode(bytes: Uint8Array, options?: { stream: boolean }): string };
 
-/** Decodes a whole file, and strips its byte order mark. */
-export const fileText = (bytes: Uint8Array): string => fileDecoder()(bytes, false);
+export class EncodingError extends Error {
+  override readonly name = 'EncodingError';
+  readonly line: number;
 
-/** Returns a function that decodes one file, chunk by chunk. */
-export function fileDecoder(): (chunk: Uint8Array, hasMore: boolean) => string {
+  constructor(line: number, file = 'this file') {
+    super(`Line ${line} of ${file} isn’t UTF-8 text. Save the file as UTF-8.`);
+    this.line = line;
+  }
+}
+
+/** Decodes a whole file, and strips its byte order mark. Throws an EncodingError if it isn't text. */
+export const fileText = (bytes: Uint8Array, file?: string): string => fileDecoder(file)(bytes, false);
+
+/** Like `fileText`, but invalid bytes become U+FFFD. It's for files of which only a part may be needed. */
+export const lossyFileText = (bytes: Uint8Array): string =>
+  new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8').decode(bytes);
+
+/** Returns the first line that `lossyFileText` couldn't read. UTF-16 without its mark shows up as NULs. */
+export function findUnreadableLine(text: string): number | undefined {
+  const at = text.search(/[\0\ufffd]/);
+  return at < 0 ? undefined : lineAt(text, at);
+}
+
+/** Returns a function that decodes one file like `fileText`, chunk by chunk. */
+export function fileDecoder(file?: string): (chunk: Uint8Array, hasMore: boolean) => string {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
+  let linesBefore = 0;
   return (chunk, stream) => {
-    const [first, second] = chunk;
-    // Detect UTF-16 by its byte order mark, or else by the zero high byte of an ASCII first character.
-    const encoding =
-      first === 0xfe || (first === 0 && second)
-        ? 'utf-16be'
-        : first === 0xff || (first && second === 0)
-          ? 'utf-16le'
-          : 'utf-8';
-    decoder ??= new TextDecoder(encoding, { fatal: encoding === 'utf-8' });
+    decoder ??= new TextDecoder(getBOMEncoding(chunk) ?? 'utf-8', { fatal: true });
+    let text: string;
     try {
-      return decoder.decode(chunk, { stream });
+      text = decoder.decode(chunk, { stream });
     } catch {
-      decoder = new TextDecoder('windows-1252');
-      return decoder.decode(chunk);
+      // Skip the chunk's start, which may be the rest of a valid character.
+      const lossy = new TextDecoder(decoder.encoding).decode(chunk).replace(/^\ufffd+/, '');
+      throw new EncodingError(linesBefore + (findUnreadableLine(lossy) ?? 1), file);
     }
+    if (text.includes('\0')) throw new EncodingError(linesBefore + lineAt(text, text.indexOf('\0')), file);
+    if (stream) linesBefore += lineAt(text, text.length) - 1;
+    return text;
   };
 }
+
+const lineAt = (text: string, index: number): number => text.slice(0, index).split('\n').length;

@@ -9,7 +9,6 @@ import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { noteSkippedConfig, withLikelyCause } from '../resource/file-notes.ts';
-import { decodeFileText } from '../resource/file-text.ts';
 import type { Session } from '../session.ts';
 import type { AuthInfo, ClusterEntry, Config, ContextEntry } from './config-file.ts';
 
@@ -19,7 +18,7 @@ type Json = Readonly<Record<string, unknown>>;
 export async function parseConfig(session: Session, path: string, text: string): Promise<Config> {
   try {
     noteSkippedConfig(session, path, text);
-    return decodeConfig(await readValue(decodeFileText(text)));
+    return decodeConfig(await readValue(text.replace(/^\ufeff/, '')));
   } catch (error) {
     const message = `error loading config file "${path}": ${(error as Error).message}`;
     throw withLikelyCause(session, new CommandError(message), text);

@@ -8,7 +8,6 @@ import { jsonValueEnd } from '../../api/go-json/json-text.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { CommandError } from '../errors/errors.ts';
-import { decodeFileText } from './file-text.ts';
 
 /**
  * Yields each document's value, and throws a CommandError at the first syntax error. `source` is the file's
@@ -16,7 +15,7 @@ import { decodeFileText } from './file-text.ts';
  */
 export function* parseDocuments(source: string, text: string): Generator<unknown> {
   try {
-    yield* parseJsonOrYaml(decodeFileText(text).replaceAll('\r\n', '\n'));
+    yield* parseJsonOrYaml(text.replace(/^\ufeff/, '').replaceAll('\r\n', '\n'));
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     throw new CommandError(`error parsing ${source}: ${error.message}`);

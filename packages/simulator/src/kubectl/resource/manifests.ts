@@ -66,7 +66,9 @@ export async function* visitManifests(
   const selector = await selectorOf(session);
   const { parseDocuments } = await sim.load(() => import('./documents.ts'));
   const { checkKind, checkMetadata, checkFields } = await sim.load(() => import('./manifest-checks.ts'));
-  const { noteSkippedDocuments, withLikelyCause } = await sim.load(() => import('./file-notes.ts'));
+  const { noteReplacedBytes, noteSkippedDocuments, withLikelyCause } = await sim.load(
+    () => import('./file-notes.ts'),
+  );
   const collected: Error[] = [];
   const collectError = (error: unknown): undefined => {
     if (!(error instanceof CommandError)) throw error;
@@ -79,6 +81,7 @@ export async function* visitManifests(
   };
   for (const { source, text } of sources) {
     noteSkippedDocuments(session, source, text);
+    noteReplacedBytes(session, source, text);
     try {
       for (const value of parseDocuments(source, text)) {
         if (value === null) continue;

@@ -2,11 +2,11 @@
  * Reads the YAML or JSON that a reader pasted into the story, the rehearsal or a card's file. It accepts more than
  * kubectl does: code fences, here-documents, and objects without a `---` between them. Every line keeps its number.
  */
+import { findUnreadableLine } from '../../api/encoding/file-text.ts';
 import { jsonIfValid } from '../../api/encoding/json-if-valid.ts';
 import { jsonValueEnd } from '../../api/go-json/json-text.ts';
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { isJsonObject } from '../../api/object.ts';
-import { decodeFileText } from '../../kubectl/resource/file-text.ts';
 import { checkValue, PasteError, syntaxError } from './paste-mistakes.ts';
 import { extractManifests } from './wrappers.ts';
 
@@ -65,14 +65,12 @@ export function itemsOf(
 }
 
 function normalizeText(pasted: string): string {
-  let text = '\0';
-  try {
-    text = decodeFileText(pasted);
-  } catch {
-    // The text is damaged UTF-16. It stays '\0', which triggers the error below.
-  }
-  if (text.includes('\0')) throw new PasteError("This isn't UTF-8 text. Save the file as UTF-8.", 1);
-  return text.replace(/\r+\n?/g, '\n').replace(/^%YAML .*/gm, '');
+  if (pasted.includes('\0'))
+    throw new PasteError("This isn't UTF-8 text. Save the file as UTF-8.", findUnreadableLine(pasted) ?? 1);
+  return pasted
+    .replace(/^\ufeff/, '')
+    .replace(/\r+\n?/g, '\n')
+    .replace(/^%YAML .*/gm, '');
 }
 
 /** Splits text into documents at each `---`, and between objects that lack one. Doesn't validate them. */

@@ -78,7 +78,7 @@ async function readOverlay(
   files: Map<string, string>,
 ): Promise<Overlay | undefined> {
   for (const path of NAMES.map((name) => `${folder}/${name}`)) {
-    if (files.has(path) || (await disk.read(path)) === undefined) continue;
+    if (files.has(path) || (await readTextOrEmpty(disk, path)) === undefined) continue;
     const { text, parts } = await readAndParseFile(disk, path);
     const fields: Record<string, unknown> = Object(parts.find(({ value }) => value)?.value);
     files.set(path, text);
@@ -96,10 +96,7 @@ async function readOverlay(
   return undefined;
 }
 
-/**
- * Reads a file. A binary one, such as a generator's keystore, counts as empty, since no simulated app reads
- * it.
- */
+/** Reads a file. A generator's file that's too large counts as empty, since no simulated app reads it. */
 const readTextOrEmpty = (disk: Disk, path: string): Promise<string | undefined> =>
   disk.read(path).catch((error) => {
     if (!(error instanceof BadInput)) throw error;
