@@ -1,12 +1,12 @@
-import { fileIn, withFile } from '../../src/runtime/card-text.ts';
-import { ruleFileOf } from '../../src/runtime/parse-card.ts';
+import { joinFiles } from '../../src/runtime/card-text.ts';
+import { parseCard } from '../../src/runtime/parse-card.ts';
 
-/** Pastes a card's plugin or hook into its main program, in place of the imports of that file. */
+/** Moves a card's plugin or hook from its own file into the main program. */
 export function asSingleFile(text: string): string {
-  const file = ruleFileOf(text) ?? '';
-  const rule = fileIn(text, file)?.replace(/^export const weight.*/m, '');
-  const program = fileIn(text)
-    ?.replace(new RegExp(`^import .*/${file}';`, 'gm'), '')
+  const { first, others, ruleFile = '' } = parseCard(text);
+  const { [ruleFile]: rule = '', ...rest } = others;
+  const program = first
+    .replace(new RegExp(`^import .*/${ruleFile}';`, 'gm'), '')
     .replace('{ ...yours }', '{}');
-  return withFile(text, undefined, `${rule}\n${program}`);
+  return joinFiles({ first: `${rule.replace(/^export const weight.*/m, '')}\n${program}`, others: rest });
 }

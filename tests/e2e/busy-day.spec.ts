@@ -146,7 +146,9 @@ test('a pasted Deployment isn’t trimmed, and “Copy link” asks first and ca
 
 test('replacing a single-file program with a starter needs consent and can be undone', async ({ page }) => {
   const { card, closeUp } = await openWorkbench(page, 'score');
-  await rewrite(card, (text) => asSingleFile(text).replace('  figures,', '$& days: 1,'));
+  await rewrite(card, (text) =>
+    asSingleFile(text).replace('  figures,', '$& days: 1,').replace(': 0;', ': node.pods.length ? 77 : 0;'),
+  );
   await run(card);
   await expect(closeUp).toContainText('of 1 day');
   const editedCode = await codeOf(card);

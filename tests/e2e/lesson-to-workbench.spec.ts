@@ -101,11 +101,9 @@ test('an edited webhook.ts carries over from its lesson to the workbench, and do
     );
     await run(lesson);
     await expect(outputOf(lesson)).toContainText('doesn’t create a missing parent');
-    const book = readCardText(key);
-    await rewrite(lesson, () => asSingleFile(book).replace('  return {', "cluster.pod('other');\n$&"));
+    await rewrite(lesson, (text) => asSingleFile(text).replace('  return {', "cluster.pod('other');\n$&"));
     await run(lesson);
     await expect(outputOf(lesson)).toContainText('only works in the book');
-    await rewrite(lesson, () => book);
   });
 
   await rewrite(lesson, (text) => withFile(text, 'webhook.ts', WEBHOOK));
