@@ -101,11 +101,9 @@ test('an edited webhook.ts carries over from its lesson to the workbench, and do
     );
     await run(lesson);
     await expect(outputOf(lesson)).toContainText('doesn’t create a missing parent');
-    const book = readCardText(key);
-    await rewrite(lesson, () => asSingleFile(book).replace('  return {', "cluster.pod('other');\n$&"));
+    await rewrite(lesson, (text) => asSingleFile(text).replace('  return {', "cluster.pod('other');\n$&"));
     await run(lesson);
     await expect(outputOf(lesson)).toContainText('only works in the book');
-    await rewrite(lesson, () => book);
   });
 
   await rewrite(lesson, (text) => withFile(text, 'webhook.ts', WEBHOOK));
@@ -184,7 +182,7 @@ test('old saved work with “Busy day” on moves to the workbench', async ({ pa
 
   await page.goto(pageOf(LESSON));
   await expect.poll(() => codeOf(lesson)).toBe(withOwnCluster);
-  await expect(lesson.getByRole('tab')).toHaveText(['score.ts', 'cluster.yaml']);
+  await expect(lesson.getByRole('tab')).toHaveText(['score.ts', 'cluster.yaml', 'scheduler.yaml']);
   await page.goto(pageOf(WORKBENCH));
   await expect(page.locator('#picture')).toHaveAttribute('data-ready');
   await expect.poll(() => codeOf(workbench)).toBe(onBusyDay);

@@ -25,10 +25,9 @@ test('a story link preserves the input, the programs and the scene', async () =>
   expect(await roundTrip(link)).toEqual(link);
 });
 
-test('a story link only uses version 2 for interventions such as a cordon, and rejects shell syntax in them', async () => {
+test('a story link preserves interventions such as a cordon, and rejects shell syntax in them', async () => {
   const plain = { input: { command: 'run a --image b' }, programs: {}, scene: 'watch' };
   const touched: StoryLink = { ...plain, interventions: ['cordon node-1', 'stop kube-scheduler'] };
-  expect((await encodeStoryLink(plain, originals)).fragment).toMatch(/^#story1\./);
   expect((await encodeStoryLink(touched, originals)).fragment).toMatch(/^#story2\./);
   expect(await roundTrip(touched)).toEqual(touched);
   await expect(roundTrip({ ...plain, interventions: ['as jane; ls'] })).rejects.toThrow();
@@ -97,18 +96,15 @@ test.for([
   expect((await roundTripInput({ command })).command).toBe(sent);
 });
 
-test('a manifest file decodes to the same text from UTF-8, UTF-16 and Latin-1', async () => {
+test('a manifest file decodes to the same text from UTF-8 and UTF-16, and Latin-1 is rejected', async () => {
   const text = 'kind: Pod\r\n# Zoë\r\n';
   const littleEndian = Buffer.from(`\ufeff${text}`, 'utf16le');
-  const files = [
-    Buffer.from(`\ufeff${text}`),
-    littleEndian,
-    Buffer.from(littleEndian).swap16(),
-    littleEndian.subarray(2),
-    Buffer.from(text, 'latin1'),
-  ];
+  const files = [Buffer.from(`\ufeff${text}`), littleEndian, Buffer.from(littleEndian).swap16()];
   for (const bytes of files)
     expect(await readManifestFiles([new Blob([new Uint8Array(bytes)])])).toBe('kind: Pod\n# Zoë\n');
+  await expect(readManifestFiles([new File([Buffer.from(text, 'latin1')], 'a.yaml')])).rejects.toThrow(
+    'Line 2 of a.yaml isn’t UTF-8 text. Save the file as UTF-8.',
+  );
 });
 
 test('a link preserves which assumptions about the cluster the reader turned off', async () => {

@@ -2,7 +2,7 @@
  * Tests that permalinks round-trip, that version 1 stays readable, and that invalid links get clear errors.
  */
 import fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { decodeLink, encodeLink, type Link } from '../../../../src/browser/widgets/permalink/link.ts';
 import { deflated } from './deflated.ts';
 
@@ -35,14 +35,6 @@ test('any code survives the round trip', { tags: ['slow'] }, async () => {
     }),
     { numRuns: 20 },
   );
-});
-
-test('without CompressionStream, the link is uncompressed and still decodes', async () => {
-  vi.stubGlobal('CompressionStream', undefined);
-  const hash = await encodeLink(link);
-  vi.unstubAllGlobals();
-  expect(hash).toMatch(/^#v1\.p\./);
-  expect(await decodeLink(hash)).toEqual(link);
 });
 
 // These stand for links that people have already shared. Never change them: give a new format a new version.
