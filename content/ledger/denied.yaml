@@ -3,6 +3,7 @@ claims:
     - { claim: validating-admission/rule-and-binding }
   user-101:
     - { claim: runc/less }
+    - { source: pkg/kubelet/kuberuntime/security_context_others.go, function: verifyRunAsNonRoot }
   must-say:
     - { claim: validating-admission/restricted-rejects }
   webhook:

@@ -1,5 +1,7 @@
 claims:
   event:
+    - { recording: story/scenarios/image-not-found.json, at: e0136, holds: [ImagePullBackOff, ErrImagePull] }
+    - { source: core/remotes/docker/authorizer.go, function: dockerAuthorizer.AddResponses, project: containerd }
     - { claim: image-pull/reasons }
   named-secret:
     - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.getPullSecretsForPod }
@@ -8,6 +10,6 @@ claims:
   not-found:
     - { claim: image-pull/reasons }
   denied:
-    - { claim: image-pull/reasons }
+    - { source: core/remotes/docker/resolver.go, function: dockerResolver.Resolve, project: containerd }
 waived:
   direction: [It's three o'clock, The registry wants a password, Add this to]

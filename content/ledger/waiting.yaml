@@ -1,12 +1,14 @@
 claims:
   event:
-    - { claim: sync-pod/stuck }
+    - { recording: story/scenarios/configmap-missing.json, at: [e0046, e0094, e0105], holds: [FailedMount, RunPodSandbox] }
   added-volume:
+    - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
     - { claim: sync-pod/stuck }
     - { claim: mutating-admission/webhook-contract }
   events:
     - { claim: sync-pod/stuck }
   failed-mount:
+    - { source: pkg/volume/configmap/configmap.go, function: configMapVolumeMounter.SetUpAt }
     - { claim: sync-pod/stuck }
   who-added:
     - { claim: mutating-admission/grows }

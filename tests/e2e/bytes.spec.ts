@@ -15,7 +15,16 @@ import {
   pathsOf,
   readFirstDownload,
 } from './first-download.ts';
-import { asReader, expect, holdBack, onePageOfEachKind, pages, stepPages, test } from './fixtures.ts';
+import {
+  asReader,
+  expect,
+  holdBack,
+  onePageOfEachKind,
+  pages,
+  puzzlePages,
+  stepPages,
+  test,
+} from './fixtures.ts';
 
 test.use(asReader);
 
@@ -33,7 +42,7 @@ const bytesMax = (path: string): number =>
 /** These pages share a few modules with the cards, so a change to the chunks can make them load a whole card. */
 const pagesWithoutCards = ['8-small/your-machine/', 'your-work/', 'reference/'];
 
-for (const path of new Set([...pages, ...stepPages, ...pagesWithoutCards])) {
+for (const path of new Set([...pages, ...stepPages, ...puzzlePages, ...pagesWithoutCards])) {
   test(
     `/${path}: at most ${bytesMax(path) / 1000} kB of script before the first interaction`,
     soakUnless([...onePageOfEachKind, ...pagesWithoutCards].includes(path)),

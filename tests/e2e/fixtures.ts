@@ -15,6 +15,8 @@ export { expect, stabilizeBrowser };
 /** The pages of the steps, in their order, as paths below the base URL. */
 export const stepPages = bookSteps().map(({ path }) => path);
 
+export const puzzlePages = puzzles.map(puzzlePath);
+
 /** The main pages other than steps: the title page, chapters, the course, the lab and the Playground. */
 export const pages = [
   '',
@@ -59,7 +61,6 @@ export const onePageOfEachKind: readonly string[] = [
   '0-prologue/',
   '3-handoff/',
   '3-handoff/score/',
-  'first-day/pending/',
   'lab/',
   'playground/',
 ];

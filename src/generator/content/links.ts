@@ -19,6 +19,7 @@ export const releases = {
   'CNI plugins': 'https://github.com/containernetworking/plugins/tree/v1.9.1/',
   // The recordings don't include the following projects, so these are the releases whose source we read.
   'CRI-O': 'https://github.com/cri-o/cri-o/tree/v1.34.0/',
+  nginx: 'https://github.com/nginx/nginx/tree/release-1.22.1/',
   CoreDNS: 'https://github.com/coredns/coredns/tree/v1.14.7/',
   'Gateway API': 'https://github.com/kubernetes-sigs/gateway-api/tree/v1.3.0/',
 } as const;

@@ -5,7 +5,6 @@ import type { Progress } from '../../../explain/first-day/progress.ts';
 import { puzzleKey, puzzles, puzzleTaskId } from '../../../explain/first-day/puzzles.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { mount } from '../../base/dom/mount.ts';
-import { whileOpening } from '../../base/dom/opening.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { loadEditedResult } from '../../widgets/cell/explain.ts';
@@ -17,12 +16,11 @@ const CLUSTER = { title: 'the company’s cluster', isClusterTitle: true } as co
 /** Longer than other cards' pause, because a half-typed value often gets a verdict of its own. */
 const PAUSE_MS = 600;
 
-export const connectPuzzle = (section: HTMLElement): Promise<unknown> => whileOpening(connect(section));
-
-async function connect(section: HTMLElement): Promise<void> {
+export async function connectPuzzle(): Promise<void> {
   await Promise.all(['one-pod-cell', 'one-pod-column'].map((name) => customElements.whenDefined(name)));
   const find = (selector: string) => document.querySelector(selector) as HTMLElement;
   const { cell } = find('one-pod-cell') as CellElement;
+  const section = find('#puzzle');
   const { index, start: bookStart = '' } = section.dataset;
   const state = new PuzzleState(cell, Number(index), bookStart);
 

@@ -10,7 +10,7 @@ import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 
-/** How the reader's files differ from the story when the page opens. `caught up` follows `behind`. */
+/** How the reader's files differ from the story when the page opens. `caught up` and `behind` can take turns. */
 export type Arrival = 'behind' | 'caught up' | 'early' | 'solved before';
 
 export class PuzzleState {
@@ -47,10 +47,14 @@ export class PuzzleState {
     if (!progress || !run?.cell) return;
     const { passed, nearMiss, mistake } = progress;
     const key = puzzleKey(this.puzzle);
-    if (!this.#hasArrived && passed < index) this.arrival.value = 'behind';
-    if (!this.#hasArrived && passed > index)
-      this.arrival.value = key in readMarker().solved ? 'solved before' : 'early';
+    const arrival = this.arrival.peek();
+    const isFirst = !this.#hasArrived;
     this.#hasArrived = true;
+    if (passed < index && (isFirst || (arrival === 'caught up' && !mistake && !nearMiss)))
+      this.arrival.value = 'behind';
+    else if (passed >= index && arrival === 'behind') this.arrival.value = 'caught up';
+    else if (passed > index && isFirst)
+      this.arrival.value = key in readMarker().solved ? 'solved before' : 'early';
     if (isForeign(cell.draft.originOf(run.cell.code))) return;
     if (passed > index) noteSolved(key, 0);
     if (passed !== index || nearMiss || mistake || this.#hasOwnStart) return;
@@ -62,16 +66,18 @@ export class PuzzleState {
   async catchUp(): Promise<void> {
     const { cell, index } = this;
     const [before, { original }] = [cell.text.peek(), cell.source];
-    if (this.isRepairing.peek()) return;
     this.isRepairing.value = true;
     const skipped = puzzles.slice(this.progress.peek()?.passed, index);
     const runs = new BookRunCache();
     const judge = async (text: string): Promise<Progress> => {
-      const run = await runs.getOrRun(buildCardProgram(cell.source, text), cell.store.runtimes.sandbox);
+      const known = text === before && cell.runs.result.peek()?.code === text && this.progress.peek();
+      if (known) return known;
+      const run = await runs.getOrRun(buildCardProgram(cell.source, text), cell.store.runtimes.sandbox, true);
       run?.realm.kill();
       return readProgress(run ?? { events: [] });
     };
     const repaired = await cell.load('the repairs', async () => {
+      if (before === original) return this.start.peek();
       const { withBookRepairs } = await import('../../../explain/first-day/repairs.ts');
       return withBookRepairs(before, { original, count: index, judge });
     });
@@ -80,7 +86,6 @@ export class PuzzleState {
       for (const each of skipped) noteUsedSolution(puzzleKey(each));
       await cell.write(repaired, 'restored');
       await cell.run({ trigger: 'page' });
-      if (this.arrival.peek() === 'behind') this.arrival.value = 'caught up';
     }
     this.isRepairing.value = false;
   }

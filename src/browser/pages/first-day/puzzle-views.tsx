@@ -2,103 +2,106 @@
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { Progress } from '../../../explain/first-day/progress.ts';
-import { type Puzzle, puzzles } from '../../../explain/first-day/puzzles.ts';
+import { puzzles } from '../../../explain/first-day/puzzles.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { undo } from '../../widgets/cell/reset.ts';
-import type { PuzzleState } from './puzzle-state.ts';
+import type { Arrival, PuzzleState } from './puzzle-state.ts';
 
 interface Props {
   readonly state: PuzzleState;
 }
 
-const stationAt = ({ passed }: Progress): string => (puzzles[passed] as Puzzle).station;
-
 /** Says why a run doesn't solve the puzzle at `index`. Returns undefined if that puzzle's own fault is the reason. */
 export function describeSetback(progress: Progress, index: number): string | undefined {
   if (progress.passed > index) return undefined;
-  if (progress.mistake) return 'There’s a mistake in your files, apart from the puzzle.';
+  if (progress.mistake) return 'A mistake in your files is in the way.';
   if (progress.nearMiss) return `Not quite. ${progress.nearMiss}`;
   if (progress.passed === index) return undefined;
-  return `intranet is stuck before this puzzle, at “${stationAt(progress)}.”`;
+  return `intranet is stuck before this puzzle, on the way to “${puzzles[progress.passed]?.station}.”`;
 }
 
-function RepairButton({ state }: Props): VNode {
+function RepairButton({ state, undoes }: Props & { readonly undoes?: boolean }): VNode {
   const isBusy = state.isRepairing.value;
+  const press = (): Promise<void> => (undoes ? undo(state.cell) : state.catchUp());
   return (
-    <button type="button" class="plain-button" aria-disabled={isBusy} onClick={() => void state.catchUp()}>
-      {isBusy ? 'Applying the repairs…' : 'Apply the book’s earlier repairs'}
+    <button type="button" class="plain-button" aria-disabled={isBusy} onClick={() => isBusy || press()}>
+      {isBusy ? 'Applying the repairs…' : undoes ? 'Undo' : 'Apply the book’s earlier repairs'}
     </button>
   );
 }
 
-/** Says how the reader's files differ from the story below. It keeps its place, so that the code doesn't move. */
+const arrivalNotes: Readonly<Record<Arrival, string>> = {
+  behind: 'This story begins once the earlier faults are repaired. Your files don’t get that far yet.',
+  'caught up': 'The earlier faults are repaired, so the story can go on.',
+  early: 'You repaired this fault early. Otherwise, the day would have gone like this.',
+  'solved before': 'You’ve solved this puzzle, so the story is from before your repair.',
+};
+
+/** Says how the reader's files differ from the story below. */
 export function ArrivalNote({ state }: Props): VNode | undefined {
-  const { cell, index } = state;
-  const [arrival, progress] = [state.arrival.value, state.progress.value];
+  const { cell } = state;
+  const arrival = state.arrival.value;
   if (!arrival) return undefined;
-  if (arrival === 'early' || arrival === 'solved before')
-    return (
-      <p class="puzzle-note" data-tone="good">
-        {arrival === 'early'
-          ? 'Your files already had a repair for this fault. Without it, the day would have gone like this.'
-          : 'You’ve solved this puzzle. The story is from before your repair.'}{' '}
-        To try it {arrival === 'early' ? 'anyway' : 'again'}, press Reset.
-      </p>
-    );
-  const isBehind = state.isRepairing.value || !progress || progress.passed < index;
+  const isBehind = arrival === 'behind';
   const canUndo = arrival === 'caught up' && cell.draft.undoable === 'restored';
   return (
     <div class="puzzle-note" data-tone={isBehind ? undefined : 'good'}>
       <p>
-        {isBehind
-          ? 'This story begins once the earlier faults are repaired, and your files still have at least one.'
-          : 'The earlier faults are repaired, and your other edits are still there.'}
+        {arrivalNotes[arrival]}
+        {isBehind && state.progress.value?.mistake && ' The repairs may replace a broken file.'}
+        {!isBehind && arrival !== 'caught up' && ' To try it from the book’s files, press Reset.'}
       </p>
-      {isBehind && progress && <RepairButton state={state} />}
-      {!isBehind && canUndo && (
-        <button type="button" class="plain-button" onClick={() => void undo(cell)}>
-          Undo
-        </button>
-      )}
+      {/* One button for both actions, so that it keeps the focus. */}
+      {(canUndo || (isBehind && state.progress.value)) && <RepairButton state={state} undoes={canUndo} />}
     </div>
   );
 }
 
 /** The verdict above kubectl's output. `explanation` is the HTML of the page's two sentences about the win. */
-export function Verdict({ state, explanation }: Props & { readonly explanation: string }): VNode {
+export function Verdict({ state, explanation }: Props & { readonly explanation: string }): VNode | undefined {
   const { cell, index } = state;
   const progress = state.progress.value;
   const element = useRef<HTMLDivElement>(null);
-  const setback = progress && describeSetback(progress, index);
   const { followsPress, running, result, wasUsedByReader } = cell.runs;
   // While the reader types, a half-written file isn't worth an interruption.
-  const isNews = progress && wasUsedByReader && !running.value && (followsPress || !progress.mistake);
+  const isNews = wasUsedByReader && !running.value && (followsPress || !progress?.mistake);
   useAnnouncement(
-    !!isNews && (() => `${element.current?.innerText} kubectl says: ${progress.symptom}`),
+    isNews && (() => element.current?.textContent),
     followsPress ? result.value?.run : undefined,
   );
-  const isBehind = progress && progress.passed < index && !progress.mistake && !progress.nearMiss;
+  if (!progress) return undefined;
+  const { passed, mistake, nearMiss, symptom, welcome } = progress;
+  const setback = describeSetback(progress, index);
+  const offersRepairs = passed < index && !mistake && !nearMiss && state.arrival.value !== 'behind';
   return (
     <div ref={element} class="verdict">
-      {progress && progress.passed > index && (
+      {passed > index && (
         <div class="puzzle-note" data-tone="good">
-          <div dangerouslySetInnerHTML={{ __html: explanation }} />
-          {progress.passed > index + 1 && <p>Your files already get past the next fault, too.</p>}
+          <div dangerouslySetInnerHTML={{ __html: explanation }} />{' '}
+          {passed > index + 1 && <p>Your files already get past the next fault, too. </p>}
         </div>
       )}
-      {progress && progress.passed > index && !progress.welcome && <p>But intranet isn’t up yet:</p>}
       {setback && (
         <div class="puzzle-note">
           <p>
             <TextWithCode of={setback} />
-          </p>
-          {isBehind && !state.arrival.value && <RepairButton state={state} />}
+          </p>{' '}
+          {offersRepairs && <RepairButton state={state} />}
         </div>
+      )}
+      {!setback && !welcome && (
+        <p>
+          <b>{passed > index ? 'Now kubectl says:' : 'Not solved yet:'}</b>{' '}
+          <code>{lastWordsOf(symptom)}</code>
+        </p>
       )}
     </div>
   );
 }
+
+/** Shortens one of kubectl's errors to its last part, such as "certificate signed by unknown authority". */
+const lastWordsOf = (symptom: string): string => symptom.replace(/^.*: |;.*/gs, '');
 
 /** Draws the page that intranet served. Only its text is shown, because the reader's files decide what it is. */
 export function WelcomePage({ state }: Props): VNode | undefined {

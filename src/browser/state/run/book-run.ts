@@ -24,7 +24,7 @@ export class BookRunCache {
     | undefined;
 
   /** Runs the program, or returns the cached run. Resolves to undefined if no trace came back. */
-  getOrRun(original: Program, runtime: CellRuntime): Promise<BookRun | undefined> {
+  getOrRun(original: Program, runtime: CellRuntime, reusesWorker = false): Promise<BookRun | undefined> {
     const key = JSON.stringify([runtime.kind, original]);
     if (this.#last?.key === key) return this.#last.run;
     this.#last?.realm.kill();
@@ -33,6 +33,7 @@ export class BookRunCache {
       timeoutMs: BOOK_RUN_TIMEOUT_MS,
       patienceMs: PATIENCE_MS,
       isBeside: true,
+      reusesWorker,
       onMessage: (message) => message.type === 'output' && outputs.push(message.output),
     });
     const run = realm.ask({ from: 0, to: Number.MAX_SAFE_INTEGER, untraced: true }).then((trace) => {

@@ -12,7 +12,8 @@ export function resetActionOf(cell: Cell): CardAction | undefined {
   if (undoable && !hasSeparateUndo(cell))
     return { label: undoable === 'reset' ? 'Undo reset' : 'Undo', press: () => undo(cell) };
   const text = cell.extensions.get('resetText')?.value ?? cell.source.original;
-  return cell.text.value === text ? undefined : { label: 'Reset', press: () => reset(cell, text) };
+  const isUnchanged = [text, cell.source.original].includes(cell.text.value);
+  return isUnchanged ? undefined : { label: 'Reset', press: () => reset(cell, text) };
 }
 
 /** Whether Reset has to stay, because a step's card has taken in a text, such as with "Update from step 7". */
