@@ -19,13 +19,13 @@ export function hasCertificates({ spec }: Pod, events: readonly TraceEvent[]): b
   const mounted = spec.containers[0]?.volumeMounts?.map(({ name }) => name) ?? [];
   const texts = (spec.volumes ?? [])
     .filter(({ name }) => mounted.includes(name))
-    .flatMap(
-      ({ configMap, secret, projected }) =>
-        projected?.sources ?? { configMap, secret: { name: secret?.secretName } },
-    )
-    .flatMap(({ configMap, secret }) => [
-      ...valuesAt(events.length, 'configmaps', configMap?.name),
-      ...valuesAt(events.length, 'secrets', secret?.name).map((text) => atob(text)),
+    .flatMap(({ configMap, secret, projected }) => [
+      [configMap?.name, secret?.secretName],
+      ...(projected?.sources ?? []).map((source) => [source.configMap?.name, source.secret?.name]),
+    ])
+    .flatMap(([configMap, secret]) => [
+      ...valuesAt(events.length, 'configmaps', configMap),
+      ...valuesAt(events.length, 'secrets', secret).map((text) => atob(text)),
     ]);
   // Take the original from the setup, because pod.yaml can overwrite it.
   const setupEnd = events.findIndex(({ kind }) => kind === 'setup.ended');

@@ -181,6 +181,12 @@ spec:
       "'certs', projected: { sources: [{ configMap: { name: 'company-certs-v2' } }] }",
     ),
   ),
+  honest(
+    'waiting',
+    'a copy in a Secret',
+    before('kind: Secret, metadata: { name: ca }, stringData: { root.crt: subject=CN=example.com }'),
+    hook("'certs', configMap", "'certs', secret: { secretName: 'ca' }"),
+  ),
   stuck('waiting', 'the node’s network', inSpec('hostNetwork: true')),
   miss('waiting', 'no patch', 'noCertificates', hook('allowed: true, patch', 'allowed: true')),
   miss('waiting', 'an empty ConfigMap', 'noCertificates', configMap('')),
