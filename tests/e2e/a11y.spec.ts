@@ -14,6 +14,7 @@ import {
   overflow,
   pages,
   phone,
+  puzzlePages,
   referencePages,
   removeRepetitiveContent,
   smallest,
@@ -29,6 +30,7 @@ const representativePages = [
   ...onePageOfEachKind,
   ...referencePages,
   'your-work/',
+  'first-day/pending/',
   'why/',
   'rehearsal/',
   'workbench/score/',
@@ -116,7 +118,7 @@ for (const [index, path] of representativePages.entries())
   });
 
 // For the remaining pages, only check <main>, since the rest is the same as on the pages above.
-for (const [index, path] of [...pages, ...stepPages]
+for (const [index, path] of [...pages, ...stepPages, ...puzzlePages]
   .filter((path) => !representativePages.includes(path))
   .entries())
   test(`the main content of /${path} has no axe violations`, { tag: '@soak' }, async ({ page }) => {

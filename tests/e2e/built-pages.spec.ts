@@ -6,7 +6,7 @@ import { bookParts } from '../../src/explain/book-parts.ts';
 import { stepTitles } from '../../src/explain/step-titles.ts';
 import { guidePath, guides } from '../../src/generator/content/guides.ts';
 import { PACK_BYTES_MAX, readPackInfo } from '../../src/generator/pack/pack.ts';
-import { chapterPages, pages, readingOrder, referencePages, stepPages } from './fixtures.ts';
+import { chapterPages, pages, puzzlePages, readingOrder, referencePages, stepPages } from './fixtures.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
 /** The base URL for resolving links. Any URL works, because the links are relative. */
@@ -34,7 +34,13 @@ test('the next and previous links connect the pages in reading order', () => {
 
 test('the pages call the parts by their names', () => {
   const others = ['book/', 'claims/', 'your-work/', 'workshop/', 'workshop/steps/', 'workshop/handout/'];
-  for (const path of [...pages, ...stepPages, ...others, ...guides.map(({ name }) => guidePath(name))]) {
+  for (const path of [
+    ...pages,
+    ...stepPages,
+    ...puzzlePages,
+    ...others,
+    ...guides.map(({ name }) => guidePath(name)),
+  ]) {
     const text = textOf(path).replace(/<(script|style)\b.*?<\/\1>|<[^>]*>/gs, ' ');
     expect(text.match(/[Pp]rologue|Main step|\b[Pp]art (?:one|two)\b/g), path).toBeNull();
     for (const [name, number] of text.matchAll(/Part (\d): \w+ \w+/g))
@@ -171,7 +177,7 @@ test('each step has its question, its title, a program with its output, and a ma
 test("no style uses light-dark(), which Safari before 17.5 doesn't know", () => {
   const sheets = globSync('_astro/*.css', { cwd: dist });
   expect(sheets).not.toEqual([]);
-  const paths = [...sheets, ...pages, ...stepPages];
+  const paths = [...sheets, ...pages, ...stepPages, ...puzzlePages];
   expect(paths.filter((path) => textOf(path).includes('light-dark('))).toEqual([]);
 });
 

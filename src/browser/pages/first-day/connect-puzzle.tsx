@@ -27,7 +27,7 @@ export async function connectPuzzle(): Promise<void> {
   cell.extensions.add({
     pauseMs: PAUSE_MS,
     resetText: state.start,
-    successText: signal('Applied to a fresh cluster'),
+    successText: signal('Ran on a fresh cluster'),
     resultHint: <Verdict state={state} explanation={find('.explanation').innerHTML} />,
     amendRun: async (request) => ({ ...request, ...CLUSTER }),
     async lastVerdict() {

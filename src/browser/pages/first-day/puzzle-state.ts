@@ -6,6 +6,7 @@ import { BookRunCache } from '../../state/run/book-run.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
+import { pageProgress } from '../../state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
@@ -56,7 +57,12 @@ export class PuzzleState {
     else if (passed > index && isFirst)
       this.arrival.value = key in readMarker().solved ? 'solved before' : 'early';
     if (isForeign(cell.draft.originOf(run.cell.code))) return;
-    if (passed > index) noteSolved(key, 0);
+    // A repair that the book applied on a later page doesn't count, until the reader has met the fault.
+    const wasSkipped =
+      this.arrival.peek() === 'early' &&
+      !this.#hasOwnStart &&
+      pageProgress().usedSolutions.peek().includes(key);
+    if (passed > index && !wasSkipped) noteSolved(key, 0);
     if (passed !== index || nearMiss || mistake || this.#hasOwnStart) return;
     this.#hasOwnStart = true;
     this.start.value = run.cell.code;

@@ -34,7 +34,7 @@ function RepairButton({ state, undoes }: Props & { readonly undoes?: boolean }):
 const arrivalNotes: Readonly<Record<Arrival, string>> = {
   behind: 'This story begins once the earlier faults are repaired. Your files don’t get that far yet.',
   'caught up': 'The earlier faults are repaired, so the story can go on.',
-  early: 'You repaired this fault early. Otherwise, the day would have gone like this.',
+  early: 'Your files repaired this fault before it could show. Otherwise, the day would have gone like this.',
   'solved before': 'You’ve solved this puzzle, so the story is from before your repair.',
 };
 
@@ -50,7 +50,7 @@ export function ArrivalNote({ state }: Props): VNode | undefined {
       <p>
         {arrivalNotes[arrival]}
         {isBehind && state.progress.value?.mistake && ' The repairs may replace a broken file.'}
-        {!isBehind && arrival !== 'caught up' && ' To try it from the book’s files, press Reset.'}
+        {!isBehind && arrival !== 'caught up' && ' To try it with the book’s files, press Reset.'}
       </p>
       {/* One button for both actions, so that it keeps the focus. */}
       {(canUndo || (isBehind && state.progress.value)) && <RepairButton state={state} undoes={canUndo} />}

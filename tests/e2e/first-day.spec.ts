@@ -1,0 +1,149 @@
+/** The pages of "Your first day". tests/explain/first-day has the other repairs and near misses. */
+import type { Locator, Page } from '@playwright/test';
+import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { FIRST_DAY_KEY, puzzlePath, puzzles } from '../../src/explain/first-day/puzzles.ts';
+import { bookTextAfter } from '../../src/explain/first-day/repairs.ts';
+import { readCardText } from '../../src/generator/programs/card-files.ts';
+import { cell, codeOf, editorOf, outputOf } from './cell-card.ts';
+import { expect, findAxeViolations, firstVisit, overflow, smallest, test } from './fixtures.ts';
+import { kubectl, lastAnswer, terminalOf } from './terminal.ts';
+
+test.use({ ...firstVisit, viewport: { width: 1366, height: 768 } });
+
+const cardOf = (page: Page): Locator => cell(page, FIRST_DAY_KEY);
+const verdictOf = (page: Page): Locator => page.locator('.verdict');
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true }).first();
+
+/** Selects the text of the first line that has `old`, apart from its indentation, and types over it. */
+async function retype(page: Page, file: string, old: string, text: string): Promise<void> {
+  const card = cardOf(page);
+  await card.getByRole('tab', { name: file }).click();
+  await card.locator('.card :is(.code .line, .cm-line):visible', { hasText: old }).first().click();
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.type(text);
+}
+
+/** Each puzzle's symptom, a repair, and the start of the sentences about the win. */
+const day: readonly (readonly [symptom: string, edits: [string, string, string][], win: string])[] = [
+  ['unknown authority', [['config.yaml', 'name: company', '- name: old']], 'You’re connected.'],
+  [
+    'cannot create',
+    [['pod.yaml', 'name: intranet', 'name: intranet\nnamespace: web']],
+    'You may create Pods',
+  ],
+  [
+    'may not run as root',
+    [['pod.yaml', 'containers:', 'securityContext: {runAsNonRoot: true}\ncontainers:']],
+    'intranet is stored.',
+  ],
+  [
+    'Pending',
+    [
+      ['pod.yaml', 'pool:', 'pool: shared'],
+      ['pod.yaml', 'cpu:', 'cpu: 1'],
+    ],
+    'intranet has a node.',
+  ],
+  [
+    'ContainerCreating',
+    [['webhook.ts', 'const configMap', "const configMap = { name: 'company-certs-v2' };"]],
+    'intranet has its volumes',
+  ],
+  [
+    'ImagePullBackOff',
+    [['pod.yaml', 'containers:', 'imagePullSecrets: [{name: company-registry}]\ncontainers:']],
+    'The node has the image.',
+  ],
+  [
+    'CreateContainerConfigError',
+    [
+      [
+        'pod.yaml',
+        'securityContext:',
+        'securityContext: {runAsUser: 101}\nvolumes: [{name: a, emptyDir: {}}, {name: b, emptyDir: {}}]',
+      ],
+      [
+        'pod.yaml',
+        'resources:',
+        'volumeMounts: [{name: a, mountPath: /var/cache/nginx}, {name: b, mountPath: /run}]\nresources:',
+      ],
+    ],
+    'intranet answers!',
+  ],
+];
+
+test('a reader repairs all seven faults by typing, and finds them in Your work', async ({ page }) => {
+  test.slow();
+  for (const [index, [symptom, edits, win]] of day.entries())
+    await test.step(symptom, async () => {
+      await page.goto(puzzlePath(puzzles[index] ?? { id: '' }));
+      await expect(verdictOf(page)).toContainText(new RegExp(`^Not solved yet.*${symptom}`));
+      await expect(page.locator('.arrival')).toBeEmpty();
+      await expect(cardOf(page).getByRole('tab')).toHaveCount(index < 4 ? 3 : 4);
+      if (index >= 5) await expect(page.locator('.symptom')).toHaveText(symptom);
+      for (const edit of edits) await retype(page, ...edit);
+      await expect(verdictOf(page)).toContainText(win);
+      for (const part of [page.locator('.goal'), verdictOf(page), page.locator('#run-map'), terminalOf(page)])
+        await expect(part).toBeInViewport();
+      await expect(page.getByRole('img', { name: 'passed' })).toHaveCount(index + 1);
+      await expect(page.locator('#puzzle .main-button[rel="next"]')).toBeVisible();
+    });
+  await expect(page.locator('.served-page')).toContainText('Welcome to nginx!');
+  await page.goto('your-work/');
+  await expect(page.locator('[data-part="list"] a[href*="first-day/"]')).toHaveCount(puzzles.length + 1);
+});
+
+test('a puzzle’s page catches up, resets, makes a link wait, and reads without JavaScript', async ({
+  page,
+  browser,
+}) => {
+  test.slow();
+  const card = cardOf(page);
+  await page.goto('first-day/pending/');
+  await test.step('the book’s repairs keep other edits, and can be undone', async () => {
+    await expect(page.locator('.arrival')).toContainText('don’t get that far');
+    await retype(page, 'pod.yaml', 'memory:', 'memory: 300Mi');
+    const before = await codeOf(card);
+    await button(page, 'Apply the book’s earlier repairs').click();
+    await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
+    expect(await codeOf(card)).toContain('300Mi');
+    await button(page, 'Undo').click();
+    await expect.poll(() => codeOf(card)).toBe(before);
+    await button(page, 'Apply the book’s earlier repairs').click();
+    await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
+  });
+  await test.step('Reset keeps the earlier repairs, also after a reload', async () => {
+    const start = await codeOf(card);
+    await retype(page, 'pod.yaml', 'containers:', 'tolerations: [{operator: Exists}]\ncontainers:');
+    await expect(verdictOf(page)).toContainText('Not quite.');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await button(page, 'Reset').click();
+    await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
+    await page.reload();
+    expect(await codeOf(card)).toBe(start);
+  });
+  await test.step('a link’s code waits for Run, even for the terminal, and earns no mark', async () => {
+    const code = bookTextAfter(readCardText(FIRST_DAY_KEY), 4);
+    const hash = await encodeLink({ cell: FIRST_DAY_KEY, code });
+    await page.goto('about/');
+    await page.goto(`first-day/pending/${hash}`);
+    await kubectl(page, 'kubectl get pods -n web');
+    await expect(lastAnswer(page)).toContainText('Pending');
+    await button(page, 'Run').click();
+    await expect(verdictOf(page)).toContainText('intranet has a node.');
+    expect(await page.evaluate(() => localStorage.getItem('one-pod.kept'))).not.toContain('goals/');
+    await page.setViewportSize(smallest);
+    expect(await overflow(page)).toBeLessThanOrEqual(0);
+  });
+  await test.step('without JavaScript, the page has its own symptom', async () => {
+    const context = await browser.newContext({ javaScriptEnabled: false });
+    const plain = await context.newPage();
+    await plain.goto('first-day/image/', { waitUntil: 'load' });
+    await expect(outputOf(cardOf(plain))).toContainText('ImagePullBackOff');
+    await expect(plain.locator('#puzzle [rel="next"]')).toBeVisible();
+    await context.close();
+  });
+});
