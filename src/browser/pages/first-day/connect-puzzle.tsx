@@ -10,7 +10,7 @@ import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { loadEditedResult } from '../../widgets/cell/explain.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import { PuzzleState } from './puzzle-state.ts';
-import { ArrivalNote, describeSetback, Verdict, WelcomePage } from './puzzle-views.tsx';
+import { ArrivalNote, describeSetback, PuzzleVerdict, WelcomePage } from './puzzle-views.tsx';
 
 const CLUSTER = { title: 'the company’s cluster', isClusterTitle: true } as const;
 /** Longer than other cards' pause, because a half-typed value often gets a verdict of its own. */
@@ -28,7 +28,7 @@ export async function connectPuzzle(): Promise<void> {
     pauseMs: PAUSE_MS,
     resetText: state.start,
     successText: signal('Ran on a fresh cluster'),
-    resultHint: <Verdict state={state} explanation={find('.explanation').innerHTML} />,
+    resultHint: <PuzzleVerdict state={state} explanation={find('.explanation').innerHTML} />,
     amendRun: async (request) => ({ ...request, ...CLUSTER }),
     async lastVerdict() {
       await cell.runs.settled();

@@ -59,7 +59,10 @@ export function ArrivalNote({ state }: Props): VNode | undefined {
 }
 
 /** The verdict above kubectl's output. `explanation` is the HTML of the page's two sentences about the win. */
-export function Verdict({ state, explanation }: Props & { readonly explanation: string }): VNode | undefined {
+export function PuzzleVerdict({
+  state,
+  explanation,
+}: Props & { readonly explanation: string }): VNode | undefined {
   const { cell, index } = state;
   const progress = state.progress.value;
   const element = useRef<HTMLDivElement>(null);
