@@ -67,7 +67,7 @@ spec:
   validations:
   - message: Pods may not run as root
     expression: |-
-      (object.spec.containers +
+      (dyn(object.spec.containers) +
        object.spec.?initContainers.orValue([])).all(c,
         c.?securityContext.?runAsUser
           .or(object.spec.?securityContext.?runAsUser)
