@@ -1,6 +1,6 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 import { batch } from '@preact/signals';
-import { codeIn, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
+import { codeIn, fileIn, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
@@ -91,9 +91,8 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   // End the previous run to reuse its warmed-up worker. That's safe, because changing only settings always
   // yields a new cluster.
   if (options.trigger === 'control' && inSandbox && hasOnlySettingChanges(cell)) store.end();
-  const { files } = request.program;
-  const tabs = Object.entries(files).filter(([name]) => cell.source.tabs?.includes(name));
-  store.cardFiles.value = { ...Object.fromEntries(tabs), ...yamlFilesOf(files) };
+  const tabs = (cell.source.tabs ?? []).map((name) => [name, `${fileIn(cell.text.peek(), name) ?? ''}\n`]);
+  store.cardFiles.value = { ...Object.fromEntries(tabs), ...yamlFilesOf(request.program.files) };
   void store.runtimes.warmParts(cell.source.key);
   const amendRun = cell.extensions.get('amendRun');
   const amended = amendRun ? await amendRun(request) : request;
