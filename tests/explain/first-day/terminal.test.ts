@@ -1,6 +1,8 @@
 /** What the reader sees on the company's cluster, in the program's output and with kubectl. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readProgress } from '../../../src/explain/first-day/progress.ts';
+import { puzzles } from '../../../src/explain/first-day/puzzles.ts';
 import { withFile } from '../../../src/runtime/card-text.ts';
 import { type CellRun, runText } from '../../content/run-cell.ts';
 import { card, cardAt, replace } from './card.ts';
@@ -98,4 +100,14 @@ test('a command in the terminal doesn’t count as a repair', async () => {
   const events = waiting.cluster?.trace.events ?? [];
   expect(readProgress({ events }).passed).toBe(5);
   expect(readProgress({ events, programEvents }).passed).toBe(4);
+});
+
+test.each(puzzles.map(({ id }) => id))('each command on the page of %s works there', async (id) => {
+  const mdx = readFileSync(`content/first-day/${id}.mdx`, 'utf8');
+  const suggested = /^commands: \[(.*)\]$/m.exec(mdx)?.[1]?.split(', ') ?? [];
+  // Those after the win are about other clusters.
+  const inHints = mdx.slice(0, mdx.indexOf('slot="solved"')).match(/(?<=`kubectl )[^`]+/g) ?? [];
+  const started = await run(cardAt(id));
+  for (const line of [...suggested, ...inHints].filter((each) => !each.startsWith('apply')))
+    expect(await type(started, line), line).not.toMatch(/^$|^error|Forbidden|isn't simulated/i);
 });
