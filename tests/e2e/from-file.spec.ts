@@ -59,6 +59,12 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await page.waitForURL(/3-handoff\/score\/index\.html/);
   await expect.poll(() => codeOf(card)).toContain('from a stick');
 
+  await test.step('a puzzle applies the book’s earlier repairs', async () => {
+    await page.goto(pathToFileURL(join(stick, 'first-day/pending/index.html')).href);
+    await page.getByRole('button', { name: 'Apply the book’s earlier repairs' }).click();
+    await expect(page.locator('.verdict')).toHaveText('Not solved yet: Pending');
+  });
+
   await page.goto(pathToFileURL(join(stick, 'lab/index.html')).href);
   await expect(page.locator('main .from-file')).toContainText('an internet connection');
   await page.goto(pathToFileURL(join(stick, 'check-webcontainers/index.html')).href);

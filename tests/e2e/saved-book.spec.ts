@@ -78,6 +78,11 @@ test('offline, a step opens without its trailing slash, and can be run and edite
     await page.getByRole('checkbox', { name: 'score (step 14)' }).check();
     await expect(outputOf(cell(page, 'steps/mutating-admission.ts'))).toContainText('node-2 runs');
   });
+  await test.step('a puzzle applies the book’s earlier repairs', async () => {
+    await page.goto(`${site}first-day/pending/`);
+    await page.getByRole('button', { name: 'Apply the book’s earlier repairs' }).click();
+    await expect(page.locator('.verdict')).toHaveText('Not solved yet: Pending');
+  });
   await test.step('a built-in plugin runs', async () => {
     await page.goto(`${site}source/scheduler/plugins/node-resources-fit.ts/`);
     await run(page.locator('one-pod-cell'));

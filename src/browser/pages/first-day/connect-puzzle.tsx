@@ -9,6 +9,7 @@ import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { loadEditedResult } from '../../widgets/cell/explain.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
+import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import { PuzzleState } from './puzzle-state.ts';
 import { ArrivalNote, describeSetback, PuzzleVerdict, WelcomePage } from './puzzle-views.tsx';
 
@@ -17,7 +18,9 @@ const CLUSTER = { title: 'the company’s cluster', isClusterTitle: true } as co
 const PAUSE_MS = 600;
 
 export async function connectPuzzle(): Promise<void> {
-  await Promise.all(['one-pod-cell', 'one-pod-column'].map((name) => customElements.whenDefined(name)));
+  await Promise.all(
+    ['one-pod-cell', 'one-pod-column', 'one-pod-terminal'].map((name) => customElements.whenDefined(name)),
+  );
   const find = (selector: string) => document.querySelector(selector) as HTMLElement;
   const { cell } = find('one-pod-cell') as CellElement;
   const section = find('#puzzle');
@@ -61,6 +64,7 @@ export async function connectPuzzle(): Promise<void> {
     find('.bar [rel="next"]').classList.toggle('earned', isSolved);
   });
 
+  void (find('one-pod-terminal') as TerminalElement).load();
   await cell.loadSavedDraft();
   // A permalink's code and moment wait for Run.
   if (!/^#v\d+\./.test(location.hash)) await cell.run({ trigger: 'page' });
