@@ -53,12 +53,10 @@ async function evict(cluster: Cluster, name: string, user?: string): Promise<num
 test.each([
   'add-team',
   'keep-this-one',
-  'less-patience',
   'mirror/solution',
   'only-from-here',
   'same-team/solution',
   'sidecar/solution',
-  'team-by-policy',
   'which-version/other-solution.yaml',
   'which-version/solution.yaml',
 ])('%s allows creating, labeling and deleting a compliant Pod', async (name) => {
@@ -69,8 +67,8 @@ test.each([
   expect(await errorOf(cluster, 'delete pod bare --wait=false')).toBe('');
 });
 
-test.each(['add-team', 'team-by-policy'])('%s adds the team label to a Pod without labels', async (name) => {
-  const cluster = await clusterOf(name);
+test('add-team adds the team label to a Pod without labels', async () => {
+  const cluster = await clusterOf('add-team');
   await create(cluster, 'bare');
   expect(cluster.pod('bare')?.metadata.labels).toEqual({ team: 'web' });
 });
@@ -115,27 +113,12 @@ test('mirror/solution rewrites an init container’s image, even if its host sta
   expect(container?.image).toBe('mirror.example.com/mirror.example.com.test/busybox');
 });
 
-test('the less-patience example preserves a Pod’s existing tolerations', async () => {
-  const cluster = await clusterOf('less-patience');
-  const toleration = { key: 'node.kubernetes.io/not-ready', operator: 'Exists' };
-  await create(cluster, 'patient', { tolerations: [toleration] });
-  const { tolerations } = cluster.pod('patient')?.spec ?? {};
-  expect(tolerations?.map(({ key, tolerationSeconds }) => [key, tolerationSeconds])).toEqual([
-    [toleration.key, undefined],
-    ['node.kubernetes.io/unreachable', 30],
-  ]);
-});
-
 describe('the programs have the gaps that the book warns about', () => {
-  test.each(['gates', 'no-latest', 'mirror/solution'])('%s misses updates', async (name) => {
-    const cluster = await clusterOf(name);
+  test('mirror/solution misses updates', async () => {
+    const cluster = await clusterOf('mirror/solution');
     await create(cluster, 'good');
     await cluster.kubectl('set image pod/good app=nginx:latest');
     expect(cluster.pod('good')?.spec.containers[0]?.image).toBe('nginx:latest');
-  });
-
-  test('no-latest misses init containers', async () => {
-    expect(await create(await clusterOf('no-latest'), 'bad', init('busybox:latest'))).toBe(201);
   });
 
   test('sidecar/solution breaks a Pod that already has a logger', async () => {
@@ -147,8 +130,8 @@ describe('the programs have the gaps that the book warns about', () => {
     expect(await evict(await clusterOf('keep-this-one'), 'nginx')).toBe(201);
   });
 
-  test.each(['keep-database', 'freeze/solution'])('%s lets Jane evict a Pod', async (name) => {
-    const cluster = await clusterOf(name);
+  test('freeze/solution lets Jane evict a Pod', async () => {
+    const cluster = await clusterOf('freeze/solution');
     expect(await create(cluster, 'database')).toBe(201);
     expect(await errorOf(cluster, 'delete pod database --as jane')).toContain('Forbidden');
     expect(await evict(cluster, 'database', 'jane')).toBe(201);

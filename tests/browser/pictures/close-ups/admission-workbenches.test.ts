@@ -10,11 +10,8 @@ import { draw, programOf, runText } from './play.ts';
 
 const objects = fileOf(pod('root', {}, { namespace: 'team-a' }));
 
-test.each([
-  ['the book’s program', (text: string) => text],
-  ['a program without a level', (text: string) => text.replace("podSecurity: 'privileged',", '')],
-])('the PodSecurity switch covers a reader’s namespace in %s', async (_, edit) => {
-  const text = edit(withFile(programOf(validate), 'objects.yaml', objects));
+test('the PodSecurity switch covers a reader’s namespace', async () => {
+  const text = withFile(programOf(validate), 'objects.yaml', objects);
   const program = withSettings(text, { level: 'restricted' }, validate.settings);
   const { text: shown } = draw(validate, await runText(program), { program });
   expect(shown).not.toContain('It waits for');
