@@ -22,6 +22,7 @@ const worker = join(import.meta.dirname, '../../browser/widgets/offline/worker.j
  */
 const leftOut = [
   /^runtime\/\w+\/(?:runner|thread|one-program|one-pod|kubectl)\.js$/,
+  /^check-webcontainers\/|^_astro\/(?:check-webcontainers|shell)\..*js$/,
   // These scripts are also packed into on-demand.js (see src/runtime/assets.ts).
   /^runtime\/\w+\/(?:engine-.*|past)\.js$/,
   /^source\/|^from-file\/|^one-pod\.(?:zip|tgz)$/,

@@ -1,4 +1,4 @@
-/** Opens the files on the page of a folder of the engine's source. Each file is a `<details>` element. */
+/** Opens the files on the page of a folder of the engine's source. Each is a `<details>` element, or a link. */
 import { markLine } from './source-line.ts';
 
 async function colorFile(file: Element): Promise<void> {
@@ -7,8 +7,10 @@ async function colorFile(file: Element): Promise<void> {
 
 /** Opens the file that the address names, as in `#steps.ts` or `#steps.ts:L27`, and marks the line. */
 async function showLinkedFile(): Promise<void> {
-  const [name = ''] = location.hash.slice(1).split(':');
+  const [name = '', line] = location.hash.slice(1).split(':');
   const file = document.getElementById(name);
+  // An editable plugin is on a page of its own. A click would add a history entry, which would trap Back.
+  if (file instanceof HTMLAnchorElement) location.replace(line ? `${file.href}#${line}` : file.href);
   if (!(file instanceof HTMLDetailsElement)) return;
   file.open = true;
   file.scrollIntoView();
