@@ -8,6 +8,7 @@ import { outline } from '../../generator/content/outline.ts';
 import { workbenchTaskTitles } from '../../generator/content/workshop/catalog-tasks.ts';
 import { chaptersInClass } from '../../generator/content/workshop/chapters-in-class.ts';
 import { courseInClass } from '../../generator/content/workshop/course-in-class.ts';
+import { puzzlesInClass } from '../../generator/content/workshop/puzzles-in-class.ts';
 import { goalsOf } from '../../generator/content/workshop/step-goals.ts';
 import type { ClassContents } from '../../workshop/protocol/contents.ts';
 
@@ -20,7 +21,7 @@ export async function GET(): Promise<Response> {
   const goals = (await Promise.all(goalsOfSteps)).flat();
   const lastGoalOf = (card: string): string | undefined =>
     goals.findLast(({ program }) => program === card)?.key;
-  const [cluster, course] = [chaptersInClass(), courseInClass()];
+  const [cluster, puzzles, course] = [chaptersInClass(), puzzlesInClass(), courseInClass()];
   return Response.json({
     steps: chapters.flatMap(({ title: chapter, steps }) =>
       steps.map(({ number, title }) => ({ number, title, chapter })),
@@ -29,6 +30,7 @@ export async function GET(): Promise<Response> {
     goals: [
       ...cluster.goals,
       ...goals.map(({ key, text, step }) => ({ cell: key, title: text.replaceAll('`', ''), step })),
+      ...puzzles.goals,
       ...course.goals,
     ],
     questions: [
@@ -64,6 +66,7 @@ export async function GET(): Promise<Response> {
             task: lastGoalOf(workbenchKey(workbench)) ?? '',
           })),
       ),
+      ...puzzles.cards,
       ...course.cards,
     ],
     mysteries: bookMysteries().map(({ id, mystery: { title, difficulty } }) => ({ id, title, difficulty })),

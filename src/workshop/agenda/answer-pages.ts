@@ -12,7 +12,7 @@ interface AnswerLine {
 }
 
 /** How many lines and columns of code fit on a slide, in its smallest font size. */
-const ROWS = 19;
+export const ANSWER_ROWS = 19;
 const COLUMNS = 78;
 
 const rowsOf = ({ text }: AnswerLine): number => Math.max(1, Math.ceil(text.length / COLUMNS));
@@ -29,7 +29,7 @@ export const paginateAnswer = (files: readonly AnswerFile[]): AnswerPage[] =>
  */
 function paginate(lines: AnswerLine[]): AnswerLine[][] {
   let rows = 0;
-  const overflow = lines.findIndex((line) => (rows += rowsOf(line)) > ROWS);
+  const overflow = lines.findIndex((line) => (rows += rowsOf(line)) > ANSWER_ROWS);
   if (overflow < 0) return lines.length > 0 ? [lines] : [];
   const gap = lines.slice(0, overflow + 1).findLastIndex(({ text }) => text === '');
   const end = gap > overflow / 2 ? gap : Math.max(1, overflow);

@@ -155,9 +155,11 @@ export interface CatalogTask {
   readonly text: string;
   /** Commands that show the symptom that `text` describes. */
   readonly commands?: readonly string[];
+  /** A command that shows what's wrong, with its output. */
+  readonly symptom?: string | undefined;
   /** The path of the task's page, which may include a URL fragment. */
   readonly path: string;
-  /** The key of the program to edit, such as `workbench/mutate.ts`. Undefined for a mystery. */
+  /** The key of the class's card to edit, such as `workbench/mutate.ts`. Undefined for a mystery. */
   readonly cell?: string;
   /** In a chapter, the function that the book's answer changes. */
   readonly functionName?: string | undefined;
@@ -173,7 +175,7 @@ export interface CatalogTask {
 export interface TaskHint {
   readonly text: string;
   /** Code to paste into the task's program. `text` says where. */
-  readonly code?: string;
+  readonly code?: string | undefined;
 }
 
 export interface AnswerFile {

@@ -75,12 +75,10 @@ export function buildColumnGroups(
         },
       ];
     }),
-    {
-      title: 'The sequel',
-      columns: [...plan.exercises, ...plan.goals].filter(
-        (task) => task.step === 0 && !task.chapter && isWanted(task),
-      ),
-    },
+    ...[...new Set([...plan.goals, ...plan.exercises].flatMap(({ group }) => group ?? []))].map((title) => ({
+      title,
+      columns: [...plan.exercises, ...plan.goals].filter((task) => task.group === title && isWanted(task)),
+    })),
   ];
   const groups = [
     ...clusterChapters.map(({ number }) => ({

@@ -55,7 +55,7 @@ const latestVerdicts = new WeakMap<Cell, Promise<unknown>>();
 
 /** Returns the key of a card's handout. In a chapter, each file has its own, so this follows the open tab. */
 const handoutKeyOf = ({ source, tabs }: Cell): string =>
-  chapterOfCard(source.key) ? chapterCardKey(fileNameOf(tabs.file)) : source.key;
+  chapterOfCard(source.key) ? chapterCardKey(fileNameOf(tabs.file)) : classKeyOf(source);
 
 export function ParticipantButtons(props: ParticipantProps): VNode {
   const { cell, ownRun, practice, membership, seat, isInBar } = props;

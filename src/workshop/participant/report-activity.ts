@@ -31,10 +31,10 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
   const activityOn = ({ key = '', cell: program }: RowLink): 'trying' | 'error' | undefined => {
     if (!program) return unfinishedSeeds().has(key) ? 'trying' : undefined;
     const cell = findCard(program);
-    if (!cell) return undefined;
+    if (!cell || (cell.source.stage && classKeyOf(cell.source) !== program)) return undefined;
     const [text, result] = [cell.text.peek(), cell.runs.result.peek()];
     const isSettled = texts.get(cell) === text && result?.code === text;
-    const isEdited = text !== cell.source.original;
+    const isEdited = text !== (cell.extensions.get('resetText')?.peek() ?? cell.source.original);
     texts.set(cell, text);
     if (result && !sentTexts.has(cell)) noteSentText(cell, text);
     const hasError = isEdited && result?.outputs.some(({ kind }) => kind === 'error');

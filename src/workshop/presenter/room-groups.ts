@@ -3,7 +3,7 @@
 import { chapterTaskKey } from '../../explain/progress-keys.ts';
 import type { ClassState } from '../instructor/instructor.ts';
 import { formatParticipantName } from '../instructor/results.ts';
-import { chapterOfCard } from '../protocol/chapter-cards.ts';
+import { chapterOfCard, isStageCard } from '../protocol/chapter-cards.ts';
 import type { ParticipantActivity, Room } from '../protocol/room.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 
@@ -42,13 +42,15 @@ export function groupParticipants(
     const chapter = chapterOfCard(submission?.cell);
     const isWarmUp = chapter && submission?.task === chapterTaskKey(chapter.warmUp.id);
     const furtherTask = isWarmUp ? undefined : goals.find(({ cell }) => cell === submission?.task);
+    // A request from another stage of the card is listed too, so its verdict has to say which one it's about.
+    const stage = furtherTask && isStageCard(submission?.cell ?? '') ? `${furtherTask.title} ` : '';
     const topic = furtherTask ? `, about “${furtherTask.title}”` : '';
     return {
       number: participant.number,
       name: formatParticipantName(participant, participants),
       submission,
       activity,
-      verdict: chapter ? `Asked in chapter ${chapter.number}${topic}. ${verdict}` : verdict,
+      verdict: chapter ? `Asked in chapter ${chapter.number}${topic}. ${verdict}` : stage + verdict,
     };
   });
   const asking = all.filter(({ submission, activity }) => submission && needsHelp(submission, activity));

@@ -14,7 +14,7 @@ export const WHAT_IF_SUFFIX = /\/(guess|outcome)\/(\d+)$/;
 
 /** Shows the slide's program instead of the instructor's draft. Edits to it never reach that draft. */
 export async function showSlideProgram(cell: Cell, hash: string): Promise<void> {
-  const { original } = cell.source;
+  const original = cell.source.staticText ?? cell.source.original;
   const [, slideKind, whatIf] = WHAT_IF_SUFFIX.exec(hash) ?? [];
   addEventListener('message', ({ source, data }: MessageEvent<SlideMessage>) => {
     if (source === parent && data.functionName) showFunction(cell, data.functionName);

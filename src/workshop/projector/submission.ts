@@ -37,7 +37,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   await cell.loadSavedDraft();
   // The instructor may have opened another submission in the meantime.
   if (location.hash !== hash) return undefined;
-  const { key, original, tab } = cell.source;
+  const { key, tab, staticText: original = cell.source.original } = cell.source;
   const fullText = addMissingYamlFiles(sentText, cell.draft.savedText ?? original);
   const text =
     key === CONTEST_CELL

@@ -27,10 +27,12 @@ export interface ClassExercise {
   /** The key under which the task's results are saved. */
   readonly cell: string;
   readonly title: string;
-  /** The number of the task's step, or 0 for a task in the course. */
+  /** The number of the task's step, or 0 if it has none. */
   readonly step: number;
   /** The chapter's number, for one of its own tasks or its guess. Their `step` is 0. */
   readonly chapter?: number;
+  /** The heading above the task's results, if it's in neither a step nor a chapter. */
+  readonly group?: string;
 }
 
 export interface ClassMystery {

@@ -20,6 +20,7 @@ export function TaskSlide(props: Props): VNode {
     <SlideFrame of={props} look="task" status={<TimeLeft seconds={secondsLeft} />}>
       <Paragraphs class="slide-topic" text={title} />
       <Assignment text={task.text} />
+      {task.symptom && hints.length === 0 && <pre translate={false}>{task.symptom}</pre>}
       {isContest && hints.length === 0 && <p>{BILL_RULES}</p>}
       {hints.length > 0 && <Hints hints={hints} hasClassServer={room !== undefined} />}
       <div class="slide-directions">

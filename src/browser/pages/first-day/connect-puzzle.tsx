@@ -2,7 +2,7 @@
 import { effect, signal } from '@preact/signals';
 import { render } from 'preact';
 import type { Progress } from '../../../explain/first-day/progress.ts';
-import { puzzleKey, puzzles, puzzleTaskId } from '../../../explain/first-day/puzzles.ts';
+import { puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { mount } from '../../base/dom/mount.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
@@ -24,8 +24,8 @@ export async function connectPuzzle(): Promise<void> {
   const find = (selector: string) => document.querySelector(selector) as HTMLElement;
   const { cell } = find('one-pod-cell') as CellElement;
   const section = find('#puzzle');
-  const { index, start: bookStart = '' } = section.dataset;
-  const state = new PuzzleState(cell, Number(index), bookStart);
+  const bookStart = cell.source.staticText ?? '';
+  const state = new PuzzleState(cell, Number(section.dataset['index']), bookStart);
 
   cell.extensions.add({
     pauseMs: PAUSE_MS,
@@ -37,8 +37,9 @@ export async function connectPuzzle(): Promise<void> {
       await cell.runs.settled();
       const progress = state.progress.peek();
       if (!progress) return undefined;
-      const problem = describeSetback(progress, state.index) ?? `kubectl says: ${progress.symptom}`;
-      return { task: puzzleTaskId(state.puzzle), verdict: state.isSolved.peek() ? 'Solved.' : problem };
+      const setback = progress.mistake ?? describeSetback(progress, state.index)?.replaceAll('`', '');
+      const problem = setback ?? `kubectl says: ${progress.symptom}`;
+      return { task: puzzleKey(state.puzzle), verdict: state.isSolved.peek() ? 'Solved.' : problem };
     },
   });
   cell.store.setClusterSource({

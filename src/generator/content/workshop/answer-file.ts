@@ -1,5 +1,7 @@
 /** Prepares one file of a workshop task's solution for the slides, which highlight its changed lines. */
 import { lineDiff } from '../../../explain/object-text.ts';
+import { isYaml } from '../../../runtime/card-text.ts';
+import { ANSWER_ROWS } from '../../../workshop/agenda/answer-pages.ts';
 import type { AnswerFile } from '../../../workshop/agenda/catalog.ts';
 
 /** The line that stands for the omitted parts of an answer. */
@@ -13,6 +15,23 @@ export function buildAnswerFile(file: string, code: string, original = ''): Answ
       change === 'added' && text !== '' && text !== OMISSION ? index : [],
     );
   return { file, code, changedLines };
+}
+
+/**
+ * Prepares a repaired file for one slide, by cutting lines from its top. A repair may only delete YAML, which would
+ * leave nothing to mark, so deleted lines stay as comments.
+ */
+export function buildRepairFile(file: string, code: string, original: string): AnswerFile {
+  const lines = lineDiff(original, code).filter(({ change }) => change !== 'removed' || isYaml(file));
+  const end = Math.max(ANSWER_ROWS, lines.findLastIndex(({ change }) => change !== 'same') + 1);
+  const shown = lines.slice(end - ANSWER_ROWS, end);
+  return {
+    file,
+    code: shown
+      .map(({ change, text }) => (change === 'removed' ? text.replace(/\S/, '# $&') : text))
+      .join('\n'),
+    changedLines: shown.flatMap(({ change }, index) => (change === 'same' ? [] : index)),
+  };
 }
 
 /**

@@ -8,6 +8,7 @@ import { bookCluster } from '../../../browser/pages/small/book-cluster.ts';
 import { tabsIn } from '../../../browser/pages/small/cluster-text.ts';
 import { clusterChapters } from '../../../explain/chapters/chapters.ts';
 import { challengeKey, LOOP_EXERCISE, YOUR_CLUSTER } from '../../../explain/course.ts';
+import { puzzles } from '../../../explain/first-day/puzzles.ts';
 import { type Workbench, workbenchKey, workbenchOf, workbenchPath } from '../../../explain/workbenches.ts';
 import { buildVariant } from '../../../extras/mysteries/core/variant.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
@@ -23,6 +24,7 @@ import { readTaskHints, readWorkshopHints } from '../task-hints.ts';
 import { buildAnswerFile } from './answer-file.ts';
 import { buildChapterTasks } from './chapters-in-class.ts';
 import { readExerciseAnswer } from './exercise-answer.ts';
+import { buildPuzzleTask } from './puzzles-in-class.ts';
 import { contestAnswer } from './scheduler-answers.ts';
 import { goalsOf } from './step-goals.ts';
 
@@ -38,6 +40,7 @@ export async function buildCatalogTasks(): Promise<CatalogTask[]> {
   return [
     ...clusterChapters.flatMap(buildChapterTasks),
     ...goals.flat(),
+    ...(await Promise.all(puzzles.map(buildPuzzleTask))),
     contestTask(),
     ...exerciseTasks(),
     ...clusterTasks(),

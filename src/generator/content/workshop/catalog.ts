@@ -22,6 +22,7 @@ import { slidePartsOf, storyScenes } from './slide-parts.ts';
 export const AGENDA_IDS = [
   'five-chapters',
   'hands-on',
+  'first-day',
   'your-rules',
   '90-minutes',
   'build-your-own',

@@ -11,6 +11,7 @@ import { readCard } from '../../programs/card-files.ts';
 import { readChapterCard } from '../../programs/chapter-card.ts';
 import { bookSteps } from '../steps.ts';
 import { bookCatalog } from './catalog.ts';
+import { readPuzzleTexts } from './puzzles-in-class.ts';
 import { goalsOf } from './step-goals.ts';
 
 export async function buildClassPrograms(): Promise<ClassPrograms> {
@@ -24,7 +25,8 @@ export async function buildClassPrograms(): Promise<ClassPrograms> {
     // A goal's answer has all of the card's files, because an edit in any of them could keep it from working.
     const text = chapter
       ? buildChapterAnswer(id, chapter, original)
-      : (goals.find((goal) => goal.key === key)?.solved ?? joinAnswerFiles(task, original));
+      : ((readPuzzleTexts(cell) ?? goals.find((goal) => goal.key === key))?.solved ??
+        joinAnswerFiles(task, original));
     return { id, key, title, cell, text };
   });
   return { originals, answers };
@@ -33,7 +35,7 @@ export async function buildClassPrograms(): Promise<ClassPrograms> {
 function readOriginal(cell: string): string {
   const chapter = chapterOfCard(cell);
   if (chapter) return readChapterCard(chapter).original;
-  return cell === YOUR_CLUSTER.key ? bookCluster : readCard(cell).original;
+  return cell === YOUR_CLUSTER.key ? bookCluster : (readPuzzleTexts(cell)?.start ?? readCard(cell).original);
 }
 
 /** A further task builds on its chapter's warm-up, so each file in its answer also has that file's warm-up. */

@@ -5,11 +5,13 @@ import { COURSE, challengeKey, courseExercises, YOUR_CLUSTER } from '../../../ex
 import type { ClassContents } from '../../../workshop/protocol/contents.ts';
 import { contentIndex } from '../content-index.ts';
 
+const PLACE = { step: 0, group: 'The sequel' };
+
 export function courseInClass(): Pick<ClassContents, 'exercises' | 'goals' | 'cards'> {
   const placed = [...contentIndex().cells.values()].filter(({ path }) => path.startsWith(`${COURSE}/`));
   return {
-    exercises: courseExercises.map((cell) => ({ cell, title: `Write ${basename(cell)}`, step: 0 })),
-    goals: challenges.map(({ id, title }) => ({ cell: challengeKey(id), title, step: 0 })),
+    exercises: courseExercises.map((cell) => ({ cell, title: `Write ${basename(cell)}`, ...PLACE })),
+    goals: challenges.map(({ id, title }) => ({ cell: challengeKey(id), title, ...PLACE })),
     cards: [
       ...placed.map(({ file, path }) => ({
         cell: file,

@@ -74,7 +74,7 @@ function leadsToWhatIf(following: readonly MdastNode[]): boolean {
 const isProse = (node: MdastNode): boolean => node.type === 'paragraph' || componentNameOf(node) === 'Claim';
 
 /** Converts prose, lists and code to paragraphs of notes. Pictures and asides have none. */
-function toParagraphs(node: MdastNode): string[] {
+export function toParagraphs(node: MdastNode): string[] {
   if (node.type === 'list') return childrenOf(node).map((item) => toSlideText(item));
   if (node.type === 'code') return [toSlideText(node).replace(/\n\s*\n/g, '\n')];
   return isProse(node) ? [toSlideText(node)] : [];

@@ -1,0 +1,83 @@
+// @module-tag slow
+import { expect, test } from 'vitest';
+import {
+  FIRST_DAY_KEY,
+  puzzleKey,
+  puzzles,
+  puzzleTaskId,
+} from '../../../../src/explain/first-day/puzzles.ts';
+import { loadBookAgenda } from '../../../../src/generator/content/workshop/catalog.ts';
+import {
+  buildPuzzleTask,
+  puzzlesInClass,
+  readPuzzleTexts,
+} from '../../../../src/generator/content/workshop/puzzles-in-class.ts';
+import { paginateAnswer } from '../../../../src/workshop/agenda/answer-pages.ts';
+import { buildSlides } from '../../../../src/workshop/agenda/slides.ts';
+import { collectNotes } from '../../../../src/workshop/presenter/slide-note.ts';
+import { classKeyOf, draftKeyOf } from '../../../../src/workshop/protocol/chapter-cards.ts';
+import { judge } from '../../../explain/first-day/card.ts';
+
+/** For each puzzle: a part of its symptom, what earlier slides have to show, and a part of its repair. */
+const expected: Readonly<Record<string, readonly [symptom: string, needs: string[], repair: string]>> = {
+  connect: ['x509', ['config view --minify', 'apply -f'], 'name: company'],
+  forbidden: ['Forbidden', ['auth can-i', 'get rolebindings -A', 'namespace:'], 'namespace: web'],
+  denied: ['denied request', ['get validatingadmissionpolicy', 'runAsUser'], 'runAsUser: 101'],
+  pending: ['Pending', ['describe pod', 'describe node', 'nodeSelector', 'cpu:'], 'cpu: 500m'],
+  waiting: ['ContainerCreating', ['get configmaps', 'configMap:'], 'company-certs-v2'],
+  image: ['ImagePullBackOff', ['get secrets', 'imagePullSecrets'], 'company-registry'],
+  crash: ['CrashLoopBackOff', ['kubectl logs', 'emptyDir', 'volumeMounts'], '/var/cache/nginx'],
+};
+
+test.for(puzzles)(
+  'the task for $id has its symptom, two hints, and its repair on one slide',
+  async (puzzle) => {
+    const [symptom = '', , repair = ''] = expected[puzzle.id] ?? [];
+    const task = await buildPuzzleTask(puzzle);
+    expect(task.symptom).toContain(symptom);
+    expect(task.hints.map(({ text }) => text !== '')).toEqual([true, true]);
+    expect(JSON.stringify([task.text, task.symptom, task.hints[0]])).not.toContain(repair);
+    const pages = paginateAnswer(task.answer);
+    expect(pages).toHaveLength(1);
+    expect(pages[0]?.lines.flatMap(({ text, isChanged }) => (isChanged ? text : [])).join()).toContain(
+      repair,
+    );
+  },
+);
+
+test.for(puzzles)(
+  'the class’s card for $id starts at that puzzle, and its answer solves it',
+  async (puzzle) => {
+    const index = puzzles.indexOf(puzzle);
+    const cell = classKeyOf({ key: FIRST_DAY_KEY, stage: puzzle.id });
+    expect(puzzlesInClass().cards[index]).toMatchObject({ cell, task: puzzleKey(puzzle) });
+    expect(draftKeyOf(cell)).toBe(FIRST_DAY_KEY);
+    const { start = '', solved = '' } = readPuzzleTexts(cell) ?? {};
+    expect([(await judge(start)).passed, (await judge(solved)).passed]).toEqual([index, index + 1]);
+  },
+);
+
+test('before each puzzle, the agenda first-day shows its steps and its syntax, but not its repair', async () => {
+  const { rows } = await loadBookAgenda('first-day');
+  for (const puzzle of puzzles) {
+    const [, needs = [], repair = ''] = expected[puzzle.id] ?? [];
+    const at = rows.findIndex((row) => row.kind === 'task' && row.task.id === puzzleTaskId(puzzle));
+    expect(rows[at + 1]).toMatchObject({ kind: 'task-answer', task: { id: puzzleTaskId(puzzle) } });
+    const before = rows.slice(0, at);
+    const steps = before.flatMap((row) => (row.kind === 'step' ? row.step.number : []));
+    expect(steps.slice(-puzzle.steps.length)).toEqual(puzzle.steps);
+    const shown = before.flatMap((row) => (row.kind === 'markdown' ? row.markdown : [])).join();
+    expect(needs.filter((each) => !shown.includes(each))).toEqual([]);
+    expect(shown).not.toContain(repair);
+  }
+});
+
+test('each slide of the agenda first-day has notes, and at least 40 seconds', async () => {
+  const agenda = await loadBookAgenda('first-day');
+  const slides = buildSlides(agenda);
+  expect(slides.filter((slide) => !collectNotes(agenda, slide))).toEqual([]);
+  for (const [index, { title, minutes }] of agenda.rows.entries())
+    expect((60 * minutes) / slides.filter(({ row }) => row === index).length, title).toBeGreaterThanOrEqual(
+      40,
+    );
+});
