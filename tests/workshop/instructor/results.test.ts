@@ -139,3 +139,14 @@ test('the finale doesn’t show someone who has left, even if a newcomer has the
   ];
   expect(filterStillInClass(entries, people)).toMatchObject([{ id: 1, name: 'Participant 1' }]);
 });
+
+test('a task outside the steps and chapters has a column in its own group', () => {
+  const goals = ['Your first day', 'The sequel'].map((group) => ({
+    cell: group,
+    title: 'Why?',
+    step: 0,
+    group,
+  }));
+  const groups = buildColumnGroups({ ...plan, own: [], goals }, [], ['Your first day', 'The sequel']);
+  expect(groups).toMatchObject(goals.map(({ group, cell }) => ({ title: group, columns: [{ cell }] })));
+});

@@ -62,3 +62,21 @@ test.for<[ParticipantActivity, string]>([
   );
   expect(askedForHelp).toMatchObject([{ verdict }]);
 });
+
+test('a request for help with a puzzle names that puzzle', () => {
+  const { askedForHelp } = groupParticipants(
+    [{ number: 1, activity: 'not-started' }],
+    [{ number: 1, name: 'Ada' } as Participant],
+    [
+      {
+        participant: 1,
+        cell: 'day.ts@a',
+        task: 'goals/a',
+        verdict: 'Solved.',
+        purpose: 'help',
+      } as Submission,
+    ],
+    [{ cell: 'goals/a', title: 'Puzzle 1: Why?', step: 0 }],
+  );
+  expect(askedForHelp).toMatchObject([{ verdict: 'Puzzle 1: Why? Solved.' }]);
+});
