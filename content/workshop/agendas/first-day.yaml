@@ -42,7 +42,7 @@ rows:
 
       ```sh
       kubectl config get-contexts    # every context
-      kubectl config view --minify   # what kubectl really uses
+      kubectl config view --minify   # the one in use
       kubectl apply -f pod.yaml      # send the Pod
       ```
 
@@ -62,8 +62,8 @@ rows:
   - show: answer/first-day-connect
     minutes: 1
     notes: >-
-      Both files had a cluster called `company`, and the first one won, with an old CA. The book deletes that entry,
-      and renaming it works too. If people aren't done, the next puzzle has a button that applies the book's earlier
+      Both files had a cluster called `company`, and the first one won, with an old CA. The book deletes the entry
+      that's commented out here, and renaming it works too. If people aren't done, the next puzzle has a button that applies the book's earlier
       repairs.
 
   - show: authentication
@@ -88,7 +88,7 @@ rows:
       kubectl get rolebindings -A -o wide
       ```
 
-      A RoleBinding only counts in its own namespace. `-n` chooses a command's namespace, and `-A` means all of them. An object names its own:
+      A RoleBinding only counts in its own namespace. `-n` chooses a command's namespace, and `-A` means all of them. In YAML, an object names its own namespace:
 
       ```yaml
       metadata: { name: cart, namespace: shop }
@@ -159,7 +159,7 @@ rows:
     minutes: 5
     notes: >-
       Show the first hint after two minutes. `runAsNonRoot: true` alone passes, too. Let it stand, because those
-      people will meet `CreateContainerConfigError` this afternoon.
+      people will meet `CreateContainerConfigError` in the last puzzle.
 
   - show: answer/first-day-denied
     minutes: 1
@@ -174,6 +174,7 @@ rows:
     optional: true
     slideNotes:
       - The API server stores the Pod in etcd, which has three members here.
+      - The leader sends copies to the others, but doesn't wait for all of them.
 
   - show: filter
     stops: [taint, labels, room]
@@ -193,9 +194,9 @@ rows:
       # Why does a Pod have no node?
 
       ```sh
-      kubectl describe pod cart -n shop   # events are at the end
+      kubectl describe pod cart -n shop   # its events
       kubectl get nodes --show-labels
-      kubectl describe node node-2        # taints, labels, CPUs
+      kubectl describe node node-2        # its taints
       ```
 
       ```yaml
@@ -220,8 +221,8 @@ rows:
   - show: answer/first-day-pending
     minutes: 1
     notes: >-
-      The selector tied intranet to the data team's node. It hid the limit of 4 CPUs, which had become a request. Ask
-      who kept the limit, and added a small request.
+      The selector tied intranet to the data team's node. It hid the limit of 4 CPUs, which had become a request.
+      The lines that the book deletes are shown as comments. Ask who kept the limit, and added a small request.
 
   - say: Time for a break
     minutes: 8
@@ -235,7 +236,7 @@ rows:
 
   - title: Volumes
     slide: |
-      # A Pod has volumes, and a container mounts them
+      # A container mounts its Pod's volumes
 
       ```yaml
       volumes:
@@ -257,7 +258,7 @@ rows:
     minutes: 7
     notes: >-
       Show the first hint after three minutes. Don't point out the new tab, `webhook.ts`, before that. Removing the
-      certificates starts the Pod, but doesn't count.
+      certificates gets the Pod further, but doesn't count.
 
   - show: answer/first-day-waiting
     minutes: 1
@@ -270,7 +271,7 @@ rows:
     whatIfs: []
     minutes: 1
     optional: true
-    notes: With its volumes ready, the Pod gets a sandbox, which is the Linux namespaces that its containers share.
+    notes: With its volumes ready, the Pod gets a sandbox, made of Linux namespaces. The network's comes first.
 
   - show: cni-add
     stops: [address]

@@ -18,7 +18,7 @@ export function buildAnswerFile(file: string, code: string, original = ''): Answ
 }
 
 /**
- * Prepares a repaired file for one slide, by cutting lines from its top. A repair may only delete YAML, which would
+ * Prepares a repaired file for one slide, by cutting lines around the change. A repair may only delete YAML, which would
  * leave nothing to mark, so deleted lines stay as comments.
  */
 export function buildRepairFile(file: string, code: string, original: string): AnswerFile {
