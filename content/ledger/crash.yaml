@@ -12,5 +12,8 @@ claims:
     - { source: src/core/ngx_file.c, function: ngx_create_paths, project: nginx }
     - { source: src/core/ngx_cycle.c, function: ngx_create_pidfile, project: nginx }
     - { cell: node/read-only.ts, holds: [/run/nginx.pid] }
+  inside:
+    - { claim: cni-add/routes }
+    - { claim: first-request/node-port }
 waived:
-  direction: [It's half past four, The node has the image, Add this after, That's the end of Part 2]
+  direction: [It's half past four, The node has the image, Add this after, To fetch the welcome page, That's the end of Part 2]

@@ -48,6 +48,19 @@ data: { root.crt: subject=CN=example.com }
 ---
 apiVersion: v1
 kind: Secret
+metadata: { name: company-database, namespace: web }
+stringData: { username: web, password: swordfish }
+---
+apiVersion: v1
+kind: Secret
+metadata: { name: partner-registry, namespace: web }
+type: kubernetes.io/dockerconfigjson
+stringData:
+  .dockerconfigjson: '{"auths": {"partner.example.net":
+    {"username": "guest", "password": "welcome"}}}'
+---
+apiVersion: v1
+kind: Secret
 metadata: { name: company-registry, namespace: web }
 type: kubernetes.io/dockerconfigjson
 stringData:
@@ -69,10 +82,12 @@ spec:
     expression: |-
       (dyn(object.spec.containers) +
        object.spec.?initContainers.orValue([])).all(c,
+        // Each container has a user other than root,
         c.?securityContext.?runAsUser
           .or(object.spec.?securityContext.?runAsUser)
-          .optMap(user, user != 0)
-          .or(c.?securityContext.?runAsNonRoot)
+          .orValue(0) != 0 ||
+        // or leaves it to the node to check.
+        c.?securityContext.?runAsNonRoot
           .or(object.spec.?securityContext.?runAsNonRoot)
           .orValue(false))
 ---

@@ -2,6 +2,7 @@
 import type { KubeObject, Micros, Pod, TraceEvent } from '#engine';
 import type { Output } from '../../runtime/protocol.ts';
 import { columnsOf } from '../questions/pod-columns.ts';
+import { conditionOf } from '../questions/pod-state.ts';
 import { ofKind, ofRequest, PODS } from '../questions/run.ts';
 import { hasCertificates } from './certificates.ts';
 import { nearMisses } from './near-misses.ts';
@@ -20,6 +21,8 @@ interface Outcome {
   readonly nearMiss?: string;
   /** The error, if a broken file stops the Pod instead of a puzzle's fault. It may hide repairs from `passed`. */
   readonly mistake?: string;
+  /** Whether half of the repair is done, so that kubectl shows the same status for another reason. */
+  readonly isHalfway?: boolean;
   /** What intranet answered, once all puzzles are passed. */
   readonly welcome?: { readonly address: string; readonly body: string };
 }
@@ -124,7 +127,8 @@ function judgePod(
 ): Outcome {
   const { nodeName } = pod.spec;
   if (created.spec.nodeName) return { passed: 3, nearMiss: nearMisses.nodeName };
-  if (!nodeName) return { passed: 3 };
+  const refusal = conditionOf(pod, 'PodScheduled')?.message;
+  if (!nodeName) return { passed: 3, isHalfway: refusal?.includes('Insufficient cpu') === true };
   if (nodeName === 'node-1') return { passed: 3, nearMiss: nearMisses.reservedNode };
   if (nodeName === 'control-plane') return { passed: 3, nearMiss: nearMisses.controlPlane };
 
@@ -139,6 +143,10 @@ function judgePod(
   if (!isPulled || statusOf(pod).includes('Image')) return { passed: 5 };
 
   const hasQuit = pod.status.containerStatuses?.[0]?.lastState?.terminated?.exitCode === 0;
+  const hasCache = pod.spec.containers[0]?.volumeMounts?.some(({ mountPath }) =>
+    mountPath.startsWith('/var/cache'),
+  );
+  if (statusOf(pod) === 'CrashLoopBackOff' && hasCache && !hasQuit) return { passed: 6, isHalfway: true };
   if (statusOf(pod) !== 'Running') return { passed: 6, ...(hasQuit && { nearMiss: nearMisses.noAnswer }) };
   const { line = '', stdout = '' } = ofKind(afterSetup, 'command.finished').at(-1)?.data ?? {};
   const [, headers = '', body = ''] = /^(.*?)\r\n\r\n(.*)$/s.exec(stdout) ?? [];

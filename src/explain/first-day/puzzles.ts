@@ -74,11 +74,11 @@ export const puzzles: readonly Puzzle[] = [
   },
   {
     id: 'crash',
-    question: 'Why won’t intranet stay up?',
+    question: 'Why doesn’t intranet answer?',
     station: 'Answers',
     steps: [21, 22, 23],
     tab: 'pod.yaml',
-    goal: 'Get intranet to stay up and answer, within the company’s rules.',
+    goal: 'Get intranet to run and answer, within the company’s rules.',
   },
 ];
 

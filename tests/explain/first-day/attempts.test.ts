@@ -352,3 +352,16 @@ test('the book’s repairs leave the page’s own puzzle to the reader', async (
   for (let count = 0; count < puzzles.length; count++)
     expect((await judge(await withBookRepairs(original, { original, count, judge }))).passed).toBe(count);
 });
+
+test.each([
+  ['pending', 'nothing', [], false],
+  ['pending', 'the selector', [noSelector], true],
+  ['pending', 'the hidden limit', [lessCpu], false],
+  ['crash', 'the first folder', folders('/var/cache/nginx'), true],
+  ['crash', 'the hidden second folder', folders('/run'), false],
+])(
+  'on %s, repairing %s is halfway only if kubectl gives another reason',
+  async (puzzle, _, edits, isHalfway) => {
+    expect(Boolean((await judge(cardAt(puzzle, ...edits))).isHalfway)).toBe(isHalfway);
+  },
+);

@@ -32,7 +32,12 @@ export async function connectPuzzle(): Promise<void> {
     resetText: state.start,
     successText: signal('Ran on a fresh cluster'),
     resultHint: <PuzzleVerdict state={state} explanation={find('.explanation').innerHTML} />,
-    amendRun: async (request) => ({ ...request, ...CLUSTER }),
+    // Most of a run is the book's own setup, so it gets the time that the book's programs get.
+    amendRun: async (request) => ({
+      ...request,
+      ...CLUSTER,
+      timeoutMs: request.timeoutMs ?? BOOK_RUN_TIMEOUT_MS,
+    }),
     async lastVerdict() {
       await cell.runs.settled();
       const progress = state.progress.peek();

@@ -74,7 +74,7 @@ export function PuzzleVerdict({
     followsPress ? result.value?.run : undefined,
   );
   if (!progress) return undefined;
-  const { passed, mistake, nearMiss, symptom, welcome } = progress;
+  const { passed, mistake, nearMiss, symptom, welcome, isHalfway } = progress;
   const setback = describeSetback(progress, index);
   const offersRepairs = passed < index && !mistake && !nearMiss && state.arrival.value !== 'behind';
   return (
@@ -97,6 +97,7 @@ export function PuzzleVerdict({
         <p>
           <b>{passed > index ? 'Now kubectl says:' : 'Not solved yet:'}</b>{' '}
           <code>{lastWordsOf(symptom)}</code>
+          {passed === index && isHalfway && '. But the reason has changed, so look again.'}
         </p>
       )}
     </div>

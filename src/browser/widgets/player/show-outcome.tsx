@@ -11,7 +11,8 @@ import type { PageRun } from '../../state/run/run.ts';
 export function showOutcome(place: HTMLElement, store: PageStore): void {
   const box = Object.assign(document.createElement('div'), { className: 'player-world' });
   store.run.subscribe((run) => {
-    if (!run) return;
+    // The nodes are among the untraced writes, which a run that was stopped early never sends.
+    if (!run?.untraced.length) return;
     if (!box.isConnected) place.querySelector('.player-world')?.replaceWith(box);
     render(<Outcome key={run.id} run={run} />, box);
   });
