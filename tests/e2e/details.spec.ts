@@ -51,7 +51,7 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
       await eventOf(page).getByRole('button', { name: eventLabel }).click();
       await expect(eventOf(page).getByRole('link').first()).toHaveAttribute(
         'href',
-        /\/source\/scheduler\/.+\/#L\d+$/,
+        /\/source\/scheduler\/#score\.ts:L\d+$/,
       );
       await eventOf(page).getByRole('link').first().click();
       await expect(page.locator('.line.named')).toContainText('node.selected');
