@@ -178,7 +178,7 @@ test('old saved work with “Busy day” on moves to the workbench', async ({ pa
     .setInputFiles({ name: 'work.json', mimeType: 'application/json', buffer: Buffer.from(workFile) });
   const listed = page.getByRole('listitem').filter({ hasText: WORKBENCH });
   await expect(listed).toContainText('2 versions');
-  await expect(listed.getByRole('link')).toHaveAttribute('href', /workbench\/score\/$/);
+  await expect(listed.getByRole('link')).toHaveAttribute('href', `/workbench/score/#${WORKBENCH}`);
 
   await page.goto(pageOf(LESSON));
   await expect.poll(() => codeOf(lesson)).toBe(withOwnCluster);
