@@ -304,7 +304,7 @@ spec:
 
 describe.each(attempts)('%s: %s', (puzzle, _title, edits, { passed, symptom = '', nearMiss, mistake }) => {
   test('is judged by its run', async () => {
-    const { welcome, ...progress } = await judge(cardAt(puzzle, ...edits));
+    const { welcome, isHalfway: _, ...progress } = await judge(cardAt(puzzle, ...edits));
     expect(progress).toEqual({
       passed,
       symptom: expect.stringContaining(symptom),
