@@ -37,7 +37,7 @@ export function SubmissionDialog({ instructor }: { readonly instructor: Instruct
             <button type="submit">Close</button>
           </form>
           <p>
-            {answer && <b>{answer.title}. </b>}
+            {answer && <b>{answer.title.replace(/(?<!\?)$/, '.')} </b>}
             {shown.error ?? submission?.verdict}
           </p>
           {answer && submission && <SendAnswer instructor={instructor} task={answer.id} to={submission} />}
