@@ -82,12 +82,12 @@ spec:
     expression: |-
       (dyn(object.spec.containers) +
        object.spec.?initContainers.orValue([])).all(c,
-        // Each container has a user other than root,
+        // A container's user mustn't be 0, which is root.
         c.?securityContext.?runAsUser
           .or(object.spec.?securityContext.?runAsUser)
-          .orValue(0) != 0 ||
-        // or leaves it to the node to check.
-        c.?securityContext.?runAsNonRoot
+          .optMap(user, user != 0)
+          // If it names no user, the node has to check.
+          .or(c.?securityContext.?runAsNonRoot)
           .or(object.spec.?securityContext.?runAsNonRoot)
           .orValue(false))
 ---
