@@ -183,7 +183,7 @@ test('old saved work with “Busy day” on moves to the workbench', async ({ pa
   await page.goto(pageOf(LESSON));
   await expect.poll(() => codeOf(lesson)).toBe(withOwnCluster);
   await expect(lesson.getByRole('tab')).toHaveText(['score.ts', 'cluster.yaml', 'scheduler.yaml']);
-  await page.goto(pageOf(WORKBENCH));
+  await page.goto('workbench/score/');
   await expect(page.locator('#picture')).toHaveAttribute('data-ready');
   await expect.poll(() => codeOf(workbench)).toBe(onBusyDay);
   await clickTool(workbench, 'History');
