@@ -1,8 +1,7 @@
 /** Prepares the tasks of a step's card: the one that it opens with, and the goals' hints and answers. */
 import { GoalRow } from '../../browser/pictures/close-ups/goal.tsx';
 import type { GoalHelp } from '../../browser/widgets/close-up/step-tasks.ts';
-import { goalKey } from '../../explain/progress-keys.ts';
-import { solutions } from '../content/workshop/goal-solutions.ts';
+import { goalsOf } from '../content/workshop/step-goals.ts';
 import { renderHtml } from './render-html.ts';
 import { closeUpOf } from './still-close-up.ts';
 
@@ -18,17 +17,11 @@ interface StillTasks {
 /** `first` is the position of the goal that the card opens with, counted from 1, and `hint` is for that goal. */
 export async function prerenderTasks(step: string, first?: number, hint?: string): Promise<StillTasks> {
   const { goals } = await closeUpOf(step);
-  const help = goals.map((_, index): GoalHelp => {
-    const solution = solutions[step]?.[index];
-    return {
-      hint: index + 1 === first ? hint : undefined,
-      answer: typeof solution === 'object' ? solution : undefined,
-    };
-  });
+  const answers = (await goalsOf(step)).slice(0, goals.length);
+  const help = answers.map(({ solved }, index) => ({ hint: index + 1 === first ? hint : undefined, solved }));
   if (first === undefined) return { firstTask: 'warm-up', goalHtml: '', help };
-  const goal = goals[first - 1];
-  if (!goal || !hint || !help[first - 1]?.answer)
-    throw new Error(`content/steps/${step}.mdx: the card's goal needs a hint, and settings that solve it.`);
+  const [goal, answer] = [goals[first - 1], answers[first - 1]];
+  if (!goal || !answer || !hint) throw new Error(`content/steps/${step}.mdx: the card's goal needs a hint.`);
   const goalHtml = renderHtml(GoalRow, { goal, scene: { subjects: [] }, isAttempt: false, isJudged: false });
-  return { firstTask: goalKey(step, goal.number ?? first), goalHtml, help };
+  return { firstTask: answer.key, goalHtml, help };
 }

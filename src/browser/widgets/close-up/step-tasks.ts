@@ -3,7 +3,6 @@ import { computed } from '@preact/signals';
 import { goalKey } from '../../../explain/progress-keys.ts';
 import type { Goal } from '../../pictures/close-ups/close-up.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
-import type { Settings } from '../../pictures/close-ups/settings.ts';
 import { noteWarmUp } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
@@ -13,8 +12,8 @@ import { saveGoals } from './save-goals.ts';
 export interface GoalHelp {
   /** A hint that the reader can ask for. Backticks mark code. */
   readonly hint?: string | undefined;
-  /** The settings that solve the goal in the book's program. Undefined if the goal takes code. */
-  readonly answer?: Settings | undefined;
+  /** The card's text with the book's answer. Undefined for the warm-up. */
+  readonly solved?: string;
 }
 
 export interface StepTask extends GoalHelp {

@@ -30,8 +30,8 @@ export const withPlugin =
   (program: string): string =>
     withFile(program, 'plugin.ts', plugin);
 
-/** The solutions to each step's goals. A step's first goal can always be reached with the controls alone. */
-export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>> = {
+/** The solutions to each step's goals, in the order of the close-up's `goals`. */
+export const solutions: Readonly<Record<string, readonly Solution[]>> = {
   // The client
   'command-line': [{ flags: ['--labels app=shop'] }, { image: 'redis', flags: ['--labels app=shop'] }],
   kubeconfig: [

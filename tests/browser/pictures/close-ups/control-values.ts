@@ -1,9 +1,10 @@
 import type { Setting } from '../../../../src/browser/pictures/close-ups/settings.ts';
 
-/** Lists the [setting, value] pairs that the controls in `html` offer. A slider gives only its two ends. */
+/** Lists the [setting, value] pairs that the controls in `html` offer. */
 export function controlValues(
   html: string,
   settings: Readonly<Record<string, Setting>>,
+  sliders: 'both ends' | 'every notch' = 'both ends',
 ): [string, Setting][] {
   return html
     .split('data-setting="')
@@ -22,6 +23,7 @@ export function controlValues(
       const choices = [...control.matchAll(/data-value="(".*?"|\[.*?\]|[^"]+)"/g)].map(
         ([, json = '']) => JSON.parse(json) as Setting,
       );
-      return [...slider.slice(0, 1), ...slider.slice(-1), ...choices].map((value) => [name, value]);
+      const notches = sliders === 'every notch' ? slider : [...slider.slice(0, 1), ...slider.slice(-1)];
+      return [...notches, ...choices].map((value) => [name, value]);
     });
 }

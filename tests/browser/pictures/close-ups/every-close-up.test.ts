@@ -11,9 +11,11 @@ import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-u
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
 import { cellsIn, withEdits } from '../../../../src/generator/content/mdx/mdx-cells.ts';
+import { isSideTrip } from '../../../../src/generator/content/route.ts';
 import { partTwoSteps } from '../../../../src/generator/content/steps.ts';
 import { whatIfsIn } from '../../../../src/generator/content/what-ifs.ts';
 import { solutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
+import { goalsOf } from '../../../../src/generator/content/workshop/step-goals.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
 import { ruleFileOf } from '../../../../src/runtime/parse-card.ts';
 import { CELLS_FOLDER, runCell } from '../../../content/run-cell.ts';
@@ -54,6 +56,16 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
   };
 
   const text = readFileSync(`content/steps/${step}.mdx`, 'utf8');
+  /** The index of the goal that the card opens with, or -1 for the warm-up. */
+  const firstGoal = Number(/ goal=\{(\d)\}/.exec(text)?.[1] ?? 0) - 1;
+  const isOnRoute = partTwoSteps().some((each) => each.name === step && !isSideTrip(each));
+
+  test.runIf(isOnRoute)('the first task is a goal, which no single use of a control solves', async () => {
+    expect(firstGoal).toBeGreaterThanOrEqual(0);
+    const settings = readSettings(programOf(closeUp), closeUp.settings);
+    for (const [name, value] of controlValues((await play(closeUp)).html, settings, 'every notch'))
+      expect((await play(closeUp, { [name]: value }, firstGoal)).isGoalMet, `${name} = ${value}`).toBe(false);
+  });
 
   test('the step’s main text has only one program, which contains every control’s setting', async () => {
     const main = text.split(/^## More/m)[0] ?? '';
@@ -126,15 +138,14 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     }
   });
 
-  test('the card opens on a file that its first task changes', () => {
+  test('the card opens on a file that its first task changes', async () => {
     const { edits = [] } = cellsIn(text).find(({ file }) => file === closeUp.program) ?? {};
     const tab = /<Cell file="steps\/[^>]*? tab="([^"]+)"/.exec(text)?.[1];
     const original = programOf(closeUp);
-    const answer = solutions[step]?.[Number(/ goal=\{(\d)\}/.exec(text)?.[1]) - 1];
-    // A card with a plugin or a hook opens on that file, which its warm-up edits.
+    // Off the route, a card with a plugin or a hook opens on that file, which its warm-up edits.
     const done =
-      typeof answer === 'object' && !ruleFileOf(original)
-        ? withSettings(original, answer, closeUp.settings)
+      firstGoal >= 0 && (isOnRoute || !ruleFileOf(original))
+        ? ((await goalsOf(step))[firstGoal]?.solved ?? original)
         : withEdits(step, original, edits);
     expect(fileIn(done, tab)).not.toBe(fileIn(original, tab));
   });
