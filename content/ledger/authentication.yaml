@@ -1,3 +1,15 @@
+simulator:
+  - apiserver/authentication.ts
+  - apiserver/authenticators/x509.ts
+  - apiserver/authenticators/service-account-token.ts
+  - apiserver/filters/impersonation.ts
+  - apiserver/audit/audit-log.ts
+upstream:
+  - { source: staging/src/k8s.io/apiserver/pkg/server/config.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/authentication/request/x509/x509.go }
+  - { source: pkg/serviceaccount/claims.go }
+notes:
+  hmac: The book’s API server signs tokens with HMAC. A real one uses a key pair, usually RSA.
 claims:
   no-users:
     - { source: staging/src/k8s.io/apiserver/pkg/authentication/user/user.go, function: Info }
@@ -47,4 +59,3 @@ waived:
     - You might guess your kubeconfig
   direction:
     - It also creates a token
-    - The first one that recognizes

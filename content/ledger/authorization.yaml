@@ -1,3 +1,18 @@
+simulator:
+  - apiserver/authorization.ts
+  - apiserver/authorizers/registry.ts
+  - plugin-api/authorization/rbac-rules.ts
+  - apiserver/auth/escalation.ts
+  - apiserver/authorizers/node.ts
+  - apiserver/authorizers/rbac.ts
+upstream:
+  - { source: staging/src/k8s.io/apiserver/pkg/authorization/union/union.go }
+  - { source: pkg/kubeapiserver/authorizer/reload.go }
+  - { source: plugin/pkg/auth/authorizer/rbac/rbac.go }
+  - { source: pkg/registry/rbac/validation/rule.go }
+notes:
+  in-the-audit-log: The API server’s decisions about your request and the scheduler’s match the audit log of the cluster we recorded.
+  always-allow: Our recorded API server has kubeadm’s --authorization-mode=Node,RBAC. Without any authorizers, it would allow everything.
 claims:
   always-allow:
     - { ledger: c10 }
@@ -44,7 +59,4 @@ waived:
   direction:
     - This program creates Jane's role
     - Add --as jane
-    - The first is for your Pod
-    - The second is for the scheduler
-    - It asks one authorizer after another
     - The verb escalate

@@ -1,6 +1,11 @@
+simulator:
+  - scheduler/bind.ts
+  - scheduler/plugins/default-binder.ts
+upstream:
+  - { source: pkg/scheduler/schedule_one.go }
+  - { source: pkg/scheduler/framework/plugins/defaultbinder/default_binder.go }
+  - { source: pkg/registry/core/pod/storage/storage.go }
 claims:
-  event-follows:
-    - { ledger: m10 }
   in-its-own-memory:
     - { source: pkg/scheduler/schedule_one.go, function: Scheduler.assume }
     - { recording: scheduler/cycle-order.json, at: [cycle.10, cycle.11, cycle.12], holds: [PreBind, Bind, PostBind] }
@@ -14,9 +19,6 @@ claims:
   three-calls:
     - { recording: scheduler/cycle-order.json, at: [cycle.8, cycle.12], holds: [Reserve, Unreserve runs in reverse order, PostBind] }
     - { source: pkg/scheduler/schedule_one.go, function: Scheduler.bindingCycle }
-  events-of-this-step:
-    - { ledger: c23 }
-    - { cell: evidence/binding.ts, holds: [node-1, PodScheduled] }
   undone:
     - { cell: handoff/diary.ts, holds: unlucky }
   first-binder:

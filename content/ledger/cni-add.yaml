@@ -1,3 +1,12 @@
+simulator:
+  - cni/cni.ts
+  - cni/ptp.ts
+upstream:
+  - { source: plugins/main/ptp/ptp.go, project: CNI plugins }
+  - { source: plugins/ipam/host-local/backend/allocator/allocator.go, project: CNI plugins }
+  - { source: internal/cri/server/cni_conf_syncer.go, project: containerd }
+notes:
+  address-last: kubectl get pods -o wide shows <none> until the kubelet reports the address. For your Pod, that report doesn’t go out until nginx is running.
 claims:
   no-add-on:
     - { source: pkg/kubelet/nodestatus/setters.go, function: ReadyCondition }
@@ -38,9 +47,6 @@ claims:
   host-network:
     - { recording: story/scenarios/host-network.json, at: [e0033, e0099, e0107], holds: 172.18.0.3 }
     - { source: internal/cri/server/sandbox_run.go, function: criService.RunPodSandbox, project: containerd }
-  two-ends:
-    - { recording: story/nginx.json, at: e0089, holds: [veth90a5c29e, sandbox] }
-    - { source: plugins/main/ptp/ptp.go, function: setupContainerVeth, project: CNI plugins }
   cut:
     - { cell: node/cut-the-cable.ts, holds: [10.244.1.1/32, 200 OK] }
     - { source: plugins/main/ptp/ptp.go, function: setupContainerVeth, project: CNI plugins }
@@ -62,7 +68,6 @@ waived:
     - Later, when nginx starts
   direction:
     - To see them
-    - This is what containerd
     - The plugin turns on IP forwarding
     - The last two lines undo that
   comparison:

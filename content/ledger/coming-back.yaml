@@ -1,3 +1,8 @@
+simulator:
+  - controllers/workloads/replicaset-controller.ts
+upstream:
+  - { source: pkg/controller/replicaset/replica_set.go }
+  - { source: pkg/controller/controller_ref_manager.go }
 claims:
   missed:
     - { cell: steps/coming-back.ts, whatIf: Delete both while it’s stopped, holds: Running }

@@ -1,3 +1,11 @@
+simulator:
+  - kubectl/command-line/flags.ts
+  - kubectl/run.ts
+  - kubectl/resource/overrides.ts
+upstream:
+  - { source: staging/src/k8s.io/kubectl/pkg/cmd/run/run.go }
+  - { source: staging/src/k8s.io/kubectl/pkg/generate/versioned/run.go }
+  - { source: staging/src/k8s.io/kubectl/pkg/cmd/util/override_options.go }
 claims:
   port:
     - { cell: steps/command-line.ts, whatIf: Add --port 80, holds: 'containerPort: 80' }
@@ -5,9 +13,6 @@ claims:
   document:
     - { recording: kubectl/run.json, at: run-headline-warm, holds: '"kind":"Pod","apiVersion":"v1"' }
     - { source: staging/src/k8s.io/kubectl/pkg/generate/versioned/run.go, function: BasicPod.Generate }
-  verbose:
-    - { source: staging/src/k8s.io/client-go/rest/request.go, function: logBody }
-    - { recording: kubectl/run-help.json, at: run-v8, holds: [Request Body, Response Body, truncated] }
   dry-run:
     - { recording: kubectl/run-dryrun.json, at: dry-client-exists, holds: '"requests":[]' }
   dry-run-server:
@@ -42,7 +47,5 @@ claims:
     - { cell: steps/command-line.ts, holds: 'image: nginx' }
     - { claim: created/typing-error }
 waived:
-  direction:
-    - Try it in the terminal
   said again:
     - You type kubectl run nginx

@@ -1,3 +1,13 @@
+simulator:
+  - containerd/spec/oci-spec.ts
+  - kubelet/containers/service-environment.ts
+  - containerd/spec/security-context.ts
+upstream:
+  - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go }
+  - { source: pkg/kubelet/envvars/envvars.go }
+  - { source: internal/cri/server/container_create.go, project: containerd }
+notes:
+  one-shim: On the node that we recorded, one helper process, called a shim, looks after both nginx and pause.
 claims:
   one-shim:
     - { ledger: m24 }
@@ -26,9 +36,6 @@ claims:
     - { cell: node/service-variables.ts, holds: SHOP_SERVICE_HOST }
     - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.makeEnvironmentVariables }
     - { cell: node/service-variables.ts, holds: SHOP_SERVICE_HOST }
-  created:
-    - { cell: evidence/starts-nothing.ts, holds: [container created, runc create] }
-    - { ledger: m22 }
   read-only:
     - { cell: node/read-only.ts, holds: [/run/nginx.pid, Read-only file system] }
   command-keeps:
@@ -36,10 +43,6 @@ claims:
   foreground:
     - { cell: steps/create-container.ts, holds: '/docker-entrypoint.sh nginx -g daemon off;' }
     - { source: cmd/containerd-shim-runc-v2/task/service.go, function: service.handleInitExit, project: containerd }
-  env:
-    - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.makeEnvironmentVariables }
-    - { cell: node/config-json.ts, holds: COLOR=blue }
-    - { cell: steps/create-container.ts, holds: HOSTNAME=nginx }
 waived:
   said again:
     - By default, containerd puts

@@ -1,3 +1,14 @@
+simulator:
+  - kubectl/run.ts
+  - apiserver/managed-fields/updater.ts
+  - kubectl/printers/printers.ts
+  - apiserver/negotiation/table.ts
+upstream:
+  - { source: staging/src/k8s.io/cli-runtime/pkg/printers/name.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go }
+  - { source: staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/structuredmerge.go }
+notes:
+  bound-first: The picture shows one thing at a time, but the scheduler picks node-1 before kubectl has even exited.
 claims:
   phase-pending:
     - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.PrepareForCreate }

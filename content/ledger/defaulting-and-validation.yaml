@@ -1,3 +1,11 @@
+simulator:
+  - apiserver/defaults/pod.ts
+  - apiserver/validation/pods/containers.ts
+  - apiserver/validation/pods/pod-update.ts
+upstream:
+  - { source: pkg/apis/core/v1/defaults.go }
+  - { source: pkg/apis/core/validation/validation.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/registry/rest/create.go }
 claims:
   before-admission:
     - { ledger: c02 }

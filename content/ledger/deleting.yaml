@@ -1,3 +1,12 @@
+simulator:
+  - kubelet/pods/kill-pod.ts
+  - linux/process.ts
+  - containerd/tasks/stop-containers.ts
+upstream:
+  - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/registry/rest/delete.go }
+notes:
+  recorded: We deleted an nginx Pod whose preStop hook ran sleep 3. The kubelet ran the hook, and then called StopContainer with a timeout of 27 seconds. nginx exited right away, and about a second later, the kubelet deleted the Pod with a grace period of 0.
 claims:
   saves:
     - { cell: steps/deleting.ts, whatIf: Add the handler, holds: That took 11 s }
@@ -61,9 +70,6 @@ claims:
     - { recording: story/scenarios/delete-prestop.json, at: [e0140, e0144, e0214], holds: [sleep, '27', 'gracePeriodSeconds: 0'] }
   grace:
     - { claim: deleting/mark }
-  confirms:
-    - { claim: deleting/removal }
-    - { claim: deleting/kill }
 waived:
   said again:
     - The script never finds out

@@ -1,6 +1,15 @@
+simulator:
+  - apiserver/storage/storage.ts
+  - etcd/etcd.ts
+  - etcd/members/raft-node.ts
+  - raft/leadership.ts
+  - raft/raft.ts
+  - etcd/key-value-store.ts
+upstream:
+  - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/compact.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go }
 claims:
-  event-lease:
-    - { ledger: m08 }
   the-key:
     - { recording: story/nginx.json, at: e0004, holds: /registry/pods/default/nginx }
   overlap:
@@ -43,16 +52,9 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/server/options/etcd.go, function: EtcdOptions.maybeApplyResourceTransformers }
   timed-out:
     - { cell: evidence/stored-anyway.ts, holds: ['etcdserver: request timed out', Running] }
-  one-answer:
-    - { ledger: c12 }
 waived:
-  direction:
-    - A new object is stored only
-    - A change is stored only
-    - A member confirms an entry only
   said again:
     - Many clusters keep
   guess:
     - Maybe it's just a network problem
     - If the last member kept writing
-    - If you sent a resourceVersion, it

@@ -1,3 +1,12 @@
+simulator:
+  - scheduler/filter.ts
+  - scheduler/queue/queue.ts
+  - scheduler/plugins/taint-toleration.ts
+upstream:
+  - { source: pkg/scheduler/schedule_one.go }
+  - { source: pkg/scheduler/backend/queue/scheduling_queue.go }
+notes:
+  enough: On a cluster with more than 100 nodes, the scheduler by default stops when it has found enough nodes that could run the Pod.
 claims:
   yours-last:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.expandMultiPointPlugins }
@@ -35,10 +44,6 @@ claims:
   preempted:
     - { source: pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go, function: DefaultPreemption.SelectVictimsOnNode }
     - { cell: handoff/make-room.ts, holds: urgent }
-  batching:
-    - { source: pkg/scheduler/framework/plugins/podtopologyspread/plugin.go, function: PodTopologySpread.SignPod }
-    - { recording: story/nginx.json, at: [e0011, e0032], holds: [no node hint available, pod_not_batchable] }
-    - { ledger: m09 }
   enough:
     - { recording: scheduler/cycle-order.json, holds: [below 100 nodes all are searched, nodes/125] }
     - { source: pkg/scheduler/schedule_one.go, function: Scheduler.numFeasibleNodesToFind }

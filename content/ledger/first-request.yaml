@@ -1,3 +1,10 @@
+simulator:
+  - kube-proxy/bounded-frequency-runner.ts
+  - kube-proxy/rules.ts
+upstream:
+  - { source: pkg/proxy/iptables/proxier.go }
+  - { source: pkg/proxy/topology.go }
+  - { source: pkg/proxy/runner/bounded_frequency_runner.go }
 claims:
   port-80:
     - { cell: steps/first-request.ts, holds: web-1 answered 3 }
@@ -48,11 +55,6 @@ claims:
   headless:
     - { source: plugin/kubernetes/kubernetes.go, function: Kubernetes.findServices, project: CoreDNS }
     - { source: pkg/proxy/util/utils.go, function: ShouldSkipService }
-  min-sync:
-    - { source: pkg/proxy/runner/bounded_frequency_runner.go, function: BoundedFrequencyRunner.Loop }
-    - { source: pkg/proxy/apis/config/v1alpha1/defaults.go, function: SetDefaults_KubeProxyConfiguration }
-  terminating:
-    - { source: pkg/proxy/topology.go, function: CategorizeEndpoints }
   modes:
     - { source: cmd/kube-proxy/app/server_linux.go, function: ProxyServer.createProxier }
     - { source: pkg/proxy/ipvs/proxier.go, function: Proxier.syncService }

@@ -1,3 +1,11 @@
+simulator:
+  - containerd/pull-image.ts
+  - kubelet/images/image-manager.ts
+upstream:
+  - { source: pkg/kubelet/images/image_manager.go }
+  - { source: pkg/kubelet/images/puller.go }
+  - { source: internal/cri/server/images/image_pull.go, project: containerd }
+  - { source: core/unpack/unpacker.go, project: containerd }
 claims:
   names:
     - { recording: story/nginx.json, at: e0146, holds: ['"image":"nginx:latest"'] }
@@ -9,15 +17,13 @@ claims:
     - { recording: story/nginx-cached.json, at: e0100, holds: [HEAD] }
   size:
     - { recording: story/nginx.json, at: e0232, holds: [315ms, '6443870'] }
-    - { cell: node/pull.ts, holds: 'layer' }
+    - { cell: evidence/pull.ts, holds: 'layer' }
     - { ledger: c30 }
     - { source: core/unpack/unpacker.go, function: Unpacker.unpack, project: containerd }
   digest:
     - { recording: story/nginx.json, at: e0156, holds: ['"header.docker-content-digest":"sha256:'] }
     - { recording: story/nginx.json, at: e0156, holds: [header.docker-content-digest] }
     - { source: core/remotes/docker/resolver.go, function: dockerResolver.Resolve, project: containerd }
-  ten-requests:
-    - { cell: node/pull.ts, holds: HEAD }
   reasons:
     - { cell: steps/image-pull.ts, whatIf: Mistype the tag, holds: ErrImagePull }
     - { source: pkg/kubelet/images/image_manager.go, function: imageManager.pullImage }
@@ -60,8 +66,6 @@ claims:
   own-layer:
     - { cell: node/layers.ts, holds: /hello }
     - { source: plugins/snapshots/overlay/overlay.go, function: snapshotter.mounts, project: containerd }
-  three-at-once:
-    - { ledger: c30 }
   same-tag:
     - { source: core/remotes/docker/resolver.go, function: dockerResolver.Resolve, project: containerd }
   contents:
@@ -84,6 +88,5 @@ waived:
     - But all you typed
     - A tag can point
   direction:
-    - The first one asks
     - To use another
     - Suppose that node-1

@@ -1,3 +1,12 @@
+simulator:
+  - kubectl/load-kubeconfig.ts
+  - kubectl/clientcmd/in-cluster.ts
+  - kubectl/clientcmd/client-config.ts
+  - kubectl/session.ts
+upstream:
+  - { source: staging/src/k8s.io/client-go/tools/clientcmd/loader.go }
+  - { source: staging/src/k8s.io/client-go/tools/clientcmd/client_config.go }
+  - { source: staging/src/k8s.io/client-go/tools/clientcmd/merged_client_builder.go }
 claims:
   default-namespace:
     - { recording: kubectl/kubeconfig.json, at: kc-env-one, holds: 'in the namespace "default"' }

@@ -1,3 +1,12 @@
+simulator:
+  - kubelet/server/container-logs.ts
+  - apiserver/resources/pods/kubelet-connections.ts
+upstream:
+  - { source: pkg/registry/core/pod/rest/subresources.go }
+  - { source: pkg/kubelet/server/server.go }
+notes:
+  recorded: We ran these commands on a real node. The connections to port 10250 belonged to the API server, and containerd had 0.log open. Then we stopped the kubelet, stopped containerd, and deleted the Pod. In place of a dead machine, we used a firewall rule that drops the packets of port 10250. On some networks, a call to a dead machine fails sooner, with “no route to host”.
+  lingering: We deleted five Pods. Two seconds later, one log file was gone. The others were gone a minute after that. The book’s kubelet removes them right away.
 claims:
   last-line:
     - { cell: steps/logs-and-exec.ts, holds: HEAD / }

@@ -1,3 +1,13 @@
+simulator:
+  - apiserver/mutating-admission.ts
+  - apiserver/admission/plugins/service-account.ts
+upstream:
+  - { source: pkg/kubeapiserver/options/plugins.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/admission/reinvocation.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/mutating/dispatcher.go }
+  - { source: plugin/pkg/admission/serviceaccount/admission.go }
+notes:
+  limits-request: The plugins’ order is built in. In our recording, LimitRanger looks for the namespace’s limits before ServiceAccount gets a turn.
 claims:
   limits-request:
     - { ledger: c04 }

@@ -1,3 +1,11 @@
+simulator:
+  - controllers/node-lifecycle/taint-eviction-controller.ts
+  - controllers/node-lifecycle/node-lifecycle-controller.ts
+upstream:
+  - { source: pkg/controller/nodelifecycle/node_lifecycle_controller.go }
+  - { source: pkg/controller/tainteviction/taint_eviction.go }
+notes:
+  recorded: We stopped a real kubelet. About 50 seconds later, its node was NotReady and tainted, and kubectl still showed its Pod as 1/1 and Running. Another 300 seconds later, the Pod was Terminating. It stayed that way until we started the kubelet again.
 claims:
   refuses:
     - { source: staging/src/k8s.io/kubectl/pkg/drain/filters.go, function: 'Helper.daemonSetFilter, Helper.localStorageFilter and Helper.unreplicatedFilter' }

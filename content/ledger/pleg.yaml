@@ -1,3 +1,12 @@
+simulator:
+  - kubelet/pleg.ts
+  - kubelet/containers/crash-back-off.ts
+  - kubelet/pod-worker.ts
+upstream:
+  - { source: pkg/kubelet/pleg/generic.go }
+  - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go }
+notes:
+  on-demand: Since Kubernetes 1.36, PLEG runs an extra check as soon as a Pod’s containers have been started. In older versions, you’d have seen ContainerCreating for another half second.
 claims:
   round:
     - { ledger: c40 }
@@ -6,9 +15,6 @@ claims:
     - { ledger: c42 }
     - { ledger: c41 }
     - { source: pkg/kubelet/pleg/generic.go, function: GenericPLEG.RequestRelist }
-  exit-noticed:
-    - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
-    - { cell: first-breath/noticed.ts, holds: ['887 ms', '907 ms', '2887 ms', '3577 ms', ContainerDied] }
   unhealthy:
     - { source: pkg/kubelet/pleg/generic.go, function: GenericPLEG.Healthy }
     - { source: pkg/kubelet/runtime.go, function: runtimeState.runtimeErrors }
@@ -41,11 +47,9 @@ claims:
     - { cell: errors/crash-loop.ts, holds: CrashLoopBackOff }
   forgiven:
     - { source: pkg/kubelet/kubelet.go, function: NewMainKubelet }
-  sandbox-too:
-    - { recording: story/nginx.json, at: [e0260, e0262], holds: ContainerStarted }
   first-check:
     - { claim: pleg/on-demand }
-    - { claim: pleg/sandbox-too }
+    - { recording: story/nginx.json, at: [e0260, e0262], holds: ContainerStarted }
   wakes-sync:
     - { source: pkg/kubelet/kubelet.go, function: Kubelet.syncLoopIteration and isSyncPodWorthy }
 waived:
@@ -55,6 +59,4 @@ waived:
   direction:
     - A probe goes next to
     - These commands use your first node
-    - PLEG compares what containerd says now
-    - And this is how long
     - Suppose that the container fails

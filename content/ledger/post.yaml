@@ -1,3 +1,14 @@
+simulator:
+  - wire/http-round-trip.ts
+  - apiserver/request/request-info.ts
+  - apiserver/decoding/decode.ts
+  - api/go-json/go-decoder.ts
+upstream:
+  - { source: staging/src/k8s.io/client-go/rest/request.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go }
+notes:
+  seventy-ms: The book’s times assume that kubectl’s cache is full. Then your Pod leaves 70 ms after you press Enter.
 claims:
   name-taken:
     - { cell: steps/post.ts, whatIf: Run it twice, holds: [AlreadyExists, '409'] }

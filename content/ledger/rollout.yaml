@@ -1,3 +1,12 @@
+simulator:
+  - kube-proxy/rules.ts
+upstream:
+  - { source: pkg/controller/deployment/rolling.go }
+  - { source: pkg/proxy/topology.go }
+  - { source: pkg/proxy/runner/bounded_frequency_runner.go }
+notes:
+  measured: We restarted two nginx Pods on a real cluster, with about 20 requests a second, and ran each experiment twice. Plain nginx lost 10 of 536 requests, and then 12 of 548. With a readiness probe, it lost 11 of 578 and 5 of 388. With a preStop sleep of five seconds as well, it lost none of 532 and none of 579.
+  measured-order: In the first run, an old Pod got its stop signal 15 ms after we saw it deleted, and its port was closed after 0.3 seconds. Its rule stayed for 1.1 seconds. That machine was busy, so its Pods stopped more slowly than the book’s.
 claims:
   program:
     - { cell: steps/rollout.ts, holds: Lost requests }
@@ -62,8 +71,6 @@ claims:
     - { recording: life/rollout-prestop.json, at: runs.1.requests, holds: ["sent: 579", "lost: 0"] }
   measured-order:
     - { recording: life/rollout-plain.json, at: [a59, a60, a65, a78], holds: ["15029", "15044", "15316", "16090"] }
-  last-resort:
-    - { source: pkg/proxy/topology.go, function: CategorizeEndpoints }
 waived:
   direction:
     - Next to the image, add

@@ -1,3 +1,10 @@
+simulator:
+  - containerd/run-pod-sandbox.ts
+  - containerd/spec/oci-spec.ts
+upstream:
+  - { source: internal/cri/server/sandbox_run.go, project: containerd }
+  - { source: internal/cri/server/podsandbox/sandbox_run_linux.go, project: containerd }
+  - { source: build/pause/linux/pause.c }
 claims:
   port-taken:
     - { cell: steps/run-pod-sandbox.ts, whatIf: Share the node’s network, holds: ['0.0.0.0:80 failed', Address already in use] }
@@ -9,7 +16,8 @@ claims:
   pause-c:
     - { source: build/pause/linux/pause.c, function: main }
   what-pause-keeps:
-    - { claim: run-pod-sandbox/network-without-process }
+    - { ledger: c25 }
+    - { cell: evidence/inside-run-pod-sandbox.ts, holds: [portmap ADD, runc create] }
     - {
         recording: story/runc.json,
         at: containers.nginx.config.json.linux.namespaces,
@@ -25,9 +33,6 @@ claims:
   order:
     - { recording: story/nginx.json, at: [e0085, e0087, e0088, e0094, e0126, e0129, e0131] }
     - { source: internal/cri/server/sandbox_run.go, function: criService.RunPodSandbox, project: containerd }
-  network-without-process:
-    - { ledger: c25 }
-    - { cell: node/inside-run-pod-sandbox.ts, holds: [portmap ADD, runc create] }
   three-processes:
     - { cell: node/namespaces.ts, holds: [/pause, /docker-entrypoint.sh, sleep] }
   pinned:

@@ -1,3 +1,16 @@
+simulator:
+  - runc/system-calls.ts
+  - runc/runc.ts
+  - containerd/spec/security-context.ts
+upstream:
+  - { source: libcontainer/nsenter/nsexec.c, project: runc }
+  - { source: libcontainer/process_linux.go, project: runc }
+  - { source: libcontainer/standard_init_linux.go, project: runc }
+  - { source: libcontainer/exeseal/overlayfs_linux.go, project: runc }
+notes:
+  relay: "The picture shows one process, but it takes four to create a container: runc create and three helpers. One reason is that a process can’t enter a new PID namespace; only its children can. The last helper becomes PID 1."
+  cgroup-v2: The book’s kernel is simulated. It generates the system calls from the container’s configuration, in the order we recorded. The cluster we recorded used cgroup v1, and the book shows the calls for v2. With v2, each container gets its own cgroup namespace, unless it’s privileged.
+  recorded-order: "We recorded runc’s system calls. It runs from a read-only copy of itself, and it installs a seccomp filter before it drops capabilities, unless the Pod sets allowPrivilegeEscalation: false."
 claims:
   recorded-order:
     - { ledger: c37 }
@@ -76,7 +89,6 @@ waived:
     - To ask the node for its containers
     - Run these commands as root
     - The second one looks up
-    - This is where PID 1 waits
     - Your Pod's command has a typo
     - Set a limit of 64 MiB
   said again:

@@ -1,3 +1,12 @@
+simulator:
+  - scheduler/score.ts
+  - scheduler/plugins/image-locality.ts
+upstream:
+  - { source: pkg/scheduler/schedule_one.go }
+  - { source: pkg/scheduler/framework/runtime/framework.go }
+  - { source: pkg/scheduler/framework/plugins/imagelocality/image_locality.go }
+notes:
+  same-marks: On the cluster we recorded, the scheduler’s log has the same points and totals as the book.
 claims:
   three-left:
     - { recording: story/nginx.json, at: [e0012, e0028, e0029, e0030], holds: [control-plane, NoSchedule, node-1, node-2, node-3] }
@@ -83,14 +92,9 @@ claims:
     - { cell: handoff/tie.ts, holds: tie-14 }
   same-marks:
     - { recording: story/nginx.json, at: [e0016, e0028, e0029, e0030], holds: ["300", "397", "394", "96"] }
-  first-megabytes:
-    - { source: pkg/scheduler/framework/plugins/imagelocality/image_locality.go, function: calculatePriority }
-    - { recording: scheduler/imagelocality.json, at: below-threshold, holds: ImageLocality }
 waived:
   guess:
     - Your plugin gives it 100 points
-  said again:
-    - If only one node is left
   direction:
     - In chapter 3
     - If your code reads a label

@@ -81,7 +81,7 @@ claims:
     - { claim: runc/fifo }
   reports:
     - { claim: pleg/on-demand }
-    - { claim: status-patch/five-writes }
+    - { ledger: m27 }
   only-stored:
     - { source: pkg/printers/internalversion/printers.go, function: printPod }
   service:

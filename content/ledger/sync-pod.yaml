@@ -1,3 +1,14 @@
+simulator:
+  - kubelet/pod-worker.ts
+upstream:
+  - { source: pkg/kubelet/pod_workers.go }
+  - { source: pkg/kubelet/kubelet.go }
+  - { source: pkg/kubelet/volumemanager/volume_manager.go }
+  - { source: pkg/volume/util/atomic_writer.go }
+notes:
+  reports-first: Before the first sync, the kubelet checks that the Pod fits. It reports the Pod as ContainerCreating before it waits for the volumes.
+  where-it-goes: We timed 20 Pod startups on a real node that already had the image. The wait for the volume was the longest part there, too.
+  token: The kubelet requests a token for the Pod’s volume, and replaces it about every 48 minutes. The API server only accepts the token as long as the Pod exists.
 claims:
   unused:
     - { source: pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go, function: desiredStateOfWorldPopulator.processPodVolumes }
@@ -15,9 +26,6 @@ claims:
     - { recording: story/nginx.json, at: e0060, holds: [hostIP, startTime, ContainerCreating] }
     - { ledger: m11 }
     - { ledger: m12 }
-  two-loops:
-    - { source: pkg/kubelet/volumemanager/volume_manager.go, function: volumeManager.WaitForAttachAndMount }
-    - { ledger: m16 }
   loops:
     - { source: pkg/kubelet/volumemanager/volume_manager.go, function: volumeManager.WaitForAttachAndMount }
     - { ledger: m16 }
@@ -53,8 +61,6 @@ claims:
     - { ledger: m14 }
   where-it-goes:
     - { recording: story/timings.json, at: results.cached.phases, holds: [717, 185.4, 86, 204.7, 108.4] }
-  pod-cgroup:
-    - { ledger: m15 }
   evicted:
     - { source: pkg/kubelet/eviction/eviction_manager.go, function: managerImpl.synchronize }
     - { cell: errors/evicted.ts, holds: Evicted }

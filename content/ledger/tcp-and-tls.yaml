@@ -1,3 +1,16 @@
+simulator:
+  - wire/certificates/certificate.ts
+  - wire/certificates/rsa.ts
+  - wire/tls/record.ts
+  - wire/dial-tcp-tls.ts
+  - wire/tls/handshake.ts
+  - wire/tls/key-schedule.ts
+  - wire/certificates/certificate-fields.ts
+upstream:
+  - { source: staging/src/k8s.io/apiserver/pkg/server/secure_serving.go }
+  - { source: staging/src/k8s.io/client-go/transport/transport.go }
+notes:
+  post-quantum: On your cluster, ClientHello and ServerHello may be bigger, because kubectl can agree on the key with ML-KEM, a method that’s designed to resist quantum computers. It was turned off in our recording.
 claims:
   knows-the-ca:
     - { cell: client/config-view.ts, holds: certificate-authority-data }
@@ -32,7 +45,7 @@ claims:
     - { cell: client/decrypt.ts, holds: '"image":"nginx"' }
   post-quantum:
     - { recording: wire/goclient-go126.json, at: connections.0.serverHello, holds: X25519MLKEM768 }
-    - { cell: client/records.ts, holds: [ClientHello, x25519] }
+    - { cell: evidence/records.ts, holds: [ClientHello, x25519] }
   certificate:
     - { cell: client/certificate.ts, holds: ['signatureValue: 256 bytes', 'subjectAltName: 8 names'] }
   long-calls:

@@ -1,3 +1,14 @@
+simulator:
+  - apiserver/validating-admission.ts
+  - apiserver/admission/policies/validating-policies.ts
+  - apiserver/admission/webhook-dispatch.ts
+  - apiserver/admission/on-demand/resource-quota.ts
+upstream:
+  - { source: pkg/kubeapiserver/options/plugins.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/dispatcher.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/validating/dispatcher.go }
+notes:
+  quota-last: In our recording, PodSecurity is the third check. ResourceQuota is the last one, so it doesn’t count a Pod that another check rejects.
 claims:
   quota-last:
     - { ledger: c07 }
@@ -63,5 +74,3 @@ waived:
     - In chapter 2
     - This command checks all namespaces against
     - Before you label namespaces that are
-  direction:
-    - It evaluates all of them before

@@ -1,3 +1,13 @@
+simulator:
+  - apiserver/watch-cache.ts
+  - api/client/informer.ts
+upstream:
+  - { source: staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go }
+  - { source: staging/src/k8s.io/apiserver/pkg/storage/cacher/watch_cache.go }
+  - { source: pkg/registry/core/pod/strategy.go }
+  - { source: staging/src/k8s.io/client-go/tools/cache/reflector.go }
+notes:
+  opening-delay: Your Pod is stored 74 ms after you press Enter. Opening your own watch takes about 5 ms, so the times in this step’s program are that much later.
 claims:
   opening-delay:
     - { cell: steps/watch-fan-out.ts, holds: 79.000ms }
@@ -37,8 +47,6 @@ claims:
   one-watch-in-etcd:
     - { ledger: c16 }
     - { recording: story/experiments.json, at: watchCache, holds: ['28', '60'] }
-  first-heard:
-    - { recording: story/nginx.json, at: [e0036, e0040], holds: ['resourceVersion: 427', SyncLoop ADD] }
   informer:
     - { source: pkg/scheduler/scheduler.go, function: newPodInformer }
     - { source: staging/src/k8s.io/client-go/tools/cache/controller.go, function: processDeltas }

@@ -28,7 +28,7 @@ export function findUnprovenFacts(file: string): string[] {
     mistakes.push(
       `content/ledger/${section}.yaml: no sentence of ${file} begins with "${waiver}"; take it away`,
     );
-  const claimed = new Set(claimsIn(text).map(({ id }) => id));
+  const claimed = new Set([...claimsIn(text).map(({ id }) => id), ...Object.keys(ledger.notes)]);
   for (const name of Object.keys(ledger.claims).filter((each) => !claimed.has(each)))
     mistakes.push(`content/ledger/${section}.yaml: ${file} has no <Claim id="${name}">; take it away`);
   return mistakes;

@@ -24,6 +24,11 @@ import { findInRecording, toSearchableText } from './recording-lookup.ts';
 
 const texts = z.union([z.string(), z.number(), z.array(z.union([z.string(), z.number()]))]);
 
+const upstreamFile = z.strictObject({
+  source: z.string().regex(/\.(?:go|c|h|proto|json|yaml)$/),
+  project: z.enum(Object.keys(releases) as [UpstreamProject, ...UpstreamProject[]]).optional(),
+});
+
 const evidence = z.union([
   /**
    * A part of a recording. `at` is an entry's ID, a list of IDs, or a path. `holds` is text that it must
@@ -35,11 +40,7 @@ const evidence = z.union([
     holds: texts.optional(),
   }),
   /** A function in the upstream source. */
-  z.strictObject({
-    source: z.string().regex(/\.(?:go|c|h|proto|json|yaml)$/),
-    function: z.string().min(1),
-    project: z.enum(Object.keys(releases) as [UpstreamProject, ...UpstreamProject[]]).optional(),
-  }),
+  upstreamFile.extend({ function: z.string().min(1) }),
   /**
    * A cell whose output must contain `holds`. `whatIf` is the label of a `<WhatIf>` button to press first.
    * `slider` is a position of a chapter's experiment, after its warm-up.
@@ -57,6 +58,17 @@ const evidence = z.union([
 ]);
 
 const sectionLedger = z.strictObject({
+  /** The files behind a step, relative to packages/simulator/src. */
+  simulator: z
+    .array(z.string().refine((path) => existsSync(join('packages/simulator/src', path)), 'No such file'))
+    .default([]),
+  /** The upstream files behind a step, in addition to those that its claims cite. */
+  upstream: z.array(upstreamFile).default([]),
+  /**
+   * Sentences that only appear on `/claims/`, such as how we made a recording, or where the simulator differs.
+   * A note's evidence goes in `claims`, under the same ID.
+   */
+  notes: z.record(z.string(), z.string()).default({}),
   claims: z.record(z.string().regex(/^[a-z0-9-]+$/), z.array(evidence).min(1)).default({}),
   /** The opening words of sentences that need no evidence, grouped by the reason. */
   waived: z
@@ -89,7 +101,7 @@ export const ledgerFiles = (): string[] =>
  */
 export const ledgerOf = cacheUntilFilesChange((section: string): SectionLedger => {
   const file = join(folder, `${section}.yaml`);
-  if (!existsSync(file)) return { claims: {}, waived: {} };
+  if (!existsSync(file)) return sectionLedger.parse({});
   const { success, data, error } = sectionLedger.safeParse(parse(readText(file)) ?? {});
   if (success) return data;
   throw new Error(`${file}: ${z.prettifyError(error)}`);

@@ -1,6 +1,6 @@
-/** Collects the upstream source files that a step cites, in its links, claims and beliefs. */
+/** Collects the upstream source files that a step cites in its ledger. */
 
-import { type UpstreamProject, upstreamUrl } from '../links.ts';
+import { upstreamUrl } from '../links.ts';
 import type { SectionLedger } from './claims.ts';
 
 export interface CitedSource {
@@ -11,24 +11,17 @@ export interface CitedSource {
   readonly functions: readonly string[];
 }
 
-/** Returns the files that a step's MDX and its ledger cite, sorted by path. */
-export function findCitedSources(text: string, { claims }: Pick<SectionLedger, 'claims'>): CitedSource[] {
-  const source = (project: string | undefined, path: string, functions: readonly string[]) => ({
-    href: upstreamUrl((project ?? 'kubernetes') as UpstreamProject, path),
-    path,
-    functions,
-  });
-  const linked = [...text.matchAll(/<Upstream(?: project="([^"]+)")? path="([^"]+)"/g)].map(
-    ([, project, path = '']) => source(project, path, []),
+/** Returns the files that a step's ledger cites, sorted by path. */
+export function findCitedSources(ledger: Pick<SectionLedger, 'upstream' | 'claims'>): CitedSource[] {
+  const claimed = Object.values(ledger.claims).flatMap((pieces) => pieces.filter((each) => 'source' in each));
+  const files = [...ledger.upstream, ...claimed].map(
+    ({ source, project = 'kubernetes' }): CitedSource => ({
+      href: upstreamUrl(project, source),
+      path: source.replace(/^staging\/src\/k8s\.io\//, ''),
+      functions: [...new Set(claimed.filter((each) => each.source === source).map((each) => each.function))],
+    }),
   );
-  const claimed = Object.values(claims)
-    .flat()
-    .flatMap((each) => ('source' in each ? [source(each.project, each.source, [each.function])] : []));
-  const files = new Map<string, CitedSource>();
-  for (const { href, path, functions } of [...linked, ...claimed]) {
-    const known = files.get(href)?.functions ?? [];
-    const shown = path.replace(/^staging\/src\/k8s\.io\//, '');
-    files.set(href, { href, path: shown, functions: [...new Set([...known, ...functions])] });
-  }
-  return [...files.values()].sort((a, b) => (a.path < b.path ? -1 : 1));
+  return [...new Map(files.map((file) => [file.href, file])).values()].sort((a, b) =>
+    a.path < b.path ? -1 : 1,
+  );
 }

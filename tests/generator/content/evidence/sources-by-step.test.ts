@@ -2,16 +2,13 @@ import { expect, test } from 'vitest';
 import { findCitedSources } from '../../../../src/generator/content/evidence/sources-by-step.ts';
 
 test('findCitedSources lists each upstream file once, with all of its cited functions', () => {
-  const text = [
-    '<Upstream path="staging/src/k8s.io/client-go/rest/request.go" />',
-    '<Upstream project="runc" path="libcontainer/standard_init_linux.go" />',
-  ].join('\n');
   const source = 'staging/src/k8s.io/client-go/rest/request.go';
+  const upstream = [{ source }, { source: 'libcontainer/standard_init_linux.go', project: 'runc' as const }];
   const claims = {
     one: [{ source, function: 'Request.Do' }],
     other: [{ source, function: 'Request.request' }, { ledger: 'm01' }],
   };
-  expect(findCitedSources(text, { claims })).toEqual([
+  expect(findCitedSources({ upstream, claims })).toEqual([
     {
       href: 'https://github.com/kubernetes/kubernetes/tree/v1.36.4/staging/src/k8s.io/client-go/rest/request.go',
       path: 'client-go/rest/request.go',
