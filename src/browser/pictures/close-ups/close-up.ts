@@ -120,6 +120,8 @@ export interface Goal<Facts> {
   readonly idea?: string;
   /** Identifies the goal within its step, in saved work and in classes. Defaults to its position. */
   readonly number?: number;
+  /** Whether the controls alone can't reach the goal. An embed has no editor, so it points to the step. */
+  readonly needsCode?: boolean;
   /** If true, the goal isn't met when any Pod has failed. */
   readonly needsWorkingPods?: boolean;
   isMet(facts: Facts): boolean;

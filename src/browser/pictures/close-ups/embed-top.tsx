@@ -21,7 +21,10 @@ export function EmbedTop(props: FrameProps): ComponentChildren {
   const untouched = withSettings(original, { busyDay: isBusyDay }, closeUp.settings);
   const { isAttempt, startOver } = useAttempt(untouched, program);
   const [showsCode, setShowsCode] = useState(false);
-  const [goal, hasNext] = [closeUp.goals[index], index + 1 < closeUp.goals.length];
+  const [chosen, hasNext] = [closeUp.goals[index], index + 1 < closeUp.goals.length];
+  const goal = chosen?.needsCode
+    ? { ...chosen, idea: 'To edit the code, open this step in the book.' }
+    : chosen;
   const isJudged = !isPending && !isReplaying;
   const next = {
     label: hasNext ? 'Next goal' : 'First goal',

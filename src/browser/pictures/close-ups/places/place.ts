@@ -45,6 +45,15 @@ export type Places = Readonly<Record<string, Place>>;
 /** The value of a place where the reader has written something that no control can show. */
 export const CUSTOM = 'custom';
 
+/** Turns off a place's highlight in the editor. Use it for a setting that has no control. */
+export const unmarked = (place: Place): Place => ({
+  ...place,
+  find(text) {
+    const match = place.find(text);
+    return match && { ...match, range: undefined };
+  },
+});
+
 export const replaceRange = (text: string, [from, to]: Range, insert: string): string =>
   text.slice(0, from) + insert + text.slice(to);
 

@@ -2,7 +2,7 @@
 import { flagSwitch } from '../../places/command.ts';
 import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
-import { mapPlace, type Place, type Places } from '../../places/place.ts';
+import { mapPlace, type Place, type Places, unmarked } from '../../places/place.ts';
 
 const command = mapPlace(
   oneOf({
@@ -39,21 +39,11 @@ const inWebhook = (code: string): Place => ({
   file: 'webhook.ts',
 });
 
-/**
- * The `reinvokes` setting, without highlighting its code. The step has no control for it, but sites that
- * embed the step may set it.
- */
-const unmarkedReinvokes: Place = {
-  find(text) {
-    const match = reinvokes.find(text);
-    return match && { ...match, range: undefined };
-  },
-};
-
 export const settings: Places = {
   swapsImage: inWebhook("for (const container of spec.containers)\n  container.image = 'redis';"),
   addsCache: inWebhook("spec.containers.push({ name: 'cache', image: 'redis' });"),
   automount: { find: (text) => command.find(text) ?? overrides.find(text) },
   ...webhookSettings,
-  reinvokes: { ...unmarkedReinvokes, file: 'webhook.ts' },
+  // The step has no control for this, but sites that embed the step may set it.
+  reinvokes: { ...unmarked(reinvokes), file: 'webhook.ts' },
 };
