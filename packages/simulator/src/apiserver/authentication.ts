@@ -20,7 +20,6 @@ export function authenticate(
   connection: Connection,
   credentials: Credentials,
 ): UserInfo {
-  // region: authenticate
   let isInvalid = false;
   for (const authenticator of authenticators) {
     const user = authenticator(request, connection, credentials);
@@ -29,7 +28,6 @@ export function authenticate(
   }
   if (isInvalid) throw new StatusError(401, 'Unauthorized', 'Unauthorized');
   return anonymous;
-  // endregion
 }
 
 export const withGroup = (user: UserInfo, group: string): UserInfo =>

@@ -14,7 +14,6 @@ import {
 import type { UserInfo } from '../plugin-api/authorization/user-info.ts';
 import type { RequestInfo } from './request/request-info.ts';
 
-// region: union
 /** Asks each authorizer until one decides. If none does, returns all their reasons. */
 export function authorizeBy(
   authorizers: readonly Authorizer[],
@@ -31,7 +30,6 @@ export function authorizeBy(
   }
   return noOpinion(reasons.join('\n'));
 }
-// endregion
 
 export function attributesOf(user: UserInfo, info: RequestInfo): AuthorizerAttributes {
   return { ...info, user, fieldSelector: fieldRequirements(info.fieldSelector) };

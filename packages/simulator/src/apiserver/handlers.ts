@@ -36,7 +36,6 @@ const RESPONSE_MICROS = micros(200);
 /** One filter in the chain. It throws a StatusError to reject the request. */
 type Link = (context: RequestContext) => void | Promise<void>;
 
-// region: chain
 const handlerChain: readonly Link[] = [
   requestReceived,
   requestDeadline,
@@ -46,7 +45,6 @@ const handlerChain: readonly Link[] = [
   priorityAndFairness,
   authorization,
 ];
-// endregion
 
 export async function handleRequest(
   server: Server,

@@ -25,7 +25,6 @@ interface Round {
 
 type Rounds = Partial<Record<typeof MUTATING_POLICIES | typeof MUTATING_WEBHOOKS, Round>>;
 
-// region: admit
 /**
  * Runs mutating admission and returns the resulting object. If a webhook or a policy changes the object,
  * the whole chain runs once more, so that earlier plugins see the change.
@@ -47,9 +46,7 @@ export async function admit(
   }
   return admitted.object as KubeObject | undefined;
 }
-// endregion
 
-// region: mutate
 async function mutate(
   chain: Chain,
   attributes: AdmissionAttributes,
@@ -68,7 +65,6 @@ async function mutate(
   }
   return current;
 }
-// endregion
 
 /** Gives the plugin a copy of the object, and records what it changed. */
 async function admitBy(

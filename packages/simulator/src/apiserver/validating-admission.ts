@@ -9,7 +9,6 @@ import { type Chain, POLICY_GROUP, runPlugin } from './admission/links.ts';
 import { VALIDATING_POLICIES, VALIDATING_WEBHOOKS } from './admission/order.ts';
 import type { Webhooks } from './admission/webhooks.ts';
 
-// region: validate
 /** Runs the validating plugins, policies and webhooks. Throws if one refuses the object. */
 export async function validate(
   chain: Chain,
@@ -28,7 +27,6 @@ export async function validate(
     }
   }
 }
-// endregion
 
 /** Evaluates the cluster's ValidatingAdmissionPolicies. The CEL interpreter only loads if there are any. */
 async function validateByPolicies(attributes: AdmissionAttributes, context: AdmissionContext): Promise<void> {

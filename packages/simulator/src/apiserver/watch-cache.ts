@@ -211,7 +211,6 @@ export class WatchCache {
     return group;
   }
 
-  // region: concerned
   /** The watchers that may need this change, in the order in which they get it. */
   #watchersFor({ object, before }: Change): Iterable<Watcher> {
     const triggerOf = this.#triggerOf;
@@ -221,7 +220,6 @@ export class WatchCache {
     for (const value of values) watchers.push(...(this.#watchersByTrigger.get(value) ?? []));
     return watchers.sort((one, other) => one.turn - other.turn);
   }
-  // endregion
 
   #handleResponse({ events, step }: WatchResponse): void {
     this.#sim.step = step;
@@ -273,7 +271,6 @@ export class WatchCache {
     }
   }
 
-  // region: dispatch
   /** Sends a change: ADDED if the object newly matches the selector, DELETED if it no longer matches. */
   #dispatch(watcher: Watcher, { revision, key, object, before }: Change, shared: SharedEvents): void {
     if (revision <= watcher.from || !key.startsWith(watcher.prefix)) return;
@@ -289,7 +286,6 @@ export class WatchCache {
     }
     this.#send(watcher, event);
   }
-  // endregion
 
   #send(watcher: WatcherOptions, event: WatchEvent): void {
     const { type, object } = event;

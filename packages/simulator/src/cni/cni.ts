@@ -111,13 +111,11 @@ export class Cni implements CniState {
       await addLoopback().catch((error) => (failure = error));
     });
     await this.#sim.spend(LIST_STARTS_AFTER_MICROS);
-    // region: chain
     let result: CniResult | undefined;
     for (const config of configs) {
       const input = { ...config, ...(result && { prevResult: result }) };
       result = await this.call(addPlugins, input, buildCniEnvironment('ADD', sandbox, 'eth0'));
     }
-    // endregion
     await this.#sim.join(lo);
     if (failure) throw failure;
     return result as CniResult;

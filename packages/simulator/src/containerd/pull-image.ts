@@ -22,7 +22,6 @@ const DOWNLOAD_BYTES_PER_MICRO = 100;
 const UNPACK_BYTES_PER_MICRO = 35;
 const UNPACK_LAYER_MICROS = millis(4);
 
-// region: pull
 /** Pulls an image. Rejects with a CriError if the registry refuses, or if a download has the wrong digest. */
 export async function pullImage(store: ImageStore, name: string, auth?: AuthConfig): Promise<RegistryImage> {
   const { puller, images, snapshots } = store;
@@ -68,7 +67,6 @@ async function download(
   if (digestOf(content) !== digest) throw digestMismatchError(image, wanted, content);
   return content;
 }
-// endregion
 
 /** Asks the registry which image a name points to, with a HEAD request. */
 async function resolve(puller: Puller, name: string, auth: AuthConfig | undefined): Promise<RegistryImage> {

@@ -24,7 +24,6 @@ const SNAPSHOT_MICROS = millis(22);
 const SHIM_MICROS = millis(44);
 const SANDBOX_DONE_MICROS = millis(4);
 
-// region: run-pod-sandbox
 export async function runPodSandbox(
   node: Node,
   { config, runtimeHandler = 'runc' }: CriRequest<'RunPodSandbox'>,
@@ -69,7 +68,6 @@ export async function runPodSandbox(
   emit('container.state', { pod: podKey(config), container: 'pause', id, state: 'running' });
   return { podSandboxId: id };
 }
-// endregion
 
 /** The error for a RuntimeClass that names a runtime other than runc, such as gVisor. */
 const noSuchRuntime = (id: string, handler: string): CriError =>

@@ -122,7 +122,6 @@ export class Etcd {
     return this.txn({ success: [{ type: 'put', key, value, ...(lease && { lease }) }] });
   }
 
-  // region: txn
   /** Atomically runs the `success` operations if all comparisons hold, or else the `failure` operations. */
   txn(transaction: Transaction): Promise<TransactionResponse> {
     return this.#send({ type: 'txn', transaction }, () => this.#apply(transaction));
@@ -137,7 +136,6 @@ export class Etcd {
     if (!this.replicas) await this.#sim.spend(latency);
     return this.replicas ? this.replicas.send(request) : runLocally();
   }
-  // endregion
 
   /** Watches a range of keys for future writes. */
   watch(range: KeyRange): EtcdWatch {

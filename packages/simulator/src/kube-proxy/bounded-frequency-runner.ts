@@ -32,7 +32,6 @@ export class BoundedFrequencyRunner {
     sim.spawn(name, () => this.#loop());
   }
 
-  // region: loop
   async #loop(): Promise<void> {
     const { sim, work, minInterval } = this.#options;
     while (this.#request) {
@@ -44,5 +43,4 @@ export class BoundedFrequencyRunner {
     }
     this.#isBusy = false;
   }
-  // endregion
 }

@@ -92,7 +92,6 @@ export class KubeProxy {
     this.#slices.handle({ added: sync, updated: sync, deleted: sync });
   }
 
-  // region: sync
   async #syncProxyRules(requestedAt: Micros): Promise<void> {
     const startedAt = this.#sim.now;
     if (this.#needsZone()) await this.#readZone();
@@ -102,7 +101,6 @@ export class KubeProxy {
     this.rules = rules;
     this.#emit('proxy.synced', STEP.cniAdd, { node: this.#node.name, rules, requestedAt, startedAt });
   }
-  // endregion
 
   #needsZone(): boolean {
     return [...this.#slices.store.values()].some(({ endpoints }) =>

@@ -107,14 +107,12 @@ const candidatesOf = (slices: Slices, portName: string, wanted: string): Candida
 
 const isReady = ({ conditions }: Candidate): boolean => conditions?.ready !== false;
 
-// region: usable-endpoints
 function usableEndpoints(all: readonly Candidate[]): RuleEndpoint[] {
   const ready = all.filter(isReady);
   if (ready.length > 0) return dedupe(ready);
   // A Pod that's shutting down, but still answers, is better than none.
   return dedupe(all.filter(({ conditions }) => conditions?.serving !== false && conditions?.terminating));
 }
-// endregion
 
 /**
  * Filters the endpoints by their `trafficDistribution` hints. Hints only apply if every ready endpoint has

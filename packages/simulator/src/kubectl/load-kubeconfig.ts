@@ -62,13 +62,11 @@ export interface LoadedKubeconfig {
  */
 export async function loadConfig(session: Session, files: Files): Promise<LoadedKubeconfig> {
   const { environment, flags } = session;
-  // region: precedence
   const explicit = flags.get('kubeconfig');
   if (explicit && !files.has(explicit) && !(isDefaultPath(explicit) && environment.kubeconfig.context))
     throw new CommandError(`stat ${explicit}: no such file or directory`);
   const listed = environment.env?.KUBECONFIG ?? '';
   const named = explicit ? [explicit] : listed ? [...new Set(listed.split(':'))] : ['~/.kube/config'];
-  // endregion
   const names: string[] = [];
   const configs: Config[] = [];
   for (const name of named.filter(Boolean)) {
@@ -90,7 +88,6 @@ async function readConfig(name: string, files: Files, session: Session): Promise
   );
 }
 
-// region: merge
 /**
  * Merges the files. If two define a cluster, user or context with the same name, the first one's whole entry
  * wins.
@@ -105,7 +102,6 @@ function merge(configs: readonly Config[]): Config {
     currentContext: configs.map(({ currentContext }) => currentContext).find(Boolean) ?? '',
   };
 }
-// endregion
 
 /** Builds the default `~/.kube/config`. To replace that file, pass your own in `CommandOptions.files`. */
 export function buildDefaultConfig({ context, cluster, server, user, certificate }: Kubeconfig): Config {

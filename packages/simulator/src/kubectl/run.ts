@@ -37,7 +37,6 @@ export async function run(session: Session): Promise<void> {
 
   // 3. Send it, and print the answer.
   const manager = flags.get('field-manager');
-  // region: answer
   const created =
     dryRun === 'client'
       ? pod
@@ -53,12 +52,10 @@ export async function run(session: Session): Promise<void> {
   }
   const object = created as unknown as Printable;
   session.stdout += printer ? printer(object) : `${printedName(object)} created${dryRunNote[dryRun]}\n`;
-  // endregion
 }
 
 /** Builds the Pod that the flags describe. The fields have the same order as in Kubernetes' Go types. */
 function buildPod(flags: Flags): Json {
-  // region: generator
   const [name = '', ...words] = flags.args;
   if (!name) throw new CommandError('Parameter: name is required');
   const env = flags.all('env').map(parseEnv);
@@ -90,7 +87,6 @@ function buildPod(flags: Flags): Json {
     },
     status: {},
   };
-  // endregion
 }
 
 /** Applies `--overrides`, `--record` and `--save-config` to the generated Pod. */

@@ -130,7 +130,6 @@ export class Pleg {
         this.cache.delete(pod);
       }
     }
-    // region: relist
     const changed = [...states].filter(([pod, seen]) => {
       const before = this.#states.get(pod);
       return before?.size !== seen.size || [...seen].some(([id, state]) => before.get(id) !== state);
@@ -152,7 +151,6 @@ export class Pleg {
       }
       this.#states.set(pod, seen);
     }
-    // endregion
   }
 
   /** Asks for the status of each sandbox and container of a Pod. */

@@ -65,7 +65,6 @@ export class PodWorker implements ManagedPod {
     this.#work.send(type);
   }
 
-  // region: work
   async #run(): Promise<void> {
     const { sim, pleg } = this.#context;
     await sim.sleep(START_MICROS);
@@ -78,7 +77,6 @@ export class PodWorker implements ManagedPod {
       await this.#sync(type);
     }
   }
-  // endregion
 
   async #sync(type: UpdateType): Promise<void> {
     const { sim, emit, pleg, statuses } = this.#context;

@@ -94,7 +94,6 @@ export class StatusManager {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
     try {
       await sim.spend(REQUEST_DELAY_MICROS);
-      // region: write
       const stored = await client.get<Pod>(path);
       if (stored.metadata.uid !== uid) return this.forget(uid);
       // After a slow GET, don't write this status if a newer one is waiting.
@@ -112,7 +111,6 @@ export class StatusManager {
         await (await sim.load(() => import('./pods/remove-pod.ts'))).removePod(client, path, uid);
         this.forget(uid);
       }
-      // endregion
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;
       if (error.status.code === 404) return this.forget(uid);

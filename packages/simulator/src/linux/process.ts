@@ -441,14 +441,12 @@ export class LinuxProcess {
     this.signal(SIGKILL);
   }
 
-  // region: effect
   /** What this signal would do to the process. */
   effectOf(number: number): 'handled' | 'dropped' | 'fatal' {
     if (number === SIGKILL) return 'fatal';
     if (this.handlers.has(number)) return 'handled';
     return this.pid === 1 || !endsByDefault(number) ? 'dropped' : 'fatal';
   }
-  // endregion
 
   signal(number: number): void {
     const effect = this.effectOf(number);

@@ -155,13 +155,11 @@ export class Leadership<Data, State> {
 
   #maybeCommit(): void {
     const log = this.#log;
-    // region: commit
     const index = this.#quorumValue(({ match }) => match);
     if (index <= log.committed) return;
     // An earlier leader's entry can still be replaced, even if a majority has it.
     if (log.term(index) !== this.#term) return;
     log.commitTo(index);
-    // endregion
     for (const [id, progress] of this.progress)
       if (id !== this.#config.id && !progress.isPaused) this.#sendAppend(id, progress);
     this.#releaseReads();

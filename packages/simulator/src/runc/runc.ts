@@ -109,7 +109,6 @@ export class Runc {
     });
   }
 
-  // region: init
   /** The `runc init` process. It waits for `runc start`, then becomes the container's command. */
   async #init(container: RunningContainer): Promise<void> {
     await container.fifo.receive();
@@ -117,7 +116,6 @@ export class Runc {
     await this.#simulateCalls(container, programCalls(container), micros(0));
     container.program.send();
   }
-  // endregion
 
   /**
    * Runs one `runc` command, and records it in the trace.

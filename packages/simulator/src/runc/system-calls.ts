@@ -79,7 +79,6 @@ export function createCalls({ id, bundle, spec, pids }: RuncContainer): SystemCa
       `mknodat(AT_FDCWD, "${fifo(id)}", S_IFIFO|0622)`,
       ['clone(CLONE_VM|CLONE_PIDFD|CLONE_VFORK|SIGCHLD)', String(pids[0])],
     ),
-    // region: relay
     ...calls('runc init', 'execve("/proc/self/fd/6", ["/usr/sbin/runc", "init"])'),
     ...calls(
       'runc create',
@@ -94,7 +93,6 @@ export function createCalls({ id, bundle, spec, pids }: RuncContainer): SystemCa
       `unshare(${unshared.map(cloneFlag).join('|')})`,
       ['clone(CLONE_PARENT|SIGCHLD)', String(pids[2])],
     ),
-    // endregion
     ...calls(
       'runc:[2:INIT]',
       ['setsid()', '1'],

@@ -25,7 +25,6 @@ export async function bindingCycle(
     const { handleBindingFailure } = await context.sim.load(() => import('./scheduling-failure.ts'));
     return handleBindingFailure(context, queued, [pod, node, state], status, point);
   };
-  // region: binding-cycle
   const work = await framework.runPreBindPreFlights(pod, node, state);
   if (work instanceof Status) return failed(work);
   // If binding may take a while, set `nominatedNodeName`, so other components know where the Pod will go.
@@ -51,5 +50,4 @@ export async function bindingCycle(
   recorder.event(pod, undefined, 'Normal', 'Scheduled', 'Binding', note);
   emit('pod.bound', { pod: key, node });
   await framework.runPostBind(pod, node, state);
-  // endregion
 }

@@ -87,7 +87,6 @@ export async function findNodesThatFitPod(
   return { feasible, diagnosis, hint };
 }
 
-// region: filter
 /** Filters nodes, starting at `context.nextStartNodeIndex`. Keeps up to `wanted` nodes that fit the Pod. */
 async function findNodesThatPassFilters(
   context: SearchContext,
@@ -123,9 +122,7 @@ async function findNodesThatPassFilters(
   const left = extenders ? await extenders.filter(pod, feasible, diagnosis, context) : feasible;
   return left instanceof Status ? { error: left } : { feasible: left, diagnosis, processed };
 }
-// endregion
 
-// region: how-many
 /**
  * The search stops once this many nodes fit the Pod. By default, that's 50 percent of all nodes,
  * falling to 5 percent as the cluster grows. The minimum is 100 nodes, or every node in a smaller cluster.
@@ -136,4 +133,3 @@ export function numFeasibleNodesToFind(percentageOfNodesToScore: number, nodeCou
   const percentage = percentageOfNodesToScore === 0 ? adaptive : percentageOfNodesToScore;
   return Math.max(Math.trunc((nodeCount * percentage) / 100), MIN_FEASIBLE_NODES_TO_FIND);
 }
-// endregion

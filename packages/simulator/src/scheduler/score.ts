@@ -14,7 +14,6 @@ import type { BatchCycle } from './opportunistic-batch.ts';
 import { heapInit } from './queue/heap.ts';
 import type { ScheduleResult, SearchContext } from './scheduling-context.ts';
 
-// region: choose
 export async function chooseNode(
   context: SearchContext,
   state: CycleState,
@@ -36,7 +35,6 @@ export async function chooseNode(
   emit('node.selected', { ...selected, node, ...(scores && { score: scores.totals[winner] ?? 0 }) });
   return { outcome: 'scheduled', node, evaluatedNodes, feasible, diagnosis, ...(scores && { scores }) };
 }
-// endregion
 
 /** Scores the nodes with the plugins and the extenders. If there are neither, every node gets 1. */
 export async function prioritizeNodes(
@@ -54,7 +52,6 @@ export async function prioritizeNodes(
   return extenders.prioritize(pod, nodes, scores, context);
 }
 
-// region: select-host
 /**
  * Returns the index of the node with the highest total. A tie goes to whichever node ends up on top of
  * the heap. If given, `lots` (one random number per node) breaks ties instead.
@@ -65,4 +62,3 @@ export function selectHost(totals: ArrayLike<number>, lots?: readonly number[]):
   heapInit(order, isBetter(totals, lots));
   return order[0] ?? -1;
 }
-// endregion

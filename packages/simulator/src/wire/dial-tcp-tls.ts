@@ -45,7 +45,6 @@ export class Network {
     options?: DialOptions,
   ): Promise<Transport> {
     if (this.refusal) throw this.refusal;
-    // region: dial
     const emit = this.#trace.emitter(client);
     await this.#sim.spend(DIAL_MICROS);
     await this.#sim.spend(TLS_HANDSHAKE_MICROS);
@@ -70,7 +69,6 @@ export class Network {
       ...(log.tls?.insecure && { insecure: true }),
     });
     return withConnectionLog(transport, log, this.#sim);
-    // endregion
   }
 
   /** Like `dial`, but skips the simulated handshake, so no time passes. Control plane components use this. */

@@ -37,7 +37,6 @@ export function transportOf(
     const component = outages.has(client) ? client : 'kube-apiserver';
     return outages.has(component) ? outages.waitUntilUp(component) : undefined;
   };
-  // region: send
   const send = async (request: ApiRequest): Promise<ApiRequest & { readonly id: number }> => {
     const sent = { ...request, id: nextRequest(), body: deepFreeze(request.body) };
     emit('request.sent', {
@@ -52,7 +51,6 @@ export function transportOf(
     if (recovery) await recovery;
     return sent;
   };
-  // endregion
   return {
     roundTrip: async (request) => {
       const { step } = sim;

@@ -94,7 +94,6 @@ export class MutatingRound {
   }
 }
 
-// region: at-once
 /** Asks all validating webhooks at once, and reports the first denial that arrives. */
 export async function askValidatingWebhooks(
   webhooks: readonly Webhook[],
@@ -122,7 +121,6 @@ export async function askValidatingWebhooks(
   for (const process of processes) await sim.join(process);
   if (refusals.length > 0) throw refusals[0];
 }
-// endregion
 
 /**
  * Returns the request converted to the webhook's version, or undefined if the webhook doesn't match.

@@ -13,7 +13,6 @@ import type { RequestContext } from '../request/request-context.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
 
-// region: confirm-role
 /** Throws a 403 if the role contains permissions that the user doesn't have. */
 export function confirmRole(
   context: RequestContext,
@@ -26,8 +25,6 @@ export function confirmRole(
   confirmNoEscalation(context, role, role.rules ?? []);
   confirmAggregation(context, role, old);
 }
-
-// endregion
 
 const everything: readonly PolicyRule[] = [
   { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },

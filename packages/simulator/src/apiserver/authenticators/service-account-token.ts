@@ -62,7 +62,6 @@ export function claimsOf(token: string, { tokens }: Credentials): Claims | undef
   return JSON.parse(fromUtf8(fromBase64(payload))) as Claims;
 }
 
-// region: is-valid
 function isValid(claims: Claims, credentials: Credentials): boolean {
   const now = credentials.tokens.now();
   if (claims.nbf > now + LEEWAY_SECONDS) return false;
@@ -82,4 +81,3 @@ function isValid(claims: Claims, credentials: Credentials): boolean {
     (!node || pod !== undefined || exists('nodes', '', node))
   );
 }
-// endregion

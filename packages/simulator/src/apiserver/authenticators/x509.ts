@@ -15,7 +15,6 @@ const CLIENT_CA = 'kubernetes';
 
 const users = new WeakMap<ClientCertificate, UserInfo>();
 
-// region: x509
 export function certificateError(
   { issuer = CLIENT_CA, notAfter }: ClientCertificate,
   now: Micros,
@@ -44,7 +43,6 @@ export const x509: Authenticator = (_request, { certificate }, { sim }) => {
   }
   return user;
 };
-// endregion
 
 /** A certificate's fingerprint. The simulation hashes only the subject instead of the whole certificate. */
 const fingerprint = ({ commonName, organizations }: ClientCertificate): string =>

@@ -7,7 +7,6 @@ import { Node } from './node.ts';
 import { RBAC } from './rbac.ts';
 import { SystemMasters } from './system-masters.ts';
 
-// region: order
 export const authorizers: readonly Authorizer[] = [SystemMasters, Node, RBAC];
 
 /** Adds custom authorizers. Each replaces the built-in one of the same name, or runs just before RBAC. */
@@ -18,7 +17,6 @@ export function authorizersInOrder(custom: readonly Authorizer[], sim: Simulatio
   const more = guarded.filter((each) => !replaced.includes(each));
   return [...replaced.slice(0, -1), ...more, ...replaced.slice(-1)];
 }
-// endregion
 
 const decisions: readonly unknown[] = ['Allow', 'Deny', 'NoOpinion'];
 

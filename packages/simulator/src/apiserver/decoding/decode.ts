@@ -54,7 +54,6 @@ export function decodeBody(
   warnings: string[],
   read: BodyReader = readJson,
 ): { readonly draft: KubeObject; readonly options: WriteRequestOptions } {
-  // region: decode-body
   inputMediaType(request);
   checkBodySize(request);
   const options = readOptions();
@@ -69,7 +68,6 @@ export function decodeBody(
   }
   const { value, duplicates } = body;
   return { draft: decodeObject(value, expected, options.fieldValidation, warnings, duplicates), options };
-  // endregion
 }
 
 /** Parses a body and reports its duplicate keys. Throws a ParseError. */

@@ -34,7 +34,6 @@ export function defaultPod(pod: Pod): void {
   if (spec.resources) defaultPodResources(spec, spec.resources);
 }
 
-// region: spec
 /** Defaults for Pods and Pod templates. */
 export function defaultPodSpec(spec: PodSpec): void {
   const account = spec.serviceAccountName ?? spec.serviceAccount;
@@ -51,7 +50,6 @@ export function defaultPodSpec(spec: PodSpec): void {
   for (const containers of [spec.initContainers, spec.containers, spec.ephemeralContainers])
     for (const container of containers ?? []) defaultContainer(container);
 }
-// endregion
 
 function defaultContainer(container: Container | EphemeralContainer): void {
   container.terminationMessagePath ??= '/dev/termination-log';

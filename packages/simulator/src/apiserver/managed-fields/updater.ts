@@ -75,7 +75,6 @@ export function mergeAndTrack(
   return { object: deepEqual(live, object) ? undefined : object, managers: next };
 }
 
-// region: changed
 /**
  * Takes the fields that this write adds, changes or removes away from the other managers. Without `force`,
  * adding or changing another manager's field is a conflict.
@@ -102,7 +101,6 @@ function takeOverFields(
   if (!force && conflicts.length > 0) throw new ApplyConflicts(conflicts);
   return { comparison, managers: left };
 }
-// endregion
 
 /** Removes the fields that the manager applied last time and that no manager owns now. */
 function pruneUnapplied(schema: Schema, mergedObject: unknown, managers: Managers, last: FieldSet): unknown {

@@ -47,7 +47,6 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
     verb = 'watch';
     rest = rest.slice(1);
   }
-  // region: sentence
   let namespace = '';
   if (rest[0] === 'namespaces') {
     namespace = rest[1] ?? '';
@@ -62,7 +61,6 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
   } else if (name === '' && verb === 'delete') {
     verb = 'deletecollection';
   }
-  // endregion
   return {
     isResourceRequest: true,
     path,

@@ -156,13 +156,11 @@ export class Storage {
       return object;
     }
     const lease = resource.ttlSeconds === undefined ? undefined : await this.#leaseFor(resource.ttlSeconds);
-    // region: create
     const answer = await this.#etcd.txn({
       compare: [{ key, target: 'mod', result: '=', value: 0 }],
       success: [{ type: 'put', key, value: deepFreeze(object), ...(lease && { lease }) }],
     });
     if (!answer.succeeded) throw this.#nameTaken(resource, object);
-    // endregion
     return this.#decode({ value: object, modRevision: answer.revision });
   }
 
@@ -225,7 +223,6 @@ export class Storage {
       }
       if (options.dryRun) return changed;
       const lease = resource.ttlSeconds === undefined ? undefined : await this.#leaseFor(resource.ttlSeconds);
-      // region: update
       const answer = await this.#etcd.txn({
         compare: [{ key, target: 'mod', result: '=', value: Number(current.metadata.resourceVersion) }],
         success: [{ type: 'put', key, value: deepFreeze(stripped), ...(lease && { lease }) }],
@@ -237,7 +234,6 @@ export class Storage {
       if (!kv) throw notFound(resource, name);
       current = this.#decode(kv);
       fresh = true;
-      // endregion
     }
   }
 

@@ -217,13 +217,11 @@ export function containerSpec(
   };
 }
 
-// region: program
 /** A container's `command` replaces ENTRYPOINT and CMD. `args` replaces only CMD. */
 export function programOf(config: DeepReadonly<ContainerConfig>, image: ImageSettings): string[] {
   if (config.command?.length) return [...config.command, ...(config.args ?? [])];
   return [...(image.entrypoint ?? []), ...(config.args?.length ? config.args : (image.cmd ?? []))];
 }
-// endregion
 
 const mountOf = ({ containerPath, hostPath, readonly }: DeepReadonly<ContainerConfig>['mounts'][number]) =>
   bind(containerPath, hostPath, readonly ? ['rbind', 'rprivate', 'ro'] : containerBindOptions);

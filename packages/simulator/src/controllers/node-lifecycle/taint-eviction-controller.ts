@@ -86,7 +86,6 @@ export function startController({ sim, client, events, watch, queue }: Controlle
 const noExecuteTaints = ({ spec }: Node): readonly Taint[] =>
   (spec.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
 
-// region: tolerated-for
 /** How long the Pod may stay: 0 if it doesn't tolerate one of the taints, or undefined if it may stay forever. */
 function toleratedFor(taints: readonly Taint[], { spec }: Pod): Micros | undefined {
   const used = taints.map((taint) => spec.tolerations?.find((toleration) => tolerates(toleration, taint)));
@@ -94,4 +93,3 @@ function toleratedFor(taints: readonly Taint[], { spec }: Pod): Micros | undefin
   const spans = used.flatMap((toleration) => toleration?.tolerationSeconds ?? []);
   return spans.length > 0 ? seconds(Math.max(0, Math.min(...spans))) : undefined;
 }
-// endregion

@@ -97,7 +97,6 @@ export function startReplicaController<T extends ReplicaSet | ReplicationControl
     if (waits.length > 0) work.addAfter(key, Math.min(...waits) as Micros);
   }
 
-  // region: manage
   /** Creates or deletes Pods to match `spec.replicas`. Returns the first error. */
   async function manage(key: string, set: T, active: readonly Pod[]): Promise<unknown> {
     const difference = active.length - (set.spec?.replicas ?? 1);
@@ -123,7 +122,6 @@ export function startReplicaController<T extends ReplicaSet | ReplicationControl
     );
     return errors[0];
   }
-  // endregion
 
   /** Creates Pods, and returns the first error. */
   async function create(key: string, set: T, count: number): Promise<unknown> {

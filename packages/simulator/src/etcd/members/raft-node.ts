@@ -79,7 +79,6 @@ export class RaftNode {
     this.#listener.changed();
   }
 
-  // region: ready
   #handle(ready: Ready<Command, StateMachine>): void {
     const { disk, send } = this.#options;
     for (const message of ready.messages) send(message);
@@ -95,7 +94,6 @@ export class RaftNode {
       this.run();
     });
   }
-  // endregion
 
   #apply({ snapshot, committedEntries, readStates }: Ready<Command, StateMachine>): void {
     if (snapshot) {

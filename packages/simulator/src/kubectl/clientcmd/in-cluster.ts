@@ -15,7 +15,6 @@ export function inClusterConfig(
     const path = `${SERVICE_ACCOUNT}/${name}`;
     return files.has(path) ? files.read(path).trim() : '';
   };
-  // region: in-cluster
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = env;
   if (!host || !port || !mounted('token')) return undefined;
   return {
@@ -28,5 +27,4 @@ export function inClusterConfig(
     headers: { authorization: `Bearer ${flags.get('token') || mounted('token')}` },
     tls: { authority: mounted('ca.crt') },
   };
-  // endregion
 }

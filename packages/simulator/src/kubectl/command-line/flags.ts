@@ -106,7 +106,6 @@ export function parseFlags(
 ): Flags {
   const flags = new Flags(specs, read);
   try {
-    // region: words
     for (let at = 0; at < words.length; at++) {
       const word = words[at] as string;
       if (word === '--') {
@@ -118,7 +117,6 @@ export function parseFlags(
       else if (word.startsWith('-') && word.length > 1) at += parseShort(flags, specs, word, words[at + 1]);
       else flags.args.push(word);
     }
-    // endregion
   } catch (error) {
     throw new UsageError(`${(error as Error).message}\nSee '${command} --help' for usage.`);
   }

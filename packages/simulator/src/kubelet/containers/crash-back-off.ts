@@ -18,7 +18,6 @@ const RESET_AFTER_MICROS = seconds(600);
 /** For each container: the delay after its next crash (`span`), and the time of its last restart. */
 export type CrashBackOff = Map<string, { readonly span: Micros; readonly restarted: Micros }>;
 
-// region: back-off
 /** Throws if it's too early to restart a container. The delays are 0, 10, 20, 40, … seconds, up to 300. */
 export function checkCrashBackOff(
   { sim, events }: WorkerContext,
@@ -49,4 +48,3 @@ export function checkCrashBackOff(
     ended + span,
   );
 }
-// endregion

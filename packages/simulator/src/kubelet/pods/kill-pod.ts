@@ -87,7 +87,6 @@ export async function killContainer(
   const { sim, cri, events } = context;
   events.record(pod, 'Normal', 'Killing', message, name);
   sim.step = STEP.runc;
-  // region: kill-container
   let secondsLeft = graceSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30;
   const spendGracePeriod = async (work: () => Promise<void>): Promise<void> => {
     const began = sim.now;
@@ -108,7 +107,6 @@ export async function killContainer(
   await ignoreNotFound(
     cri.call('StopContainer', { containerId, timeout: String(Math.max(GRACE_SECONDS_MIN, secondsLeft)) }),
   );
-  // endregion
 }
 
 /** Ignores NotFound, because a container or sandbox that has already been removed counts as stopped. */

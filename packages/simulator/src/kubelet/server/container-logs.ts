@@ -76,7 +76,6 @@ class LogWriter {
   }
 }
 
-// region: chosen-lines
 function selectLines(
   lines: LogLine[],
   sim: Simulation,
@@ -88,7 +87,6 @@ function selectLines(
   if (tailLines === undefined) return recent;
   return Number(tailLines) === 0 ? [] : recent.slice(-Number(tailLines));
 }
-// endregion
 
 const secondsOf = (time: string): number => (parseRfc3339(time) ?? 0) + Number(/\.\d+/.exec(time)?.[0] ?? 0);
 

@@ -15,7 +15,6 @@ export interface RuntimeStatus {
 /** Says whether a Pod condition is True or False, and why. */
 export type ConditionState = Pick<PodCondition, 'status' | 'reason' | 'message'>;
 
-// region: ready
 /** Returns status 'True' if all containers are ready, or 'False' with a message naming the unready ones. */
 export function readiness(unready: readonly string[]): ConditionState {
   if (unready.length === 0) return { status: 'True' };
@@ -25,7 +24,6 @@ export function readiness(unready: readonly string[]): ConditionState {
     message: `containers with unready status: [${unready.join(' ')}]`,
   };
 }
-// endregion
 
 export const observedGenerationField = ({
   metadata: { generation },

@@ -65,7 +65,6 @@ function appliesTo({ kind, name, namespace }: Subject, user: UserInfo, bindingNa
   }
 }
 
-// region: rule-allows
 /** Whether a role's rule allows the request. Source: pkg/registry/rbac/validation, plugin/pkg/auth/authorizer/rbac. */
 export function ruleAllows(
   { isResourceRequest, verb, group, resource, subresource, name, path }: AuthorizerAttributes,
@@ -82,7 +81,6 @@ export function ruleAllows(
 }
 
 const has = (list: readonly string[], value: string): boolean => list.includes(value) || list.includes('*');
-// endregion
 
 const pathMatches = (url: string, path: string): boolean =>
   url === '*' || url === path || (url.endsWith('*') && path.startsWith(url.replace(/\*+$/, '')));

@@ -56,7 +56,6 @@ export class Certificate implements Displayable {
 
   /** Returns Go's error message if the client would reject this server certificate, or else undefined. */
   refusal({ host, authority, time = rfc3339(micros(0)) }: Verifier): string | undefined {
-    // region: refusal
     if (time < this.notBefore) return `${EXPIRED}: current time ${time} is before ${this.notBefore}`;
     if (time > this.notAfter) return `${EXPIRED}: current time ${time} is after ${this.notAfter}`;
     if (!this.names.some((name) => matchesHost(name, host))) return hostnameError(host, this.names);
@@ -64,7 +63,6 @@ export class Certificate implements Displayable {
     if (!this.isSignedBy(authority)) return `${UNKNOWN_AUTHORITY} ${signatureHint(authority)}`;
     if (!this.#isForServers) return 'x509: certificate specifies an incompatible key usage';
     return undefined;
-    // endregion
   }
 
   /** Whether the authority signed this certificate. Throws an Error unless the signature uses RSA with SHA-256. */

@@ -14,10 +14,8 @@ const HASH_IS_SHA256 = '3031300d060960864801650304020105000420';
 
 /** Whether the owner of the key has signed these bytes. */
 export function isSignedWith(key: RsaPublicKey, signed: Uint8Array, signature: Uint8Array): boolean {
-  // region: is-signed-with
   const opened = pow(numberOf(signature), numberOf(key.exponent), numberOf(key.modulus));
   return opened === paddedHash(signed, signature.length);
-  // endregion
 }
 
 /** Returns a message's SHA-256 hash, padded to `length` bytes as PKCS #1 v1.5 requires. */

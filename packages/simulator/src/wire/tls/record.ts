@@ -85,12 +85,10 @@ export class TlsRecord implements Displayable {
   }
 }
 
-// region: cipher
 function cipherFor({ key, iv }: Pick<TrafficKeys, 'key' | 'iv'>, sequence: number, header: Uint8Array) {
   const nonce = bigEndian(iv.length, sequence).map((byte, at) => byte ^ (iv[at] ?? 0));
   return gcm(key, nonce, header);
 }
-// endregion
 
 function encryptRecord(
   type: ContentType,

@@ -114,7 +114,6 @@ function checkSecrets(
   });
 }
 
-// region: mount
 function mountToken(spec: Pod['spec'] & object, newName: () => string): void {
   const existing = spec.volumes?.find((volume) => volume.name.startsWith(VOLUME_PREFIX));
   const without = [...(spec.initContainers ?? []), ...spec.containers].filter(
@@ -131,7 +130,6 @@ function mountInto(container: Container, name: string): void {
     { name, readOnly: true, mountPath: MOUNT_PATH },
   ];
 }
-// endregion
 
 const tokenVolume = (name: string): Volume => ({
   name,

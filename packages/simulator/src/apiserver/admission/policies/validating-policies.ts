@@ -57,7 +57,6 @@ const MESSAGE_BYTES_MAX = 5 * 1024;
 const ANNOTATION_BYTES_MAX = 10 * 1024;
 const FAILURE_ANNOTATION = 'validation.policy.admission.k8s.io/validation_failure';
 
-// region: policies
 /** Checks a request against every matching policy. Throws a StatusError for the first denial. */
 export function validateByPolicies(attributes: AdmissionAttributes, context: AdmissionContext): void {
   const invocations = invocationsOf<ValidatingAdmissionPolicy>('validating', attributes, context);
@@ -79,7 +78,6 @@ export function validateByPolicies(attributes: AdmissionAttributes, context: Adm
   const [first] = denied;
   if (first) throw denialError(first.invocation, first.denial, attributes);
 }
-// endregion
 
 function denialError(
   { policy, binding }: Invocation<ValidatingAdmissionPolicy>,

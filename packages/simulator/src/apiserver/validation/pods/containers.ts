@@ -43,7 +43,6 @@ export function validateContainers(spec: DeepReadonly<PodSpec>, volumes: Volumes
   validateEphemeral(spec, names, errors, validateOther);
 }
 
-// region: container
 function validateCommon(
   container: DeepReadonly<Container>,
   field: string,
@@ -73,4 +72,3 @@ function validateCommon(
   if (resizePolicy) validateResizePolicy(resizePolicy, `${field}.resizePolicy`, spec.restartPolicy, errors);
   if (securityContext) validateSecurityContext(securityContext, `${field}.securityContext`, spec, errors);
 }
-// endregion

@@ -63,7 +63,6 @@ export function validatePodUpdate(
   return errors.causes;
 }
 
-// region: frozen
 /** Copies the new spec, and resets the fields that may change to their old values. */
 function resetMutableFields(pod: DeepReadonly<Pod>, { spec: old }: DeepReadonly<Pod>): PodSpec {
   const spec = deepCopy<PodSpec>(pod.spec);
@@ -79,7 +78,6 @@ function resetMutableFields(pod: DeepReadonly<Pod>, { spec: old }: DeepReadonly<
   }
   return spec;
 }
-// endregion
 
 /** Checks that `activeDeadlineSeconds` isn't raised or removed. Returns false if validation should stop. */
 function validateDeadlineUpdate(
