@@ -5,7 +5,15 @@ upstream:
   - { source: pkg/scheduler/schedule_one.go }
   - { source: pkg/scheduler/framework/plugins/defaultbinder/default_binder.go }
   - { source: pkg/registry/core/pod/storage/storage.go }
+notes:
+  events-of-this-step: Besides nodeName, a binding sets the PodScheduled condition, and copies the node’s zone and region labels to the Pod.
+  event-follows: After the binding, the scheduler writes the Scheduled event that you see in kubectl get events.
 claims:
+  event-follows:
+    - { ledger: m10 }
+  events-of-this-step:
+    - { ledger: c23 }
+    - { cell: evidence/binding.ts, holds: [node-1, PodScheduled] }
   in-its-own-memory:
     - { source: pkg/scheduler/schedule_one.go, function: Scheduler.assume }
     - { recording: scheduler/cycle-order.json, at: [cycle.10, cycle.11, cycle.12], holds: [PreBind, Bind, PostBind] }

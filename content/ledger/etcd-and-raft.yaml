@@ -9,7 +9,11 @@ upstream:
   - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go }
   - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/compact.go }
   - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go }
+notes:
+  event-lease: Events are stored in etcd too, but with a lease, so etcd deletes them after about an hour.
 claims:
+  event-lease:
+    - { ledger: m08 }
   the-key:
     - { recording: story/nginx.json, at: e0004, holds: /registry/pods/default/nginx }
   overlap:

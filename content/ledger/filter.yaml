@@ -7,7 +7,12 @@ upstream:
   - { source: pkg/scheduler/backend/queue/scheduling_queue.go }
 notes:
   enough: On a cluster with more than 100 nodes, the scheduler by default stops when it has found enough nodes that could run the Pod.
+  batching: The scheduler can reuse its last result for identical Pods that arrive in a row, but with the default configuration, no Pod qualifies.
 claims:
+  batching:
+    - { source: pkg/scheduler/framework/plugins/podtopologyspread/plugin.go, function: PodTopologySpread.SignPod }
+    - { recording: story/nginx.json, at: [e0011, e0032], holds: [no node hint available, pod_not_batchable] }
+    - { ledger: m09 }
   yours-last:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.expandMultiPointPlugins }
   one-falls:

@@ -9,7 +9,10 @@ notes:
   reports-first: Before the first sync, the kubelet checks that the Pod fits. It reports the Pod as ContainerCreating before it waits for the volumes.
   where-it-goes: We timed 20 Pod startups on a real node that already had the image. The wait for the volume was the longest part there, too.
   token: The kubelet requests a token for the Pod’s volume, and replaces it about every 48 minutes. The API server only accepts the token as long as the Pod exists.
+  pod-cgroup: Before the kubelet asks containerd for anything, it creates the Pod’s cgroup, which Linux uses to limit CPU and memory.
 claims:
+  pod-cgroup:
+    - { ledger: m15 }
   unused:
     - { source: pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go, function: desiredStateOfWorldPopulator.processPodVolumes }
   in-order:

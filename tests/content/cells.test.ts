@@ -2,10 +2,10 @@
  * Checks that every program in the book runs and prints something, and that its suggested edit has the effect
  * that the book describes.
  */
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { fewThenSlow, isQuickStep, isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { isPrinted } from '../../src/explain/change/written-sentence.ts';
 import { contentIndex } from '../../src/generator/content/content-index.ts';
 import { withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
@@ -15,13 +15,6 @@ import { expectSentence } from './sentences.ts';
 import { outlineOf, runUpFront } from './up-front.ts';
 
 const placed = [...contentIndex().cells.values()];
-
-const engine = resolve(import.meta.dirname, '../../packages/simulator/src');
-// The temporary folder must be inside the project, so that programs can resolve '#engine'.
-const cache = resolve(import.meta.dirname, '../../.cache');
-mkdirSync(cache, { recursive: true });
-const folder = mkdtempSync(join(cache, 'changed-cells-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Caches a summary of each unedited program's run for both suites. Whole runs would take too much memory. */
 const originals = new Map<string, Original>();
@@ -60,23 +53,16 @@ describe('a program runs, and its suggested change alters the output as the book
     placed,
     ({ file }) => file.startsWith('steps/') && isQuickStep(basename(file, '.ts')),
   ))
-    test.each(some)('$file', options, async ({ file, opens, edits, outcome, evidence }) => {
+    test.each(some)('$file', options, async ({ file, edits, outcome, evidence }) => {
       const original = await originalOf(file);
       expect(original.error).toBeUndefined();
       expect(original.notes).toEqual([]);
       expect(original.shown.join('\n').trim()).not.toBe('');
       if (edits.length === 0) return;
       const program = programOf(file);
-      const path = join(folder, basename(file));
-      if (opens) {
-        const plugin = `plugin-${basename(opens)}`;
-        const source = readFileSync(join(engine, opens), 'utf8');
-        writeFileSync(join(folder, plugin), withEdits(opens, source, edits));
-        writeFileSync(path, program.replace(`../../../packages/simulator/src/${opens}`, `./${plugin}`));
-      }
       const part = `content/cells/${file}`;
       const runEdited = (text: string) => (isSmallPart(part) ? runAsBuilt(part, text) : runText(text));
-      const rerun = await (opens ? runCell(path) : runEdited(withEdits(file, program, edits)));
+      const rerun = await runEdited(withEdits(file, program, edits));
       expect(rerun.error).toBeUndefined();
       expect(rerun.notes).toEqual([]);
       const [before, after] = [original.shown.join('\n'), rerun.shown.join('\n')];

@@ -16,7 +16,7 @@ export interface CardPlace {
   readonly path: string;
 }
 
-/** Returns each card once. If two pages have a card, such as a step and a plugin's page, the step wins. */
+/** Returns each card once. If two pages have a card, the later one in this list wins. */
 export function listCardPlaces(): CardPlace[] {
   const errorPrograms = readText('content/pages/errors.mdx').matchAll(/ program="([^"]+)"/g);
   const places: CardPlace[] = [

@@ -1,5 +1,6 @@
 import { cacheUntilFilesChange } from '../until-files-change.ts';
 import { chapterSlugs } from './chapters.ts';
+import { ledgerOf } from './evidence/claims.ts';
 import { type MdxCell as CellInText, cellsIn } from './mdx/mdx-cells.ts';
 import { sectionsOf } from './sections.ts';
 import { allowsDrafts, bookSteps } from './steps.ts';
@@ -29,7 +30,7 @@ export const contentIndex = cacheUntilFilesChange((): ContentIndex => {
     const steps = all.filter(({ path }) => path.startsWith(`${slug}/`));
     for (const { name: section, title, path, text } of sectionsOf({ slug, title: slug, steps })) {
       for (const cell of cellsInDraft(text)) cells.set(cell.file, { ...cell, section: title, path });
-      for (const [, id] of text.matchAll(/<Claim id="([^"]+)"/g)) claims.add(`${section}/${id}`);
+      for (const id of Object.keys(ledgerOf(section).claims)) claims.add(`${section}/${id}`);
       for (const [, id = ''] of text.matchAll(/<TrueOrFalse id="([^"]+)"/g))
         if (!beliefs.has(id)) beliefs.set(id, `${path}#${id}`);
     }

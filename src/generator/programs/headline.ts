@@ -13,34 +13,18 @@ export const countEventsUntilRunning = (trace: readonly TraceEvent[]): number =>
   trace.findLastIndex(({ kind }) => kind === 'command.started');
 
 /**
- * Selects the first event of this `kind` whose data has the values in `where`, optionally within one step.
- */
-export interface EventPattern {
-  readonly kind: string;
-  readonly where?: Readonly<Record<string, unknown>> | undefined;
-  readonly step?: number | undefined;
-}
-
-/**
  * Returns the trace position that a step's page starts at: its `moment` event, or else where the Pod is
- * running.
+ * running. Positions start at 1.
  */
-export const positionOfStep = (trace: readonly TraceEvent[], { number, moment }: BookStep): number =>
-  moment ? findEventPosition(trace, { step: number, ...moment }) : countEventsUntilRunning(trace);
-
-/** Returns the 1-based position of the first event that matches the pattern. Throws if there's none. */
-export function findEventPosition(
-  trace: readonly TraceEvent[],
-  { kind, where = {}, step }: EventPattern,
-): number {
+export function positionOfStep(trace: readonly TraceEvent[], { number, moment }: BookStep): number {
+  if (!moment) return countEventsUntilRunning(trace);
+  const { kind, where = {} } = moment;
   const at = trace.findIndex((event) => {
     const data: Record<string, unknown> = { ...event.data };
-    if (event.kind !== kind || (step !== undefined && event.step !== step)) return false;
+    if (event.kind !== kind || event.step !== number) return false;
     return Object.entries(where).every(([key, value]) => data[key] === value);
   });
   if (at < 0)
-    throw new Error(
-      `the headline run has no ${kind} ${step === undefined ? '' : `in step ${step} `}with ${JSON.stringify(where)}`,
-    );
+    throw new Error(`the headline run has no ${kind} in step ${number} with ${JSON.stringify(where)}`);
   return at + 1;
 }

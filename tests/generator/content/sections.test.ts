@@ -49,7 +49,6 @@ Change \`score\`.
   expect(cellsIn(text)).toEqual([
     {
       file: 'a/b.ts',
-      opens: undefined,
       edits: [['one', 'two']],
       change: 'Replace <code>one</code> with <code>two</code>.',
       outcome: 'it prints **two**.',
@@ -60,7 +59,6 @@ Change \`score\`.
     {
       file: 'a/c.ts',
       task: 'Change `score`.',
-      opens: undefined,
       edits: [],
       change: '',
       evidence: [],

@@ -1,37 +1,24 @@
-/**
- * Checks the source paths, images and links in a chapter's or step's MDX. It does no I/O, so it's easy to
- * test.
- */
+/** Checks the images and links in a chapter's or step's MDX. It does no I/O, so it's easy to test. */
 
 import { posix } from 'node:path';
 import { coursePages } from '../../../explain/course.ts';
 import { workbenches, workbenchPath } from '../../../explain/workbenches.ts';
 import { guides } from '../guides.ts';
 
-const sourceTag = /<EngineSource\s+path="([^"]*)"/g;
 const pageLink = /\]\((\/[^)]*|\.\.?\/[^)]*)\)/g;
 const image = /!\[[^\]]*\]\((?:<([^>]*)>|([^\s)]*))[^)]*\)/g;
 
-/** Returns a `file:line: message` string for each broken source path, image or link in one file. */
+/** Returns a `file:line: message` string for each broken image or link in one file. */
 export function findBrokenLinks(file: string, text: string, exists: (path: string) => boolean): string[] {
   return text.split('\n').flatMap((line, at) => {
-    const paths = [...line.matchAll(sourceTag)].map(([, path = '']) => checkSourcePath(path, exists));
     const images = [...line.matchAll(image)].map(([, spaced, path = '']) =>
       checkImage(file, spaced ?? path, exists),
     );
     const links = [...line.replace(image, '').matchAll(pageLink)].map(([, link = '']) =>
       checkLink(link, exists),
     );
-    return [...paths, ...images, ...links].flatMap((mistake) =>
-      mistake ? `${file}:${at + 1}: ${mistake}` : [],
-    );
+    return [...images, ...links].flatMap((mistake) => (mistake ? `${file}:${at + 1}: ${mistake}` : []));
   });
-}
-
-function checkSourcePath(path: string, exists: (path: string) => boolean): string | undefined {
-  if (!path.startsWith('packages/simulator/src/'))
-    return `"${path}" is not under packages/simulator/src/; write the path from the root`;
-  return exists(path) ? undefined : `there is no ${path}; name the file or folder that does this step`;
 }
 
 /** Checks that an image is a local file with a relative path, because the book has to work offline. */
@@ -48,7 +35,10 @@ function checkImage(file: string, path: string, exists: (path: string) => boolea
  */
 function checkLink(link: string, exists: (path: string) => boolean): string | undefined {
   const [, source, sourceFile] = /^\/source\/(.+)\/(?:#L\d+|#([\w.-]+)(?::L\d+)?)?$/.exec(link) ?? [];
-  if (source) return checkSourcePath(posix.join('packages/simulator/src', source, sourceFile ?? ''), exists);
+  if (source) {
+    const path = posix.join('packages/simulator/src', source, sourceFile ?? '');
+    return exists(path) ? undefined : `there is no ${path}; name the file or folder that does this step`;
+  }
   const [, chapter, step] = /^\/([\w-]+)\/(?:([\w-]+)\/)?(?:#[\w-]+)?$/.exec(link) ?? [];
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
   if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { spellCheckDocument } from 'cspell-lib';
-import { resolveEvidence } from '../evidence/claims.ts';
+import { ledgerOf, resolveEvidence } from '../evidence/claims.ts';
 import { sectionOf } from '../mdx/claim-paragraphs.ts';
 import { readText } from '../read-text.ts';
 import { findAwkwardPhrase } from './awkward-phrases.ts';
@@ -59,7 +59,8 @@ const checkPhrases = (file: string, sentences: readonly { line: number; text: st
   });
 
 export async function claimsWithoutEvidence(file: string): Promise<string[]> {
-  const ids = [...new Set(claimsIn(readText(file)).map(({ id }) => id))];
+  const inText = claimsIn(readText(file)).map(({ id }) => id);
+  const ids = [...new Set([...inText, ...Object.keys(ledgerOf(sectionOf(file)).claims)])];
   const results = await Promise.allSettled(ids.map((id) => resolveEvidence(`${sectionOf(file)}/${id}`)));
   return results.flatMap((each) => (each.status === 'rejected' ? [(each.reason as Error).message] : []));
 }

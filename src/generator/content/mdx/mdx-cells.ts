@@ -8,8 +8,6 @@ export type Edit = readonly [text: string, replacement: string];
 export interface MdxCell {
   /** The program's path, relative to content/cells. */
   readonly file: string;
-  /** An engine file that's shown instead of the program, relative to packages/simulator/src. */
-  readonly opens: string | undefined;
   /** The edits that the text suggests for the program. `change` describes them, as HTML. */
   readonly edits: readonly Edit[];
   readonly change: string;
@@ -52,7 +50,6 @@ function readCells(text: string): MdxCell[] {
     const file = attribute(node, 'file') ?? '';
     cells.push({
       file,
-      opens: attribute(node, 'opens'),
       edits: JSON.parse(attribute(node, 'edits') ?? '[]') as Edit[],
       change: name === 'Cell' ? htmlOf(node).trim().replace(/\s+/g, ' ') : '',
       outcome: attribute(node, 'outcome'),

@@ -5,23 +5,10 @@ import { readText } from '../../../../src/generator/content/read-text.ts';
 const files = ['packages/simulator/src/scheduler', 'content/steps/score.mdx', 'src/pages/glossary.astro'];
 const mistakes = (text: string) => findBrokenLinks('a.mdx', text, (path) => files.includes(path));
 
-test('valid links and source paths aren’t reported', () => {
-  expect(
-    mistakes(
-      '<EngineSource path="packages/simulator/src/scheduler" />\n[one](/3-handoff/score/) [two](/glossary/#taint)',
-    ),
-  ).toEqual([]);
-});
-
-test('an invalid EngineSource path is reported with its line and a suggested fix', () => {
-  expect(
-    mistakes(
-      '\n<EngineSource path="packages/simulator/src/scheduler/score.ts" /><EngineSource path="scheduler" />',
-    ),
-  ).toEqual([
-    'a.mdx:2: there is no packages/simulator/src/scheduler/score.ts; name the file or folder that does this step',
-    'a.mdx:2: "scheduler" is not under packages/simulator/src/; write the path from the root',
-  ]);
+test('valid links aren’t reported', () => {
+  expect(mistakes('[code](/source/scheduler/)\n[one](/3-handoff/score/) [two](/glossary/#taint)')).toEqual(
+    [],
+  );
 });
 
 test('links to missing pages and relative links are reported', () => {
