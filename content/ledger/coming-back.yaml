@@ -35,8 +35,6 @@ claims:
     - { source: pkg/controller/deployment/sync.go, function: DeploymentController.getNewReplicaSet }
     - { source: pkg/controller/deployment/sync.go, function: DeploymentController.cleanupDeployment }
     - { source: pkg/apis/apps/v1/defaults.go, function: SetDefaults_Deployment }
-  relabel:
-    - { source: pkg/controller/controller_ref_manager.go, function: PodControllerRefManager.ReleasePod }
   for-good:
     - { source: pkg/controller/replicaset/replica_set.go, function: ReplicaSetController.manageReplicas }
   crashed-pod-replaced:

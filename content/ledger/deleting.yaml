@@ -20,7 +20,7 @@ claims:
     - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.CheckGracefulDelete }
     - { recording: story/scenarios/delete-grace.json, at: kubectlWatch, holds: Terminating }
   hook:
-    - { claim: deleting/at-once }
+    - { source: staging/src/k8s.io/endpointslice/utils.go, function: podToEndpoint }
     - { recording: story/scenarios/delete-prestop.json, at: [e0140, e0144], holds: [ExecSync, StopContainer, '27'] }
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
   signal:
@@ -50,13 +50,6 @@ claims:
   force:
     - { recording: story/scenarios/delete-force.json, at: [e0115, e0132], holds: ['gracePeriodSeconds: 0', 'ms: 2090.262'] }
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.updateForGracefulDeletionAndFinalizers }
-  at-once:
-    - { source: staging/src/k8s.io/endpointslice/utils.go, function: podToEndpoint }
-  order:
-    - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
-  overtime:
-    - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.executePreStopHook }
-    - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
   other-signal:
     - { ledger: m30 }
   no-wait:

@@ -41,8 +41,6 @@ claims:
     - { recording: life/first-request.json, at: a16, holds: [has no endpoints, REJECT] }
     - { source: pkg/proxy/iptables/proxier.go, function: Proxier.syncProxyRules }
     - { cell: life/no-endpoints.ts, holds: [Connection refused] }
-  no-rule:
-    - { source: pkg/proxy/iptables/proxier.go, function: Proxier.syncProxyRules }
   chains:
     - { recording: life/first-request.json, at: a17, holds: [KUBE-SERVICES, KUBE-SVC-, KUBE-SEP-, DNAT] }
     - { cell: life/service-rules.ts, holds: [KUBE-SERVICES, KUBE-SVC-, KUBE-SEP-, DNAT] }
@@ -63,7 +61,6 @@ waived:
     - Other Pods want to use nginx
     - The rules for web say
     - The client's first packet meets
-    - No machine needs to have
   direction:
     - So you create a Service
     - In this step, it leads

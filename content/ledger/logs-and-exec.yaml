@@ -50,10 +50,6 @@ claims:
     - { source: pkg/kubelet/logs/container_log_manager.go, function: containerLogManager.rotateLog }
     - { source: pkg/kubelet/apis/config/v1beta1/defaults.go, function: SetDefaults_KubeletConfiguration }
     - { source: staging/src/k8s.io/cri-client/pkg/logs/logs.go, function: ReadLogs }
-  no-shell:
-    - { recording: streams/healthy.json, at: no-shell, holds: executable file not found }
-  debug:
-    - { recording: streams/healthy.json, at: debug, holds: 'stdout: pause' }
   no-runtime:
     - { recording: streams/containerd-stopped.json, at: logs, holds: [unable to retrieve container logs, 'exitCode: 0'] }
     - { recording: streams/containerd-stopped.json, at: [exec, no-growth, caught-up], holds: ['exitCode: 1', grew by 0, tick] }
@@ -70,12 +66,6 @@ claims:
     - { recording: streams/healthy.json, at: [may-read, may-not-exec], holds: [hello, cannot create resource] }
   kubelet-checks:
     - { source: pkg/kubelet/server/auth.go, function: nodeAuthorizerAttributesGetter.GetRequestAttributes }
-  protocols:
-    - { recording: streams/healthy.json, at: upgrade, holds: 101 Switching Protocols }
-    - { recording: wire/port-forward.json, holds: SPDY/3.1+portforward.k8s.io }
-  passed-on:
-    - { source: pkg/registry/core/pod/rest/subresources.go, function: ExecREST.Connect }
-    - { source: pkg/kubelet/server/server.go, function: Server.getExec }
   recorded:
     - { recording: streams/healthy.json, at: [connections, writer], holds: [kube-apiserver, 'containerd: /var/log/pods'] }
     - { recording: streams/node-silent.json, at: logs, holds: i/o timeout }

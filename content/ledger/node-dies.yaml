@@ -61,13 +61,6 @@ claims:
   out-of-service:
     - { source: pkg/controller/podgc/gc_controller.go, function: PodGCController.gcTerminating }
     - { source: pkg/controller/volume/attachdetach/util/util.go, function: DetermineVolumeAction }
-  no-kubelet:
-    - { recording: life/node-dies.json, at: [a24, a26], holds: [stop, answered] }
-    - { recording: story/scenarios/kubelet-down-long.json, at: kubectlWatch, holds: [NotReady, Terminating] }
-    - { cell: node/no-kubelet.ts, holds: [NotReady, Running] }
-  not-ready:
-    - { source: pkg/controller/nodelifecycle/node_lifecycle_controller.go, function: Controller.doNoExecuteTaintingPass }
-    - { source: plugin/pkg/admission/defaulttolerationseconds/admission.go, function: Plugin.Admit }
   brakes:
     - { source: pkg/controller/nodelifecycle/node_lifecycle_controller.go, function: Controller.ComputeZoneState }
     - { source: pkg/controller/nodelifecycle/node_lifecycle_controller.go, function: Controller.ReducedQPSFunc }

@@ -46,12 +46,6 @@ claims:
   late-pre-stop:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
     - { cell: evidence/late-pre-stop.ts, holds: ["First: loses requests", "Second: no loss"] }
-  fenceposts:
-    - { source: pkg/apis/apps/v1/defaults.go, function: SetDefaults_Deployment }
-    - { source: pkg/controller/deployment/util/deployment_util.go, function: ResolveFenceposts }
-  terminating-extra:
-    - { source: pkg/controller/deployment/util/deployment_util.go, function: NewRSNewReplicas }
-    - { source: pkg/controller/controller_utils.go, function: IsPodActive }
   stuck:
     - { source: pkg/controller/deployment/progress.go, function: DeploymentController.syncRolloutStatus }
     - { source: pkg/apis/apps/v1/defaults.go, function: SetDefaults_Deployment }

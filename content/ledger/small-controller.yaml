@@ -1,7 +1,7 @@
 claims:
   selects:
     - { claim: coming-back/owners }
-    - { claim: coming-back/relabel }
+    - { source: pkg/controller/controller_ref_manager.go, function: PodControllerRefManager.ReleasePod }
   reconciles:
     - { claim: coming-back/counts }
   same-loop:
