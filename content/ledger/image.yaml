@@ -1,6 +1,7 @@
 claims:
   event:
     - { recording: story/scenarios/image-not-found.json, at: e0136, holds: [ImagePullBackOff, ErrImagePull] }
+    - { source: pkg/kubelet/images/image_manager.go, function: imageManager.pullImage }
     - { source: core/remotes/docker/authorizer.go, function: dockerAuthorizer.AddResponses, project: containerd }
     - { claim: image-pull/reasons }
   named-secret:

@@ -84,6 +84,7 @@ claims:
     - { claim: create-container/starts-nothing }
   roots-folders:
     - { source: libcontainer/init_linux.go, function: setupUser, project: runc }
+    - { cell: evidence/not-root.ts, holds: [/var/cache/nginx, Permission denied] }
 waived:
   direction:
     - To ask the node for its containers
