@@ -19,7 +19,7 @@ import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
 import type { CardStatus } from './notices.tsx';
 import type { CardResultData } from './runs.ts';
-import { tabsOf } from './source.ts';
+import { isStepProgram, tabsOf } from './source.ts';
 
 /**
  * The longest output that's saved, in characters of JSON. More would use more storage than all of a reader's
@@ -72,7 +72,8 @@ export function statusOf(run: PageRun, byReader: boolean): CardStatus {
     return { text: 'Ran into an error', tone: 'failed', leadsToRuntime: true };
   // The compact cluster's log shows each rejection, and the book's own commands cause some.
   const texts = outputs.flatMap((output) => ('text' in output && !storeLogIn(output) ? output.text : []));
-  if (cell?.original && !from && texts.some((text) => REJECTED.test(text)))
+  // A step's picture shows its rejections, and its goals may ask for one.
+  if (cell?.original && !from && !isStepProgram(cell) && texts.some((text) => REJECTED.test(text)))
     return { text: 'A request was rejected', tone: 'done' };
   const words = cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran';
   return { text: words, tone: 'done', leadsToRuntime: true };
