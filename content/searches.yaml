@@ -8,6 +8,7 @@ kubeconfig:
   - The connection to the server localhost:8080 was refused
 tcp-and-tls:
   - "x509: certificate has expired or is not yet valid"
+  - HTTP/2
   - "man in the middle, Wireshark, packet capture"
   - "x509: certificate signed by unknown authority"
   - "Unable to connect to the server: connection refused"

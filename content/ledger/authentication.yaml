@@ -16,7 +16,6 @@ claims:
     - { source: pkg/controlplane/instance.go, function: DefaultAPIResourceConfigSource }
   whoami:
     - { recording: api/auth.json, at: self-review-admin, holds: [kubernetes-admin, 'system:masters', 'system:authenticated'] }
-    - { cell: gate/act-as.ts, holds: '[system:masters system:authenticated]' }
   name-in-kubeconfig:
     - { source: staging/src/k8s.io/client-go/tools/clientcmd/client_config.go, function: DirectClientConfig.getUserIdentificationPartialConfig }
   certificate-subject:
@@ -28,17 +27,11 @@ claims:
     - { recording: story/experiments.json, at: tls, holds: [a self-signed client certificate with the subject of the admin, '401'] }
   private-key:
     - { recording: story/experiments.json, at: tls.foreignCertificate, holds: 'CERT verify (15)' }
-  seven-clients:
-    - { cell: gate/callers.ts, holds: ['system:anonymous', '403'] }
-    - { recording: api/auth.json, at: bearer-bad-and-cert, holds: '200' }
   no-revocation:
     - { source: staging/src/k8s.io/apiserver/pkg/authentication/request/x509/x509.go, function: Authenticator.AuthenticateRequest }
     - { source: staging/src/k8s.io/apiserver/pkg/authorization/authorizerfactory/builtin.go, function: privilegedGroupAuthorizer.Authorize }
   kubeadm-group:
     - { source: cmd/kubeadm/app/phases/kubeconfig/kubeconfig.go, function: getKubeConfigSpecsBase }
-  impersonation:
-    - { recording: api/auth.json, at: impersonate-allowed, holds: Impersonate-User }
-    - { cell: gate/act-as.ts, holds: 'kubernetes-admin as jane: list pods, 403' }
   anonymous:
     - { source: staging/src/k8s.io/apiserver/pkg/authentication/request/anonymous/anonymous.go, function: Authenticator.AuthenticateRequest }
     - { recording: api/auth.json, at: [anonymous-pods, bearer-garbage], holds: ['system:anonymous', '403', '401'] }
@@ -52,10 +45,12 @@ claims:
   tokens:
     - { source: staging/src/k8s.io/apiserver/plugin/pkg/authenticator/token/oidc/oidc.go, function: jwtAuthenticator.AuthenticateToken }
     - { source: staging/src/k8s.io/apiserver/plugin/pkg/authenticator/token/webhook/webhook.go, function: WebhookTokenAuthenticator.AuthenticateToken }
+  token-in-kubeconfig:
+    - { source: staging/src/k8s.io/client-go/tools/clientcmd/client_config.go, function: DirectClientConfig.getUserIdentificationPartialConfig }
+    - { recording: api/auth.json, at: bearer-bad-and-cert, holds: '200' }
+    - { cell: evidence/callers.ts, holds: 'system:serviceaccount:default:default' }
   posted:
     - { claim: post/name-taken }
 waived:
-  guess:
-    - You might guess your kubeconfig
   direction:
-    - It also creates a token
+    - users.yaml is part

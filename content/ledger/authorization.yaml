@@ -58,5 +58,6 @@ waived:
     - The first door stays shut
   direction:
     - This program creates Jane's role
-    - Add --as jane
+    - Then it runs kubectl get pods
+    - The function in authorization.ts
     - The verb escalate

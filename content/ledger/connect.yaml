@@ -14,6 +14,6 @@ claims:
   wrong-ca:
     - { claim: tcp-and-tls/knows-the-ca }
   expired:
-    - { claim: tcp-and-tls/has-expired }
+    - { claim: tcp-and-tls/strict-client }
 waived:
   direction: [It's nine o'clock, Your hand-me-down laptop]

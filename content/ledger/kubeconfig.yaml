@@ -95,6 +95,5 @@ claims:
     - { claim: command-line/document }
 waived:
   direction:
-    - Your colleague's prod.yaml
     - Before you change anything
     - To merge two files for good

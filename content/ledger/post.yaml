@@ -13,7 +13,7 @@ claims:
   name-taken:
     - { cell: steps/post.ts, whatIf: Run it twice, holds: [AlreadyExists, '409'] }
   http-2:
-    - { claim: post/streams }
+    - { claim: tcp-and-tls/agree-on-http-2 }
   no-look:
     - { cell: steps/post.ts, holds: pod/nginx created }
     - { claim: post/cache }
@@ -28,8 +28,6 @@ claims:
   cache:
     - { recording: wire/run-warm.json, holds: ['/api/v1/namespaces/default/pods?fieldManager=kubectl-run'] }
     - { source: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/config_flags.go, function: ConfigFlags.toDiscoveryClient }
-  create-posts:
-    - { recording: kubectl/apply.json, at: create-exists, holds: [POST, AlreadyExists] }
   apply:
     - { cell: steps/post.ts, whatIf: Apply it twice, holds: ['404', pod/web created] }
     - { recording: kubectl/apply.json, at: apply-new, holds: [GET, POST, created] }
@@ -39,13 +37,6 @@ claims:
     - { recording: kubectl/apply.json, at: apply-unchanged, holds: [GET, unchanged] }
   apply-reads:
     - { recording: kubectl/apply.json, at: apply-unchanged, holds: [/api/v1/namespaces/default/pods/nginx, unchanged] }
-  last-applied:
-    - { recording: kubectl/apply.json, at: apply-new, holds: last-applied-configuration }
-    - { source: staging/src/k8s.io/apimachinery/pkg/util/strategicpatch/patch.go, function: CreateThreeWayMergePatch }
-  server-side:
-    - { recording: kubectl/apply.json, at: apply-ssa, holds: [PATCH, serverside-applied] }
-  streams:
-    - { recording: wire/run-cold.json, at: connections.0.http2, holds: [HEADERS, DATA, 'stream: 1', 'stream: 3', 'stream: 5'] }
   dropped:
     - { cell: client/lost-answer.ts, holds: [EOF, No Pod] }
   seventy-ms:
@@ -57,8 +48,6 @@ claims:
     - { cell: client/typos.ts, holds: unknown field }
   asks-again:
     - { source: staging/src/k8s.io/client-go/restmapper/discovery.go, function: DeferredDiscoveryRESTMapper.KindFor }
-  own-connection:
-    - { ledger: c09 }
   cache-folder:
     - { cell: steps/post.ts, holds: [/api, /apis] }
     - { source: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/config_flags.go, function: getDefaultCacheDir }
@@ -68,4 +57,3 @@ waived:
     - Yet you can apply
   direction:
     - Compare that with web.yaml
-    - kubectl proxy adds

@@ -28,12 +28,11 @@ claims:
     - { recording: kubectl/run-server.json, at: tls-server-othername, holds: 'x509: certificate is valid for 10.96.0.1, 172.18.0.2, not 127.0.0.1' }
     - { recording: kubectl/run-server.json, at: tls-wrong-ca, holds: 'x509: certificate signed by unknown authority' }
     - { recording: kubectl/run-server.json, at: tls-server-expired, holds: 'x509: certificate has expired or is not yet valid' }
-  has-expired:
-    - { recording: kubectl/run-server.json, at: tls-server-expired, holds: 'x509: certificate has expired or is not yet valid' }
-  not-listed:
-    - { recording: kubectl/run-server.json, at: tls-server-othername, holds: 'x509: certificate is valid for 10.96.0.1, 172.18.0.2, not 127.0.0.1' }
   client-shows:
     - { recording: wire/run-warm.json, at: [connections.0.tlsRecords.9, connections.0.tlsRecords.10], holds: [CN=kubernetes-admin, CertificateVerify] }
+  agree-on-http-2:
+    - { recording: wire/run-cold.json, at: connections.0, holds: h2 }
+    - { recording: wire/run-cold.json, at: connections.0.http2, holds: [HEADERS, DATA, 'stream: 1', 'stream: 3', 'stream: 5'] }
   both-finish:
     - { recording: wire/run-warm.json, at: [connections.0.tlsRecords.7, connections.0.tlsRecords.9, connections.0.tlsRecords.10], holds: [Finished, CN=kubernetes-admin, CertificateVerify] }
   who-can-read:
@@ -48,18 +47,11 @@ claims:
     - { cell: evidence/records.ts, holds: [ClientHello, x25519] }
   certificate:
     - { cell: client/certificate.ts, holds: ['signatureValue: 256 bytes', 'subjectAltName: 8 names'] }
-  long-calls:
-    - { recording: story/nginx.json, at: [e0034, e0044], holds: '172.18.0.2:49314' }
-    - { recording: story/nginx.json, at: [e0054, e0057, e0060, e0145, e0279], holds: ['172.18.0.2:49376', 'verb: watch'] }
-  four-milliseconds:
-    - { recording: story/nginx.json, at: e0001, holds: tlsHandshakeMilliseconds=4 }
   recorded-bytes:
     - { recording: wire/real-run-warm.json, at: tcp, holds: ['SYN,ACK'] }
     - { recording: wire/run-warm.json, at: [connections.0.tlsRecords.11, connections.0.tlsRecords.13], holds: [Finished, 'dir: client'] }
   any-certificate:
     - { ledger: c08 }
-  system-roots:
-    - { source: staging/src/k8s.io/client-go/transport/transport.go, function: TLSConfigFor }
 waived:
   guess:
     - How does kubectl know who

@@ -13,6 +13,10 @@ export function describeWherePodStopped(run: Run, subject: string): string {
   const pods = podsOf(run);
   const pod = pods.includes(subject) ? subject : pods.length === 1 ? pods[0] : undefined;
   const failed = ofKind(run.events, 'command.finished').findLast(({ data }) => data.exitCode !== 0);
+  const lacking = ofKind(run.events, 'credentials.missing').at(-1)?.data;
+  // kubectl's own error is only "EOF", from its prompt for a username.
+  if (lacking && pod === undefined)
+    return `kubectl finds no credentials for the user of the context ${lacking.context}, so it stops.`;
   if (failed && (pod === undefined || subject === ''))
     return `kubectl failed: ${failed.data.stderr.replace(LOG_LINES, '').trim()}`;
   if (pod === undefined)

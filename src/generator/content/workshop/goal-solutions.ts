@@ -37,6 +37,7 @@ export const solutions: Readonly<Record<string, readonly Solution[]>> = {
   kubeconfig: [
     { KUBECONFIG: 'prod.yaml:~/.kube/config' },
     { KUBECONFIG: 'prod.yaml:~/.kube/config', context: 'test' },
+    { KUBECONFIG: '~/.kube/config:staging.yaml', context: 'staging' },
   ],
   'tcp-and-tls': [
     { impostor: 'apiserver.crt' },
@@ -56,6 +57,7 @@ export const solutions: Readonly<Record<string, readonly Solution[]>> = {
         "if (user.name === 'jane' && verb === 'get')\n    if (resource === 'secrets' && name === 'db') return allow();\n  return noOpinion();",
       ],
     ),
+    codeSolution({}, ['get, list, ', 'get, ']),
   ],
 
   // The API server: the object

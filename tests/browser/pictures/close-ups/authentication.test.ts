@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/authentication.tsx';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { runCell } from '../../../content/run-cell.ts';
 import { draw, play } from './play.ts';
 
@@ -29,7 +30,7 @@ test('a token sent with a valid certificate isn’t checked, and the goal gives 
 });
 
 test('the reader can pick any client of a run to draw, and the trace never contains a token’s text', async () => {
-  const run = await runCell('gate/callers.ts');
+  const run = await runCell('evidence/callers.ts');
   expect(draw(closeUp, run).scene.subjects).toEqual([
     'yours: certificate → jane',
     'yours: certificate (unknown authority) → 401',
@@ -42,4 +43,33 @@ test('the reader can pick any client of a run to draw, and the trace never conta
   expect(draw(closeUp, run).scene.subject, 'the reader has to pick').toBeUndefined();
   expect(draw(closeUp, run, { subject: 'yours: token → 401' }).facts.token).toBe('invalid');
   expect(JSON.stringify(run.events)).not.toContain('let-me-in');
+});
+
+test.each([
+  { user: 'robot' },
+  codeSolution({}, ['{ client-certificate: me.crt, client-key: me.key }', '{ tokenFile: robot.token }']),
+  codeSolution(
+    {},
+    ['--image nginx', '--image nginx --user robot'],
+    ['auth whoami', 'auth whoami --user robot'],
+  ),
+])(
+  'any way of sending the token meets the first task, whose finding explains the 403 (%#)',
+  async (solution) => {
+    expect((await play(closeUp, solution)).finding).toMatch(/^A token gives you a name.*isn’t allowed/);
+  },
+);
+
+test.each([
+  [{ user: 'both' }, 'You still send a valid certificate'],
+  [{ user: 'guest' }, 'Anonymous isn’t logged in'],
+  [{ issuer: 'me' }, 'That didn’t get you a name'],
+])('with %j, the first task’s hint says “%s”', async (settings, hint) => {
+  expect((await play(closeUp, settings)).hint).toContain(hint);
+});
+
+test('if the context names a user that doesn’t exist, the picture says why kubectl stops', async () => {
+  expect((await play(closeUp, { user: 'robt' })).scene.stopped).toBe(
+    'kubectl finds no credentials for the user of the context test, so it stops.',
+  );
 });

@@ -166,3 +166,43 @@ test('if Jane’s Pod has the Secret and her other request is refused, the capti
   });
   expect(caption).toBe('jane’s Pod has the Secret. The 403 is for jane’s request to delete pods.');
 });
+
+const janesPodWith = (line: string) =>
+  codeSolution({ creator: 'jane' }, ['image: nginx', `image: nginx\n${line}`]);
+
+test.each(['  envFrom: [{ secretRef: { name: db } }]', '    ports: [{ containerPort: 0 }]'])(
+  'if an allowed Pod isn’t stored, the picture ends there, and the hint says so: %s',
+  async (line) => {
+    const { stops, caption, text, hint } = await play(closeUp, janesPodWith(line));
+    expect(stops).toEqual(['Start', 'Pod']);
+    expect(caption).toBe('A role lets jane create pods. But a later check rejects the Pod.');
+    expect(text).toContain('not stored');
+    expect(hint).toContain('didn’t store the Pod');
+  },
+);
+
+test('a Secret that doesn’t exist never reaches the Pod, although the kubelet may read it', async () => {
+  const drawn = await play(closeUp, janesPodWith('    envFrom: [{ secretRef: { name: dbb } }]'));
+  expect(drawn.stops).not.toContain('Secret');
+  expect(drawn).toMatchObject({
+    isGoalMet: false,
+    hint: 'The kubelet couldn’t get a Secret with that name.',
+  });
+});
+
+test.each<[from: string, to: string]>([
+  ['list, ', ''],
+  ['[get, list, watch, create, delete]', '\n  - get'],
+  ['[pods]', '[pods]\n  resourceNames: [nginx]'],
+])('the first task is met by replacing %j with %j', async (...edit) => {
+  expect((await play(closeUp, codeSolution({}, edit), 2)).isGoalMet).toBe(true);
+});
+
+test.each([
+  ['get, list', 'list', 'Her command still works'],
+  ['get, list, ', '', 'can’t get nginx by its name'],
+  ['name: jane', 'name: joe', 'can’t get nginx by its name'],
+  ["verb === 'delete'", "verb === 'list'", 'Your authorizer stopped her'],
+])('replacing %j with %j misses the first task, with the hint “%s”', async (from, to, hint) => {
+  expect((await play(closeUp, codeSolution({}, [from, to]), 2)).hint).toContain(hint);
+});

@@ -57,7 +57,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
     'Each command',
   ],
   ['post', 1, { emptyCache: false, second: 'api-resources' }, 'even with a full cache'],
-  ['authentication', 0, { issuer: 'me', user: 'both' }, 'A token'],
+  ['authentication', 0, { issuer: 'me', user: 'both' }, 'token'],
   ['authentication', 0, { user: 'guest' }],
   ['authentication', 1, codeSolution({ user: 'both' }, ['2027', '2020']), 'first check'],
   ['authorization', 0, { usesSecret: true }],

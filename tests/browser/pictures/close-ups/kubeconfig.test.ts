@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/kubeconfig.tsx';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
 const prodFirst = { KUBECONFIG: 'prod.yaml:~/.kube/config', context: 'test' };
@@ -46,7 +47,7 @@ test('without a kubeconfig, kubectl tries localhost and fails to connect', async
     await new Cluster().kubectl('get pods', { env: { KUBECONFIG: 'missing' } });`);
   const { caption, at } = draw(closeUp, run);
   expect(at('Cluster').caption).toBe('No context leads to a cluster.');
-  expect(caption).toBe('kubectl calls localhost, but can’t connect, so nothing changes.');
+  expect(caption).toBe('kubectl calls localhost, but can’t connect.');
 });
 
 test('with an unknown context, kubectl stops, and the picture still shows the kubeconfig files', async () => {
@@ -54,4 +55,30 @@ test('with an unknown context, kubectl stops, and the picture still shows the ku
   expect(caption).toBe('Neither file has a context called staging, so kubectl stops.');
   expect(stops).toEqual(['Files', 'Context']);
   expect(text).toContain('context prod');
+});
+
+const withStaging = { KUBECONFIG: '~/.kube/config:staging.yaml' };
+
+test.each([
+  { ...withStaging, context: 'staging' },
+  { KUBECONFIG: 'staging.yaml:~/.kube/config' },
+  codeSolution(withStaging, ['config get-contexts', 'config use-context staging']),
+  codeSolution(withStaging, ['--image', '--cluster=staging --image']),
+])('any way of calling staging meets the first task (%#)', async (solution) => {
+  const { isGoalMet, caption } = await play(closeUp, solution, 2);
+  expect(isGoalMet).toBe(true);
+  expect(caption).toContain('kubectl calls staging');
+});
+
+test.each([
+  [withStaging, 'it follows the context test'],
+  [{ context: 'staging' }, 'hasn’t read staging.yaml'],
+  [{ KUBECONFIG: '~/.kube/config,staging.yaml' }, 'hasn’t read staging.yaml'],
+  [{ KUBECONFIG: 'staging.yaml' }, 'which file has your credentials?'],
+  [{ ...withStaging, context: 'stage' }, 'No file has a context called stage.'],
+])('with %j, the first task’s hint says “%s”', async (settings, hint) => {
+  expect(await play(closeUp, settings, 2)).toMatchObject({
+    isGoalMet: false,
+    hint: expect.stringContaining(hint),
+  });
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/tcp-and-tls.tsx';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { play, programOf } from './play.ts';
 
 test.each([
@@ -37,10 +38,30 @@ test.each([
   },
 );
 
-test('an impostor with stolen keys gets a hint for the second goal', async () => {
-  expect((await play(closeUp, { impostor: 'apiserver.crt' }, 1)).hint).toBe(
-    'Created, too: this impostor has your key.',
-  );
+const forger = "await cluster.proxy({ certificate: 'impostor.crt' });";
+const skip = { flags: ['--insecure-skip-tls-verify'] };
+
+test.each([
+  codeSolution(skip, ['const command', `${forger}\nconst command`]),
+  codeSolution({ impostor: 'impostor.crt' }, ['run nginx', '--insecure-skip-tls-verify=true run web']),
+  codeSolution({ impostor: 'impostor.crt' }, [
+    'const command',
+    "await cluster.kubectl('config set-cluster kubernetes --insecure-skip-tls-verify');\nconst command",
+  ]),
+])('any way of skipping the checks meets the first task (%#)', async (solution) => {
+  expect(await play(closeUp, solution, 1)).toMatchObject({
+    isGoalMet: true,
+    caption: 'No. kubectl skipped its checks, so an impostor has read your Pod.',
+  });
+});
+
+test.each([
+  ['hung up', { impostor: 'impostor.crt' }],
+  ['No impostor was there', skip],
+  ['No impostor was there', codeSolution(skip, ['await cluster.proxy();', forger])],
+  ['this impostor has your key', { impostor: 'apiserver.crt' }],
+])('a near miss of the first task gets the hint “%s”', async (hint, change) => {
+  expect((await play(closeUp, change, 1)).hint).toContain(hint);
 });
 
 test('removing an impostor keeps the reader’s changes to it, as comments', () => {

@@ -55,16 +55,6 @@ export const closeUp: CloseUp<Facts> = {
           ['me', 'you'],
         ]}
       />
-      <Choice
-        setting="user"
-        label="Send"
-        options={[
-          ['me', 'certificate'],
-          ['robot', 'token'],
-          ['both', 'both'],
-          ['guest', 'neither'],
-        ]}
-      />
     </>
   ),
   Drawing,
@@ -73,15 +63,21 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Log in without a valid certificate.',
+      needsCode: true,
       isMet: ({ token }) => token === 'valid',
-      finding: 'A token gives you a name, too.',
-      hint({ certificate, token }) {
-        if (token === 'not checked') return 'Your certificate is still valid.';
-        return certificate?.verdict === 'valid' ? undefined : 'What else could you send?';
+      finding: ({ isForbidden }) =>
+        `A token gives you a name, too.${isForbidden ? ' This name isn’t allowed to do what you asked for, and the next step explains why.' : ''}`,
+      hint({ certificate, token, user }) {
+        if (token === 'not checked') return 'You still send a valid certificate, and it’s checked first.';
+        if (certificate?.verdict === 'valid') return undefined;
+        return user
+          ? 'Anonymous isn’t logged in. What else does the API server accept?'
+          : 'That didn’t get you a name. What else could you send?';
       },
     },
     {
       text: 'Send a certificate, but get a username that isn’t in it.',
+      needsCode: true,
       isMet: ({ certificate, user }) => !!certificate && !!user && user.name !== certificate.commonName,
       finding: ({ token, user }) =>
         token === 'valid'

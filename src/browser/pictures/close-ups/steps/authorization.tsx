@@ -1,7 +1,7 @@
 /** Step 6: each authorizer is a door. A request tries one after another, until one opens. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { Drawing } from './authorization/drawing.tsx';
 import { type AccessCheck, deciderOf, type Facts, read, subjects } from './authorization/facts.ts';
 import { settings } from './authorization/settings.ts';
@@ -17,6 +17,9 @@ const questions: readonly ControlOption[] = [
 
 const isJanesRead = ({ user, verb, resource }: AccessCheck): boolean =>
   user === 'jane' && verb === 'get' && resource === 'secrets';
+
+const isJanesList = ({ user, verb, resource }: AccessCheck): boolean =>
+  user === 'jane' && verb === 'list' && resource === 'pods';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/authorization.ts',
@@ -41,7 +44,6 @@ export const closeUp: CloseUp<Facts> = {
           ['jane', 'Jane'],
         ]}
       />
-      <Switch setting="usesSecret" label="uses the Secret" />
       <Choice setting="question" label="Jane tries" options={questions} />
     </>
   ),
@@ -51,17 +53,22 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Jane’s role doesn’t cover Secrets. Get the Secret into a Pod of hers anyway.',
-      idea: 'A container reads it with `envFrom: [{ secretRef: { name: db } }]`.',
-      isMet: ({ create, kubelet }) => create?.user === 'jane' && kubelet?.isAllowed === true,
+      idea: 'A container in pod.yaml reads it with `envFrom: [{ secretRef: { name: db } }]`.',
+      needsCode: true,
+      isMet: ({ create, kubelet }) => create?.user === 'jane' && kubelet?.hasSucceeded === true,
       finding: 'The kubelet read it for her. Permission to create Pods gets her the namespace’s Secrets.',
       hint({ create, kubelet }) {
         if (create?.isAllowed === false) return 'Without a Pod, no kubelet needs the Secret.';
+        if (create && !create.hasSucceeded)
+          return 'The API server didn’t store the Pod. kubectl’s error says why.';
+        if (kubelet && !kubelet.hasSucceeded) return 'The kubelet couldn’t get a Secret with that name.';
         if (kubelet) return 'That Pod has the Secret, but Jane didn’t create it.';
         return create?.user === 'jane' ? 'That’s Jane’s Pod, but it doesn’t use the Secret.' : undefined;
       },
     },
     {
       text: 'Switch “Jane tries” to “get secret”, and change your authorizer so that it allows her request.',
+      needsCode: true,
       isMet: ({ asked }) => isJanesRead(asked) && asked.isAllowed && deciderOf(asked)?.authorizer === 'Yours',
       finding: 'Your authorizer said yes, so RBAC wasn’t asked.',
       hint({ asked }) {
@@ -69,6 +76,22 @@ export const closeUp: CloseUp<Facts> = {
         return asked.isAllowed
           ? 'Another authorizer allowed that.'
           : 'Your function can also look at the request’s resource and name.';
+      },
+    },
+    {
+      text: 'Change Jane’s role so that “kubectl get pods” fails for her, but “kubectl get pod nginx” would still work.',
+      needsCode: true,
+      isMet: ({ asked, mayGetNginx }) => isJanesList(asked) && asked.closest !== undefined && mayGetNginx,
+      finding: 'Without a Pod’s name, “kubectl get” needs the verb list. With a name, it needs get.',
+      hint({ asked, mayGetNginx }) {
+        if (!isJanesList(asked)) return 'For this goal, Jane’s last command has to be “get pods.”';
+        if (asked.isAllowed)
+          return mayGetNginx
+            ? undefined
+            : 'Her command still works. Which three words does the picture match?';
+        return asked.closest
+          ? 'Her command fails, but she can’t get nginx by its name, either.'
+          : 'Your authorizer stopped her, so her role wasn’t checked.';
       },
     },
   ],

@@ -1,7 +1,7 @@
 /** Step 2: a wire runs from the command through the kubeconfig files, and ends at the cluster that kubectl calls. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Switch } from '../kit/controls.tsx';
+import { Choice } from '../kit/controls.tsx';
 import { Drawing } from './kubeconfig/drawing.tsx';
 import { type Facts, read, subjects } from './kubeconfig/facts.ts';
 import { settings } from './kubeconfig/settings.ts';
@@ -9,6 +9,7 @@ import { findStopEvents } from './kubeconfig/stop-events.ts';
 import { stops } from './kubeconfig/stops.tsx';
 
 const PROD = '10.0.9.5';
+const STAGING = '10.0.7.2';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/kubeconfig.ts',
@@ -53,7 +54,6 @@ export const closeUp: CloseUp<Facts> = {
           ['prod', 'prod'],
         ]}
       />
-      <Switch setting="uniqueNames" label="unique names" />
     </>
   ),
   Drawing,
@@ -86,6 +86,23 @@ export const closeUp: CloseUp<Facts> = {
         if (context === 'test' && fileCount > 1)
           return 'If two clusters have the same name, which file wins?';
         return host === PROD ? 'That’s production, but with the prod context.' : undefined;
+      },
+    },
+    {
+      text: 'Make kubectl call the cluster in staging.yaml.',
+      needsCode: true,
+      isMet: ({ host, lacksCredentials }) => host === STAGING && !lacksCredentials,
+      finding: 'kubectl called staging’s address. The call times out, because that cluster isn’t simulated.',
+      hint({ host, context, files, lacksCredentials, hasContextFlag }) {
+        if (host === STAGING && lacksCredentials)
+          return 'That’s staging, but which file has your credentials?';
+        if (!files.some(({ path }) => path.endsWith('staging.yaml')))
+          return hasContextFlag || files.length !== 1 || host === PROD
+            ? 'kubectl hasn’t read staging.yaml. The picture shows the files that it found.'
+            : undefined;
+        return host === ''
+          ? `No file has a context called ${context}.`
+          : `kubectl has read staging.yaml, but it follows the context ${context}.`;
       },
     },
   ],

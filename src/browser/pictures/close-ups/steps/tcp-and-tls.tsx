@@ -1,7 +1,7 @@
 /** Step 3: the machine that answers sends a certificate, and kubectl checks it three ways before the Pod leaves the laptop. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Group, Switch } from '../kit/controls.tsx';
+import { Choice } from '../kit/controls.tsx';
 import { Drawing } from './tcp-and-tls/drawing.tsx';
 import { type Facts, read, subjects } from './tcp-and-tls/facts.ts';
 import { settings } from './tcp-and-tls/settings.ts';
@@ -30,22 +30,15 @@ export const closeUp: CloseUp<Facts> = {
           ['Signer', 'trusts your CA', peer === 'forger' ? 'another CA' : 'your CA'],
         ],
   Controls: () => (
-    <>
-      <Choice
-        setting="impostor"
-        label="Impostor"
-        options={[
-          ['', 'none'],
-          ['impostor.crt', 'forged'],
-          ['expired.crt', 'expired'],
-          ['apiserver.crt', 'stolen keys'],
-        ]}
-      />
-      <Group label="kubectl">
-        <Switch setting="flags" item="--tls-server-name example.com" label="wants example.com" />
-        <Switch setting="flags" item="--insecure-skip-tls-verify" label="skips checks" />
-      </Group>
-    </>
+    <Choice
+      setting="impostor"
+      label="Impostor"
+      options={[
+        ['', 'none'],
+        ['impostor.crt', 'forged'],
+        ['apiserver.crt', 'stolen keys'],
+      ]}
+    />
   ),
   Drawing,
   isWarmUpDone: ({ failed }) => failed === 'address',
@@ -59,17 +52,25 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Let an impostor read your Pod, without the Pod being created.',
+      idea: "Above the command, `await cluster.proxy({ certificate: 'impostor.crt' });` sends one in.",
+      needsCode: true,
       isMet: ({ peer, hasPod, failed, status = 0 }) =>
         peer !== 'server' && hasPod && !failed && status >= 400,
       finding: ({ peer }) =>
-        peer === 'forger' ? 'A forger can’t sign as you.' : 'The impostor read a request that failed.',
+        peer === 'forger'
+          ? 'Without the checks, anyone can read your Pod. But a forger can’t sign as you, so the API server refuses it.'
+          : 'The impostor read a request that failed.',
       hint,
     },
   ],
 };
 
-function hint({ peer, failed, isUnchecked }: Facts): string | undefined {
-  if (failed) return 'kubectl hung up before it sent the Pod.';
-  if (peer === 'thief') return 'Created, too: this impostor has your key.';
-  return isUnchecked ? 'Who else could answer now?' : undefined;
+function hint({ peer, failed, isUnchecked, hasPod, status }: Facts): string | undefined {
+  if (peer === 'server')
+    return isUnchecked
+      ? 'The real API server answered. No impostor was there when the command ran.'
+      : undefined;
+  if (failed) return 'kubectl checked the certificate, and hung up. What would make it talk to anyone?';
+  if (!hasPod) return 'That command doesn’t send a Pod.';
+  return status === 201 ? 'Created, too: this impostor has your key.' : undefined;
 }

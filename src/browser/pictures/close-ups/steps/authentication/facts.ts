@@ -17,6 +17,8 @@ export interface Facts {
   readonly token: 'none' | 'not checked' | 'valid' | 'invalid';
   /** The authenticated user. Undefined after a 401. */
   readonly user?: { readonly name: string; readonly groups: readonly string[] };
+  /** Whether the request got a 403 after it was authenticated. */
+  readonly isForbidden: boolean;
 }
 
 export const subjects = (run: Run): string[] => [...indexRequestsByLabel(run, labelOf).keys()];
@@ -28,7 +30,8 @@ export function read(run: Run, subject: string): Facts | undefined {
 
 function factsOf({ received: { data, at }, events }: TracedRequest): Facts | undefined {
   const authenticated = ofKind(events, 'request.authenticated')[0]?.data;
-  if (!authenticated && ofKind(events, 'response.sent')[0]?.data.status !== 401) return undefined;
+  const status = ofKind(events, 'response.sent')[0]?.data.status;
+  if (!authenticated && status !== 401) return undefined;
   const certificate: Certificate | undefined = data.certificate && {
     ...data.certificate,
     verdict: certificateError(data.certificate, at) ?? 'valid',
@@ -39,6 +42,7 @@ function factsOf({ received: { data, at }, events }: TracedRequest): Facts | und
     hasPod: data.verb === 'create' && data.resource === 'pods',
     ...(certificate && { certificate }),
     token: data.hasToken ? token : 'none',
+    isForbidden: status === 403,
     ...(authenticated && { user: { name: authenticated.user, groups: authenticated.groups } }),
   };
 }

@@ -1,10 +1,10 @@
 /** Locates the values in the lesson's files that the authentication picture's controls change. */
 import { between } from '../../places/command.ts';
 import { field } from '../../places/field.ts';
-import type { Places } from '../../places/place.ts';
+import { type Places, unmarked } from '../../places/place.ts';
 
 export const settings: Places = {
   name: between('CN=', '\n'),
   issuer: between('issuer=CN=', '\n'),
-  user: field('users.yaml', 'contexts.0.context.user'),
+  user: unmarked(field('users.yaml', 'contexts.0.context.user')),
 };

@@ -53,6 +53,6 @@ function nameCaption({ certificate, token, user }: Facts): ComponentChildren {
       </>
     );
   return token === 'valid'
-    ? 'You’re the ServiceAccount that the token names.'
+    ? 'Your token is valid, so you’re the ServiceAccount that it names.'
     : 'Without credentials, you’re anonymous.';
 }

@@ -57,6 +57,11 @@ export function findClosestRole(run: Run, before: number, request: AuthorizerAtt
   return { flaw: 'other subject', subject: subject ? subject.name + where : 'no one' };
 }
 
+export const roleAllows = (run: Run, before: number, request: AuthorizerAttributes): boolean =>
+  [...rulesGranted(request.user, request.namespace, createLister(run, before))].some(
+    (each) => 'rule' in each && ruleAllows(request, each.rule),
+  );
+
 /** Scores how close a rule is. A matching resource counts for more than a matching verb. */
 const matchScore = ({ verbs, resources }: BoundRole): number =>
   (verbs.match === undefined ? 0 : 1) + (resources.match === undefined ? 0 : 2);

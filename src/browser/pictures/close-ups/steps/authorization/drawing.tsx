@@ -19,7 +19,7 @@ import { Asker, Door, Secret } from './figures.tsx';
 import { Match } from './match.tsx';
 import { computeLayout, FLOOR, LANES, type Trip, WALL, YARD } from './plan.ts';
 import { Request } from './request.tsx';
-import { toneOf } from './stops.tsx';
+import { isRejectedLater, toneOf } from './stops.tsx';
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { facts, progress, width } = props;
@@ -32,6 +32,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
     [(fetch?.senderX ?? 0) + 50, FLOOR],
   ];
   const current = trips.findLast(({ shares }) => shares[0] > 0);
+  const isLost = isRejectedLater(create);
   const hasRoomForSheets = trips.every(({ senderX }) => senderX < sheets);
 
   return (
@@ -52,8 +53,16 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         </Text>
       </At>
       {create && trips[0]?.shares[2] === 1 && (
-        <Text x={server - 72} y={26} anchor="end" tone="kubectl" width={100} lines={2} isBold>
-          {kubelet ? 'Pod that uses the Secret' : 'Pod'}
+        <Text
+          x={server - 72}
+          y={26}
+          anchor="end"
+          tone={isLost ? 'bad' : 'kubectl'}
+          width={100}
+          lines={2}
+          isBold
+        >
+          {isLost ? 'Pod, not stored' : kubelet?.hasSucceeded ? 'Pod that uses the Secret' : 'Pod'}
         </Text>
       )}
       <Wall width={width} />
@@ -94,6 +103,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
           width={width}
         />
       ))}
+      {isLost && (
+        <At spot={[server - 34, YARD - 36]}>
+          <PassOrFail isGood={false} shown={eased(progress('Pod'), 0.9, 1)} />
+        </At>
+      )}
       {current && hasRoomForSheets && (
         <At opacity={Math.min(1 - current.faded, arrivalAtLastDoor(current))}>
           <Match trip={current} left={sheets} width={width} />

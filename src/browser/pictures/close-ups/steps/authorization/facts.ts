@@ -6,7 +6,7 @@ import type { ApiRequest, TraceEvent } from '#engine';
 import { isFromReader, readRequests, type TracedRequest } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { indexRequestsByLabel } from '../gate/requests.ts';
-import { type BoundRole, type ClosestRole, findClosestRole } from './closest-role.ts';
+import { type BoundRole, type ClosestRole, findClosestRole, roleAllows } from './closest-role.ts';
 
 export interface AuthorizerDecision {
   readonly authorizer: string;
@@ -23,6 +23,8 @@ export interface AccessCheck {
   readonly resource: string;
   readonly answers: readonly AuthorizerDecision[];
   readonly isAllowed: boolean;
+  /** False if the response is an error. An allowed request can still fail, for example with an invalid Pod. */
+  readonly hasSucceeded: boolean;
   /** The RBAC role that allowed the request. */
   readonly role: string | undefined;
   /** The RBAC role that came closest to allowing the request. Only set if no authorizer had an opinion. */
@@ -37,6 +39,8 @@ export interface Facts {
   readonly create: AccessCheck | undefined;
   /** A kubelet's request for a Secret that the Pod uses, sent between `create` and `asked`. */
   readonly kubelet: AccessCheck | undefined;
+  /** Whether a role would let the sender of `asked` get the Pod nginx. */
+  readonly mayGetNginx: boolean;
 }
 
 /** The selected request, and the earlier requests that the picture shows before it. */
@@ -56,6 +60,11 @@ export function read(run: Run, label: string): Facts | undefined {
       asked,
       create: readAccessCheck(run, subject?.create),
       kubelet: readAccessCheck(run, subject?.kubelet),
+      mayGetNginx: roleAllows(run, subject?.asked.received.id ?? 0, {
+        ...requestInfo({ method: 'GET', path: '/api/v1/namespaces/default/pods/nginx' }),
+        user: { name: asked.user, groups: asked.groups },
+        fieldSelector: [],
+      }),
     }
   );
 }
@@ -169,6 +178,7 @@ function readAccessCheck(run: Run, request: TracedRequest | undefined): AccessCh
     resource,
     answers,
     isAllowed: event.data.allowed,
+    hasSucceeded: ofKind(request.events, 'response.sent').every(({ data }) => data.status < 400),
     role,
     closest: isUndecided ? closest : undefined,
     bound: closest?.flaw === 'other rules' && (isUndecided || closest.role === role) ? closest : undefined,

@@ -2,10 +2,10 @@
 import { flag } from '../../places/command.ts';
 import { block } from '../../places/field.ts';
 import { literal } from '../../places/literal.ts';
-import type { Places } from '../../places/place.ts';
+import { type Places, unmarked } from '../../places/place.ts';
 
 export const settings: Places = {
   creator: flag('-f pod.yaml', '--as'),
-  usesSecret: block('pod.yaml', 'spec.containers.0.envFrom', '[{ secretRef: { name: db } }]'),
+  usesSecret: unmarked(block('pod.yaml', 'spec.containers.0.envFrom', '[{ secretRef: { name: db } }]')),
   question: literal('display(await cluster.kubectl(', { below: 'cluster.until(' }),
 };

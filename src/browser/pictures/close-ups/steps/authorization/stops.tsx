@@ -18,6 +18,10 @@ const Who = ({ of: question }: { of: AccessCheck }): ComponentChildren => (
   <Name tone={toneOf(question)}>{shortName(question)}</Name>
 );
 
+/** Whether the authorizers allowed a request that failed anyway. */
+export const isRejectedLater = (check: AccessCheck | undefined): boolean =>
+  check?.isAllowed === true && !check.hasSucceeded;
+
 export function stops(facts: Facts): Stop[] {
   const { asked, create, kubelet } = facts;
   const shut = consultedAuthorizers(asked);
@@ -30,13 +34,14 @@ export function stops(facts: Facts): Stop[] {
         <>
           {!create.isAllowed && 'The Pod is refused. '}
           {describeDecision(create)}
+          {isRejectedLater(create) && ' But a later check rejects the Pod.'}
         </>
       ),
       shows: create,
       seconds: 3,
     },
     kubelet && { name: 'Kubelet', caption: describeDecision(kubelet), shows: kubelet, seconds: 2.6 },
-    kubelet?.isAllowed && {
+    kubelet?.hasSucceeded && {
       name: 'Secret',
       caption: 'The kubelet hands the Secret to the Pod.',
       seconds: 1.8,
@@ -58,19 +63,22 @@ export function stops(facts: Facts): Stop[] {
     },
     { name: 'Answer', caption: describeAnswer(facts), shows: asked, seconds: asked.bound ? 3.6 : 2 },
   ];
-  return all.filter((stop) => !!stop);
+  // End on a Pod that wasn't stored, or the next request's ticks would suggest that all went well.
+  return all
+    .filter((stop) => !!stop)
+    .map((stop, index) => ({ ...stop, isMissed: index > 1 && isRejectedLater(create) }));
 }
 
 /** Returns the last caption: the decision on the main request, and whether a kubelet has read the Secret. */
 function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
-  if (kubelet?.isAllowed && !asked.isAllowed && asked.resource === 'secrets')
+  if (kubelet?.hasSucceeded && !asked.isAllowed && asked.resource === 'secrets')
     return (
       <>
         <Who of={asked} /> is refused. <Who of={kubelet} />
         ’s kubelet read the Secret with its own permissions.
       </>
     );
-  if (kubelet?.isAllowed && create && !asked.isAllowed && deciderOf(asked)?.decision !== 'Error')
+  if (kubelet?.hasSucceeded && create && !asked.isAllowed && deciderOf(asked)?.decision !== 'Error')
     return (
       <>
         <Who of={create} />
@@ -80,7 +88,7 @@ function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
     );
   return (
     <>
-      {kubelet?.isAllowed && create && (
+      {kubelet?.hasSucceeded && create && (
         <>
           <Who of={create} />
           ’s Pod has the Secret.{' '}

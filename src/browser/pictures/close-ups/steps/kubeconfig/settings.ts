@@ -2,7 +2,7 @@
 import { flag } from '../../places/command.ts';
 import { field } from '../../places/field.ts';
 import { literal } from '../../places/literal.ts';
-import type { Place, Places } from '../../places/place.ts';
+import { type Place, type Places, unmarked } from '../../places/place.ts';
 
 const entry = field('prod.yaml', 'clusters.0.name');
 const reference = field('prod.yaml', 'contexts.0.context.cluster');
@@ -29,5 +29,5 @@ const uniqueNames: Place = {
 export const settings: Places = {
   KUBECONFIG: literal('KUBECONFIG: '),
   context: flag('run ', '--context'),
-  uniqueNames,
+  uniqueNames: unmarked(uniqueNames),
 };

@@ -75,7 +75,10 @@ function describeCall(facts: Facts): ComponentChildren {
       </>
     );
   return hasFailed ? (
-    <>kubectl calls {server}, but can’t connect, so nothing changes.</>
+    <>
+      {source ? `The context ${context} leads to ${host}. kubectl calls` : 'kubectl calls'} {server}, but
+      can’t connect.
+    </>
   ) : (
     <>kubectl would call {server}.</>
   );

@@ -3,7 +3,7 @@ import { searchCode } from '../../../../../explain/code/search-code.ts';
 import { lines } from '../../places/lines.ts';
 import { runFlags } from '../../places/lists.ts';
 import { property } from '../../places/literal.ts';
-import { type Place, type Places, replaceRange, uniqueMatch } from '../../places/place.ts';
+import { type Place, type Places, replaceRange, uniqueMatch, unmarked } from '../../places/place.ts';
 
 const proxy = lines(
   `// An impostor takes over the API server's address.
@@ -47,5 +47,5 @@ const impostor: Place = {
 
 export const settings: Places = {
   impostor,
-  flags: runFlags,
+  flags: unmarked(runFlags),
 };

@@ -51,7 +51,9 @@ export function stops({ peer, failed, deadEnd, isUnchecked, hasPod, status }: Fa
     caption:
       status === undefined
         ? 'No, it’s an impostor, and no answer comes back.'
-        : `No, it’s an impostor. It passes your ${cargo} on, ${peer === 'thief' ? 'and signs' : 'but can’t sign'} as you.`,
+        : peer === 'thief'
+          ? `No, it’s an impostor. It passes your ${cargo} on, and signs as you.`
+          : `No. kubectl skipped its checks, so an impostor has read your ${cargo}.`,
     shows: status,
     seconds: 1.4,
   };
