@@ -10,6 +10,9 @@ notes:
 claims:
   no-add-on:
     - { source: pkg/kubelet/nodestatus/setters.go, function: ReadyCondition }
+  fails:
+    - { source: internal/cri/server/sandbox_run.go, function: criService.RunPodSandbox, project: containerd }
+    - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go, function: kubeGenericRuntimeManager.SyncPod }
   empty-namespace:
     - { ledger: c24 }
   ptp:
@@ -47,9 +50,6 @@ claims:
   host-network:
     - { recording: story/scenarios/host-network.json, at: [e0033, e0099, e0107], holds: 172.18.0.3 }
     - { source: internal/cri/server/sandbox_run.go, function: criService.RunPodSandbox, project: containerd }
-  cut:
-    - { cell: node/cut-the-cable.ts, holds: [10.244.1.1/32, 200 OK] }
-    - { source: plugins/main/ptp/ptp.go, function: setupContainerVeth, project: CNI plugins }
   routes:
     - { cell: evidence/between-nodes.ts, holds: [10.244.1.2 dev, 10.244.2.0/24 via] }
     - { source: plugins/main/ptp/ptp.go, function: setupHostVeth, project: CNI plugins }
@@ -57,7 +57,7 @@ claims:
     - { ledger: c27 }
   range:
     - { claim: cni-add/host-local }
-    - { claim: cni-add/cut }
+    - { cell: evidence/cut-the-cable.ts, holds: [10.244.1.1/32, 200 OK] }
     - { cell: steps/cni-add.ts, holds: 10.244.1.2 dev }
   unplugged:
     - { cell: steps/cni-add.ts, whatIf: Unplug the cable, holds: [Failed to connect, 1/1, Running] }
@@ -67,7 +67,6 @@ waived:
     - You can run a plugin by
     - Later, when nginx starts
   direction:
-    - To see them
     - The plugin turns on IP forwarding
     - The last two lines undo that
   comparison:

@@ -17,8 +17,6 @@ claims:
     - { source: internal/cri/opts/spec_opts.go, function: WithProcessArgs, project: containerd }
   args-replace:
     - { source: internal/cri/opts/spec_opts.go, function: WithProcessArgs, project: containerd }
-  after-two-dashes:
-    - { source: staging/src/k8s.io/kubectl/pkg/generate/versioned/run.go, function: BasicPod.Generate }
   starts-nothing:
     - { ledger: m22 }
     - { source: internal/cri/server/container_create.go, function: criService.createContainer, project: containerd }
@@ -36,8 +34,6 @@ claims:
     - { cell: node/service-variables.ts, holds: SHOP_SERVICE_HOST }
     - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.makeEnvironmentVariables }
     - { cell: node/service-variables.ts, holds: SHOP_SERVICE_HOST }
-  read-only:
-    - { cell: node/read-only.ts, holds: [/run/nginx.pid, Read-only file system] }
   command-keeps:
     - { source: internal/cri/opts/spec_opts.go, function: WithProcessArgs, project: containerd }
   foreground:
@@ -51,7 +47,6 @@ waived:
     - But the image is full
     - A Pod has two fields
     - So if an image stops
-    - The kubelet collects
   direction:
     - On the node itself
     - Say you just

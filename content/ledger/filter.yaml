@@ -56,7 +56,7 @@ claims:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
   limits:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, function: kubeGenericRuntimeManager.calculateLinuxResources }
-    - { cell: first-breath/out-of-memory.ts, holds: memory.max }
+    - { cell: evidence/out-of-memory.ts, holds: memory.max }
   limit-as-request:
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Pod }
   twelve-cpus:

@@ -44,18 +44,9 @@ claims:
     - { cell: steps/image-pull.ts, holds: docker.io/library/nginx }
   made-up:
     - { cell: steps/created.ts, whatIf: Mistype the image, holds: ErrImagePull }
-  pull-policy:
-    - { claim: image-pull/default-policy }
-    - { claim: image-pull/private-images }
-    - { source: pkg/kubelet/images/image_manager.go, function: imageManager.imagePullPrecheck }
-    - { cell: evidence/image-names.ts, holds: 'Always        nginx' }
   default-policy:
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Container }
     - { cell: evidence/image-names.ts, holds: 'IfNotPresent  nginx:1.30' }
-  private-images:
-    - { source: pkg/kubelet/images/image_manager.go, function: trackedToImagePullCreds }
-    - { source: pkg/kubelet/images/pullmanager/image_pull_policies.go, function: NeverVerifyPreloadedPullPolicy }
-    - { source: pkg/kubelet/images/image_manager.go, function: imageManager.EnsureImageExists }
   serial:
     - { source: pkg/kubelet/apis/config/v1beta1/defaults.go, function: SetDefaults_KubeletConfiguration }
     - { source: pkg/kubelet/images/puller.go, function: serialImagePuller.processImagePullRequests }
@@ -76,9 +67,12 @@ claims:
     - { claim: image-pull/asks-at-once }
   network-first:
     - { ledger: c29 }
+  find-secret:
+    - { cell: evidence/private-image.ts, holds: [kubernetes.io/dockerconfigjson, imagePullSecrets] }
   pull-secret:
+    - { source: pkg/credentialprovider/keyring.go, function: BasicDockerKeyring.Lookup }
     - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.getPullSecretsForPod }
-    - { cell: node/private-image.ts, holds: [Running, ErrImagePull] }
+    - { cell: evidence/private-image.ts, holds: [Running, ErrImagePull] }
 waived:
   comparison:
     - The real nginx image is about ten times
@@ -88,5 +82,4 @@ waived:
     - But all you typed
     - A tag can point
   direction:
-    - To use another
     - Suppose that node-1

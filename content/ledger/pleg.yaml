@@ -26,13 +26,12 @@ claims:
   three-failures:
     - { claim: status-patch/every-ten }
   liveness:
+    - { cell: steps/pleg.ts, whatIf: Probe the hanging nginx, holds: Last exit code }
     - { source: pkg/kubelet/prober/worker.go, function: worker.doProbe }
     - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go, function: kubeGenericRuntimeManager.computePodActions }
   readiness:
-    - { claim: status-patch/probed }
+    - { cell: evidence/probed.ts, holds: [1/1, 0/1] }
     - { ledger: c44 }
-  startup:
-    - { source: pkg/kubelet/prober/worker.go, function: worker.doProbe }
   previous:
     - { source: pkg/kubelet/pod_container_deletor.go, function: getContainersToDeleteInPod }
     - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.validateContainerLogStatus }

@@ -59,9 +59,6 @@ claims:
     - { recording: story/runc.json, at: processes, holds: [stage 0, stage 1, stage 2, PID 1 of the new PID namespace] }
   cgroup-v2:
     - { recording: story/runc.json, at: artefacts, holds: [cgroup v2, a cgroup namespace is unshared as well] }
-  oom:
-    - { cell: first-breath/out-of-memory.ts, holds: [memory.max, '67108864'] }
-    - { source: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, function: kubeGenericRuntimeManager.calculateLinuxResources }
   root-can:
     - { recording: story/runc.json, at: containers.nginx.config.json.process.capabilities, holds: [CAP_CHOWN, CAP_NET_RAW] }
     - { cell: first-breath/what-root-can-do.ts, holds: 'sethostname: Operation not permitted' }
@@ -69,7 +66,8 @@ claims:
     - { source: pkg/kubelet/userns/userns_manager.go, function: UsernsManager.GetOrCreateUserNamespaceMappings }
   oom-killed:
     - { cell: steps/runc.ts, whatIf: Run out of memory, holds: OOMKilled }
-    - { claim: runc/oom }
+    - { cell: evidence/out-of-memory.ts, holds: [memory.max, '67108864'] }
+    - { source: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, function: kubeGenericRuntimeManager.calculateLinuxResources }
   limit-in-cgroup:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, function: kubeGenericRuntimeManager.calculateLinuxResources }
   no-filter:
@@ -94,5 +92,3 @@ waived:
     - Set a limit of 64 MiB
   said again:
     - Now comes the kubelet's
-  comparison:
-    - Docker uses the same

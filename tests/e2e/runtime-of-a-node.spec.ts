@@ -1,5 +1,5 @@
 /**
- * Tests how the simulated kernel reacts to edits of a container's permissions, memory and network. The
+ * Tests how the simulated kernel reacts to edits of a container's permissions and files. The
  * engine's tests cover this in Node.js, so these only run in a soak.
  */
 import type { Locator, Page } from '@playwright/test';
@@ -49,25 +49,6 @@ test('the kernel enforces a security context, and a user namespace maps root to 
     'hostUsers: false',
   );
   await expect(processes.locator('tr', { hasText: 'sleep 1h' })).toContainText(['root', '65536']);
-});
-
-test('a container that exceeds its memory limit is killed, and the cgroup files say so', {
-  tag: '@soak',
-}, async ({ page }) => {
-  const output = await runWithChange(page, 'first-breath/out-of-memory.ts', '40m', '100m');
-  await expect(output).toContainText('OOMKilled, exit code 137');
-  await expect(output).toContainText(/oom_kill [1-9]/);
-  await expect(await answerTo(page, 'exec web -- cat /sys/fs/cgroup/memory.max')).toContainText('67108864');
-});
-
-test('curl only gets a reply while the Pod’s veth link is up', { tag: '@soak' }, async ({ page }) => {
-  const output = await runWithChange(page, 'node/cut-the-cable.ts', '} up`', '} down`');
-  await expect(output).toContainText('curl: (7) Failed to connect');
-  const [, cable] = /(veth\w+)@if2 +DOWN/.exec((await output.textContent()) ?? '') ?? [];
-  await expect(await answerTo(page, `ssh node-1 'ip link set ${cable} up; ip route'`)).toContainText(
-    `10.244.1.2 dev ${cable}`,
-  );
-  await expect(await answerTo(page, 'exec client -- curl -s 10.244.1.2')).toContainText('Welcome to nginx!');
 });
 
 test("a deleted file is still in the image's layer", { tag: '@soak' }, async ({ page }) => {

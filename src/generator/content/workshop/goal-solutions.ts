@@ -101,10 +101,12 @@ export const solutions: Readonly<Record<string, readonly Solution[]>> = {
   pleg: [
     { script: 'nginx; sleep 5; exit 0', restartPolicy: 'OnFailure' },
     { script: 'sleep 20; nginx; sleep 1h', restartPolicy: 'Always', probe: true },
+    codeSolution({ probe: true }, ['port: 80', 'port: 81']),
   ],
   'status-patch': [
     { startSeconds: 3, probeSeconds: 10 },
     { startSeconds: 3, probeSeconds: 1 },
+    codeSolution({}, ['image: nginx', 'image: nginx\n      command: [sleep, 1h]']),
   ],
 
   // Part 3

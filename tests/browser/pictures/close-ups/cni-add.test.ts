@@ -65,3 +65,10 @@ test('a Redis process is called redis, although kubectl run names its container 
   expect(caption).toBe('Only later do pause and redis start.');
   expect(text).toContain('redis pause Pod’s network');
 });
+
+test.each([
+  ['redis', 'A container still runs.'],
+  ['busybox', 'The container has exited, but kubectl still says 1/1 Running.'],
+])('the image %s gets a hint for the first goal', async (image, hint) => {
+  expect((await play(closeUp, { image })).hint).toContain(hint);
+});

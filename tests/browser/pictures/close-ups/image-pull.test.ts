@@ -58,3 +58,12 @@ test('the kubelet retries a misspelled image tag with exponential backoff', asyn
   const { waits } = (await play(closeUp, { image: 'nginx:typo' })).facts;
   expect(waits.map((wait, index) => wait >= 10 * 2 ** index)).toEqual([true, true, true]);
 });
+
+test.each([
+  ['team/nginx', 'still asks docker.io'],
+  ['example.com', 'still asks docker.io'],
+  ['example.com/redis', 'but not nginx'],
+  ['example.com/nginx:typo', 'but the pull fails'],
+])('the image %s gets a hint for the first goal', async (image, hint) => {
+  expect((await play(closeUp, { image })).hint).toContain(hint);
+});

@@ -163,10 +163,17 @@ const goals: readonly [step: string, goal: number, isMet: boolean, settings: Set
     ),
   ],
   ['sync-pod', 0, false, { automount: false }, ['image: nginx', 'image: busybox\n      args: [sleep, 1h]']],
+  ['cni-add', 0, true, {}, flag('--image-pull-policy Never')],
+  ['cni-add', 0, true, {}, flag('--command -- nope')],
+  ['image-pull', 0, true, { image: 'localhost:5000/team/nginx' }],
   ['image-pull', 0, false, { image: 'example.com/redis' }],
   ['image-pull', 1, false, { image: 'redis:7', onNode: ['redis:7'] }],
   ['create-container', 0, true, { command: ['/bin/echo', 'hello'] }],
   ['runc', 1, true, { image: 'busybox', command: ['/usr/sbin/nginx'] }],
+  ['runc', 0, true, { command: ['env', 'ngnix'] }],
+  ['pleg', 2, true, {}, inContainer('livenessProbe: { httpGet: { path: /no, port: 80 }, periodSeconds: 1 }')],
+  ['pleg', 2, true, {}, inContainer('startupProbe: { exec: { command: [cat, /no] } }')],
+  ['status-patch', 2, true, {}, ['image: nginx', 'image: redis']],
 ];
 
 for (const { name, text } of bookSteps())

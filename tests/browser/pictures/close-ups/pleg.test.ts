@@ -7,6 +7,7 @@ import {
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { type Facts, statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/pleg.tsx';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, programOf, runWith } from './play.ts';
 
 const crashing = { script: 'nginx; sleep 5; exit 1' };
@@ -122,4 +123,23 @@ test('with args, no script is selected, and choosing “runs” removes them', a
   expect((await play(closeUp, withArgs)).caption).toBe(
     'With Always, even a success brings a new container, after a longer wait: CrashLoopBackOff.',
   );
+});
+
+test('the last caption blames a wrong probe for replacing an nginx that answers', async () => {
+  expect((await play(closeUp, codeSolution({ probe: true }, ['port: 80', 'port: 81']))).caption).toBe(
+    'nginx answers requests, but its liveness probe fails, so the kubelet replaces it.',
+  );
+});
+
+test.each([
+  ['The probe passes.', { probe: true }],
+  ['never restarts', codeSolution({ probe: true }, ['liveness', 'readiness'], ['port: 80', 'port: 81'])],
+  [
+    'not often enough',
+    codeSolution({ probe: true }, ['port: 80', 'port: 81'], ['Seconds: 5', 'Seconds: 60']),
+  ],
+  ['really fails to answer', hanging],
+  ['exits by itself', crashing],
+])('a near miss of the third goal gets the hint “%s”', async (hint, change) => {
+  expect((await play(closeUp, change, 2)).hint).toContain(hint);
 });

@@ -77,3 +77,11 @@ test('a container that outgrows its memory limit is drawn as OOMKilled, but anot
   expect(exited.text).toContain('exit 137');
   expect(exited.text).not.toContain('OOMKilled');
 });
+
+test.each([
+  [['ngnix'], 'runc noticed.'],
+  [['sh -c ngnix'], 'all one word'],
+  [['echo', 'ngnix'], 'runc found echo, but'],
+])('the command %j gets a hint for the first goal', async (command, hint) => {
+  expect((await play(closeUp, { command })).hint).toContain(hint);
+});

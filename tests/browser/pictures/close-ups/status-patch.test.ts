@@ -57,3 +57,11 @@ test('the Pod’s status timeline is the same for kubectl apply and kubectl run'
   expect(applied.text).toContain('+6 ms');
   expect(applied.text.match(/\d+ ms/g)).toEqual(ran.text.match(/\d+ ms/g));
 });
+
+test.each([
+  ['still gets to answer', { startSeconds: 8 }],
+  ['reports 0/1', { startSeconds: 60, probeSeconds: 10 }],
+  ['doesn’t keep running', (text: string) => text.replace('image: nginx', 'image: busybox')],
+])('a near miss of the third goal gets the hint “%s”', async (hint, change) => {
+  expect((await play(closeUp, change, 2)).hint).toContain(hint);
+});

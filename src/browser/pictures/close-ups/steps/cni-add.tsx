@@ -1,18 +1,11 @@
 /** Step 18: a CNI plugin lays a cable from the node's network into the Pod's, and a packet travels along it. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, optionsOf } from '../kit/controls.tsx';
+import { Choice, optionsOf } from '../kit/controls.tsx';
 import { Drawing } from './cni-add/drawing.tsx';
 import { type Facts, read } from './cni-add/facts.ts';
 import { settings } from './cni-add/settings.ts';
 import { findStopEvents } from './cni-add/stop-events.ts';
 import { stops } from './cni-add/stops.tsx';
-
-const tools: readonly ControlOption[] = [
-  ['curl -sSI', 'curl'],
-  ['ping -c 1', 'ping'],
-];
-const images = optionsOf('nginx', 'nginx:typo');
-const links = optionsOf('up', 'down');
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/cni-add.ts',
@@ -32,30 +25,31 @@ export const closeUp: CloseUp<Facts> = {
     ['The Pod’s end of the cable', cable ? `${cable.podEnd}, ${cable.address}` : 'none'],
     ['What kubectl shows', status],
   ],
-  Controls: () => (
-    <>
-      <Choice setting="image" label="image" options={images} />
-      <Choice setting="link" label="link" options={links} />
-      <Choice setting="tool" label="send" options={tools} />
-    </>
-  ),
+  Controls: () => <Choice setting="link" label="link" options={optionsOf('up', 'down')} />,
   Drawing,
   isWarmUpDone: ({ packet, running }) =>
     packet?.port === 80 && packet.outcome === 'refused' && running.length > 0,
   goals: [
     {
-      text: 'Make a Pod that has an address, although its container isn’t running.',
+      text: 'Keep the Pod’s container from starting, but still let the Pod get an address.',
+      needsCode: true,
       isMet: (facts) =>
         facts.cable !== undefined &&
         isWithoutContainer(facts) &&
         (facts.hasPause || (!!facts.packet && facts.packet.outcome !== 'lost')),
       finding: 'The address doesn’t need a container.',
-      hint: ({ packet }) =>
-        packet?.outcome === 'lost' ? 'It’s cut off, but the container still runs.' : undefined,
+      hint({ packet, container, status }) {
+        if (packet?.outcome === 'lost') return 'It’s cut off, but the container still runs.';
+        if (packet?.outcome !== 'refused') return undefined;
+        return container
+          ? 'A container still runs. What does the node need before it can start one?'
+          : `The container has exited, but kubectl still says ${status}. Keep it from starting at all.`;
+      },
     },
     {
       text: 'Get an answer from the Pod’s address while its container isn’t running.',
       idea: 'The node also has `ping -c 1 10.244.1.2`.',
+      needsCode: true,
       isMet: (facts) => facts.packet?.outcome === 'answered' && isWithoutContainer(facts),
       finding: 'The address works without any container.',
       hint({ packet }) {

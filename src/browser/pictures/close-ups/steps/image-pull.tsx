@@ -12,7 +12,6 @@ const images: readonly ControlOption[] = [
   ['nginx', 'nginx'],
   ['nginx:stable', ':stable'],
   ['nginx:typo', ':typo'],
-  ['example.com/nginx', 'example.com/'],
 ];
 const cachedImages: readonly ControlOption[] = [
   [[], 'nothing'],
@@ -57,16 +56,24 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make the node download nginx from a registry other than Docker Hub.',
+      idea: 'There’s one at `example.com`.',
+      needsCode: true,
       isMet: ({ name, server, requests, error }) =>
         isNginx(name) && !/(^|\.)docker\.io$/.test(server) && requests > 0 && !error,
       finding: 'The name’s first part picks the server.',
-      hint: ({ name }) =>
-        name.some(({ role, author }) => role !== 'name' && author === 'you')
-          ? 'It’s still docker.io. Name a server first.'
-          : undefined,
+      hint({ name, server, error }) {
+        if (server !== 'docker.io')
+          return error
+            ? 'That’s another registry, but the pull fails.'
+            : 'That’s another registry, but not nginx.';
+        return name.some(({ role, author }) => role !== 'name' && author === 'you') || !isNginx(name)
+          ? 'containerd still asks docker.io. Which part of the full name says so?'
+          : undefined;
+      },
     },
     {
       text: 'Start nginx without the node sending a single request to a registry.',
+      idea: 'The default pull policy depends on the tag.',
       needsWorkingPods: true,
       isMet: ({ name, requests, error }) => isNginx(name) && requests === 0 && !error,
       finding: ({ policy }) => `With ${policy}, the node’s copy is enough.`,

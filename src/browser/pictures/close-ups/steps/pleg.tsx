@@ -4,7 +4,7 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, optionsOf, Slider, Switch } from '../kit/controls.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
 import { Drawing } from './pleg/drawing.tsx';
-import { type Facts, read } from './pleg/facts.ts';
+import { type Facts, isReplacedWhileAnswering, read } from './pleg/facts.ts';
 import { settings } from './pleg/settings.ts';
 import { findStopEvents } from './pleg/stop-events.ts';
 import { stops } from './pleg/stops.tsx';
@@ -73,6 +73,26 @@ export const closeUp: CloseUp<Facts> = {
           return 'The probe passes. When wouldn’t nginx answer in time?';
         const isSilent = facts.lives[0]?.answers.some(({ works }) => !works);
         return facts.probe || !isSilent ? undefined : 'Nothing ended the container. What could?';
+      },
+    },
+    {
+      text: 'Get the kubelet to stop and replace an nginx that works perfectly well.',
+      needsCode: true,
+      isMet: isReplacedWhileAnswering,
+      finding: ({ lives }) =>
+        lives[0]?.exit?.failedProbe
+          ? 'The kubelet believes the probe, even if the probe is wrong.'
+          : 'The kubelet replaced a container that was still answering.',
+      hint(facts) {
+        const { probe, lives } = facts;
+        if (exitsByItself(facts)) return 'This container exits by itself. Let nginx run as usual.';
+        if (lives.some(({ answers }) => answers.some(({ works }) => !works)))
+          return 'This nginx really fails to answer.';
+        if (!probe) return undefined;
+        if (probe === 'readiness') return 'This kind of probe never restarts anything.';
+        return lives[0]?.failureTimes.length
+          ? 'The probe fails, but not often enough for this one-minute run.'
+          : 'The probe passes. What exactly does it check?';
       },
     },
   ],

@@ -1,7 +1,7 @@
 /** Step 21: one process becomes a container, one system call at a time. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, optionsOf, Slider } from '../kit/controls.tsx';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
 import { listChanges } from './runc/changes.tsx';
 import { describeDifferences } from './runc/differences.ts';
@@ -11,18 +11,14 @@ import { settings } from './runc/settings.ts';
 import { findStopEvents } from './runc/stop-events.ts';
 import { stops } from './runc/stops.tsx';
 
-const images = optionsOf('nginx', 'busybox');
 const commands: readonly ControlOption[] = [
   [[], 'unset'],
   [['ngnix'], 'ngnix'],
-  [['nginx', '-v'], 'nginx -v'],
-  [['sh', '-c', 'ngnix'], 'sh -c ngnix'],
   [['tail', '/dev/zero'], 'tail /dev/zero'],
 ];
 const memoryLimits: readonly ControlOption[] = [
-  ['64Mi', '64Mi'],
-  ['256Mi', '256Mi'],
   ['', 'none'],
+  ['64Mi', '64Mi'],
 ];
 
 /** The most characters of a log line that the card quotes. The program's output has the whole line. */
@@ -62,26 +58,30 @@ export const closeUp: CloseUp<Facts> = {
   ],
   Controls: () => (
     <>
-      <Choice setting="image" label="image" options={images} />
       <Choice setting="command" label="command" options={commands} />
-      <Slider setting="memory" label="memory limit" options={memoryLimits} />
+      <Choice setting="memory" label="memory limit" options={memoryLimits} />
     </>
   ),
   Drawing,
   isWarmUpDone: ({ memoryLimitBytes }) => memoryLimitBytes === 64 * 2 ** 20,
   goals: [
     {
-      text: 'Mistype nginx in a way that runc doesn’t notice, so that the container starts and then fails.',
+      text: 'Get the typo “ngnix” past runc, so that the container starts, and only then fails to find it.',
       idea: 'A command goes below `image`, as in `command: [echo, hi]`.',
+      needsCode: true,
       isMet: ({ exitCode }) => exitCode === NOT_FOUND,
       finding: 'runc only looks for the command’s first word.',
-      hint({ failure, exitCode }) {
-        if (failure) return 'runc noticed. Could another program look for nginx instead?';
-        return exitCode === 0 ? 'It runs, but there’s no typo.' : undefined;
+      hint({ failure, program, exitCode }) {
+        if (program.includes(' ')) return 'To runc, that’s all one word. Put commas between the words.';
+        if (failure?.stage === 'search') return 'runc noticed. Could another program look for it instead?';
+        return exitCode === undefined
+          ? undefined
+          : `runc found ${program}, but that didn’t try to start a missing program.`;
       },
     },
     {
       text: 'Make runc create fail with a command that’s spelled correctly.',
+      needsCode: true,
       isMet: ({ failure, program }) =>
         failure !== undefined &&
         (failure.stage !== 'search' || realPrograms.includes(program.replace(/.*\//, ''))),

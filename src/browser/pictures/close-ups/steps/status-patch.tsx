@@ -19,6 +19,10 @@ const isReadyWhenItWorks = (facts: Facts): boolean =>
   facts.visits.some(({ works, wasReady }) => works && wasReady) &&
   failedWhileReady(facts).length === 0;
 
+const isReadyAtEnd = ({ versions }: Facts): boolean => versions.at(-1)?.conditions['Ready'] === true;
+
+const neverAnswers = ({ visits }: Facts): boolean => visits.length > 0 && visits.every(({ works }) => !works);
+
 const hintIfTooQuick = ({ answers, hasProbe }: Facts): string | undefined =>
   hasProbe && answers[0]?.works ? 'nginx is so quick that no request would fail. Slow it down.' : undefined;
 
@@ -66,6 +70,19 @@ export const closeUp: CloseUp<Facts> = {
       finding: 'Ready came soon after nginx could answer.',
       hint: (facts) =>
         isReadyWhenItWorks(facts) ? 'Ready came late. What did it wait for?' : hintIfTooQuick(facts),
+    },
+    {
+      text: 'Get kubectl to keep saying 1/1 Running, although the Pod never answers a request.',
+      needsCode: true,
+      isMet: (facts) => isReadyAtEnd(facts) && neverAnswers(facts) && facts.restarts === 0,
+      finding: 'kubectl repeats the kubelet’s report, and never asks the Pod.',
+      hint(facts) {
+        if (facts.hasProbe && !isReadyAtEnd(facts)) return 'The probe fails, so the kubelet reports 0/1.';
+        if (neverAnswers(facts)) return 'Nothing answers, but the container doesn’t keep running.';
+        return failedWhileReady(facts).length > 0
+          ? 'Some requests fail, but nginx still gets to answer.'
+          : 'nginx still answers. Does the container have to run it?';
+      },
     },
   ],
 };

@@ -1,10 +1,10 @@
 /** Locates the values in the lesson's files that the CNI picture's controls change. */
 import { between, flag } from '../../places/command.ts';
 import { oneOf } from '../../places/lines.ts';
-import type { Places } from '../../places/place.ts';
+import { type Places, unmarked } from '../../places/place.ts';
 
 export const settings: Places = {
-  image: flag('run nginx', '--image'),
+  image: unmarked(flag('run nginx', '--image')),
   link: between('ip link set $cable ', '\n'),
-  tool: oneOf({ 'curl -sSI': 'curl -sSI', 'ping -c 1': 'ping -c 1' }),
+  tool: unmarked(oneOf({ 'curl -sSI': 'curl -sSI', 'ping -c 1': 'ping -c 1' })),
 };

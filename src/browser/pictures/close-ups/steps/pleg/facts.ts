@@ -221,6 +221,13 @@ const columnsIn = (report: StatusReport | undefined): string => JSON.stringify({
 
 export const isSuccess = ({ code, wasStopped }: ContainerExit): boolean => code === 0 && !wasStopped;
 
+/** Whether the kubelet stopped and replaced the first container, although no running container failed a request. */
+export function isReplacedWhileAnswering({ lives }: Pick<Facts, 'lives'>): boolean {
+  const answers = lives.flatMap((life) => life.answers);
+  const isReplaced = lives[0]?.exit?.wasStopped === true && lives.length > 1;
+  return isReplaced && answers.length > 0 && answers.every(({ works }) => works);
+}
+
 /**
  * How many ms kubectl still showed the first container as running after its exit. Undefined if the status
  * never caught up.

@@ -9,7 +9,7 @@ import {
   type StopBoundary,
   type StopWithBeats,
 } from '../pod-status/beats.ts';
-import { type Facts, type StatusReport, statusLagOf } from './facts.ts';
+import { type Facts, isReplacedWhileAnswering, type StatusReport, statusLagOf } from './facts.ts';
 
 export type PlegBeat = Beat &
   (
@@ -126,6 +126,13 @@ function describeOutcome({
   const { exit, answers = [], probes = [] } = lives.at(-1) ?? {};
   const failedProbe = lives[0]?.exit?.failedProbe;
   const hasHung = lives[0]?.answers.slice(1).at(-1)?.works === false;
+  if (failedProbe && isReplacedWhileAnswering({ lives }))
+    return (
+      <>
+        {container} answers requests, but its <Name tone="bad">{failedProbe} probe</Name> fails, so the
+        kubelet replaces it.
+      </>
+    );
   if (failedProbe && lives[1]?.exit && hasHung)
     return (
       <>

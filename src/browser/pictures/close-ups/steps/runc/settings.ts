@@ -1,9 +1,9 @@
 /** Where step 21's controls write their values. */
 import { field } from '../../places/field.ts';
-import type { Places } from '../../places/place.ts';
+import { type Places, unmarked } from '../../places/place.ts';
 
 export const settings: Places = {
-  image: field('pod.yaml', 'spec.containers.0.image'),
+  image: unmarked(field('pod.yaml', 'spec.containers.0.image')),
   command: field('pod.yaml', 'spec.containers.0.command', { absent: [] }),
   memory: field('pod.yaml', 'spec.containers.0.resources.limits.memory', { absent: '' }),
 };

@@ -20,3 +20,7 @@ for (const [name, imagePullSecrets] of Object.entries(
   await cluster.sleep('5s');
 }
 display((await cluster.kubectl('get pods')).stdout);
+display((await cluster.kubectl('get secrets')).stdout);
+display(
+  (await cluster.kubectl('get pod first -o yaml')).stdout,
+);
