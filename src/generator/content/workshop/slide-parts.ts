@@ -104,7 +104,7 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
       prerenderCloseUp(step.name),
       prerenderWhatIfs(step),
     ]);
-    return [step.name, { program, scene, whatIfs: whatIfs.slice(0, questionsIn(step.text).length) }];
+    return [step.name, { program, scene, whatIfs }];
   });
   const chapters = clusterChapters.map(async (chapter) => {
     const [{ log, without }, guess] = await Promise.all([prerenderChapter(chapter), prerenderGuess(chapter)]);
@@ -116,13 +116,14 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
 const isWhatIf = (node: MdastNode): boolean => componentNameOf(node) === 'WhatIf';
 
 /**
- * Returns a question for each top-level `<WhatIf>` in a step. If it's alone under a heading that starts with
- * "What if", that heading is the default question.
+ * Returns a question for each `<WhatIf>` in a step, also in a fold. If it's alone under a heading that starts
+ * with "What if", that heading is the default question.
  */
 export function questionsIn(text: string): CatalogWhatIf[] {
   const sections: MdastNode[][] = [[]];
   for (const node of childrenOf(mdxToMdast(text)))
     if (node.type === 'heading') sections.push([node]);
+    else if (componentNameOf(node) === 'More') sections.push([...childrenOf(node)]);
     else sections.at(-1)?.push(node);
   return sections.flatMap((nodes) => {
     const whatIfs = nodes.filter(isWhatIf);

@@ -36,14 +36,10 @@ test('<WhatIf>s that share a heading get a question from their button’s label,
   ]);
 });
 
-test('a step’s slide questions match its first <WhatIf>s, in order', () => {
+test('a step’s slide questions match its <WhatIf>s, in order, including those in folds', () => {
   for (const { text } of bookSteps()) {
     const asked = questionsIn(text).map(({ button }) => button);
-    expect(
-      whatIfsIn(text)
-        .map(({ button }) => button)
-        .slice(0, asked.length),
-    ).toEqual(asked);
+    expect(whatIfsIn(text).map(({ button }) => button)).toEqual(asked);
   }
 });
 
