@@ -41,7 +41,7 @@ async function typeWhileEditorLoads(page: Page): Promise<Locator> {
   await page.keyboard.insertText('node.name ==');
   await page.keyboard.type('= ');
   await expect(outputOf(card)).toContainText('whole number');
-  await expect(closeUp).toContainText('This is the last run that worked.');
+  await expect(closeUp).toContainText('This is the book’s run.');
 
   release();
   await expect(editorOf(card).locator(':focus')).toBeAttached();

@@ -14,11 +14,12 @@ export async function findBrokenFile({ file, own, book, run }: Workspace): Promi
   const suspects = editedFiles(own, book).filter((each) => each !== file);
   let broken: ChapterFile | undefined;
   // Put the book's files back from the last to the first, so that working files only take one run.
-  while (suspects.length > 0) {
+  for (;;) {
     const files = { ...solved, ...Object.fromEntries(suspects.map((each) => [each, own[each]])) };
     const log = await run(files, warmUp.typed);
-    if (log && doesTask(warmUp, log)) break;
+    if (log && doesTask(warmUp, log)) return broken;
     broken = suspects.pop();
+    // If even the book's files fail, as they can on a very busy computer, the runs prove nothing.
+    if (!broken) return undefined;
   }
-  return broken;
 }

@@ -75,17 +75,11 @@ export class StepPictureController {
       key,
       original,
       change: async (change) => void (code = change(code)),
-      run: (timeoutMs = BOOK_RUN_TIMEOUT_MS) =>
-        Promise.all([
-          store.runtimes.warmParts(closeUp.program),
-          store.start({
-            program: programOfText(code),
-            trigger: 'control',
-            title: 'the book’s program',
-            cell: { key, code },
-            timeoutMs,
-          }),
-        ]),
+      run(timeoutMs = BOOK_RUN_TIMEOUT_MS) {
+        void store.runtimes.warmParts(closeUp.program);
+        const [program, cell] = [programOfText(code), { key, code }];
+        return store.start({ program, trigger: 'control', title: 'the book’s program', cell, timeoutMs });
+      },
     });
   }
 }

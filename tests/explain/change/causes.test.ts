@@ -1,5 +1,6 @@
 /** Tests the extra runs that find out which of a webhook's changes decided the Pod's fate. */
 import { assert, expect, test, vi } from 'vitest';
+import { Ticket } from '../../../src/browser/state/run/run-service.ts';
 import { CHANGES_MAX, findCauses } from '../../../src/explain/change/later-steps/causes.ts';
 import { followEdit, inWebhook } from './follow-edit.ts';
 
@@ -55,12 +56,12 @@ nginx.volumeMounts.push(mount); spec.containers.push({ name: 'cache', image: 're
   ],
 ])('investigate %s', async (_, line, note) => {
   const edit = await followEdit(7, inWebhook(line));
-  expect((await edit?.investigate())?.notes).toEqual([note]);
+  expect((await edit?.investigate(new Ticket()))?.notes).toEqual([note]);
 });
 
-test('investigate makes no runs after an abort', async () => {
+test('investigate makes no runs for a job that was replaced', async () => {
   const edit = await followEdit(7, inWebhook(ON_SSD));
-  expect(await edit?.investigate(AbortSignal.abort())).not.toHaveProperty('webhookTitle');
+  await expect(edit?.investigate(Object.assign(new Ticket(), { isStale: true }))).rejects.toThrow('replaced');
 });
 
 test.each([

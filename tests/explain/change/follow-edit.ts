@@ -9,7 +9,8 @@ import { HEIGHT, WIDE } from '../../../src/browser/pictures/close-ups/close-up.t
 import { buildFocusedScene } from '../../../src/browser/pictures/close-ups/focused-scene.ts';
 import { buildScene, stopsOf } from '../../../src/browser/pictures/close-ups/scene.ts';
 import { Drawing } from '../../../src/browser/pictures/close-ups/stage.tsx';
-import { EditFollower, type FollowedEdit } from '../../../src/browser/state/run/edit-follower.ts';
+import { type FollowedEdit, followEdit as follow } from '../../../src/browser/state/run/follow-edit.ts';
+import { Ticket } from '../../../src/browser/state/run/run-service.ts';
 import { type ContinueUntil, showOutcome } from '../../../src/explain/admission/startup/continue-cluster.ts';
 import type { ProgramUsage } from '../../../src/explain/admission/startup/observe.ts';
 import { withFindings } from '../../../src/explain/change/later-steps/edit-summary.ts';
@@ -18,6 +19,7 @@ import { type BookStep, bookSteps } from '../../../src/generator/content/steps.t
 import { readCardText } from '../../../src/generator/programs/card-files.ts';
 import { closeUpOf } from '../../../src/generator/stills/still-close-up.ts';
 import { programOfText } from '../../../src/runtime/card-text.ts';
+import type { CellRuntime } from '../../../src/runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../src/runtime/sandbox/messages.ts';
 import { type DrawnCloseUp, draw, runText } from '../../browser/pictures/close-ups/play.ts';
 import { nodeStore } from '../../browser/state/run/node-sandbox.ts';
@@ -26,7 +28,7 @@ export type TextEdit = readonly [text: string, replacement: string];
 
 const { sandbox } = nodeStore().store.runtimes;
 
-const follower = new EditFollower({
+const replays: CellRuntime = {
   ...sandbox,
   run(program, options) {
     // The Node.js sandbox can't load chunks, and turns views into text.
@@ -41,7 +43,7 @@ const follower = new EditFollower({
     }));
     return sandbox.run(program, options);
   },
-});
+};
 
 export const stepAt = (number: number): BookStep => bookSteps()[number - 1] as BookStep;
 
@@ -68,13 +70,14 @@ async function followText(step: number, text: string): Promise<FollowedEdit | un
   const closeUp = await closeUpOf(stepAt(step).name);
   const original = readCardText(closeUp.program);
   const run = await runText(text);
-  return follower.follow({
+  const edit = {
     step,
     program: programOfText(text, 'card.ts'),
     original: programOfText(original, 'card.ts'),
     run,
     subject: buildScene(closeUp, run).subject ?? '',
-  });
+  };
+  return follow(edit, replays, new Ticket());
 }
 
 export interface PageAnswer extends FollowedEdit {
@@ -87,7 +90,7 @@ export interface PageAnswer extends FollowedEdit {
 export async function readPage(step: number, text: string): Promise<PageAnswer> {
   const followed = await followText(step, text);
   if (!followed) throw new Error('The edit has no Pod to follow.');
-  const edit = { ...followed, ...withFindings(followed, await followed.investigate()) };
+  const edit = { ...followed, ...withFindings(followed, await followed.investigate(new Ticket())) };
   const entries = [...edit.earlier, { step: 'Here', title: edit.hereTitle }, ...edit.later];
   return {
     ...edit,

@@ -1,7 +1,7 @@
 /** Tests the row that lists the later steps that an edit affects, and what their pictures highlight. */
 import { describe, expect, test } from 'vitest';
 import { read as readRestarts } from '../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
-import type { FollowedEdit } from '../../../src/browser/state/run/edit-follower.ts';
+import type { FollowedEdit } from '../../../src/browser/state/run/follow-edit.ts';
 import { compareLives, pickUnfolded } from '../../../src/explain/change/later-steps/edit-summary.ts';
 import { drawStep, followEdit, inWebhook, suggestedEditsOf, type TextEdit } from './follow-edit.ts';
 

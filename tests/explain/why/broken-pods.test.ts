@@ -6,7 +6,7 @@ import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import type { Pod } from '#engine';
 import { StartupReason } from '../../../src/browser/pictures/close-ups/steps/admission/startup-reason.tsx';
-import type { FollowedEdit } from '../../../src/browser/state/run/edit-follower.ts';
+import type { FollowedEdit } from '../../../src/browser/state/run/follow-edit.ts';
 import { watchPod } from '../../../src/explain/admission/startup/watch-pod.ts';
 import { describePodFailure } from '../../../src/explain/change/failure-sentence.ts';
 import { columnsOf } from '../../../src/explain/questions/pod-columns.ts';

@@ -7,15 +7,14 @@ import { withFiles } from '../../../explain/chapters/files.ts';
 import { doesTask } from '../../../explain/chapters/tasks.ts';
 import { replaceFiles } from '../../widgets/cell/replace-files.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
-import { computeInBackground, runFiles } from './background-runs.ts';
+import type { WantRuns } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
-import type { BuiltLogs } from './page-state.ts';
 import type { PicturedRun } from './pictured-run.ts';
 
 export function watchBrokenFile(
   card: ChapterCard,
-  built: BuiltLogs,
   cardRun: ReadonlySignal<PicturedRun>,
+  want: WantRuns,
 ): ReadonlySignal<ChapterFile | undefined> {
   const { cell, chapter, bookFiles: book } = card;
   const { file } = chapter;
@@ -25,6 +24,7 @@ export function watchBrokenFile(
     // Wait for the card's run, so that half-typed code isn't blamed, and a handout doesn't run before Run.
     const hasRun =
       !isStarting &&
+      !error?.failure &&
       !cell.origin.value.waitsForRun &&
       earlier.every((each) => files?.[each] === card.files.value[each]);
     return hasRun && (error || !doesTask(chapter.warmUp, log)) ? earlier : [];
@@ -32,11 +32,11 @@ export function watchBrokenFile(
   const throwing = computed(() =>
     suspects.value.find((each) => each === fileNameOf(cardRun.value.error?.file ?? '')),
   );
-  const failing = computeInBackground(
+  const failing = want(
+    'picture',
     () => suspects.value.length > 0 && !throwing.value && { ...card.files.value, [file]: book[file] },
-    (own) =>
-      findBrokenFile({ file, own, book, run: (files, commands) => runFiles(card, built, files, commands) }),
-  );
+    (own, { run }) => findBrokenFile({ file, own, book, run }),
+  ).result;
   return computed(() => throwing.value ?? failing.value);
 }
 

@@ -1,13 +1,14 @@
 /** The run of all of the reader's files and commands, and how it compares with the book's. */
-import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import type { Baseline } from '../../../explain/chapters/edits/comparison.ts';
-import { type ChapterFiles, editedFiles } from '../../../explain/chapters/files.ts';
+import { type ChapterFiles, editedFiles, filesIn } from '../../../explain/chapters/files.ts';
 import { withSpellingHint } from '../../../explain/chapters/misspelling.ts';
+import { downloadError } from '../../state/run/outcome.ts';
 import { scanner } from '../../widgets/cell/load-scanner.ts';
 import { followLog } from '../../widgets/cluster/shown-log.ts';
-import { computeInBackground, runFiles, TYPING_REST_MS } from './background-runs.ts';
+import type { WantRuns } from './background-runs.ts';
 import { watchBrokenFile } from './broken-file.tsx';
 import type { ChapterCard } from './chapter-card.ts';
 import type { PageModel } from './page-model.ts';
@@ -24,40 +25,42 @@ export class CardRun {
   readonly isProbing: ReadonlySignal<boolean>;
   readonly result: ReadonlySignal<CardResult>;
 
-  constructor(card: ChapterCard, model: PageModel) {
+  constructor(card: ChapterCard, model: PageModel, want: WantRuns) {
     const [{ cell, chapter, bookFiles }, built] = [card, model.book];
     const ownLog = followLog(cell, built.log, (text) => [...chapter.commands, ...card.typedIn(text)]);
-    // Only read the files when a log arrives, so that its line numbers refer to them.
     this.own = computed(() => {
-      const [run, files, edited] = [ownLog.value, card.files.peek(), card.edited.peek()];
+      const run = ownLog.value;
+      const files = filesIn(run.code ?? cell.text.peek(), chapter.number);
+      const edited = editedFiles(files, bookFiles);
       const log = scanner.peek()?.withAssignmentNote(run.log, files, edited) ?? run.log;
       const error = run.error && withSpellingHint(run.error, files, bookFiles);
       return { ...run, log, error, kind: 'card', files, edited };
     });
-    this.brokenFile = watchBrokenFile(card, built, this.own);
+    this.brokenFile = watchBrokenFile(card, this.own, want);
     const changedFile = computed(() => card.lastEdited.value ?? this.brokenFile.value);
 
     const hasTyped = computed(() => this.own.value.log.commands.length > chapter.commands.length);
-    /** Undefined while it's loading or isn't needed, and false if it has failed to load. */
-    const explainer = signal<Awaited<ReturnType<typeof loadExplainer>> | false | undefined>(undefined);
-    effect(() => {
-      if (!explainer.peek() && (card.edited.value.length > 0 || hasTyped.value))
-        void cell.load('the captions', loadExplainer).then((module) => (explainer.value = module ?? false));
-    });
+    const explainerSlot = want(
+      'picture',
+      () => card.edited.value.length > 0 || hasTyped.value,
+      async () =>
+        (await cell.load('the captions', loadExplainer)) ?? Promise.reject(downloadError('the captions')),
+    );
+    const explainer = explainerSlot.lastResult;
 
     // The baseline is false if its files don't run together.
-    const baseline = computeInBackground<{ files: ChapterFiles; commands: string[] }, Baseline | false>(
+    const { result: baseline, failure } = want<{ files: ChapterFiles; commands: string[] }, Baseline | false>(
+      'picture',
       () => {
         if (card.edited.value.length === 0 || cell.origin.value.waitsForRun) return false;
         const file = changedFile.value;
         const files = file ? { ...card.files.value, [file]: bookFiles[file] } : bookFiles;
         return { files, commands: card.typedIn(cell.text.value) };
       },
-      async ({ files, commands }, update) => {
-        const bookLog =
-          editedFiles(files, bookFiles).length > 0 && (await runFiles(card, built, bookFiles, commands));
+      async ({ files, commands }, { run }, update) => {
+        const bookLog = editedFiles(files, bookFiles).length > 0 && (await run(bookFiles, commands));
         const original = bookLog ? { log: bookLog, files: bookFiles } : undefined;
-        const log = await runFiles(card, built, files, commands, {
+        const log = await run(files, commands, {
           onNotes: (log) => update({ log, files, original }),
         });
         return log !== undefined && { log, files, original };
@@ -73,7 +76,7 @@ export class CardRun {
     });
     const edit = computed(() => (changedFile.value ? comparison.value : undefined));
     const isComparing = (): boolean => {
-      if (this.own.value.isOld || explainer.value === false) return false;
+      if (this.own.value.isOld || explainerSlot.failure.value || failure.value) return false;
       const awaitsBaseline = changedFile.value !== undefined && baseline.value !== false && !edit.value;
       return awaitsBaseline || (hasTyped.value && !explainer.value);
     };
@@ -85,31 +88,24 @@ export class CardRun {
       return this.own.value.edited.find((each) => causes.includes(each)) ?? file;
     });
     const followsCommand = model.select((state) => state.followsCommand);
-    const probeInput = computed(() => {
-      const { file, now, hasNews } = edit.value ?? {};
-      return (
-        !!now &&
-        !hasNews &&
-        !now.log.bug &&
-        !followsCommand.value &&
-        JSON.stringify([file, now.files, linesOf(now.log)])
-      );
-    });
-    const probe = computeInBackground(
-      () => probeInput.value,
-      async (input) => {
-        const [module, probed, typed] = [explainer.peek(), edit.peek(), card.typedIn(cell.text.peek())];
-        await new Promise((resolve) => setTimeout(resolve, TYPING_REST_MS));
-        const isCurrent = (): boolean => probeInput.peek() === input;
-        const run = async (files: ChapterFiles, commands: readonly string[]) =>
-          isCurrent() ? runFiles(card, built, files, [...typed, ...commands]) : undefined;
-        const result = module && probed ? await module.probeEdit(probed, run) : undefined;
-        return { result: isCurrent() ? result : undefined };
+    const probe = want(
+      'extra',
+      () => {
+        const { file, now, hasNews } = edit.value ?? {};
+        return (
+          !!now && !hasNews && !now.log.bug && !followsCommand.value && [file, now.files, linesOf(now.log)]
+        );
+      },
+      async (_, { run }) => {
+        const [probed, typed] = [edit.peek(), card.typedIn(cell.text.peek())];
+        return (
+          probed && explainer.peek()?.probeEdit(probed, (files, more) => run(files, [...typed, ...more]))
+        );
       },
     );
-    this.isProbing = computed(() => probeInput.value !== false && !probe.value);
+    this.isProbing = probe.isPending;
     this.result = computed(() => {
-      const [own, compared, explain] = [this.own.value, edit.value, explainer.value || undefined];
+      const [own, compared, explain] = [this.own.value, edit.value, explainer.value];
       return {
         own,
         changedFile: changedFile.value,
@@ -118,7 +114,7 @@ export class CardRun {
         edit: compared,
         differingFile: differingFile.value,
         differing: compared && explain?.findDifferingRows(own.log, compared.book.log, compared.differences),
-        editView: compared && explain?.viewEdit(chapter, compared, probe.value?.result),
+        editView: compared && explain?.viewEdit(chapter, compared, probe.result.value),
         commandView: hasTyped.value ? explain?.viewCommand(chapter, own.log, compared) : undefined,
       };
     });

@@ -43,7 +43,7 @@ export function ChapterResult({
       )}
       {children}
       {verdict && (
-        <p class={verdict.isDone ? 'outcome' : 'not-yet'}>
+        <p class={verdict.isDone ? 'outcome' : 'not-yet'} data-old={verdict.isOld || undefined}>
           <TextWithCode of={verdict.text} />
         </p>
       )}

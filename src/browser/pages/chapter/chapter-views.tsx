@@ -60,6 +60,11 @@ export function drawChapter(model: PageModel, cell: Cell, playback: ChapterPlayb
       onOpenFile={actions.openFile}
     >
       <Sides />
+      {model.shown.value.failure && (
+        <button type="button" class="plain-button" onClick={() => cell.store.service.retry()}>
+          Try again
+        </button>
+      )}
     </ChapterPicture>
   );
   const Terminal = (): VNode => (

@@ -27,6 +27,9 @@ import type { PicturedRun, RunKind } from './pictured-run.ts';
 const BROKEN = 'Your files don’t run. The error is under “Try it”.';
 const FAILED_RUN: TextRun = { log: undefined, files: {}, edited: [] };
 
+/** Whether a run has an error in the reader's code, and not a failure of ours. */
+const hasFailed = ({ error }: PicturedRun): boolean => error !== undefined && !error.failure;
+
 /** @param atCard the result of `chooseCardRun` */
 export function chooseRun(state: PageInputs, atCard: PicturedRun): PicturedRun {
   const { runs, book } = state;
@@ -50,7 +53,7 @@ export function chooseCardView({ book, runs, followsCommand }: PageInputs): Card
 export function chooseCardRun(state: PageInputs, previous?: PicturedRun): PicturedRun {
   const { book, runs, showsEdited } = state;
   const { own, baseline, edit, editView, differing, differingFile, isComparing } = runs.card;
-  if (runs.draft === 'not run') return showText(state, 'card', own.isStarting ? undefined : FAILED_RUN);
+  if (runs.draft === 'not run') return showText(state, 'card', hasFailed(own) ? FAILED_RUN : undefined);
   const view = chooseCardView(state);
   if (baseline && differingFile && !showsEdited) {
     const { moment, shot, original } = view;
@@ -84,7 +87,7 @@ const showFrame = (
 function showExperiment(state: PageInputs, experiment: Experiment): PicturedRun {
   const { book, runs } = state;
   const { own } = runs.card;
-  const isBroken = own.isOld && own.error !== undefined;
+  const isBroken = own.isOld && hasFailed(own);
   if (!runs.experiment) return showText(state, 'experiment', isBroken ? FAILED_RUN : undefined);
   const { log, files, position, typed } = runs.experiment;
   const run = showText(state, 'experiment', { log, files, edited: editedFiles(files, book.files) });
@@ -92,7 +95,7 @@ function showExperiment(state: PageInputs, experiment: Experiment): PicturedRun 
   const note = own.isOld ? undefined : experiment.noteOnWarmUp?.(clusterAt(own.log));
   return {
     ...run,
-    ...(isBroken && { isOld: true, error: own.error }),
+    ...(own.isOld && own.error && { isOld: true, error: own.error }),
     fixedCount: log.commands.length - typed.length,
     summary: log.bug ? `There’s an error: ${log.bug.message}` : experiment.describe(clusterAt(log), position),
     note: runs.draft === 'waits for Run' ? 'This experiment runs on the book’s files.' : note,
@@ -138,7 +141,7 @@ function showGuess(state: PageInputs): PicturedRun {
 /** Shows a background run. While it's pending, the cluster is empty, because the book's Pods could mislead. */
 function showText({ book, runs }: PageInputs, kind: RunKind, run: TextRun | undefined): PicturedRun {
   const empty = firstCommands(kind === 'opening' ? book.without : book.log, 0);
-  if (!run) return { kind, log: empty, edited: [], isStarting: true };
+  if (!run) return { kind, log: empty, edited: [], isStarting: !runs.failure, failure: runs.failure };
   const { error } = runs.card.own;
   if (!run.log) return { ...run, kind, log: empty, error, summary: BROKEN };
   return { ...run, kind, log: run.log, error: run.log.bug && error };
@@ -149,9 +152,9 @@ export function chooseTaskVerdict(state: PageInputs, previous?: TaskVerdict): Ta
   const { book, runs } = state;
   const { own, edit, isComparing } = runs.card;
   if (!runs.tasks || own.isOld || own.error || runs.draft === 'waits for Run') return undefined;
-  const { done, marked: doneBefore, testProblems } = runs.tasks;
+  const { done, marked: doneBefore, testProblems, isUntested: isOld = false } = runs.tasks;
   const experiment = commandTargetOf(state) === 'experiment' && book.chapter.experiment;
-  if (!experiment && isComparing) return previous;
+  if (!experiment && isComparing) return previous && { ...previous, isOld: true };
   const { log, position = 0 } = runs.experiment ?? {};
   const attempt = {
     log: own.log,
@@ -165,7 +168,7 @@ export function chooseTaskVerdict(state: PageInputs, previous?: TaskVerdict): Ta
     ? log && chooseExperimentVerdict(experiment, position, { log, done, doneBefore })
     : chooseVerdict(book.chapter, attempt);
   if (!verdict) return undefined;
-  if (verdict.isDone) return { isDone: true, text: book.outcomes[verdict.task.id] ?? '' };
+  if (verdict.isDone) return { isDone: true, text: book.outcomes[verdict.task.id] ?? '', isOld };
   const start = verdict.wasDone ? 'You solved this earlier. With this code,' : 'Not yet:';
-  return { isDone: false, text: `${start} ${lowerFirstWord(verdict.problem)}` };
+  return { isDone: false, text: `${start} ${lowerFirstWord(verdict.problem)}`, isOld };
 }

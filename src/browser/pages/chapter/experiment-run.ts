@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { Experiment } from '../../../explain/chapters/definitions/definition.ts';
-import { computeInBackground, runOnFreshCluster } from './background-runs.ts';
+import type { Runner, WantRuns } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
 import type { PageModel } from './page-model.ts';
 import type { ExperimentResult } from './page-state.ts';
@@ -16,17 +16,18 @@ export function runExperiment(
   model: PageModel,
   card: ChapterCard,
   own: ReadonlySignal<PicturedRun>,
+  want: WantRuns,
 ): ReadonlySignal<ExperimentResult | undefined> {
   /** The runs of one setup, by the slider's position. */
-  let cache = { key: '', logs: new Map<number, Promise<ChapterLog | undefined>>() };
-  const run = (setup: Setup, position: number): Promise<ChapterLog | undefined> => {
+  let cache = { key: '', logs: new Map<number, ChapterLog | undefined>() };
+  async function run(setup: Setup, position: number, { runFresh }: Runner): Promise<ChapterLog | undefined> {
     const key = JSON.stringify(setup);
     if (key !== cache.key) cache = { key, logs: new Map() };
-    const commands = [...definition.listCommands(position), ...setup.typed];
-    const log = cache.logs.get(position) ?? runOnFreshCluster(card, setup.files, commands);
-    cache.logs.set(position, log);
-    return log;
-  };
+    const { logs } = cache;
+    if (!logs.has(position))
+      logs.set(position, await runFresh(setup.files, [...definition.listCommands(position), ...setup.typed]));
+    return logs.get(position);
+  }
 
   const controls = model.select(({ experiment }) => experiment);
   const setup = computed((): Setup | false => {
@@ -36,19 +37,18 @@ export function runExperiment(
     return !isOld && !isStarting && !card.isOpening.value && { files, typed: controls.value.typed };
   });
   // Run the other positions ahead of time, so that dragging is instant, but not while the reader edits.
-  const isInText = computed(() => model.section.value.kind === 'experiment');
-  const hasResult = model.select(({ runs }) => runs.experiment !== undefined);
-  computeInBackground(
-    () => isInText.value && hasResult.value && setup.value,
-    async (each) => {
-      for (let position = 0; position <= definition.max && isInText.peek(); position++)
-        if (cache.key === JSON.stringify(each)) await run(each, position);
+  want(
+    'extra',
+    () => model.section.value.kind === 'experiment' && setup.value,
+    async (each, runner) => {
+      for (let position = 0; position <= definition.max; position++) await run(each, position, runner);
     },
   );
-  return computeInBackground(
+  return want(
+    'picture',
     () =>
       model.commandTarget.value === 'experiment' &&
       setup.value && { ...setup.value, position: controls.value.position },
-    async ({ position, ...each }) => ({ ...each, position, log: await run(each, position) }),
-  );
+    async ({ position, ...each }, runner) => ({ ...each, position, log: await run(each, position, runner) }),
+  ).lastResult;
 }

@@ -119,8 +119,7 @@ function applyAction(state: PageState, action: PageAction): Partial<PageInputs> 
     case 'picked':
       return { picked: { ...state.picked, ...action.picked } };
     case 'finished':
-      // The experiment's last result stays while the next one is pending, so that the picture doesn't flicker.
-      return { runs: { ...action.runs, experiment: action.runs.experiment ?? runs.experiment } };
+      return { runs: action.runs };
   }
 }
 
@@ -139,6 +138,7 @@ function leaveExperiment({ book, experiment, taskId }: PageInputs): Partial<Page
 const hasSameCard = (a: PageInputs, b: PageInputs): boolean =>
   a.runs.card === b.runs.card &&
   a.runs.draft === b.runs.draft &&
+  a.runs.failure === b.runs.failure &&
   a.showsEdited === b.showsEdited &&
   a.followsCommand === b.followsCommand;
 

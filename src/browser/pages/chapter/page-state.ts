@@ -8,6 +8,7 @@ import type { ChapterFiles } from '../../../explain/chapters/files.ts';
 import { podOfRow } from '../../../explain/chapters/pod-record.ts';
 import { findOpenTask } from '../../../explain/chapters/tasks.ts';
 import type { TextRun } from '../../../explain/chapters/text-runs.ts';
+import type { SandboxFailure } from '../../../runtime/failure.ts';
 import type { PicturedRun, RunKind } from './pictured-run.ts';
 
 /** A part of the text that has its own picture. It runs from a cue or a heading to the next one. */
@@ -69,12 +70,16 @@ export interface TaskResults {
   readonly marked: readonly string[];
   /** What went wrong in each task's test run, by the task's ID. The value is undefined if the test run has passed. */
   readonly testProblems: Readonly<Record<string, string | undefined>>;
+  /** Whether the test runs of the current files are missing, so that `done` relies on earlier ones. */
+  readonly isUntested?: boolean;
 }
 
 /** The runs that have finished for the current files. A run is undefined while it's pending, or isn't needed. */
 export interface FinishedRuns {
   /** Whether the draft is still loading, hasn't run since it was loaded, or is someone else's and waits for Run. */
   readonly draft?: 'opening' | 'not run' | 'waits for Run' | undefined;
+  /** Why we couldn't make one of the runs. That run stays undefined. */
+  readonly failure?: SandboxFailure | undefined;
   readonly card: CardResult;
   readonly tasks?: TaskResults;
   readonly opening?: TextRun | undefined;
@@ -82,6 +87,7 @@ export interface FinishedRuns {
   readonly walk?: TextRun | undefined;
   readonly guess?: TextRun | undefined;
   readonly trip?: TextRun | undefined;
+  /** This one stays while the next is pending, so that the picture doesn't flicker. */
   readonly experiment?: ExperimentResult | undefined;
 }
 
@@ -104,6 +110,8 @@ export interface TaskVerdict {
   readonly isDone: boolean;
   /** Backticks mark code. */
   readonly text: string;
+  /** Whether the verdict is about earlier code, because the current code is still being judged. */
+  readonly isOld?: boolean;
 }
 
 export interface PageInputs {

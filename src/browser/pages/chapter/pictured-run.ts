@@ -4,6 +4,7 @@ import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import type { ChapterFiles } from '../../../explain/chapters/files.ts';
 import type { Shot } from '../../../explain/chapters/shot.ts';
 import type { MomentRange } from '../../../explain/chapters/stops.ts';
+import type { SandboxFailure } from '../../../runtime/failure.ts';
 import type { ShownLog } from '../../widgets/cluster/shown-log.ts';
 
 /**
@@ -15,6 +16,8 @@ export type RunKind = 'opening' | 'passage' | 'card' | 'experiment' | 'guess' | 
 /** The run that a chapter's picture, log and record show. */
 export interface PicturedRun extends ShownLog<ChapterLog> {
   readonly kind: RunKind;
+  /** Why we couldn't make the run. The log is empty then. */
+  readonly failure?: SandboxFailure | undefined;
   /** The files that ran. The build leaves them out. */
   readonly files?: ChapterFiles;
   /** The files in this run that have the reader's edits. */

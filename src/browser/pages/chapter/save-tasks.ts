@@ -21,10 +21,10 @@ export function saveTasks(
   { own, result, brokenFile, isProbing }: CardRun,
 ): void {
   const done = computed(() => results.value.done);
-  done.subscribe((ids) => {
+  results.subscribe(({ done, marked }) => {
     // Someone else's code doesn't count. Its run still shows for a moment after the reader's code is back.
     if (isForeign(cell.origin.peek()) || cell.runs.result.peek()?.code !== cell.text.peek()) return;
-    for (const id of ids) noteSolved(chapterTaskKey(id), 0);
+    for (const id of done) if (marked.includes(id)) noteSolved(chapterTaskKey(id), 0);
   });
   document
     .querySelector('[data-action="warm-up"]')

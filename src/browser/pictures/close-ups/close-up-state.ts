@@ -8,11 +8,13 @@ import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { hasErrors } from '../../../explain/questions/half-typed.ts';
 import { ofKind, type Run } from '../../../explain/questions/run.ts';
 import { tickedRulesOf } from '../../../explain/step-rules.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { throwIfNotRun } from '../../state/run/outcome.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
+import type { RunSlot } from '../../state/run/run-service.ts';
 import type { RevisionReason } from '../../state/saved-work/revision.ts';
 import type { CloseUp } from './close-up.ts';
-import { OneAtATime } from './one-at-a-time.ts';
 import { buildScene, meetsGoal, type Scene, stopsOf, withSubjects } from './scene.ts';
 import { hasEditedCode, type Settings, withSettings } from './settings.ts';
 
@@ -34,8 +36,8 @@ export interface StepProgram {
    * @param shown the text that the controls showed before this change
    */
   change(change: (text: string) => string, reason: RevisionReason, shown: string): Promise<void>;
-  /** Runs the program, and puts the run in the page's store. */
-  run(timeoutMs?: number): Promise<unknown>;
+  /** Runs the program, and puts the run in the page's store. A card returns nothing, because it has its own tries. */
+  run(timeoutMs?: number): Promise<PageRun | undefined>;
 }
 
 /** A status message about the displayed run, such as "Showing the run without your change." */
@@ -59,7 +61,9 @@ export class CloseUpState {
   readonly bookScene: Scene;
   readonly #store: PageStore;
   readonly #program: StepProgram;
-  readonly #runs = new OneAtATime(async () => void (await this.#program.run()));
+  readonly #slot: RunSlot<void>;
+  /** How many of the controls' changes haven't run to their end yet. */
+  readonly #openChanges = signal(0);
   /** The program's text with the controls' latest changes, which may not have run yet. */
   readonly #requestedText = signal('');
   readonly #picked = signal<string | undefined>(undefined);
@@ -83,6 +87,7 @@ export class CloseUpState {
     this.bookScene = bookScene;
     this.#store = store;
     this.#program = program;
+    this.#slot = store.createSlot();
     store.run.subscribe((run) => batch(() => run && this.#handleRun(run)));
     store.latest.subscribe(
       (latest) => this.#isUndrawable(latest, this.#run.peek()) && this.#discardFailedRun(),
@@ -99,7 +104,7 @@ export class CloseUpState {
       this.#lastGoodRun = run;
     if (run.stretches.length === 0) this.#lastWholeRun = run;
     this.#run.value = run;
-    if (run.status === 'pending' && this.#runs.hasNext) queueMicrotask(() => this.stop());
+    if (run.status === 'pending' && this.#slot.hasNext) queueMicrotask(() => this.stop());
   }
 
   /** Whether the program's latest run has ended, and can't be drawn. */
@@ -159,7 +164,7 @@ export class CloseUpState {
   /** Whether a new run is in progress, so that the picture may not match the controls yet. */
   readonly isPending: ReadonlySignal<boolean> = computed(
     () =>
-      this.#runs.isBusy.value ||
+      this.#openChanges.value > 0 ||
       (this.#store.isPending.value && this.#isRunOfProgram(this.#store.latest.value)),
   );
 
@@ -171,7 +176,7 @@ export class CloseUpState {
 
   /** The text of the run that the picture shows, or is about to show. */
   readonly program: ReadonlySignal<string> = computed(() => {
-    if (this.#runs.isBusy.value) return this.#requestedText.value;
+    if (this.#openChanges.value > 0) return this.#requestedText.value;
     return this.#baselineRun.value ? this.original : (this.#run.value?.cell?.code ?? this.original);
   });
 
@@ -185,15 +190,20 @@ export class CloseUpState {
     const { hasCommands: isElsewhere = false } = this.#drawn.value;
     const isUndrawable = this.#isUndrawable(latest, run);
     const error = firstError(latest);
-    if (this.#isRunOfProgram(latest) && error?.failure) return { text: error.message, isElsewhere };
+    if (this.#isRunOfProgram(latest) && error?.failure)
+      return {
+        text: error.message,
+        isElsewhere,
+        action: { label: 'Try again', press: () => void this.run() },
+      };
+    const lastRun = run ? 'the last run that worked' : 'the book’s run';
     const ms = this.#isRunOfProgram(latest) && longerMsOf(latest);
     if (ms) {
-      const text = `Your program took too long. This is ${isUndrawable ? 'the last run that finished' : 'how far it got'}.`;
+      const text = `Your program took too long. This is ${isUndrawable ? lastRun : 'how far it got'}.`;
       const action = { label: `Give it ${ms / 1000} s`, press: () => void this.#program.run(ms) };
       return { text, isElsewhere, action };
     }
-    if (isUndrawable)
-      return { text: 'Your program has an error. This is the last run that worked.', isElsewhere };
+    if (isUndrawable) return { text: `Your program has an error. This is ${lastRun}.`, isElsewhere };
     if (this.#baselineRun.value) return { text: 'Showing the run without your change.', isElsewhere };
     const action = { label: 'Run again', press: () => void this.run() };
     return isElsewhere
@@ -279,13 +289,23 @@ export class CloseUpState {
       if (this.#program.waitingText?.peek() !== undefined) return;
     }
     const shown = this.program.peek();
-    return batch(() => {
+    batch(() => {
       this.#requestedText.value = change(shown);
-      return this.#runs.request(async () => {
-        await this.#program.change(change, reason, shown);
-        this.stop();
-      });
+      this.#openChanges.value++;
     });
+    try {
+      await this.#program.change(change, reason, shown);
+      this.stop();
+      // Let the run before it end, so that a dragged slider skips values, but keeps the warmed-up worker.
+      await this.#slot.request({ graceMs: BOOK_RUN_TIMEOUT_MS, run: () => this.#runProgram() });
+    } finally {
+      this.#openChanges.value--;
+    }
+  }
+
+  async #runProgram(): Promise<void> {
+    const run = await this.#program.run();
+    if (run) throwIfNotRun(run);
   }
 }
 

@@ -5,10 +5,9 @@ import { CONTINUE } from '../../../runtime/assets.ts';
 import { BOOK_RUN_TIMEOUT_MS, type CellRuntime, type Program } from '../../../runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
 import { LiveRun } from './live-run.ts';
+import { throwIfNotRun } from './outcome.ts';
 import type { RunRequest } from './run.ts';
-
-/** How long a canceled replay may go on. Killing it at once would discard a warmed-up worker. */
-const GRACE_MS = 1_000;
+import type { Ticket } from './run-service.ts';
 
 /** A module that runs before the program, and notes its clusters and whether it asks for random numbers. */
 const buildCollector = (experiment: string): string => `import { host, patchBetween } from '#engine';
@@ -47,13 +46,15 @@ Math.random = random;`;
 export async function runContinued(
   program: Program,
   sandbox: CellRuntime,
-  signal?: AbortSignal,
+  ticket: Ticket,
 ): Promise<ContinuedRun | undefined> {
+  ticket.throwIfStale();
   const request: RunRequest = { program, trigger: 'control', title: '', timeoutMs: BOOK_RUN_TIMEOUT_MS };
   const live = new LiveRun(0, request, sandbox, {}, () => {});
-  signal?.addEventListener('abort', () => setTimeout(() => live.kill(), GRACE_MS));
+  ticket.signal.addEventListener('abort', () => live.kill());
   const { status, kept, outputs, events, untraced } = await live.ended;
   live.kill();
+  throwIfNotRun({ outputs });
   const view = outputs.findLast((output) => output.kind === 'view')?.view;
   if (status !== 'done' || kept > 0 || view?.kind !== 'object') return undefined;
   const { outcome, observed, replies, eventCount } = view.value as Partial<ContinuedRun> & {

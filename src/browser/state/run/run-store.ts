@@ -11,6 +11,7 @@ import type { RunningProgram, TraceAnswer, TraceQuestion } from '../../../runtim
 import { type BookRun, BookRunCache } from './book-run.ts';
 import { LiveRun, type Replay } from './live-run.ts';
 import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
+import { RunService, type RunSlot } from './run-service.ts';
 import type { Runtimes } from './runtimes.ts';
 
 /** Which run the page shows: the reader's ("Edited") or the book's ("Original"). */
@@ -18,6 +19,8 @@ export type ComparisonSide = 'yours' | 'without';
 
 export class RunStore {
   readonly runtimes: Runtimes;
+  /** Decides when the page's runs start, including those that the store never shows. */
+  readonly service = new RunService();
   protected readonly latestLive = signal<LiveRun | undefined>(undefined);
   protected readonly shownLive = signal<LiveRun | undefined>(undefined);
   protected runsStarted = 0;
@@ -39,6 +42,13 @@ export class RunStore {
     this.runtimes = runtimes;
   }
 
+  /** Adds a slot for jobs that call `start`. It gives up on a failed job once another run has taken its place. */
+  createSlot(): RunSlot<void> {
+    const slot = this.service.createSlot<void>('picture');
+    this.latest.subscribe(() => slot.stopRetrying());
+    return slot;
+  }
+
   /** Runs a program in place of the last one. Resolves when it has ended, and never rejects. */
   start(request: RunRequest): Promise<PageRun> {
     const { from = 0, cell, runtime } = request;
@@ -55,22 +65,23 @@ export class RunStore {
    * @param keepsMoment leaves `moment` unchanged, for a run that repeats the one on the screen
    */
   protected async launch(request: RunRequest, replay: Replay, keepsMoment = false): Promise<PageRun> {
-    const before = this.shownLive.peek();
-    if (this.latestLive.peek() !== before || this.isPending.peek()) this.latestLive.peek()?.kill();
+    if (this.latestLive.peek() !== this.shownLive.peek() || this.isPending.peek())
+      this.latestLive.peek()?.kill();
     const isReplay = replay.fork !== undefined || replay.stretches !== undefined;
     const runtime = (!isReplay && (request.runtime ?? request.container)) || this.runtimes.sandbox;
-    // The old cluster stays alive until there's a new one, because the program may never get that far.
+    // The old cluster stays alive until there's a new one, because the program may never get that far. Look it up
+    // each time, because a closure that held it would keep all earlier runs in memory.
     const onCluster = (): void => {
-      if (request.trigger !== 'typing') before?.kill();
+      if (request.trigger !== 'typing' && this.shownLive.peek() !== live) this.shownLive.peek()?.kill();
     };
-    const live = new LiveRun(++this.runsStarted, request, runtime, replay, onCluster);
+    const live: LiveRun = new LiveRun(++this.runsStarted, request, runtime, replay, onCluster);
     // Subscribing shows the run in the same update in which it stops being pending.
     const unsubscribe = live.state.subscribe(({ status, clusters, outputs, events }) => {
       if (clusters === 0 || this.latestLive.peek() !== live || this.shownLive.peek() === live) return;
       const isCutShort = status === 'failed' || status === 'stopped';
       const mayKeepLastRun = request.trigger === 'typing' && !hasUnreadableFile(events);
       if (mayKeepLastRun && (isCutShort || isHalfTyped(outputs, events))) return;
-      before?.kill();
+      this.shownLive.peek()?.kill();
       this.shownLive.value = live;
       this.#without.value = undefined;
       this.side.value = 'yours';

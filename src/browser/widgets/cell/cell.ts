@@ -9,6 +9,7 @@ import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
+import type { Ticket } from '../../state/run/run-service.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
 import type { Origin } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
@@ -23,8 +24,8 @@ import { type RunOptions, Runs } from './runs.ts';
 import { bookTexts, buildCardProgram, type CellSource, fileNameOf, firstFileOf } from './source.ts';
 import { Tabs } from './tabs.ts';
 
-/** Runs a cell's text, and resolves when its card shows the result. */
-export type CellRunner = (cell: Cell, options: RunOptions) => Promise<void>;
+/** Runs a cell's text, and resolves when its card shows the result. Rejects if we couldn't run it. */
+export type CellRunner = (cell: Cell, options: RunOptions, ticket: Ticket) => Promise<void>;
 
 interface CellOptions {
   readonly step?: number;
@@ -63,6 +64,8 @@ export class Cell {
       [],
   );
   readonly #onEdit: CellOptions['onEdit'];
+  /** The part that the notice `load` is about. */
+  #missingPart: string | undefined;
   #savedWorkPromise: Promise<PageWork | undefined> | undefined;
 
   constructor(
@@ -81,7 +84,9 @@ export class Cell {
     this.text = this.draft.text;
     this.origin = this.draft.origin;
     this.tabs = new Tabs(source, this.text);
-    this.runs = new Runs(this.draft, this.extensions, (options) => runner(this, options));
+    this.runs = new Runs(this.draft, this.extensions, store, (options, ticket) =>
+      runner(this, options, ticket),
+    );
     this.editors = new Editors(this);
     // Close the Node.js notice for code that may not use the network. Its buttons would run that code in a
     // WebContainer.
@@ -202,9 +207,12 @@ export class Cell {
   /** Lazy-loads a module. On failure, shows "Couldn't load <what>" on the card and returns undefined. */
   async load<Part>(what: string, load: () => Promise<Part>): Promise<Part | undefined> {
     try {
-      return await load();
+      const part = await load();
+      if (what === this.#missingPart) this.notices.show('load', undefined);
+      return part;
     } catch (error) {
       console.warn(error);
+      this.#missingPart = what;
       const advice =
         globalThis.location?.protocol === 'file:'
           ? 'It needs a server. Run node serve.mjs in the workshop pack.'

@@ -25,7 +25,7 @@ function Picture({ cell, closeUp }: { readonly cell: Cell; readonly closeUp: Clo
       key,
       original,
       change: async () => {},
-      run: async () => (cell.origin.peek().waitsForRun ? undefined : cell.run()),
+      run: async () => void (cell.origin.peek().waitsForRun || (await cell.run())),
     };
     const state = new CloseUpState({ ...closeUp, subject }, { subjects: [] }, cell.store, program);
     const playback = createPlayback(closeUp, state.scene);

@@ -5,7 +5,9 @@ import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
+import { downloadError, throwIfNotRun } from '../../state/run/outcome.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
+import type { Ticket } from '../../state/run/run-service.ts';
 import type { Cell } from './cell.ts';
 import { loadScanner, scanner } from './load-scanner.ts';
 import { bootInBackground, needsConsent, readyContainerFor, runtimeChoiceFor } from './node/card-runtime.ts';
@@ -15,10 +17,8 @@ import { buildCardProgram, fileNameOf, isStepProgram, suggestedText, yamlExercis
 const loadExplain = () => import('./explain.ts');
 const loadNodeRuntime = () => import('./node/node-runtime.tsx');
 
-/** Runs the card's current text, and resolves when the card shows the result. */
-export async function runCell(cell: Cell, options: RunOptions = {}): Promise<void> {
-  if (cell.origin.peek().waitsForRun) return;
-  const running = cell.runs.begin();
+/** Runs the card's current text, and resolves when the card shows the result. Only the run service calls this. */
+export async function runCell(cell: Cell, options: RunOptions, running: Ticket): Promise<void> {
   cell.showStatusText('Running…', 'running');
   const explaining = cell.load('the output', loadExplain);
   const run = await start(cell, options, running.signal);
@@ -28,10 +28,13 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
   cell.runs.noteStart(run !== undefined);
   const refusal = options.from && run?.outputs.find(({ kind }) => kind === 'error');
   if (refusal && refusal.kind === 'error' && refusal.error.name === 'ForkRefused') {
-    await runCell(cell);
+    await runCell(cell, {}, running);
     return cell.showStatusText(`${refusal.error.message} It ran from the beginning instead.`, 'failed');
   }
-  if (run && explain) {
+  if (!explain || !scanner.peek()) throw downloadError('the output');
+  // Our own failure only shows if the second try has it, too.
+  if (run && !running.isRetry) throwIfNotRun(run);
+  if (run) {
     const wasAskedFor = run.trigger === 'button';
     batch(() => {
       cell.showStatus(
@@ -50,9 +53,9 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
     if (wasAskedFor) void explain.compareWithBook(cell, run);
     else if (run.trigger === 'typing') void explain.compareWhenIdle(cell, run).catch(console.warn);
   }
-  cell.runs.end(running);
+  if (run) throwIfNotRun(run);
   // Preload the rest of the engine when idle, in case the reader goes offline before the next run.
-  void idle().then(() => Promise.allSettled([cell.store.runtimes.warmEngine(), explain?.loadComparison()]));
+  void idle().then(() => Promise.allSettled([cell.store.runtimes.warmEngine(), explain.loadComparison()]));
 }
 
 /**
@@ -163,7 +166,7 @@ function buildRunRequest(cell: Cell, { from, trigger = 'button' }: RunOptions): 
       key: source.key,
       code,
       original: isEdited ? seeded(source.original) : undefined,
-      runFrom: canFork(cell) ? (position) => void runCell(cell, { from: position }) : undefined,
+      runFrom: canFork(cell) ? (position) => void cell.run({ from: position }) : undefined,
     },
     from,
     timeoutMs: cell.runs.extendedTimeoutMs ?? (isBookCode ? BOOK_RUN_TIMEOUT_MS : undefined),

@@ -1,4 +1,4 @@
-/** Decides when a card's program runs, and holds the run that's under way and the last result. */
+/** Asks the run service to run a card's program, and holds the last result. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { MarkedLine } from '../../../explain/change/output-changes.ts';
@@ -6,6 +6,8 @@ import type { FeedbackFacts } from '../../../explain/change/run-feedback.ts';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { CellRuntime, Output } from '../../../runtime/protocol.ts';
 import type { Trigger } from '../../state/run/run.ts';
+import type { RunSlot, Ticket } from '../../state/run/run-service.ts';
+import type { RunStore } from '../../state/run/run-store.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import type { FileProblem } from '../editor/editor.ts';
 import type { Extensions } from './extensions.ts';
@@ -55,7 +57,6 @@ const QUICK_RUN_MS = 100;
 
 export class Runs {
   readonly #seed = signal<number | undefined>(undefined);
-  readonly #running = signal<AbortController | undefined>(undefined);
   readonly #progress = signal('');
   readonly #output = signal<RunOutput | undefined>(undefined);
   /** The facts by run ID. The picture can report on a run before the card shows that run's output. */
@@ -69,8 +70,8 @@ export class Runs {
 
   /** The random seed that the reader chose, or undefined for the default. */
   readonly seed: ReadonlySignal<number | undefined> = this.#seed;
-  /** The abort controller of the run in progress, if any. */
-  readonly running: ReadonlySignal<AbortController | undefined> = this.#running;
+  /** The ticket of the run in progress, if any. Aborting it stops the run. */
+  readonly running: ReadonlySignal<Ticket | undefined> = computed(() => this.#slot.running.value);
   /** A progress message for a long run, giving the time simulated so far. */
   readonly progress: ReadonlySignal<string> = this.#progress;
   /** The last run's output, and the facts about that run so far. */
@@ -95,25 +96,28 @@ export class Runs {
   followsPress = false;
   readonly #draft: Draft;
   readonly #extensions: Extensions;
-  readonly #run: (options: RunOptions) => Promise<void>;
-  /** Aborts the last run's listeners when the next run starts. */
-  #lastRun: AbortController | undefined;
-  #currentRun: Promise<void> | undefined;
-  #rerun: Promise<unknown> | undefined;
+  readonly #store: RunStore;
+  readonly #slot: RunSlot<void>;
+  readonly #run: (options: RunOptions, ticket: Ticket) => Promise<void>;
   #wasUsedByReader = false;
-  #latestStartId = 0;
   #lastRunMs = Number.POSITIVE_INFINITY;
-  #debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(draft: Draft, extensions: Extensions, run: (options: RunOptions) => Promise<void>) {
+  constructor(
+    draft: Draft,
+    extensions: Extensions,
+    store: RunStore,
+    run: (options: RunOptions, ticket: Ticket) => Promise<void>,
+  ) {
     this.#draft = draft;
     this.#extensions = extensions;
+    this.#store = store;
+    this.#slot = store.createSlot();
     this.#run = run;
   }
 
   /** Whether any run has begun on this visit. */
   get hasBegun(): boolean {
-    return this.#lastRun !== undefined;
+    return this.#slot.hasBegun;
   }
 
   /** Whether the reader has edited the card or pressed Run on this visit. Opening saved work doesn't count. */
@@ -121,64 +125,51 @@ export class Runs {
     return this.#wasUsedByReader;
   }
 
-  async start(options: RunOptions): Promise<void> {
-    this.cancelRerun();
+  async start(options: RunOptions, pauseMs = 0): Promise<void> {
     const { trigger = 'button', timeoutMs = this.extendedTimeoutMs } = options;
     this.#wasUsedByReader ||= trigger === 'button';
     if (trigger !== 'typing') this.followsPress = trigger === 'button';
-    const startId = ++this.#latestStartId;
-    const patienceMs = this.#extensions.get('patienceMs');
-    if (trigger === 'typing' && patienceMs) {
-      await Promise.race([this.#currentRun, new Promise((resolve) => setTimeout(resolve, patienceMs))]);
-      if (startId !== this.#latestStartId) return;
-    }
     // Pressing Run approves outside code. The button for more time doesn't, because the text may have changed
     // since it appeared.
     if (trigger === 'button' && !options.timeoutMs) this.#draft.allowRuns();
-    if (this.#draft.origin.peek().waitsForRun) return;
+    if (this.#draft.origin.peek().waitsForRun) return this.cancelRerun();
     this.extendedTimeoutMs = timeoutMs;
+    const graceMs = (trigger === 'typing' && this.#extensions.get('graceMs')) || 0;
+    const ended = this.#slot.request({ pauseMs, graceMs, run: (ticket) => this.#runNow(options, ticket) });
+    if (trigger === 'button') this.#store.service.retry();
+    await ended;
+  }
+
+  async #runNow(options: RunOptions, ticket: Ticket): Promise<void> {
+    // A link may have opened while the job was waiting.
+    if (this.#draft.origin.peek().waitsForRun) return;
+    // Don't announce each of the tries while the network is down.
+    if (this.#slot.failure.peek()) this.followsPress = false;
+    this.#progress.value = '';
     const startedAt = performance.now();
-    this.#currentRun = this.#run(options);
-    await this.#currentRun;
+    await this.#run(options, ticket);
     const hasError = this.result.peek()?.outputs.some(({ kind }) => kind === 'error');
     // A run that was stopped or has failed says nothing about how long the program takes.
-    if (!this.running.peek() && !hasError) this.#lastRunMs = performance.now() - startedAt;
+    if (!ticket.signal.aborted && !hasError) this.#lastRunMs = performance.now() - startedAt;
   }
 
   rerunAfterPause(): void {
     this.#wasUsedByReader = true;
-    this.cancelRerun();
-    if (this.#draft.origin.peek().waitsForRun) return;
-    const pauseMs =
-      this.#extensions.get('pauseMs') ?? (this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS);
-    this.#rerun = new Promise((resolve) => {
-      const pause = setTimeout(
-        () => resolve(this.#debounceTimer === pause && this.start({ trigger: 'typing' })),
-        pauseMs,
-      );
-      this.#debounceTimer = pause;
-    });
+    const usualMs = this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS;
+    void this.start({ trigger: 'typing' }, this.#extensions.get('pauseMs') ?? usualMs);
   }
 
   cancelRerun(): void {
-    this.#debounceTimer = undefined;
+    this.#slot.dropWaitingJob();
   }
 
   /** Resolves when the run triggered by the last edit has ended, or the run that replaced it. */
-  async settled(): Promise<void> {
-    await this.#rerun;
-    await this.#currentRun;
+  settled(): Promise<void> {
+    return this.#slot.settled();
   }
 
   setSeed(seed: number | undefined): void {
     this.#seed.value = seed;
-  }
-
-  /** Aborts the previous run, and returns the abort controller for a new one. */
-  begin(): AbortController {
-    this.#lastRun?.abort();
-    this.#progress.value = '';
-    return (this.#lastRun = this.#running.value = new AbortController());
   }
 
   showProgress(message: string): void {
@@ -191,11 +182,6 @@ export class Runs {
 
   noteRuntime(kind: CellRuntime['kind'] | undefined): void {
     this.#ranIn.value = kind;
-  }
-
-  /** Marks a run as finished, unless a later run has begun. */
-  end(running: AbortController): void {
-    if (this.#running.peek() === running) this.#running.value = undefined;
   }
 
   showResult(output: RunOutput): void {
@@ -224,9 +210,8 @@ export class Runs {
 
   /** Stops the run that's under way or planned, and forgets the last result. */
   clear(): void {
-    this.cancelRerun();
-    this.#lastRun?.abort();
-    this.#running.value = this.#output.value = undefined;
+    this.#slot.clear();
+    this.#output.value = undefined;
     this.#checks.value = [];
   }
 }

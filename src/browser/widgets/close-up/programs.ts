@@ -18,6 +18,9 @@ export function createStepProgram(cell: Cell, engineWarmedUp: Promise<void>): St
       if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
       cell.runs.cancelRerun();
     },
-    run: (timeoutMs) => engineWarmedUp.then(() => cell.run({ trigger: 'control', timeoutMs })),
+    async run(timeoutMs) {
+      await engineWarmedUp;
+      await cell.run({ trigger: 'control', timeoutMs });
+    },
   };
 }

@@ -139,9 +139,14 @@ export class StepRuns implements ClusterSource {
         // a new cluster.
         store.end();
         void store.runtimes.warmParts(source.key);
-        await store.start({ ...buildBookRunRequest(source, text, key), trigger: 'control', timeoutMs });
+        const run = await store.start({
+          ...buildBookRunRequest(source, text, key),
+          trigger: 'control',
+          timeoutMs,
+        });
         // Preload the rest of the engine when idle, in case the reader goes offline.
         void idle().then(() => Promise.allSettled([store.runtimes.warmEngine()]));
+        return run;
       },
     });
     this.#copies.set(key, { state, button: whatIf?.button, dropped });

@@ -17,7 +17,7 @@ interface ErrorProps {
 }
 
 export function ClusterError({ error, isOld, actions }: ErrorProps): VNode {
-  const { file, line, column = 1, message, hint = '', longerMs } = error;
+  const { file, line, column = 1, message, hint = '', longerMs, failure } = error;
   return (
     <div class="bug" role="alert">
       {file && line && <SpokenPlace file={fileNameOf(file)} line={line} />}
@@ -31,9 +31,9 @@ export function ClusterError({ error, isOld, actions }: ErrorProps): VNode {
       </b>
       <p>
         <TextWithCode of={hint} /> {isOld && 'The log isn’t from this code.'}{' '}
-        {longerMs && (
+        {(longerMs || failure) && (
           <button type="button" onClick={() => actions?.run(longerMs)}>
-            Run it for up to {longerMs / 1000} s
+            {longerMs ? `Run it for up to ${longerMs / 1000} s` : 'Try again'}
           </button>
         )}
       </p>

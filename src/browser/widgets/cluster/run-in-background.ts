@@ -5,7 +5,7 @@
 
 import { storeLogIn } from '../../../compact/driver/check.ts';
 import type { StoreLog } from '../../../compact/driver/store-log.ts';
-import type { CellError, CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
+import type { CellError, CellRuntime, Output, Program, RunningProgram } from '../../../runtime/protocol.ts';
 import { runLimitMs } from '../../state/run/run-limit.ts';
 
 export interface LogOrError {
@@ -28,13 +28,14 @@ export function readLogOrError(outputs: readonly Output[], ranIn?: CellRuntime['
 export function runInBackground<Log extends StoreLog>(
   runtime: CellRuntime,
   program: Program,
+  signal?: AbortSignal,
   onNotes?: (log: Log) => void,
-): Promise<LogOrError> {
+): Promise<LogOrError & { readonly outputs: readonly Output[] }> {
   const outputs: Output[] = [];
   let awaitsNotes = false;
   return new Promise((resolve) => {
-    const readResult = (): LogOrError => readLogOrError(outputs, run.ranIn ?? runtime.kind);
-    const run = runtime.run(program, {
+    const readResult = () => ({ outputs, ...readLogOrError(outputs, run.ranIn ?? runtime.kind) });
+    const run: RunningProgram = runtime.run(program, {
       // Double the time limit, because the reader has no button to retry these runs with more time.
       timeoutMs: 2 * runLimitMs(),
       reusesWorker: true,
@@ -46,6 +47,7 @@ export function runInBackground<Log extends StoreLog>(
         if (!onNotes) run.kill();
       },
     });
+    signal?.addEventListener('abort', run.kill);
     void run.exit.then(() => {
       run.kill();
       const result = readResult();

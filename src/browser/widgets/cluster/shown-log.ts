@@ -12,6 +12,8 @@ import { readLogOrError } from './run-in-background.ts';
 
 export interface ShownLog<Log extends StoreLog = StoreLog> {
   readonly log: Log;
+  /** The card's text that has this result. Undefined until the page has run one. */
+  readonly code?: string;
   /** The log of the same commands before the reader's edit, for comparison. */
   readonly before?: Log | undefined;
   readonly error?: CellError | undefined;
@@ -72,13 +74,14 @@ export function followLog<Log extends StoreLog>(
       [shownCode, shownAt] = [code, performance.now()];
       shown.value = log
         ? {
+            code,
             log: cell.store.isPending.peek() ? withNotesOf(last.log, log) : log,
             error: error && { ...error, message: log.bug?.message ?? error.message },
             before: error ? undefined : baseline,
           }
-        : { log: withPendingCommands(last.log, commandsIn(code)), error, isOld: true };
+        : { code, log: withPendingCommands(last.log, commandsIn(code)), error, isOld: true };
     };
-    if (!error || wasAskedFor || !isEdit) return draw();
+    if (!error || error.failure || wasAskedFor || !isEdit) return draw();
     const timer = setTimeout(draw, TYPING_PAUSE_MS);
     return () => clearTimeout(timer);
   }

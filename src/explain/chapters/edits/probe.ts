@@ -67,7 +67,7 @@ function listPodsFor(statements: readonly string[], original = ''): string[][] {
   return word ? variants.map((each) => [`kubectl run ${each}`]) : [];
 }
 
-/** @param run runs the card's commands, and then `commands`. It may return undefined to end the probe. */
+/** @param run runs the card's commands, and then `commands`. */
 export async function probeEdit(
   { file, now, book, original, hasSameEvents }: Comparison,
   run: (files: ChapterFiles, commands: readonly string[]) => Promise<ChapterLog | undefined>,

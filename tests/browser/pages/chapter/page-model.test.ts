@@ -64,7 +64,7 @@ test('after an edit, the card points out its outcome, and rests at the end of th
   expect(wordsAt(edited, 'from')).toBe('redis → node-2');
   expect(edited.shown.range?.to).toBe(rowsOf(edited.shown.log).length);
   expect(recordedPodOf(edited, undefined)).toBe('redis');
-  expect(edited.verdict).toEqual({ isDone: true, text: 'chapter-3' });
+  expect(edited.verdict).toEqual({ isDone: true, text: 'chapter-3', isOld: false });
 });
 
 test('the picture and the verdict hold still until the next edit has been compared', () => {
@@ -76,7 +76,7 @@ test('the picture and the verdict hold still until the next edit has been compar
     }),
   );
   expect(state.shown).toBe(edited.shown);
-  expect(state.verdict).toBe(edited.verdict);
+  expect(state.verdict).toEqual({ ...edited.verdict, isOld: true });
 });
 
 test('the original’s run shows until the reader returns to the card, or moves on', () => {
@@ -131,12 +131,12 @@ test('an experiment gets the commands, has no record, and follows the reader to 
   expect([used.shown.kind, commandTargetOf(used)]).toEqual(['experiment', 'experiment']);
 });
 
-test('rush hour’s task opens with nine web Pods, whose run stays while the next one is pending', async () => {
+test('rush hour’s task opens with nine web Pods', async () => {
   expect([taskOf(inRushHour).id, inRushHour.experiment.position]).toEqual(['chapter-3-rush', 9]);
   const commands = chapterNumbered(3).experiment?.listCommands(9) ?? [];
   const rush = await runChapter(3, { commands, isFresh: true, warmUps: ['scheduler.ts'] });
   const result = { log: rush, files: page.book.files, position: 9, typed: [] };
-  const { shown, verdict } = after(inRushHour, finish({ ...warmUp, experiment: result }), finish(warmUp));
+  const { shown, verdict } = after(inRushHour, finish({ ...warmUp, experiment: result }));
   expect(shown.log).toBe(rush);
   expect(verdict?.text).toMatch(
     /^Not yet: redis lands on node-\d, because web-6 and web-9 got to the SSD first/,

@@ -12,10 +12,12 @@ import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/s
 import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
 import { describeStaleRun } from '../../../../src/browser/widgets/cell/explain.ts';
-import { solutions } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-text.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
+
+/** The settings that meet step 14's first goal. */
+const NODE_3_WINS = { favorite: 'node-3', yourWeight: 4 };
 
 async function openStep(closeUp: CloseUp) {
   const { store } = nodeStore();
@@ -44,7 +46,7 @@ async function openStep(closeUp: CloseUp) {
 
 test('until a control’s run finishes, the picture is pending and the goal doesn’t count as met', async () => {
   const { state } = await openStep(score as CloseUp);
-  await state.set(solutions['score']?.[0] ?? {});
+  await state.set(NODE_3_WINS);
   expect([state.isPending.value, state.metGoals.value[0]]).toEqual([false, true]);
   const solved = state.scene.value;
   const running = state.set({ taintWeight: 9 });
@@ -56,21 +58,27 @@ test('until a control’s run finishes, the picture is pending and the goal does
 });
 
 test.each([
-  ['mutating-admission', step7 as CloseUp, ['delete pod nginx --now', 'run nginx --image redis']],
+  [
+    'mutating-admission',
+    step7 as CloseUp,
+    { disabled: ['ServiceAccount'] },
+    ['delete pod nginx --now', 'run nginx --image redis'],
+  ],
   [
     'watch-fan-out',
     watches as CloseUp,
+    { fieldSelector: 'spec.nodeName=' },
     ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx'],
   ],
 ])(
   '%s: a read-only command leaves the picture alone, and a write changes its label',
-  async (name, closeUp, writes) => {
+  async (_, closeUp, solution, writes) => {
     const { store, state, bookScene } = await openStep(closeUp);
     const kubectl = (line: string) => store.command({ kind: 'kubectl', line });
     await kubectl('get pods -o wide');
     expect([state.scene.value.facts, state.label.value]).toEqual([bookScene.facts, undefined]);
 
-    await state.set(solutions[name]?.[0] ?? {});
+    await state.set(solution);
     const { facts } = state.scene.value;
     await kubectl('get pods');
     expect([state.scene.value.facts, state.metGoals.value[0]]).toEqual([facts, true]);
@@ -88,7 +96,7 @@ test.each([
 
 test('a program that throws doesn’t meet a goal, even if its picture would', async () => {
   const { state, edit } = await openStep(score as CloseUp);
-  const solved = withSettings(state.original, solutions['score']?.[0] ?? {}, score.settings);
+  const solved = withSettings(state.original, NODE_3_WINS, score.settings);
   const failing = withFile(solved, undefined, `${fileIn(solved)}\nthrow new Error('Oops');`);
   await edit(failing);
   expect([meetsGoal(state.closeUp.goals[0], state.scene.value), state.metGoals.value[0]]).toEqual([
@@ -102,12 +110,13 @@ test('a program that throws doesn’t meet a goal, even if its picture would', a
 });
 
 const staleRunLabel = 'Your program has an error. This is the last run that worked.';
+const bookRunLabel = 'Your program has an error. This is the book’s run.';
 
-test('after a syntax error, the label says that the picture is from the run before', async () => {
+test('after a syntax error, the label says that the picture is still the book’s', async () => {
   const { state, bookScene, edit } = await openStep(score as CloseUp);
   const broken = `const = ;\n${withSettings(state.original, { taintWeight: 9 }, score.settings)}`;
   await edit(broken);
-  expect(state.label.value?.text).toBe(staleRunLabel);
+  expect(state.label.value?.text).toBe(bookRunLabel);
   expect([state.scene.value, state.program.value]).toEqual([bookScene, state.original]);
 
   await edit(`// A note.\n${state.original}`);
@@ -147,7 +156,7 @@ test('typing an out-of-range score of 2000 shows the scheduler’s error in the 
 
 test.each([
   ["metadata.labels.team = 'a';", undefined],
-  ["metadata.lab.team = 'a';", staleRunLabel],
+  ["metadata.lab.team = 'a';", bookRunLabel],
 ])(
   'while the reader types, a webhook’s result is drawn unless it fails for every Pod: %s',
   async (line, label) => {

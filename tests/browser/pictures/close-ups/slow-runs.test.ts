@@ -60,7 +60,7 @@ test.each(['key', 'control'])('input from a %s cancels a long run and starts a n
 });
 
 test.each([
-  ['typing', 'the last run that finished'],
+  ['typing', 'the book’s run'],
   ['button', 'how far it got'],
 ] as const)('a run that times out offers a button for more time (trigger: %s)', async (trigger, shown) => {
   const { store, state, realms, start } = openStep();

@@ -5,15 +5,13 @@ import { Extensions } from '../../../../src/browser/widgets/cell/extensions.ts';
 test('extensions with different hooks are all used', () => {
   const extensions = new Extensions();
   extensions.add({ pauseMs: 1 });
-  extensions.add({ patienceMs: 2 });
-  expect([extensions.get('pauseMs'), extensions.get('patienceMs')]).toEqual([1, 2]);
+  extensions.add({ graceMs: 2 });
+  expect([extensions.get('pauseMs'), extensions.get('graceMs')]).toEqual([1, 2]);
 });
 
 test('a second extension with the same hook is refused, and changes nothing', () => {
   const extensions = new Extensions();
   extensions.add({ pauseMs: 1 });
-  expect(() => extensions.add({ patienceMs: 2, pauseMs: 3 })).toThrow(
-    'already has an extension with pauseMs',
-  );
-  expect([extensions.get('pauseMs'), extensions.get('patienceMs')]).toEqual([1, undefined]);
+  expect(() => extensions.add({ graceMs: 2, pauseMs: 3 })).toThrow('already has an extension with pauseMs');
+  expect([extensions.get('pauseMs'), extensions.get('graceMs')]).toEqual([1, undefined]);
 });

@@ -23,8 +23,13 @@ beforeEach(async () => {
   runs = 0;
   start = async (imported) => {
     const store = new PageStore(new Runtimes(async () => '{ "engine": [] }', 'automatic'));
-    cell = new Cell({ key: 'cell.ts', original: `import '${imported}';` }, store, async () => {});
-    runController = cell.runs.begin();
+    cell = new Cell(
+      { key: 'cell.ts', original: `import '${imported}';` },
+      store,
+      () => new Promise(() => {}),
+    );
+    void cell.run();
+    runController = cell.runs.running.value as AbortController;
     return (await prepareNode(cell, runController.signal, () => runs++))?.runtime !== undefined;
   };
 });

@@ -6,7 +6,7 @@ import { createClock } from '../../../../src/browser/pictures/clock/clock.ts';
 import { readPodMoments } from '../../../../src/browser/pictures/close-ups/pod-moments.ts';
 import { type Scene, sourceOf, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { StillPicture } from '../../../../src/browser/pictures/close-ups/stage.tsx';
-import type { FollowedEdit } from '../../../../src/browser/state/run/edit-follower.ts';
+import type { FollowedEdit } from '../../../../src/browser/state/run/follow-edit.ts';
 import type { PodMoment } from '../../../../src/browser/state/run/run.ts';
 import { buildEditedScene } from '../../../../src/browser/widgets/close-up/follow/edited-scene.ts';
 import { summarizeEffects } from '../../../../src/browser/widgets/close-up/follow/remember.ts';

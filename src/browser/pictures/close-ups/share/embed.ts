@@ -39,8 +39,10 @@ export function startEmbed(
   const state = new CloseUpState(closeUp, scene, store, {
     original,
     change: async (change) => void (code = change(code)),
-    run: (timeoutMs) =>
-      Promise.all([store.runtimes.warmParts(closeUp.program), store.start(request(timeoutMs))]),
+    run(timeoutMs) {
+      void store.runtimes.warmParts(closeUp.program);
+      return store.start(request(timeoutMs));
+    },
   });
   const playback = mountLiveCloseUp(figure, {
     state: signal(state),

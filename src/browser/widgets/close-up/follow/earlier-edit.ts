@@ -1,5 +1,5 @@
 /** Connects the notice about an edit on another step, and draws that edit's run if the reader asks for it. */
-import { computed, effect, signal, untracked } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import type { Scene } from '../../../pictures/close-ups/scene.ts';
 import { runContinued } from '../../../state/run/continued-run.ts';
 import { type RememberedEdit, readRememberedEdit, rememberEdit } from '../../../state/run/remembered-edit.ts';
@@ -26,26 +26,33 @@ export async function connectEarlierEdit(
   const isListed = step in edit.steps;
   const keepsOwnRun = !isListed && notice.hasAttribute('data-keeps-own-run');
   const showsEdited = signal(edit.showsEdited);
-  const drawn = signal<Scene | 'running' | 'failed' | undefined>(undefined);
-  const draw = async (): Promise<void> => {
-    if (drawn.value && drawn.value !== 'failed') return;
-    drawn.value = 'running';
-    const run = await runContinued(edit.program, store.runtimes.sandbox);
-    drawn.value = run ? buildEditedScene(runs.card.closeUp, step, run, edit) : 'failed';
-  };
+  const { result: drawn, isPending } = store.service.want<Scene | undefined>(
+    'picture',
+    () =>
+      showsEdited.value &&
+      !keepsOwnRun && {
+        key: edit.code,
+        async run(ticket) {
+          const run = await runContinued(edit.program, store.runtimes.sandbox, ticket);
+          return run && buildEditedScene(runs.card.closeUp, step, run, edit);
+        },
+      },
+  );
   const choose = (isEdited: boolean): void => {
     showsEdited.value = isEdited;
     rememberEdit({ ...edit, showsEdited: isEdited });
     if (isEdited) runs.resetCopy();
   };
   const describe = (): string => {
-    if (drawn.value === 'failed') return 'Couldn’t run your change, so this is the original.';
-    return drawn.value === 'running' ? 'Running your change…' : `Your change in step ${edit.step}`;
+    if (isPending.value) return 'Running your change…';
+    return drawn.value
+      ? `Your change in step ${edit.step}`
+      : 'Couldn’t run your change, so this is the original.';
   };
   const offer: EarlierEdit = {
     isListed,
     program: edit.program,
-    scene: computed(() => (showsEdited.value && typeof drawn.value === 'object' ? drawn.value : undefined)),
+    scene: drawn,
     name: computed(() => ({
       text: showsEdited.value ? describe() : '',
       sides: { showsEdited: showsEdited.value, choose },
@@ -66,7 +73,6 @@ export async function connectEarlierEdit(
     if (notice.hidden || keepsOwnRun) return;
     // The picture keeps its switch even if the notice goes away, so that the reader can switch back.
     runs.earlierEdit.value = offer;
-    if (showsEdited.value) void untracked(draw);
   });
   notice.querySelector('[data-action="dismiss"]')?.addEventListener('click', () => {
     rememberEdit(undefined);

@@ -3,35 +3,34 @@ import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/si
 import type { AffectedStep, Findings } from '../../../../explain/change/later-steps/edit-summary.ts';
 import { hasErrors, hasFailedRule } from '../../../../explain/questions/half-typed.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
+import type { CellRuntime } from '../../../../runtime/protocol.ts';
 import type { CloseUpState } from '../../../pictures/close-ups/close-up-state.ts';
-import type { EditFollower, FollowedEdit } from '../../../state/run/edit-follower.ts';
+import { type FollowedEdit, followEdit } from '../../../state/run/follow-edit.ts';
 import type { PageRun } from '../../../state/run/run.ts';
+import type { RunSlot, Ticket } from '../../../state/run/run-service.ts';
 import type { Cell } from '../../cell/cell.ts';
 import { buildCardProgram } from '../../cell/source.ts';
 
 /** The debounce delay before a check. It lets the picture render, and skips a moving slider's values. */
 const PAUSE_MS = 120;
-/** The delay between a verdict and its extra runs, so that they rarely start while the reader is typing. */
-const INVESTIGATION_PAUSE_MS = 400;
 
 interface CheckResult {
   readonly run: PageRun;
   readonly subject: string;
   readonly edit: FollowedEdit | undefined;
-  readonly findings?: Findings;
 }
-
-/** Logs a failed check. A reader's program can put anything into its trace, so reading it may fail. */
-const logError = (error: unknown): undefined => void console.warn(error);
 
 export class EditTracker {
   readonly #cell: Cell;
-  readonly #follower: EditFollower;
+  readonly #check: RunSlot<CheckResult>;
+  readonly #investigation: RunSlot<{ readonly edit: FollowedEdit; readonly findings: Findings }>;
   /** The card's last run, if it's an edited one that worked. */
   readonly #run = signal<PageRun | undefined>(undefined);
   readonly #subject = signal<string | undefined>(undefined);
   readonly #isBlank = signal(false);
-  readonly #checked = signal<CheckResult | undefined>(undefined);
+  readonly #checked = computed(() =>
+    this.#subject.value === undefined ? undefined : this.#check.lastResult.value,
+  );
   readonly #selectedStep = signal<number | undefined>(undefined);
   readonly #wasRowUsed = signal(false);
 
@@ -40,13 +39,17 @@ export class EditTracker {
   /** The result of the last check. It stays while the next run is being checked. */
   readonly edit: ReadonlySignal<FollowedEdit | undefined> = computed(() => this.#checked.value?.edit);
   /** What the extra runs have shown about `edit`, once they've ended. */
-  readonly findings: ReadonlySignal<Findings | undefined> = computed(() => this.#checked.value?.findings);
+  readonly findings: ReadonlySignal<Findings | undefined> = computed(() => {
+    const last = this.#investigation.lastResult.value;
+    return last?.edit === this.edit.value ? last?.findings : undefined;
+  });
+  /** Whether we couldn't check the run in the picture, for example without a network. */
+  readonly hasFailed: ReadonlySignal<boolean> = computed(() => this.#check.failure.value !== undefined);
   /** Whether the run in the picture is still being checked. */
   readonly isChecking: ReadonlySignal<boolean> = computed(() => {
     const [run, subject, checked] = [this.#run.value, this.#subject.value, this.#checked.value];
-    return (
-      run !== undefined && subject !== undefined && (checked?.run !== run || checked.subject !== subject)
-    );
+    const isChecked = checked?.run === run && checked?.subject === subject;
+    return run !== undefined && subject !== undefined && !isChecked && !this.hasFailed.value;
   });
   /** Whether `edit` is about an older run, or about code that has changed since. */
   readonly isStale: ReadonlySignal<boolean> = computed(
@@ -71,9 +74,27 @@ export class EditTracker {
     return isReplaced ? earlier.find(({ isFailure }) => isFailure) : undefined;
   });
 
-  constructor(cell: Cell, card: CloseUpState, follower: EditFollower) {
+  constructor(cell: Cell, card: CloseUpState, sandbox: CellRuntime) {
     this.#cell = cell;
-    this.#follower = follower;
+    this.#check = cell.store.service.want('verdict', () => {
+      const [run, subject] = [this.#run.value, this.#subject.value];
+      // Skip the check if the code has changed again, because its next run needs the CPU.
+      if (!run || subject === undefined || run.cell?.code !== cell.text.value) return false;
+      return {
+        key: `${run.id} ${subject}`,
+        pauseMs: PAUSE_MS,
+        run: async (ticket) => ({ run, subject, edit: await this.#follow(run, subject, sandbox, ticket) }),
+      };
+    });
+    this.#investigation = cell.store.service.want('extra', () => {
+      const { run, subject, edit } = this.#check.result.value ?? {};
+      return (
+        edit && {
+          key: `${run?.id} ${subject}`,
+          run: async (ticket) => ({ edit, findings: await edit.investigate(ticket) }),
+        }
+      );
+    });
     cell.store.run.subscribe((run) => this.#handleRun(run));
     effect(() => {
       // A status label means that the picture shows something else, such as the original run.
@@ -81,8 +102,6 @@ export class EditTracker {
       this.#subject.value = card.scene.value.subject;
       this.#isBlank.value = card.scene.value.facts === undefined;
     });
-    effect(() => this.#scheduleCheck());
-    effect(() => this.#scheduleInvestigation());
   }
 
   select(step: number | undefined): void {
@@ -97,6 +116,7 @@ export class EditTracker {
     batch(() => {
       this.#run.value =
         isEdited && run.status === 'done' && (!hasErrors(run) || hasFailedRule(run.events)) ? run : undefined;
+      if (!this.#run.peek()) this.#check.clear();
       // Clear a selected step that's no longer affected. Otherwise, its picture could come back while the
       // reader drags a slider.
       if (!isEdited || (run.trigger === 'control' && !this.selected.peek()))
@@ -104,46 +124,16 @@ export class EditTracker {
     });
   }
 
-  /** Starts checking the current run after a pause. Returns a function that cancels the check. */
-  #scheduleCheck(): (() => void) | undefined {
-    const [run, subject] = [this.#run.value, this.#subject.value];
-    if (!run || subject === undefined) return void (this.#checked.value = undefined);
-    // Skip the check if it's done, or if the code has changed again and its next run needs the CPU.
-    if (!this.isChecking.value || run.cell?.code !== this.#cell.text.value) return undefined;
-    return this.#schedule(PAUSE_MS, async (signal) => ({
-      run,
-      subject,
-      edit: await this.#follow(run, subject, signal).catch(logError),
-    }));
-  }
-
-  /** Starts the extra runs for the verdict that's shown. The next edit makes it stale, which cancels them. */
-  #scheduleInvestigation(): (() => void) | undefined {
-    const checked = this.#checked.value;
-    if (!checked?.edit || checked.findings || this.isStale.value) return undefined;
-    return this.#schedule(INVESTIGATION_PAUSE_MS, async (signal) => ({
-      ...checked,
-      findings: (await checked.edit?.investigate(signal).catch(logError)) ?? { notes: [] },
-    }));
-  }
-
-  #schedule(pauseMs: number, check: (signal: AbortSignal) => Promise<CheckResult>): () => void {
-    const canceled = new AbortController();
-    const pause = setTimeout(async () => {
-      const result = await check(canceled.signal);
-      if (!canceled.signal.aborted) this.#checked.value = result;
-    }, pauseMs);
-    return () => {
-      clearTimeout(pause);
-      canceled.abort();
-    };
-  }
-
-  #follow(run: PageRun, subject: string, signal: AbortSignal): Promise<FollowedEdit | undefined> {
+  #follow(
+    run: PageRun,
+    subject: string,
+    sandbox: CellRuntime,
+    ticket: Ticket,
+  ): Promise<FollowedEdit | undefined> {
     const { step, source } = this.#cell;
     const { program, cell, events, programEvents, untraced } = run;
     const original = cell?.original ?? buildCardProgram(source, source.original);
     const withoutCommands = { events: events.slice(0, programEvents), untraced };
-    return this.#follower.follow({ step, program, original, run: withoutCommands, subject }, signal);
+    return followEdit({ step, program, original, run: withoutCommands, subject }, sandbox, ticket);
   }
 }
