@@ -1,7 +1,7 @@
 /** Renders a close-up's drawing and caption for the current time of its animation. */
 
 import type { ComponentChildren } from 'preact';
-import { useErrorBoundary, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useContext, useErrorBoundary, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { useSize } from '../../base/dom/use-size.ts';
 import type { Clock } from '../clock/clock.ts';
@@ -144,6 +144,7 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
     failed.current = scene;
   });
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
+  const outlinedByEdit = useContext(OutlinedParts);
   if (failed.current === scene) return <p>{CANNOT_DRAW}</p>;
   const isDay = scene.subject === BUSY_DAY;
   const time = clock.time.value;
@@ -160,7 +161,7 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
     >
       {/* Firefox would read an image's labels one by one, without their positions. */}
       <g aria-hidden={!isDay || undefined}>
-        <OutlinedParts.Provider value={scene.outlined}>
+        <OutlinedParts.Provider value={scene.outlined ?? outlinedByEdit}>
           <closeUp.Drawing
             facts={scene.facts}
             time={time}
