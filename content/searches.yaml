@@ -66,6 +66,7 @@ sync-pod:
 run-pod-sandbox:
   - FailedCreatePodSandBox
   - what is the pause container
+  - Pod sandbox changed
 cni-add:
   - how does a pod get its IP address
   - how do pods talk to each other

@@ -24,11 +24,6 @@ claims:
   reserve-and-back:
     - { recording: scheduler/cycle-order.json, at: [cycle.8, cycle.9], holds: [Reserve, Unreserve runs in reverse order, Permit] }
     - { source: pkg/scheduler/framework/runtime/framework.go, function: 'frameworkImpl.RunReservePluginsUnreserve and RunPermitPlugins' }
-  three-calls:
-    - { recording: scheduler/cycle-order.json, at: [cycle.8, cycle.12], holds: [Reserve, Unreserve runs in reverse order, PostBind] }
-    - { source: pkg/scheduler/schedule_one.go, function: Scheduler.bindingCycle }
-  undone:
-    - { cell: handoff/diary.ts, holds: unlucky }
   first-binder:
     - { recording: scheduler/cycle-order.json, at: cycle.11, holds: first plugin that does not skip }
   by-hand:

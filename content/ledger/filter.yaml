@@ -22,6 +22,9 @@ claims:
   keep-out:
     - { recording: story/nginx.json, at: e0012, holds: [control-plane, NoSchedule] }
     - { source: pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go, function: TaintToleration.Filter }
+  toleration:
+    - { claim: filter/keep-out }
+    - { source: staging/src/k8s.io/api/core/v1/toleration.go, function: Toleration.ToleratesTaint }
   selector:
     - { source: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go, function: NodeAffinity.PreFilter }
   two-left:

@@ -11,9 +11,6 @@ claims:
   three-left:
     - { recording: story/nginx.json, at: [e0012, e0028, e0029, e0030], holds: [control-plane, NoSchedule, node-1, node-2, node-3] }
     - { recording: story/nginx.json, at: e0033, holds: node-1 }
-  empty-nodes:
-    - { recording: story/nginx.json, at: [e0013, e0014, e0015], holds: ["100", "209715200"] }
-    - { recording: story/nginx.json, at: [e0019, e0023, e0027], holds: [ImageLocality, "0"] }
   totals:
     - { recording: story/nginx.json, at: [e0028, e0029, e0030], holds: ["397", "394", "96"] }
   points:
@@ -46,8 +43,6 @@ claims:
     - { recording: story/nginx.json, at: [e0017, e0021], holds: ["97", "94"] }
   room-points:
     - { claim: score/one-cpu }
-    - { claim: score/less-memory }
-  less-memory:
     - { recording: story/nginx.json, at: [e0013, e0015, e0030], holds: ["2000", "17179869184", "96"] }
   spread-is-a-score:
     - { source: pkg/scheduler/framework/plugins/podtopologyspread/plugin.go, function: systemDefaultConstraints }
@@ -98,7 +93,6 @@ waived:
   direction:
     - In chapter 3
     - If your code reads a label
-    - Open the formula behind Room
     - Try your plugin on 30 busy days
     - Remove --v=10
     - On a cluster set up with

@@ -29,11 +29,10 @@ claims:
     - { recording: story/nginx.json, at: e0060, holds: [hostIP, startTime, ContainerCreating] }
     - { ledger: m11 }
     - { ledger: m12 }
-  loops:
+  longest-part:
     - { source: pkg/kubelet/volumemanager/volume_manager.go, function: volumeManager.WaitForAttachAndMount }
     - { ledger: m16 }
     - { recording: story/nginx.json, at: [e0061, e0068, e0075, e0076] }
-  longest-part:
     - { cell: evidence/where-time-goes.ts, holds: 341 ms }
     - { recording: story/timings.json, at: results.cached.phases, holds: [204.7, 108.4, 185.4] }
   shows-nothing-else:
@@ -83,14 +82,11 @@ claims:
   fills-volume:
     - { claim: sync-pod/token }
     - { ledger: m13 }
-  token-wait:
-    - { claim: sync-pod/longest-part }
-    - { claim: sync-pod/fills-volume }
+    - { source: plugin/pkg/admission/serviceaccount/admission.go, function: shouldAutomount }
   two-lists:
     - { source: pkg/kubelet/kubelet_pods.go, function: makeMounts }
     - { source: pkg/volume/configmap/configmap.go, function: configMapVolumeMounter.SetUpAt }
     - { source: pkg/volume/emptydir/empty_dir.go, function: emptyDir.setupDir }
 waived:
   direction:
-    - Steps 17 to 21
     - If a Pod of yours

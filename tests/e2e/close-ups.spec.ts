@@ -66,12 +66,12 @@ test('a control updates the program, its output and its picture, without shiftin
 }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
-  const slider = closeUp.getByRole('slider', { name: 'Taint' });
+  const slider = closeUp.getByRole('slider', { name: 'Favorite' });
   const place = await slider.boundingBox();
   const scrolled = await page.evaluate(() => scrollY);
-  await setControl(closeUp, 'taintWeight', 1, 'keyboard');
-  await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
-  await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('197');
+  await setControl(closeUp, 'favorite', 'node-1', 'keyboard');
+  await expect(closeUp.locator('[data-node="node-1"]')).toContainText('697');
+  await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('697');
   await expect(
     terminalOf(page).getByRole('button', { name: 'kubectl terminal', expanded: false }),
   ).toBeVisible();
@@ -79,7 +79,7 @@ test('a control updates the program, its output and its picture, without shiftin
   await expect(slider).toBeFocused();
   expect(await slider.boundingBox()).toEqual(place);
   const line = cell(page, 'steps/score.ts').locator('.line.own');
-  await expect(line).toContainText("'TaintToleration', weight: 1");
+  await expect(line).toContainText("favorite = 'node-1'");
   expect(await findAxeViolations(page, { part: 'one-pod-close-up' })).toEqual([]);
 
   await test.step('the page loads only its own close-up, which is inline when printed', async () => {
@@ -90,15 +90,15 @@ test('a control updates the program, its output and its picture, without shiftin
       Object.keys(solutions).filter((step) => loaded.some((url) => url.includes(`_astro/${step}.`))),
     ).toEqual(['score']);
     await page.emulateMedia({ media: 'print' });
-    await expect(page.locator('.close-up:visible [data-node="node-1"]')).toContainText('197');
+    await expect(page.locator('.close-up:visible [data-node="node-1"]')).toContainText('697');
     await expect(page.locator('one-pod-close-up')).toHaveCSS('position', 'static');
     await page.emulateMedia({ media: 'screen' });
   });
 
   await test.step('the change survives a reload', async () => {
     await page.reload();
-    await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain("'TaintToleration', weight: 1");
-    await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
+    await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain("favorite = 'node-1'");
+    await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('697');
   });
 
   await test.step('running other programs doesn’t change the close-up', async () => {
@@ -106,7 +106,7 @@ test('a control updates the program, its output and its picture, without shiftin
     await expect(closeUp).not.toBeInViewport();
     await expect(page.locator('.result-picture')).toHaveCount(0);
     await scrollToMiddle(cell(page, 'steps/score.ts'));
-    await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
+    await expect(closeUp.locator('[data-node="node-1"]')).toContainText('697');
   });
 });
 

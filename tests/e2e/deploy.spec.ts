@@ -75,9 +75,8 @@ async function expectWorkAfterReload(page: Page): Promise<void> {
 
 async function expectEmbedToRun(page: Page): Promise<void> {
   const closeUp = page.locator('figure[data-ready]');
-  await setControl(closeUp, 'yourWeight', 2, 'keyboard');
   await setControl(closeUp, 'favorite', 'node-3', 'keyboard');
-  await expect(closeUp.locator('[data-node="node-3"]')).toContainText('296');
+  await expect(closeUp.locator('[data-node="node-3"]')).toContainText('396');
 }
 
 /** Leaves the step, deploys, and opens the step from the HTTP cache. */

@@ -1,6 +1,7 @@
 /** Tests the endings of steps and chapters, and how the reader's progress is saved. */
 import { readFile } from 'node:fs/promises';
-import { closeUpOf, goalOf, openGoal, setControl } from './close-up-controls.ts';
+import { cell, rewrite, run } from './cell-card.ts';
+import { closeUpOf, goalOf, openGoal } from './close-up-controls.ts';
 import { expect, findAxeViolations, overflow, phone, test } from './fixtures.ts';
 
 const score = '3-handoff/score/';
@@ -43,10 +44,13 @@ test('reached goals and quiz answers are saved, removed by “Delete all”, and
   page,
 }) => {
   await page.goto(score);
-  const closeUp = await closeUpOf(page);
+  await closeUpOf(page);
   await openGoal(page);
-  await setControl(closeUp, 'favorite', 'node-3', 'mouse');
-  await setControl(closeUp, 'yourWeight', 4, 'mouse');
+  const card = cell(page, 'steps/score.ts');
+  await rewrite(card, (text) =>
+    text.replace("'none'", "'node-3'").replace('const weight = 3', 'const weight = 4'),
+  );
+  await run(card);
   await expect(goalOf(page)).toContainText('Done:');
   await page.getByRole('button', { name: 'Reset' }).click();
   await expect(goalOf(page)).toContainText('Goal reached earlier:');

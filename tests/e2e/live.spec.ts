@@ -4,14 +4,7 @@ import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { cell, editorOf, outputOf, revealCalls, rewrite, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import {
-  closeUpOf,
-  goalOf,
-  openGoal,
-  scrollToMiddle,
-  setControl,
-  timeSliderOf,
-} from './close-up-controls.ts';
+import { closeUpOf, goalOf, openGoal, scrollToMiddle, timeSliderOf } from './close-up-controls.ts';
 import { holdBackCompiler } from './editors.ts';
 import { expect, holdBack, overflow, test } from './fixtures.ts';
 import { scorePage } from './run-column.ts';
@@ -94,12 +87,13 @@ test.describe('with warm workers', () => {
 test('the picture and its controls follow the reader’s plugin', async ({ page }) => {
   const { card, closeUp } = await open(page);
 
-  await test.step('if the code stops using a setting, only its control turns gray, and the goal still counts', async () => {
+  await test.step('if the code stops using a setting, its control turns gray, and the goal still counts', async () => {
     await openGoal(page);
-    await rewrite(card, (text) => text.replace(' === favorite', ".endsWith('3')"));
+    await rewrite(card, (text) =>
+      text.replace(' === favorite', ".endsWith('3')").replace('const weight = 3', 'const weight = 4'),
+    );
     await run(card);
-    await expect(closeUp.locator('[data-setting]:not([data-gray])')).toHaveCount(2);
-    await setControl(closeUp, 'yourWeight', 4, 'mouse');
+    await expect(closeUp.locator('[data-setting="favorite"]')).toHaveAttribute('data-gray');
     await expect(goalOf(page)).toContainText('Done:');
   });
 

@@ -64,11 +64,11 @@ test('the reader’s webhook on the title page survives edits to linked code, an
 test('a slider edits code from a link without running it', async ({ page }) => {
   const key = 'steps/score.ts';
   const code = `console.log('theirs' + 1);\n${readCard(key).original}`;
-  const moved = code.replace("'TaintToleration', weight: 3", "'TaintToleration', weight: 1");
+  const moved = code.replace("favorite = 'none'", "favorite = 'node-1'");
   const card = cell(page, key);
   await page.goto(pageOf(key) + (await encodeLink({ cell: key, code })));
   const closeUp = await closeUpOf(page);
-  await setControl(closeUp, 'taintWeight', 1, 'keyboard');
+  await setControl(closeUp, 'favorite', 'node-1', 'keyboard');
   await expect.poll(() => codeOf(card)).toBe(moved);
   await expect(closeUp).toContainText('Press Run to see the card’s program.');
   await button(card, 'Show the book’s program').click();

@@ -268,10 +268,7 @@ test.describe('on a phone', () => {
     const closeUp = await liveCloseUp(page);
 
     await test.step('the picture can be enlarged, folded and scrolled away without moving the text', async () => {
-      const [paragraph, drawing] = [
-        page.locator('[data-cue="Room"] + *'),
-        closeUp.locator('.close-up-stage'),
-      ];
+      const [paragraph, drawing] = [page.locator('[data-cue="Fit"] + *'), closeUp.locator('.close-up-stage')];
       await scrollToMiddle(paragraph);
       await expect(page.getByRole('banner')).not.toBeInViewport();
       const top = async (): Promise<number> => Math.round((await paragraph.boundingBox())?.y ?? Number.NaN);

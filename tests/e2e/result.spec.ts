@@ -74,7 +74,7 @@ for (const [[name, size], details] of oneThenSoak(sizes))
         const heading = page.getByRole('heading', { level: 1 });
         await heading.scrollIntoViewIfNeeded();
         const closeUp = await liveCloseUp(page);
-        await setControl(closeUp, 'taintWeight', 1, 'mouse');
+        await setControl(closeUp, 'favorite', 'node-1', 'mouse');
         await expect(originalButton).toBeHidden();
         await expect(heading).toBeInViewport();
       });

@@ -47,7 +47,7 @@ test('a step’s picture can be saved as an image, or embedded in another site w
     expect(last.length, 'the bricks are there').toBeGreaterThan(1.1 * first.length);
   });
 
-  await setControl(inBook, 'taintWeight', 1, 'mouse');
+  await setControl(inBook, 'favorite', 'node-1', 'mouse');
   await clickPictureMenuItem(inBook, 'Embed');
   const iframe = await inBook.getByLabel('Code to embed').inputValue();
   expect(await findAxeViolations(page, { part: 'one-pod-close-up' })).toEqual([]);
@@ -71,10 +71,9 @@ test('a step’s picture can be saved as an image, or embedded in another site w
     await post.goto(`http://127.0.0.1:${(blog.address() as AddressInfo).port}/`);
     const frame = post.frameLocator('iframe');
     const closeUp = frame.locator('figure[data-ready]');
-    await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
-    await setControl(closeUp, 'yourWeight', 2, 'keyboard');
+    await expect(closeUp.locator('[data-node="node-1"]')).toContainText('697');
     await setControl(closeUp, 'favorite', 'node-3', 'keyboard');
-    await expect(closeUp.locator('.close-up-goal')).toContainText('Done');
+    await expect(closeUp.locator('.close-up-goal')).toContainText('1 point behind');
     await expect(frame.getByRole('link')).toHaveAttribute('href', '../../../3-handoff/score/');
     expect(used).toEqual([]);
   } finally {

@@ -81,14 +81,14 @@ async function openScore(page: Page, open = closeUpOf): Promise<Locator> {
   return closeUp;
 }
 
-/** Moves the slider for the weight of the reader's plugin, and returns its label in the next frame. */
-const slideTo = (closeUp: Locator, weight: number): Promise<string | null> =>
-  closeUp.locator('[data-setting="yourWeight"] input').evaluate(async (slider: HTMLInputElement, value) => {
+/** Moves the slider for the plugin's favorite node, and returns its label in the next frame. */
+const slideTo = (closeUp: Locator, node: string): Promise<string | null> =>
+  closeUp.locator('[data-setting="favorite"] input').evaluate(async (slider: HTMLInputElement, value) => {
     slider.valueAsNumber = JSON.parse(slider.dataset['values'] ?? '').indexOf(value);
     slider.dispatchEvent(new Event('input', { bubbles: true }));
     await new Promise(requestAnimationFrame);
     return slider.ariaValueText;
-  }, weight);
+  }, node);
 
 const holdRun = (page: Page): Promise<void> => page.evaluate(() => void (window.sandboxPort.held = []));
 
@@ -102,18 +102,18 @@ const releaseRun = (page: Page): Promise<void> =>
 test('a slider stays responsive during a slow run, and only its latest value runs next', async ({ page }) => {
   const closeUp = await openScore(page);
   await holdRun(page);
-  for (const weight of [2, 3, 1, 4]) expect(await slideTo(closeUp, weight)).toBe(`×${weight}`);
+  for (const node of ['node-1', 'none', 'node-3', 'node-2']) expect(await slideTo(closeUp, node)).toBe(node);
   await releaseRun(page);
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   const { programs } = await page.evaluate(() => window.sandboxPort);
-  expect(programs.map((text) => /const weight = (\d)/.exec(text)?.[1])).toEqual(['2', '4']);
-  await expect(closeUp.locator('.close-up-caption')).toContainText('node-3');
+  expect(programs.map((text) => /const favorite = '(.*)'/.exec(text)?.[1])).toEqual(['node-1', 'node-2']);
+  await expect(closeUp.locator('.close-up-caption')).toContainText('node-2');
 
   await test.step('the terminal and the map use the new run after a control moves', async () => {
     await kubectl(page, 'get pods -o wide');
-    await expect(lastAnswer(page)).toContainText('node-3');
+    await expect(lastAnswer(page)).toContainText('node-2');
 
-    await setControl(closeUp, 'favorite', 'node-2', 'keyboard');
+    await setControl(closeUp, 'favorite', 'node-1', 'keyboard');
     await openMap(page);
     await expect(playerOf(page)).toContainText('as ready');
   });

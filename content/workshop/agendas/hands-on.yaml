@@ -224,7 +224,7 @@ rows:
       - >-
         The contest builds on this. Each plugin gives a node 0 to 100
         points, times its weight.
-      - Room's real name is NodeResourcesFit. It spreads Pods out.
+      - Fit's real name is NodeResourcesFit. It spreads Pods out.
       - >-
         Ask what spreading does to a cloud bill. It keeps more nodes
         in use.

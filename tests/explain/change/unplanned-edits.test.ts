@@ -82,8 +82,8 @@ test('step 14 credits MostAllocated, and not the reader’s plugin', async () =>
   const config =
     "pluginConfig: [{ name: 'NodeResourcesFit', args: { scoringStrategy: { type: 'MostAllocated' } } }]";
   const { picture } = await edit(14, ['{ score: { enabled } }', `{ score: { enabled } }, ${config}`]);
-  expect(picture.caption).toMatch(/^node-2 wins by \d points?, because Room prefers the fuller node\./);
-  expect(picture.at('Room').caption).toMatch(/^Room gives node-2 /);
+  expect(picture.caption).toMatch(/^node-2 wins by \d points?, because Fit prefers the fuller node\./);
+  expect(picture.at('Fit').caption).toMatch(/^Fit gives node-2 /);
 });
 
 test('a random score gets a note about the seed', async () => {

@@ -147,9 +147,10 @@ export const compareSandbox: StepComparison = (edited, original) => {
       outlined: ['hostname row'],
       position: findPositionBeforeExit(edited),
     };
-  const [, title, effect, covers] =
-    sharingOptions.find(([field]) => last?.spec[field] && !original.last?.spec[field]) ?? [];
-  if (title && covers) return { title, summary: `${name} ${effect}.`, outlined: ['namespaces'], covers };
+  const [field, title, effect, covers] =
+    sharingOptions.find(([each]) => last?.spec[each] && !original.last?.spec[each]) ?? [];
+  const outlined = [field === 'hostIPC' ? 'shared memory row' : 'process IDs row'];
+  if (title && covers) return { title, summary: `${name} ${effect}.`, outlined, covers };
   return compareNameServers(edited, original);
 };
 

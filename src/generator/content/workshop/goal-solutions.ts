@@ -77,7 +77,7 @@ export const solutions: Readonly<Record<string, readonly Solution[]>> = {
   ],
 
   // The scheduler
-  filter: [{ isCordoned: true, cpu: '1500m' }],
+  filter: [codeSolution({}, ["node.labels['disk'] === 'broken'", "node.name !== 'node-3'"])],
   score: [{ favorite: 'node-3', yourWeight: 4 }],
   bind: [
     { cpu: '1200m', redisAfter: '0ms', fails: true },
@@ -88,7 +88,11 @@ export const solutions: Readonly<Record<string, readonly Solution[]>> = {
   'sync-pod': [{ automount: false }, { automount: false, volume: 'emptyDir' }],
 
   // The runtime
-  'run-pod-sandbox': [{ victim: 'pause' }, { victim: 'pause', hostNetwork: true }],
+  'run-pod-sandbox': [
+    { victim: 'pause' },
+    { victim: 'pause', hostNetwork: true },
+    codeSolution({}, ['image: nginx', 'image: nginx\n    - name: redis\n      image: redis']),
+  ],
   'cni-add': [{ image: 'nginx:typo' }, { image: 'nginx:typo', tool: 'ping -c 1' }],
   'image-pull': [{ image: 'example.com/nginx' }, { image: 'nginx:stable', onNode: ['nginx:stable'] }],
   'create-container': [

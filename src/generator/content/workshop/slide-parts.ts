@@ -12,6 +12,7 @@ import { unescapeHtml } from '../../../browser/widgets/search/ranking.ts';
 import { clusterChapters } from '../../../explain/chapters/chapters.ts';
 import { firstCommands } from '../../../explain/chapters/cluster-at.ts';
 import type { CatalogScene, CatalogStep, CatalogWhatIf } from '../../../workshop/agenda/catalog.ts';
+import { RELEASED_STOP_IDS } from '../../../workshop/agenda/released-keys.ts';
 import type { BuiltPictures, BuiltStep } from '../../../workshop/slides/built-pictures.ts';
 import { prerenderChapter, prerenderGuess } from '../../programs/chapter-card.ts';
 import { exampleStory } from '../../programs/story-examples.ts';
@@ -31,7 +32,7 @@ export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 
   const paragraphs = paragraphsByStop(text, stops[0]?.name);
   return {
     stops: stops.map(({ name, caption }) => ({
-      id: slugOf(name),
+      id: RELEASED_STOP_IDS[name] ?? slugOf(name),
       name,
       notes: paragraphs.get(name)?.join('\n\n') ?? captionText(caption),
     })),

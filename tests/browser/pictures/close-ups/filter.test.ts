@@ -9,6 +9,7 @@ import { read as readScore } from '../../../../src/browser/pictures/close-ups/st
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { ofKind } from '../../../../src/explain/questions/run.ts';
 import { describeCycleFailure } from '../../../../src/explain/wording/describe-refusals.ts';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, programOf, runText, runWith } from './play.ts';
 
 const fatesOf = ({ lanes }: Facts) => lanes.map(({ name, stoppedBy, result }) => [name, stoppedBy ?? result]);
@@ -25,7 +26,7 @@ test('the nodes that pass for a plain Pod are those that the Score step shows', 
     ['none', 'ssd', 1000],
     ['soft', 'hdd', 2000],
   ]);
-  expect(stops).toEqual(['Nodes', 'Cordon', 'Taint', 'Labels', 'Room', 'Yours', 'Result']);
+  expect(stops).toEqual(['Nodes', 'Cordon', 'Taint', 'Labels', 'Fit', 'Yours', 'Result']);
   expect(facts.plugins.filter(({ isSkipped }) => isSkipped).map(({ name }) => name)).toEqual([
     'NodeAffinity',
   ]);
@@ -43,7 +44,7 @@ test('with a cordon, an SSD selector and 1.5 CPUs, each node fails a different f
   expect(text).toContain(
     '0/4 nodes are available 1 Insufficient cpu 1 wrong affinity/selector 1 untolerated taint(s) 1 unschedulable',
   );
-  expect(at('Room').caption).toBe('node-2 has less than 1.5\u00a0CPUs left.');
+  expect(at('Fit').caption).toBe('node-2 has less than 1.5\u00a0CPUs left.');
   expect(caption).toBe('Each node failed a different filter for nginx. Only its first failure counts.');
   expect(at('Taint').caption).toBe('control-plane has a taint, which keeps Pods away.');
   expect(at('Taint').text).not.toMatch(/available/);
@@ -81,7 +82,7 @@ test('a node’s used CPU includes a Pod that the scheduler has assumed but not 
     await cluster.sleep('50ms');`);
   const { facts, at } = draw(closeUp, run, { subject: 'default/redis' });
   expect(facts.lanes.at(-1)?.traits).toMatchObject({ cpuMillis: 1000, takenMillis: 600 });
-  expect(at('Room').caption).toBe('node-1 has less than 0.6\u00a0CPU left.');
+  expect(at('Fit').caption).toBe('node-1 has less than 0.6\u00a0CPU left.');
 });
 
 const withPlugin = async (plugin: string, more = '') =>
@@ -177,7 +178,7 @@ test('describeCycleFailure names the Filter plugin that threw', async () => {
 test('the table for screen readers says which node fails which check', async () => {
   const { table, html } = await play(closeUp, { cpu: '1500m' });
   expect(table).toEqual([
-    'Node | Result | Cordon | Taint | Labels | Room | Yours',
+    'Node | Result | Cordon | Taint | Labels | Fit | Yours',
     expect.stringMatching(
       /^control-plane \| out: .*taint.* \| passes \(open\) \| fails \(tainted\) \| not checked/,
     ),
@@ -186,4 +187,16 @@ test('the table for screen readers says which node fails which check', async () 
     'node-3 | passes | passes (open) | passes (soft taint) | skipped | passes (2\u00a0CPUs) | passes',
   ]);
   expect(html, 'the drawing’s own labels are hidden').toMatch(/role="img"[^>]*><g aria-hidden="true">/);
+});
+
+test.each([
+  ["node.labels['disk'] !== 'hdd'", undefined],
+  ["['node-1', 'node-2'].includes(node.name)", undefined],
+  ["node.labels['disk'] === 'ssd'", 'node-1 still passes. It has no disk label at all.'],
+  ["node.name === 'node-1'", 'No filter says no to node-2 yet.'],
+  ["node.name === 'node1'", 'No filter says no to node-1 or node-2 yet.'],
+  ["node.name === 'node-3'", 'node-3 is out, but it has to get a yes from every filter.'],
+])('ruling out nodes with %s reaches the goal, or gets a true hint', async (condition, hint) => {
+  const drawn = await play(closeUp, codeSolution({}, ["node.labels['disk'] === 'broken'", condition]));
+  expect([drawn.isGoalMet, drawn.hint]).toEqual([!hint, hint]);
 });

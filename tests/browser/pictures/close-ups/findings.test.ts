@@ -139,6 +139,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ],
   ['run-pod-sandbox', 1, { victim: 'pause; rm -r /var/lib/cni/networks' }],
   ['run-pod-sandbox', 1, { victim: 'nginx', hostNetwork: true }],
+  ['run-pod-sandbox', 2, codeSolution({}, ['image: nginx', 'image: redis'])],
   ['cni-add', 0, codeSolution({}, ['const script', `${kubectl('delete pod nginx')} const script`])],
   ['cni-add', 0, { image: 'redis' }],
   ['cni-add', 0, { image: 'busybox' }],

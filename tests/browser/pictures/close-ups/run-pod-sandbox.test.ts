@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/run-pod-sandbox/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/run-pod-sandbox.tsx';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
 const ownersOf = ({ sandbox }: Facts): string =>
@@ -84,4 +85,22 @@ await cluster.sleep('60s');`);
     ],
     moreContainers: 0,
   });
+});
+
+const secondPod =
+  '{ apiVersion: v1, kind: Pod, metadata: { name: b }, spec: { containers: [{ name: b, image: redis }] } }';
+
+test.each([
+  ['image: nginx\n    - { name: cache, image: "redis:7" }', undefined],
+  ['image: nginx\n  initContainers: [{ name: db, image: redis, restartPolicy: Always }]', undefined],
+  ['image: redis\n    - { name: web, image: nginx }', undefined],
+  [`image: nginx\n---\n${secondPod}`, 'redis isn’t in nginx’s sandbox.'],
+  ['image: nginx\n    - { name: redis, image: nginx }', 'Check the new container’s image.'],
+  ['image: nginx\n    - { name: redis, image: reddis }', 'Check the new container’s image.'],
+  ['image: redis', 'nginx has to run, too.'],
+])('a Pod that ends with %j runs redis next to nginx, or gets a true hint', async (ending, hint) => {
+  const drawn = await play(closeUp, codeSolution({}, ['image: nginx', ending]), 2);
+  expect([drawn.isGoalMet, drawn.hint]).toEqual([!hint, hint && expect.stringContaining(hint)]);
+  if (!hint)
+    expect(drawn.caption).toBe('2 containers join the same sandbox, so they share the address 10.244.1.2.');
 });

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { buildBricks, sumOf } from '../../../../src/browser/pictures/close-ups/steps/score/bricks.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { ScoreBars } from '../../../../src/browser/pictures/output/score-bars.tsx';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runWith } from './play.ts';
 
 test('by default, node-1 wins by 3 points because it has more free resources', async () => {
@@ -16,9 +17,7 @@ test('by default, node-1 wins by 3 points because it has more free resources', a
   expect(at('Taint').text).toMatch(
     /node-2 \(ssd\) 1 CPU (No taint \+100 ){3}300 node-3 \(hdd\) soft taint 0 /,
   );
-  expect(at('Room').text).toMatch(
-    /2 CPUs 95% CPU left 99% memory left .* 1 CPU 90% CPU left 98% memory left/,
-  );
+  expect(at('Fit').text).toMatch(/2 CPUs 95% CPU left 99% memory left .* 1 CPU 90% CPU left 98% memory left/);
   expect(caption).toBe('node-1 wins by 3 points, because more of its CPU and memory stay free.');
 });
 
@@ -50,13 +49,13 @@ test('negative points get a brick, and the stack is only as tall as its total', 
 });
 
 test('with negative points, a node’s bar in the output is as long as its total', () => {
-  const plugins = ['Room', 'Yours'].map((name) => ({ name, note: '', isReaders: false }));
+  const plugins = ['Fit', 'Yours'].map((name) => ({ name, note: '', isReaders: false }));
   const nodes = [0, -100].map((yours) => ({
     label: `${yours}`,
     won: yours === 0,
     total: 400 + yours,
     points: new Map([
-      ['Room', 400],
+      ['Fit', 400],
       ['Yours', yours],
     ]),
   }));
@@ -73,7 +72,7 @@ test('the caption names every node in a tie', async () => {
 
 test('a weight of 2 isn’t enough to make node-3 win', async () => {
   expect((await play(closeUp, { favorite: 'node-3', yourWeight: 2 })).hint).toMatch(
-    /^It’s 101 points behind/,
+    /^node-3 is 101 points behind/,
   );
   expect((await play(closeUp, { favorite: 'node-3', yourWeight: 2, taintWeight: 2 })).facts.winner).toBe(
     'node-1',
@@ -138,15 +137,35 @@ test('a single node isn’t scored', async () => {
 
 test('the first stop shows placeholders for each node’s scores, and no totals', async () => {
   const { text } = (await play(closeUp)).at('Nodes');
-  expect(text.match(/(Taint \+\? ){3}Room \+\? \?/g)).toHaveLength(3);
+  expect(text.match(/(Taint \+\? ){3}Fit \+\? \?/g)).toHaveLength(3);
   expect(text).not.toContain(' 0 ');
 });
 
 test('the table for screen readers has each node’s points, and names the winner', async () => {
   expect((await play(closeUp)).table).toEqual([
-    'Node | Total | Taint, weight 3 | Room, weight 1 | Yours, weight 3',
+    'Node | Total | Taint, weight 3 | Fit, weight 1 | Yours, weight 3',
     'node-1, the winner | 397 | 100 | 97 | 0',
     'node-2 | 394 | 100 | 94 | 0',
     'node-3 | 96 | 0 | 96 | 0',
   ]);
 });
+
+test.each([
+  ["node.labels['disk'] === 'hdd' ? 100 : 0", 4, undefined],
+  ["node.name.endsWith('3') ? 40 : 0", 10, undefined],
+  ["node.name === 'node-3' ? 100 : 0", 3, 'node-3 is 1 point behind. How can'],
+  ["node.name === 'node-3' ? 101 : 0", 3, '0 to 100 points'],
+  ["node.name === 'node3' ? 100 : 0", 9, 'more points than it gives node-1'],
+  ['node.labels.disk ? 100 : 0', 9, 'more points than it gives node-2'],
+  // A bin-packer prefers the smallest node, so no weight makes node-3 win.
+  ['Math.round(1e4 / node.allocatable.milliCpu)', 3, 'more points than it gives node-1'],
+])(
+  'the score %s with weight %d reaches the goal, or gets a hint that can work',
+  async (score, yourWeight, hint) => {
+    const drawn = await play(
+      closeUp,
+      codeSolution({ yourWeight }, ['node.name === favorite ? 100 : 0', score]),
+    );
+    expect([drawn.isGoalMet, drawn.hint]).toEqual([!hint, hint && expect.stringContaining(hint)]);
+  },
+);

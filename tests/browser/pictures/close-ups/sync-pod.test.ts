@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { totalMillis } from '../../../../src/browser/pictures/close-ups/steps/sync-pod/phases.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/sync-pod.tsx';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runWith } from './play.ts';
 
 test('the default program’s startup phases take as long as those of `kubectl run nginx`', async () => {
@@ -33,7 +34,7 @@ test('the Volumes stop doesn’t show the times of later phases', async () => {
 });
 
 test.each([
-  [{ cached: ['nginx'] }, 716, 'The cached image isn’t enough. Which part takes the longest?'],
+  [{ cached: ['nginx'] }, 716, 'That took 716 ms. Which of the picture’s rows could nginx do without?'],
   [
     { cached: ['nginx'], automount: false },
     379,
@@ -118,4 +119,26 @@ test('the ConfigMap control mounts a missing ConfigMap, so the Pod is stuck', as
   expect((await play(closeUp, { volume: 'configMap' })).caption).toBe(
     'The Pod is stuck: configmap "pages" not found.',
   );
+});
+
+const optOut = 'automountServiceAccountToken: false';
+
+test.each([
+  ['image: nginx', `image: nginx\n  ${optOut}`, undefined],
+  [
+    /^(?=apiVersion)/m,
+    `{ apiVersion: v1, kind: ServiceAccount, metadata: { name: default }, ${optOut} }\n---\n`,
+    undefined,
+  ],
+  ['image: nginx', 'image: nginx\n      imagePullPolicy: IfNotPresent', 'could nginx do without?'],
+  ['image: nginx', 'image: busybox\n      args: [sleep, 1h]', 'has to be nginx'],
+])('replacing %s with %j reaches the first goal, or gets a true hint', async (from, to, hint) => {
+  const drawn = await play(closeUp, codeSolution({}, [from, to]));
+  expect([drawn.isGoalMet, drawn.hint]).toEqual([!hint, hint && expect.stringContaining(hint)]);
+});
+
+test('the last caption names what made the start faster or slower', async () => {
+  expect((await play(closeUp, { automount: false })).caption).toMatch(/^With no volume to wait for, nginx/);
+  const redis = await play(closeUp, codeSolution({}, ['image: nginx', 'image: redis']));
+  expect(redis.caption).toMatch(/^The download alone takes 1\.\d+\ss/);
 });

@@ -1,5 +1,6 @@
 /** Step 13: each Filter plugin checks the nodes that are left, and a node is out at the first no. */
 
+import { formatList } from '../../../../explain/words.ts';
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './filter/drawing.tsx';
@@ -10,7 +11,7 @@ import { stops } from './filter/stops.tsx';
 import { table } from './filter/table.ts';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 
-const disks = ['', 'ssd', 'hdd'].map((disk): ControlOption => [disk, disk || 'any']);
+const disks = ['', 'ssd'].map((disk): ControlOption => [disk, disk || 'any']);
 const requests: readonly ControlOption[] = [
   ['0', '0'],
   ['500m', '0.5'],
@@ -51,15 +52,19 @@ const onePod: CloseUp<Facts> = {
   isWarmUpDone: ({ ruledOut }) => ruledOut?.join() === 'node-3',
   goals: [
     {
-      text: 'Rule out every node but node-3, without asking for a disk.',
+      text: 'Rule out every node but node-3. The Pod itself may not ask for a disk.',
+      idea: 'Your plugin can read `node.name` and `node.labels`.',
       isMet: (facts) => !facts.day && isOnlyNode3(facts) && !asksForDisk(facts),
       finding: 'Only node-3 passes every filter, so it gets nginx without any scoring.',
       hint(facts) {
-        if (facts.day || facts.unscheduled) return undefined;
-        if (asksForDisk(facts)) return 'Set the disk to “any”, and look for other obstacles.';
-        if (!passes('node-3', facts)) return 'Now node-3 is out, too.';
-        if (!passes('node-2', facts)) return 'node-1 has plenty of room. What else keeps Pods away?';
-        return passes('node-1', facts) ? undefined : 'node-2 still passes. How much room does it have?';
+        if (facts.day || facts.unscheduled || facts.failure) return undefined;
+        if (asksForDisk(facts)) return 'The Pod asks for a disk. Take that out, and find another way.';
+        if (!passes('node-3', facts)) return 'node-3 is out, but it has to get a yes from every filter.';
+        const others = ['node-1', 'node-2'].filter((node) => passes(node, facts));
+        if (others.length === 2 && !facts.ruledOut) return undefined;
+        return others.join() === 'node-1'
+          ? 'node-1 still passes. It has no disk label at all.'
+          : `No filter says no to ${formatList(others, 'or')} yet.`;
       },
     },
   ],

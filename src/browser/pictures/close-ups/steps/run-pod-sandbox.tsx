@@ -2,7 +2,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, optionsOf, Switch } from '../kit/controls.tsx';
 import { Drawing } from './run-pod-sandbox/drawing.tsx';
-import { type Facts, hasExited, hasOwnNetwork, read } from './run-pod-sandbox/facts.ts';
+import { type Facts, hasExited, hasOwnNetwork, read, sharesProcessIds } from './run-pod-sandbox/facts.ts';
 import { settings } from './run-pod-sandbox/settings.ts';
 import { findStopEvents } from './run-pod-sandbox/stop-events.ts';
 import { stops } from './run-pod-sandbox/stops.tsx';
@@ -11,6 +11,9 @@ const victims = ['', 'nginx', 'pause'].map((name): ControlOption => [name, name 
 const policies = optionsOf('Always', 'Never');
 
 const owners = { node: 'the node', pod: 'the Pod', process: 'each container' };
+
+const runs = (image: string, { sandbox }: Facts): boolean =>
+  sandbox.runningImages.some((each) => each.includes(image));
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/run-pod-sandbox.ts',
@@ -35,12 +38,10 @@ export const closeUp: CloseUp<Facts> = {
       <Choice setting="victim" label="kill" options={victims} />
       <Switch setting="hostNetwork" label="hostNetwork" />
       <Choice setting="restartPolicy" label="restart" options={policies} />
-      <Switch setting="shareProcessNamespace" label="share process IDs" />
     </>
   ),
   Drawing,
-  isWarmUpDone: ({ sandbox }) =>
-    sandbox.namespaces.some(({ type, owner }) => type === 'pid' && owner === 'pod'),
+  isWarmUpDone: ({ sandbox }) => sharesProcessIds(sandbox),
   goals: [
     {
       text: 'Make containerd build a second sandbox, without deleting the Pod.',
@@ -58,6 +59,21 @@ export const closeUp: CloseUp<Facts> = {
       hint({ sandbox, previous, error }) {
         if (previous) return 'New sandbox, but a new network, too.';
         return error || hasOwnNetwork(sandbox) ? undefined : 'Same address, but it’s the old sandbox.';
+      },
+    },
+    {
+      text: 'Run redis as well as nginx, without starting a second pause.',
+      idea: 'Its image is called `redis`.',
+      needsCode: true,
+      isMet: (facts) => !facts.previous && runs('nginx', facts) && runs('redis', facts),
+      finding: 'One pause serves the whole Pod, and nginx can reach redis at localhost.',
+      hint(facts) {
+        const { sandbox, backdrop } = facts;
+        if (!sandbox.isReady || facts.previous) return undefined;
+        if (!runs('nginx', facts)) return 'nginx has to run, too.';
+        return backdrop.containers.length > 1
+          ? 'redis isn’t running. Check the new container’s image.'
+          : 'redis isn’t in nginx’s sandbox. What gets a sandbox of its own, and what doesn’t?';
       },
     },
   ],

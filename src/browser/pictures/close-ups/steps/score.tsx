@@ -2,26 +2,32 @@
 
 import { formatCount } from '../../../../explain/wording/format-count.ts';
 import type { CloseUp } from '../close-up.ts';
-import { type ControlOption, optionsOf, Slider } from '../kit/controls.tsx';
+import { optionsOf, Slider } from '../kit/controls.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 import { describeSkippedScheduling } from './scheduling/skipped.ts';
+import { sumOf } from './score/bricks.ts';
 import { Drawing } from './score/drawing.tsx';
-import { type Facts, read } from './score/facts.ts';
+import { type Facts, read, type ScoredNode } from './score/facts.ts';
 import { settings } from './score/settings.ts';
 import { findStopEvents } from './score/stop-events.ts';
 import { stopNameOf, stops } from './score/stops.tsx';
 
-export const weights = [1, 2, 3, 4].map((weight): ControlOption => [weight, `×${weight}`]);
 const favorites = optionsOf('none', 'node-1', 'node-2', 'node-3');
 
 const taintedWins = ({ nodes, winner }: Facts): boolean =>
   nodes.some(({ name, isTainted }) => isTainted && name === winner);
 
-/** Returns how many points the tainted node trails by, or undefined if the reader's plugin gave it none. */
-function taintedNodeDeficit({ plugins, nodes }: Facts): number | undefined {
-  const tainted = nodes.find(({ isTainted }) => isTainted);
-  if (!tainted?.points.some((points, at) => points > 0 && plugins[at]?.isReaders)) return undefined;
-  return Math.max(...nodes.map(({ total }) => total)) - tainted.total;
+/** Says why node-3 lost. A higher weight only helps if the reader's plugin prefers it to every other node. */
+function describeLoss({ plugins, nodes, winner, effect, failure }: Facts): string | undefined {
+  if (failure?.message.includes('invalid score')) return 'A plugin can only give a node 0 to 100 points.';
+  const target = nodes.find(({ name }) => name === 'node-3');
+  if (!effect || !target || winner === target.name) return undefined;
+  const yours = ({ points }: ScoredNode): number => sumOf(points.filter((_, at) => plugins[at]?.isReaders));
+  const rival = nodes.find((node) => node !== target && yours(node) >= yours(target));
+  if (rival) return `Your plugin has to give node-3 more points than it gives ${rival.name}.`;
+  const behind = Math.max(...nodes.map(({ total }) => total)) - target.total;
+  const gap = behind > 0 ? `is ${formatCount(behind, 'point')} behind` : 'only ties';
+  return `node-3 ${gap}. How can your plugin’s points count for more?`;
 }
 
 const onePod: CloseUp<Facts> = {
@@ -43,24 +49,16 @@ const onePod: CloseUp<Facts> = {
       ...points,
     ]),
   ],
-  Controls: () => (
-    <>
-      <Slider setting="yourWeight" label="Yours" options={weights} />
-      <Slider setting="taintWeight" label="Taint" options={weights} />
-      <Slider setting="favorite" label="Favorite" options={favorites} />
-    </>
-  ),
+  Controls: () => <Slider setting="favorite" label="Favorite" options={favorites} />,
   Drawing,
   isWarmUpDone: ({ winner, effect }) => winner === 'node-2' && effect?.kind === 'decided',
   goals: [
     {
       text: 'Make node-3 win, despite its soft taint.',
       isMet: (facts) => facts.winner === 'node-3' && taintedWins(facts),
-      finding: ({ winner }) => `${winner} wins despite its soft taint.`,
-      hint: (facts) =>
-        taintedNodeDeficit(facts)
-          ? `It’s ${formatCount(taintedNodeDeficit(facts) ?? 0, 'point')} behind. Try another weight.`
-          : undefined,
+      needsCode: true,
+      finding: 'A soft taint can’t keep a Pod away. It’s only a vote against the node.',
+      hint: describeLoss,
     },
   ],
 };

@@ -1,8 +1,8 @@
 /** Step 16: what the kubelet wants, what the node has, and the calls that close the gap. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { Drawing } from './sync-pod/drawing.tsx';
-import { type Facts, firstIncompletePhase, isToken, read } from './sync-pod/facts.ts';
+import { type Facts, firstIncompletePhase, hasLargeImage, isToken, read } from './sync-pod/facts.ts';
 import { totalMillis } from './sync-pod/phases.ts';
 import { settings } from './sync-pod/settings.ts';
 import { findStopEvents } from './sync-pod/stop-events.ts';
@@ -16,11 +16,10 @@ const volumeKinds: readonly ControlOption[] = [
 
 const GOAL_MILLIS = 700;
 
-/** A pull that takes this long isn't nginx's, which needs a third of a second. */
-const LARGE_IMAGE_MILLIS = 1000;
-
 const isFast = (facts: Facts): boolean =>
   facts.isHeard && !firstIncompletePhase(facts) && totalMillis(facts.phases) < GOAL_MILLIS;
+
+const runsNginx = ({ images }: Facts): boolean => images.some((image) => image.includes('nginx'));
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/sync-pod.ts',
@@ -40,37 +39,31 @@ export const closeUp: CloseUp<Facts> = {
     ['Part', 'Time'],
     ...phases.map(({ name, millis }) => [stopNames[name], formatMillis(millis)]),
   ],
-  Controls: () => (
-    <>
-      <Switch setting="cached" item="nginx" label="image cached" />
-      <Switch setting="automount" label="token" />
-      <Choice setting="volume" label="add volume" options={volumeKinds} />
-    </>
-  ),
+  Controls: () => <Choice setting="volume" label="add volume" options={volumeKinds} />,
   Drawing,
-  isWarmUpDone: ({ phases }) =>
-    phases.some(({ name, millis, isOpen }) => name === 'image' && !isOpen && millis > LARGE_IMAGE_MILLIS),
+  isWarmUpDone: hasLargeImage,
   goals: [
     {
       text: `Start nginx in less than ${GOAL_MILLIS} ms, on a node that has to download the image.`,
-      idea: 'A Pod’s spec can say `automountServiceAccountToken: false`.',
+      idea: 'What does it wait for, and not need?',
+      needsCode: true,
       needsWorkingPods: true,
-      isMet: (facts) =>
-        isFast(facts) && facts.hasDownloaded && facts.images.some((image) => image.includes('nginx')),
+      isMet: (facts) => isFast(facts) && facts.hasDownloaded && runsNginx(facts),
       finding: ({ mountedAfter }) =>
         mountedAfter === undefined
-          ? 'With no volume to mount, the kubelet doesn’t wait.'
+          ? 'nginx never used its token, and without it, there’s no volume to mount.'
           : 'It’s faster, but still waits for a volume.',
       hint(facts) {
         if (facts.mountError) return 'One missing volume holds up everything.';
-        if (firstIncompletePhase(facts) || facts.hasDownloaded) return undefined;
-        return isFast(facts)
-          ? 'That’s fast enough. Does it work without the cached image?'
-          : 'The cached image isn’t enough. Which part takes the longest?';
+        if (!facts.isHeard || firstIncompletePhase(facts)) return undefined;
+        if (!runsNginx(facts)) return 'The image has to be nginx.';
+        if (isFast(facts)) return 'That’s fast enough. Does it work without the cached image?';
+        return `That took ${formatMillis(totalMillis(facts.phases))}. Which of the picture’s rows could nginx do without?`;
       },
     },
     {
       text: 'Start nginx without the token, but make the kubelet wait for another volume.',
+      needsCode: true,
       needsWorkingPods: true,
       isMet: ({ volumes, mountedAfter }) => mountedAfter !== undefined && !volumes.some(isToken),
       finding: 'The kubelet waits for other volumes, too.',

@@ -3,10 +3,12 @@
  * rounds ("days") of scheduling.
  */
 import { isLeanDay } from '../../../../explain/questions/comparison.ts';
-import { Slider } from '../kit/controls.tsx';
+import { type ControlOption, Slider } from '../kit/controls.tsx';
 import { createDayGoal } from '../steps/scheduling/day/goal.ts';
 import { pluginSettings } from '../steps/score/settings.ts';
-import { closeUp as lesson, weights } from '../steps/score.tsx';
+import { closeUp as lesson } from '../steps/score.tsx';
+
+const weights = [1, 2, 3, 4].map((weight): ControlOption => [weight, `×${weight}`]);
 
 const roomForMl = createDayGoal(
   'Fit all Pods on 27 of 30 days.',

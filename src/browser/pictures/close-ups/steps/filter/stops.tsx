@@ -23,7 +23,7 @@ const builtInLabels: Readonly<Record<string, readonly [name: string, passed?: st
   NodeUnschedulable: ['Cordon', 'No node is closed (cordoned) to this Pod.'],
   TaintToleration: ['Taint', 'No taint keeps this Pod away.'],
   NodeAffinity: ['Labels', 'These nodes have the labels that the Pod wants.'],
-  NodeResourcesFit: ['Room', 'These nodes have room for the Pod’s requests.'],
+  NodeResourcesFit: ['Fit', 'These nodes have room for the Pod’s requests.'],
   NodePorts: ['Ports'],
   InterPodAffinity: ['Neighbors'],
   PodTopologySpread: ['Spread'],

@@ -41,6 +41,8 @@ export interface Sandbox {
   readonly containers: readonly SandboxProcess[];
   /** How many of the Pod's containers aren't drawn at all. */
   readonly moreContainers: number;
+  /** The images of all containers that are running in it. */
+  readonly runningImages: readonly string[];
 }
 
 export interface Facts {
@@ -65,6 +67,7 @@ const NO_SANDBOX: Sandbox = {
   namespaces: [],
   containers: [],
   moreContainers: 0,
+  runningImages: [],
 };
 
 export function read(run: Run, pod: string): Facts | undefined {
@@ -118,6 +121,9 @@ function readSandbox(run: Run, pod: string, call: CriCall): Sandbox | undefined 
     namespaces: TYPES.map((type) => ({ type, owner: ownerOf(type, pause, containers[0]?.spec) })),
     containers: processesToDraw(processes),
     moreContainers: Math.max(0, new Set(processes.map(({ name }) => name)).size - MAX_CONTAINERS),
+    runningImages: containers.flatMap(({ spec, process }) =>
+      process.isRunning ? (spec.annotations['io.kubernetes.cri.image-name'] ?? []) : [],
+    ),
   };
 }
 
@@ -147,6 +153,9 @@ export const hasNoProcesses = ({ isReady, containers }: Sandbox): boolean =>
 
 export const hasOwnNetwork = (sandbox: Sandbox): boolean =>
   namespacesOwnedBy(sandbox, 'pod').includes('network');
+
+export const sharesProcessIds = (sandbox: Sandbox): boolean =>
+  namespacesOwnedBy(sandbox, 'pod').includes('pid');
 
 export const hasExited = ({ isRunning, isReplacement, isFinishedInit }: SandboxProcess): boolean =>
   !isFinishedInit && (isReplacement || !isRunning);

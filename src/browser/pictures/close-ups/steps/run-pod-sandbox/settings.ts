@@ -2,7 +2,7 @@
 import { between } from '../../places/command.ts';
 import { field } from '../../places/field.ts';
 import { lines } from '../../places/lines.ts';
-import type { Place, Places } from '../../places/place.ts';
+import { type Place, type Places, unmarked } from '../../places/place.ts';
 
 const name = between('pkill ');
 const position = { after: 'settled: true })' };
@@ -45,5 +45,5 @@ export const settings: Places = {
   hasSecondPod: lines(SECOND_POD, position),
   restartPolicy: field('pod.yaml', 'spec.restartPolicy', { absent: 'Always' }),
   hostNetwork: field('pod.yaml', 'spec.hostNetwork', { absent: false }),
-  shareProcessNamespace: field('pod.yaml', 'spec.shareProcessNamespace', { absent: false }),
+  shareProcessNamespace: unmarked(field('pod.yaml', 'spec.shareProcessNamespace', { absent: false })),
 };

@@ -10,6 +10,7 @@ import {
   heldByPause,
   namespacesOwnedBy,
   type Sandbox,
+  sharesProcessIds,
 } from './facts.ts';
 import type { Pair } from './pair.ts';
 
@@ -17,10 +18,6 @@ export function stops(facts: Facts): Stop[] {
   if (facts.pair) return pairStops(facts.pair, facts);
   const first = facts.previous ?? facts.sandbox;
   const { containers, namespaces } = first;
-  const joiners =
-    containers.length === 1
-      ? `${containers[0]?.name} joins`
-      : `${containers.length + first.moreContainers} containers join`;
   const request: Stop = {
     name: 'Request',
     caption: (
@@ -56,11 +53,7 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Join',
-      caption: hasOwnNetwork(first)
-        ? `Later, ${joiners} the namespaces that the file and containerd’s pause hold open.`
-        : namespacesOwnedBy(first, 'pod').length === 0
-          ? `Later, ${joiners} pause in the node’s own namespaces.`
-          : `Later, ${joiners} pause’s namespaces, but the network is the node’s own.`,
+      caption: describeJoin(first),
       shows: containers.map(({ name }) => name),
       isMissed: containers.length === 0,
       seconds: 1.2,
@@ -88,10 +81,22 @@ function pairStops(
   ];
 }
 
+function describeJoin(sandbox: Sandbox): string {
+  const count = sandbox.containers.length + sandbox.moreContainers;
+  const joiners = count === 1 ? `${sandbox.containers[0]?.name} joins` : `${count} containers join`;
+  if (namespacesOwnedBy(sandbox, 'pod').length === 0)
+    return `Later, ${joiners} pause in the node’s own namespaces.`;
+  if (!hasOwnNetwork(sandbox))
+    return `Later, ${joiners} pause’s namespaces, but the network is the node’s own.`;
+  if (sharesProcessIds(sandbox))
+    return `${joiners} pause’s namespace for process IDs, too, so they can see each other.`;
+  return count > 1
+    ? `${joiners} the same sandbox, so they share the address ${sandbox.address}.`
+    : `Later, ${joiners} the sandbox, which containerd’s pause has held open for it.`;
+}
+
 function describePause(sandbox: Sandbox): string {
-  const { length } = heldByPause(sandbox);
-  if (length === 0) return 'containerd starts pause, which sleeps, and holds nothing open.';
-  return `No file holds ${formatHeldNamespaces(sandbox)}, so containerd starts pause to hold ${length === 1 ? 'it' : 'them'}.`;
+  return `containerd starts pause, which sleeps, and holds ${formatHeldNamespaces(sandbox)} open.`;
 }
 
 function formatHeldNamespaces(sandbox: Sandbox): string {

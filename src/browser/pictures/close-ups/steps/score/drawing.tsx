@@ -121,7 +121,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 </Machine>
               </Part>
             </At>
-            <At spot={[nodeX(index), FLOOR + 57]} opacity={eased(progress('Room'), 0, 0.3)}>
+            <At spot={[nodeX(index), FLOOR + 57]} opacity={eased(progress('Fit'), 0, 0.3)}>
               {formatFreeShares(node, brickWidth).map((line, row) => (
                 <Text key={line} y={16 * row}>
                   {line}

@@ -2,7 +2,7 @@
 import { searchCode } from '../../../../../explain/code/search-code.ts';
 import { literal, property } from '../../places/literal.ts';
 import { formatLiteral } from '../../places/literal-text.ts';
-import { AmbiguousSettingError, type Place, type Places } from '../../places/place.ts';
+import { AmbiguousSettingError, type Place, type Places, unmarked } from '../../places/place.ts';
 
 /** The weight that a plugin gets if its file doesn't export one. */
 const DEFAULT_WEIGHT = 3;
@@ -42,7 +42,8 @@ const favorite: Place = {
 export const pluginSettings: Places = { favorite, yourWeight };
 
 export const settings: Places = {
-  ...pluginSettings,
-  taintWeight: property("name: 'TaintToleration'", 'weight'),
-  roomWeight: property("name: 'NodeResourcesFit'", 'weight'),
+  favorite,
+  yourWeight: unmarked(yourWeight),
+  taintWeight: unmarked(property("name: 'TaintToleration'", 'weight')),
+  roomWeight: unmarked(property("name: 'NodeResourcesFit'", 'weight')),
 };

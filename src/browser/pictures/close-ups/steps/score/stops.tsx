@@ -11,7 +11,7 @@ import { type Facts, hasOtherRoomStrategy, leadOf, type ScorePluginFacts, type W
 /** A short name for some built-in plugins, and what they reward. */
 const builtInPlugins: Readonly<Record<string, readonly [stop: string, rewards: string]>> = {
   TaintToleration: ['Taint', 'nodes without a soft taint'],
-  NodeResourcesFit: ['Room', 'the CPU and memory that the Pod would leave free'],
+  NodeResourcesFit: ['Fit', 'the CPU and memory that the Pod would leave free'],
   NodeResourcesBalancedAllocation: ['Balance', 'even use'],
   NodeAffinity: ['Affinity', 'nodes that the Pod prefers'],
   InterPodAffinity: ['Neighbors', 'the right neighbors'],
@@ -168,7 +168,7 @@ function describeLead(facts: Facts, lead: WinnerLead): ComponentChildren {
   if (isForRoom && lead.extraRoom < 0 && hasOtherRoomStrategy(facts))
     return (
       <>
-        {name} wins by {formatCount(lead.points, 'point')}, because Room prefers the fuller node.
+        {name} wins by {formatCount(lead.points, 'point')}, because Fit prefers the fuller node.
       </>
     );
   if (isForRoom && lead.extraRoom > 0 && !hasOtherRoomStrategy(facts))

@@ -21,7 +21,7 @@ import {
 import { CallArrow, EDGE, Label } from '../node/labels.tsx';
 import type { Bounds } from '../node/soft-edges.tsx';
 import { Checklist, LIST_HEIGHT, LIST_WIDTH } from './checklist.tsx';
-import { type Facts, firstIncompletePhase, isToken, needsOf } from './facts.ts';
+import { type Facts, firstIncompletePhase, hasLargeImage, isToken, needsOf } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
 import { descriptionAt, differingImageNameOf, formatOverflowNote, Parts } from './parts.tsx';
 import { formatMillis, stopNames } from './stops.tsx';
@@ -91,6 +91,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const arrived = facts.isHeard ? progress('Pod') : 0;
   const needs = needsOf(facts).map((name) => needAt(facts, name, progress(stopNames[name]), previewProgress));
   const current = needs.findLast(({ called }) => called > 0);
+  const main = previewProgress > 0.5 && hasLargeImage(facts) ? 'image' : current?.name;
   const elapsed = needs.reduce((sum, { millis }) => sum + millis, 0);
   const isOver = current?.name === (firstIncompletePhase(facts) ?? 'process') && current.answered > 0;
   const isRejected = facts.rejection !== undefined && progress('Pod') > 0.7;
@@ -152,7 +153,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           to={targets[name]}
           title={title}
           tone={tone}
-          isMain={name === current?.name && !isFailed}
+          isMain={name === main && !isFailed}
           note={formatOverflowNote(facts, name) ?? (notes[name] || undefined)}
           maxWidth={name === 'process' ? 104 : 240}
         />

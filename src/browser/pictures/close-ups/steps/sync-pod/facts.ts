@@ -103,6 +103,10 @@ const readStatusChanges = (
     }))
     .filter(({ status }, index, all) => status !== all[index - 1]?.status);
 
+/** Whether a download took over a second. nginx's takes a third of that. */
+export const hasLargeImage = ({ phases }: Facts): boolean =>
+  phases.some(({ name, millis, isOpen }) => name === 'image' && !isOpen && millis > 1000);
+
 export const isToken = ({ name }: PodPart): boolean => isTokenVolume(name);
 
 export const isLacking = ({ state }: PodPart): boolean => state === 'missing' || state === 'failed';

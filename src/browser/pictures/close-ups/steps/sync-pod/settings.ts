@@ -3,7 +3,7 @@
 import { combineSwitches } from '../../places/combine-switches.ts';
 import { block, field } from '../../places/field.ts';
 import { property } from '../../places/literal.ts';
-import { CUSTOM, type Place, type Places } from '../../places/place.ts';
+import { CUSTOM, type Place, type Places, unmarked } from '../../places/place.ts';
 
 const sources = { emptyDir: '{}', configMap: '{ name: pages }' };
 const mounts = block('pod.yaml', 'spec.containers.0.volumeMounts', '[{ name: data, mountPath: /data }]');
@@ -39,7 +39,7 @@ const volume: Place = {
 };
 
 export const settings: Places = {
-  cached: property('images: {', 'node-1'),
-  automount: field('pod.yaml', 'spec.automountServiceAccountToken', { absent: true }),
+  cached: unmarked(property('images: {', 'node-1')),
+  automount: unmarked(field('pod.yaml', 'spec.automountServiceAccountToken', { absent: true })),
   volume,
 };

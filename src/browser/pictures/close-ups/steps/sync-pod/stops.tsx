@@ -10,6 +10,7 @@ import {
   animatesRuntimeCalls,
   type Facts,
   firstIncompletePhase,
+  hasLargeImage,
   isLacking,
   isToken,
   millisIn,
@@ -99,13 +100,17 @@ function volumesCaption(facts: Facts, time: string): string {
     : 'With no volume, there’s nothing to wait for.';
 }
 
-function describeOutcome({ phases, containers, unusedClaim, mountedAfter }: Facts): ComponentChildren {
+function describeOutcome(facts: Facts): ComponentChildren {
+  const { phases, containers, unusedClaim, mountedAfter } = facts;
   if (unusedClaim) return `No container mounts the volume ${unusedClaim}, so nothing is saved in its claim.`;
   const who = containers.length === 1 ? containers[0]?.name : 'the Pod';
+  const start = `will start after ${formatMillis(totalMillis(phases))} on the node.`;
+  if (hasLargeImage(facts))
+    return `The download alone takes ${formatMillis(millisIn(facts, 'image'))}, so the Pod ${start}`;
+  if (mountedAfter === undefined) return `With no volume to wait for, ${who} ${start}`;
   return (
     <>
-      {mountedAfter === undefined ? 'Next,' : 'After that,'} <Name tone="runtime">containerd</Name> builds the
-      rest, and {who} will start after {formatMillis(totalMillis(phases))} on the node.
+      After that, <Name tone="runtime">containerd</Name> builds the rest, and {who} {start}
     </>
   );
 }
