@@ -1,7 +1,9 @@
 /** Helpers that operate the controls of a close-up (a step's picture), by mouse or by keyboard. */
 import type { Locator, Page } from '@playwright/test';
 import type { Setting } from '../../src/browser/pictures/close-ups/settings.ts';
+import { goalsOf } from '../../src/generator/content/workshop/step-goals.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
+import { cell, codeOf, rewrite, run } from './cell-card.ts';
 import { expect, whenReady } from './fixtures.ts';
 
 export type InputDevice = 'mouse' | 'keyboard';
@@ -55,6 +57,19 @@ export async function expectFullyVisible(closeUp: Locator): Promise<void> {
 /** The goal that the step's card shows. */
 export const goalOf = (page: Page): Locator => page.locator('.tasks .close-up-goal');
 
+/** The sentence below Run in the step's card, which says whether the task is done, or how the Pod ends up. */
+export const verdictOf = (page: Page): Locator => page.locator('one-pod-cell:has(> .tasks) .sentence');
+export const expectDone = (page: Page): Promise<void> => expect(verdictOf(page)).toContainText('✓ Done.');
+
+/** Opens a goal of a step such as `score`, and solves it by writing the book's answer into the card. */
+export async function solveGoal(page: Page, step: string, index = 0): Promise<void> {
+  const { key = '', program = '', solved = '' } = (await goalsOf(step))[index] ?? {};
+  await openTask(page, new RegExp(`^${key}$`));
+  await rewrite(cell(page, program), () => solved);
+  await run(cell(page, program));
+  await expectDone(page);
+}
+
 /** Presses "Another task" until the step's card shows the task whose ID matches. */
 async function openTask(page: Page, id: RegExp): Promise<void> {
   await expect(async () => {
@@ -84,6 +99,27 @@ export async function enlarge(page: Page): Promise<void> {
   if (await button.isVisible()) await button.press('Enter');
 }
 
+/** Returns the row of controls, which a phone has in the card. */
+async function controlsOf(closeUp: Locator): Promise<Locator> {
+  const row = closeUp.locator('.close-up-controls');
+  return (await row.isVisible()) ? row : closeUp.page().locator('.card-controls');
+}
+
+/** Changes the first of a step's controls, and expects that to edit the card's code, and to run it. */
+export async function changeAnyControl(closeUp: Locator, device: InputDevice): Promise<void> {
+  const card = closeUp.page().locator('one-pod-cell:has(> .tasks)');
+  const before = await codeOf(card);
+  const control = (await controlsOf(closeUp))
+    .locator('input[type="range"], .choice button[aria-pressed="false"], button[data-setting]')
+    .first();
+  const values = JSON.parse((await control.getAttribute('data-values')) ?? '[]') as Setting[];
+  if (values.length === 0) await (device === 'mouse' ? control.click() : control.press('Space'));
+  else await slide(control, values.at((await control.inputValue()) === '0' ? 1 : 0) as Setting, device);
+  await expect.poll(() => codeOf(card)).not.toBe(before);
+  await expect(closeUp).not.toHaveAttribute('aria-busy', { timeout: 2 * BOOK_RUN_TIMEOUT_MS });
+  await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
+}
+
 /** Gives a setting a value, and waits for the picture of the new run. */
 export async function setControl(
   closeUp: Locator,
@@ -93,11 +129,7 @@ export async function setControl(
 ): Promise<void> {
   const press = (button: Locator): Promise<void> =>
     device === 'mouse' ? button.click() : button.press('Space');
-  // On a phone, the controls are in the card.
-  const row = (await closeUp.locator('.close-up-controls').isVisible())
-    ? closeUp
-    : closeUp.page().locator('.card-controls');
-  const controls = row.locator(`[data-setting="${name}"]`);
+  const controls = (await controlsOf(closeUp)).locator(`[data-setting="${name}"]`);
   const kind = await controls.first().getAttribute('class');
   if (kind === 'slider') await slide(controls.getByRole('slider'), value, device);
   else if (kind === 'choice')

@@ -3,17 +3,17 @@
 import { isSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { bookSteps } from '../../src/generator/content/steps.ts';
 import { solutions } from '../../src/generator/content/workshop/goal-solutions.ts';
-import { cell, codeOf, outputOf, rewrite, run } from './cell-card.ts';
+import { cell, codeOf, outputOf, run } from './cell-card.ts';
 import {
+  changeAnyControl,
   closeUpOf,
-  goalOf,
-  type InputDevice,
   liveCloseUp,
-  openGoal,
   runNameOf,
   scrollToMiddle,
   setControl,
+  solveGoal,
   timeSliderOf,
+  verdictOf,
 } from './close-up-controls.ts';
 import { expect, findAxeViolations, overflow, test } from './fixtures.ts';
 import { terminalOf } from './terminal.ts';
@@ -23,41 +23,32 @@ const score = '3-handoff/score/';
 // Most of these only run in `npm run soak`, because unit tests already solve every step's goals.
 for (const { name, path } of bookSteps().filter(({ name }) => name in solutions))
   test(
-    `${name}: the goal is reached with the picture’s controls`,
+    `${name}: a control edits the program, and each goal is reached by writing code`,
     soakUnless(name === 'authorization'),
     async ({ page }) => {
       // Some steps' programs take seconds, and this runs them up to ten times.
       test.slow();
-      const [solution = {}, edit] = solutions[name] ?? [];
       await page.goto(path);
       const closeUp = await closeUpOf(page);
-      const [card, goal] = [cell(page, `steps/${name}.ts`), goalOf(page)];
-      await openGoal(page);
-      const reachBy = async (hand: InputDevice): Promise<void> => {
-        for (const [setting, value] of Object.entries(solution))
-          await setControl(closeUp, setting, value, hand);
-        await expect(goal).toContainText('Done');
-        await expect.poll(() => overflow(page)).toBe(0);
-      };
-      // journeys/step.spec.ts reaches a goal by mouse.
-      if (isSoak) {
-        await reachBy('mouse');
-        await card.getByRole('button', { name: 'Reset', exact: true }).click();
+      const reset = async (): Promise<void> => {
+        await cell(page, `steps/${name}.ts`).getByRole('button', { name: 'Reset', exact: true }).click();
         await expect(closeUp.locator('.close-up-name p')).toHaveText(runNameOf(name));
+        await expect(verdictOf(page)).not.toContainText('Done');
+      };
+      const hasControls = (await closeUp.locator('[data-setting]').count()) > 0;
+      // each-step.spec.ts uses a control by mouse.
+      if (hasControls && isSoak) {
+        await changeAnyControl(closeUp, 'mouse');
+        await reset();
       }
       await page.setViewportSize({ width: 390, height: 800 });
       await scrollToMiddle(page.locator('.tasks'));
-      await reachBy('keyboard');
-
-      if (typeof edit === 'function')
-        await test.step('the second goal is reached by writing code', async () => {
-          await openGoal(page, 2);
-          await expect(goal).not.toContainText('Done');
-          const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
-          await rewrite(card, (text) => edit(text, settings));
-          await run(card);
-          await expect(goal).toContainText('Done');
-        });
+      if (hasControls) await changeAnyControl(closeUp, 'keyboard');
+      for (const index of solutions[name]?.keys() ?? []) {
+        await solveGoal(page, name, index);
+        await expect.poll(() => overflow(page)).toBe(0);
+      }
+      await reset();
     },
   );
 

@@ -7,15 +7,14 @@ import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { type BookStep, bookSteps } from '../../src/generator/content/steps.ts';
-import { solutions } from '../../src/generator/content/workshop/goal-solutions.ts';
 import { cell, editorOf, outputOf, run } from './cell-card.ts';
 import {
+  changeAnyControl,
   closeUpOf,
   enlarge,
   expectFullyVisible,
   liveCloseUp,
   runNameOf,
-  setControl,
   sideOf,
 } from './close-up-controls.ts';
 import { countRounds, runCell } from './downloaded.ts';
@@ -87,8 +86,8 @@ for (const step of bookSteps()) {
       expectAnswerInView(page, step, controls));
     if (!isThorough) return;
     await test.step('a terminal command’s output is on the screen', () => expectCommandInView(page));
-    if (step.name in solutions)
-      await test.step('after Reset, a control changes the picture, which fits a desktop and a phone', () =>
+    if (controls > 0)
+      await test.step('after Reset, a control edits the program, and the picture fits a desktop and a phone', () =>
         expectControlToWork(page, step));
   });
 }
@@ -190,11 +189,7 @@ async function expectControlToWork(page: Page, { name }: BookStep): Promise<void
   const closeUp = await closeUpOf(page);
   await expect(closeUp.locator('.close-up-name p')).toHaveText(runNameOf(name));
   await expect(closeUp).not.toHaveAttribute('aria-busy');
-  const stage = closeUp.locator('.close-up-stage');
-  const before = await stage.innerHTML();
-  for (const [setting, value] of Object.entries(solutions[name]?.[0] ?? {}).slice(0, 1))
-    await setControl(closeUp, setting, value, 'mouse');
-  await expect.poll(() => stage.innerHTML()).not.toBe(before);
+  await changeAnyControl(closeUp, 'mouse');
   expect(await overflow(page)).toBe(0);
   await page.setViewportSize({ width: 390, height: 660 });
   await expect.poll(() => overflow(page)).toBe(0);

@@ -1,7 +1,6 @@
 /** Tests the endings of steps and chapters, and how the reader's progress is saved. */
 import { readFile } from 'node:fs/promises';
-import { cell, rewrite, run } from './cell-card.ts';
-import { closeUpOf, goalOf, openGoal } from './close-up-controls.ts';
+import { closeUpOf, goalOf, openGoal, solveGoal } from './close-up-controls.ts';
 import { expect, findAxeViolations, overflow, phone, test } from './fixtures.ts';
 
 const score = '3-handoff/score/';
@@ -45,13 +44,7 @@ test('reached goals and quiz answers are saved, removed by “Delete all”, and
 }) => {
   await page.goto(score);
   await closeUpOf(page);
-  await openGoal(page);
-  const card = cell(page, 'steps/score.ts');
-  await rewrite(card, (text) =>
-    text.replace("'none'", "'node-3'").replace('const weight = 3', 'const weight = 4'),
-  );
-  await run(card);
-  await expect(goalOf(page)).toContainText('Done:');
+  await solveGoal(page, 'score');
   await page.getByRole('button', { name: 'Reset' }).click();
   await expect(goalOf(page)).toContainText('Goal reached earlier:');
   await page.reload();

@@ -109,7 +109,7 @@ test('the YAML editor explains fields, indents, keeps its undo history across ta
   await expect(statusOf(card)).toHaveText('Ran into an error');
   await expect(closeUp).not.toContainText('error parsing');
   await keyboard.type('rces:\nlimits: { cpu: -1 }');
-  await expect(statusOf(card)).toHaveText('Ran with your change');
+  await expect(card.locator('.result')).toContainText('is invalid');
   await expect(closeUp).not.toContainText('last run that worked');
   const typed = await codeOf(card);
   expect(typed).toContain('\n    resources:\n      limits');

@@ -119,18 +119,16 @@ async function expectSameResultInContainer(card: Locator, allowBoot: () => void)
   allowBoot();
   await expectMenuText(card, 'has passed the test');
   await expect(card).not.toContainText('Comparing with');
-  const sentence = await card.locator('.result .sentence').textContent();
   const row = card.page().locator('#picture .step-row:not([data-stale])');
   await expect(row).toBeVisible();
-  // biome-ignore lint/performance/useDomNodeTextContent: textContent would include the hidden link for phones.
-  const verdict = await card.page().locator('.close-up-name p').innerText();
+  const sentence = (await card.locator('.result .sentence').textContent()) ?? '';
   const results = async (): Promise<string[]> =>
-    (await announced()).filter((text) => !text.startsWith(verdict));
-  await expect.poll(results).toEqual([sentence]);
+    (await announced()).filter((text) => text.startsWith(sentence));
+  await expect.poll(results).toHaveLength(1);
   const inSandbox = await answerOf(card);
   await expectRunIn(card, 'WebContainer');
   await expect.poll(() => answerOf(card)).toEqual(inSandbox);
-  await expect.poll(results).toEqual([sentence, sentence]);
+  await expect.poll(results).toHaveLength(2);
   await expect(row).toBeVisible();
 }
 

@@ -1,6 +1,6 @@
 /**
  * Tests how an edit in one step carries over to later steps. The edited step shows a row of buttons for the
- * affected steps, and each of those steps shows a notice.
+ * affected steps, and each of those steps can draw the edit.
  */
 
 import type { Locator, Page } from '@playwright/test';
@@ -12,6 +12,7 @@ import {
   scrollToMiddle,
   sideOf,
   timeSliderOf,
+  verdictOf,
 } from './close-up-controls.ts';
 import { expect, findAxeViolations, test } from './fixtures.ts';
 import { jumpToEnd, kubectl, lastAnswer } from './terminal.ts';
@@ -25,7 +26,7 @@ const rowOf = (page: Page): Locator =>
   page
     .locator((page.viewportSize()?.width ?? 0) >= 992 ? '#picture' : 'one-pod-cell')
     .getByRole('group', { name: 'Steps that your change affects' });
-const noticeOf = (page: Page): Locator => page.locator('#earlier-edit');
+const nameOf = (page: Page): Locator => page.locator('#picture .close-up-name p');
 
 async function makeSuggestedChange(page: Page, file: string): Promise<Locator> {
   await page.goto(pageOf(file));
@@ -42,9 +43,12 @@ test('the row of affected steps previews an edit in their pictures, and updates 
   await page.goto(pageOf(WEBHOOK));
   const [card, closeUp, row] = [cell(page, WEBHOOK), await closeUpOf(page), rowOf(page)];
   const clockPlace = await timeSliderOf(closeUp).boundingBox();
+  await openWarmUp(page);
   await card.getByRole('button', { name: 'Make this change' }).click();
-  await expect(row.getByRole('button')).toHaveText([/^Here/, /^Step 8/, /^Step 13/, /^Step 21/]);
-  await expect(closeUp).toContainText('nginx still runs on node-1. It answers on port 80.');
+  await expect(row.getByRole('button')).toHaveText([/^Step 8/, /^Step 13/, /^Step 21/]);
+  await expect(verdictOf(page)).toContainText('✓ Done.');
+  await expect(page.getByText('Done.')).toHaveCount(1);
+  await expect(nameOf(page)).not.toContainText('nginx');
   expect((await timeSliderOf(closeUp).boundingBox())?.y).toBe(clockPlace?.y);
   await expect(page.getByRole('button', { name: 'Reset' })).toHaveCount(1);
 
@@ -64,14 +68,17 @@ test('the row of affected steps previews an edit in their pictures, and updates 
     await sideOf(page, 'Edited').click();
   });
 
-  await test.step('the row shows a changed file on the node, and links to a step that it didn’t run', async () => {
+  await test.step('the row shows a changed file on the node, and the card names a step that it didn’t run', async () => {
     const edited = await codeOf(card);
     const fields = "spec.subdomain = 'shop'; spec.terminationGracePeriodSeconds = 5;";
-    await rewrite(card, () => edited.replace('const limits', `${fields} const limits`));
+    await rewrite(card, () =>
+      edited.replace('const limits', `${fields} const limits`).replace('64Mi', '65Mi'),
+    );
     await run(card);
     await row.getByRole('button', { name: 'Step 20' }).click();
     await expect(closeUp.getByRole('list', { name: 'Changed lines' })).toContainText('nginx.shop.default');
-    await expect(row.getByRole('link', { name: 'step 25' })).toHaveAttribute('href', /deleting\/$/);
+    await expect(verdictOf(page)).toHaveText('nginx still runs on node-1. It answers on port 80.');
+    await expect(card.locator('.notes')).toContainText('step 25');
     await row.getByRole('button', { name: 'Step 13' }).click();
   });
 
@@ -81,20 +88,20 @@ test('the row of affected steps previews an edit in their pictures, and updates 
     await expect(row).toHaveAttribute('data-stale');
     await rewrite(card, () => edited.replace('1500m', '64'));
     await run(card);
-    await expect(closeUp).toContainText("nginx gets no node: 3 nodes don't have enough CPU.");
+    await expect(verdictOf(page)).toHaveText("nginx gets no node: 3 nodes don't have enough CPU.");
     await expect(row.getByRole('button', { pressed: true })).toHaveText('Step 13 No node fits');
   });
 
-  await test.step('extra runs find the change that decided the Pod’s fate', async () => {
-    await expect(row).toContainText('Without your webhook’s limit cpu=64, nginx would run on node-1.');
-    await expect(row.getByRole('button', { name: 'Here' })).toHaveText('Here Your webhook adds a limit');
-    await expect(card).not.toContainText('node-1 runs nginx');
+  await test.step('“Back to step 7” shows this step’s picture again', async () => {
+    await row.getByRole('button', { name: 'Back to step 7' }).press('Enter');
+    await expect(timeSliderOf(closeUp)).toBeVisible();
+    await expect(row.getByRole('button', { name: 'Step 13' })).toBeFocused();
+    await page.keyboard.press('Enter');
   });
 
   await test.step('“Read step 13” shows the edited run in that step’s picture, but not at its card', async () => {
     await closeUp.getByRole('link', { name: 'Read step 13' }).click();
-    await expect(noticeOf(page)).toContainText('With your change in step 7, no node can run nginx.');
-    await expect(noticeOf(page).getByText('The text describes the original.')).toBeVisible();
+    await expect(nameOf(page)).toHaveText('With your change in step 7');
     await expect(await liveCloseUp(page)).toContainText('No node is left for nginx.');
     await scrollToMiddle(cell(page, 'steps/filter.ts'));
     await expect(closeUp).toContainText('3 of 4 nodes pass');
@@ -106,52 +113,37 @@ test('the row of affected steps previews an edit in their pictures, and updates 
   });
 });
 
-test('later steps show an earlier step’s edit until it’s dismissed or reset', async ({ page, context }) => {
+test('later steps can draw an earlier step’s edit until it’s reset', async ({ page, context }) => {
   const closeUp = await makeSuggestedChange(page, SCORE);
   await page.goto(pageOf(BIND));
-  await expect(noticeOf(page)).toContainText('With your change in step 14, nginx goes to node-2.');
+  await expect(nameOf(page)).toHaveText('Without your change in step 14');
   await expect(sideOf(closeUp, 'Original')).toHaveAttribute('aria-pressed', 'true');
-  await noticeOf(page).getByRole('button', { name: 'Show mine' }).click();
+  await sideOf(closeUp, 'Edited').click();
   await expect(closeUp).toContainText('node-2 gets nginx');
 
   await page.goto(pageOf('steps/filter.ts'));
-  await expect(noticeOf(page)).toBeHidden();
+  await liveCloseUp(page);
+  await expect(sideOf(closeUp, 'Edited')).toBeHidden();
 
   await test.step('“Edited” lasts on a step that the row doesn’t list', async () => {
     await page.goto(pageOf('steps/runc.ts'));
-    await expect(noticeOf(page)).toContainText('The picture follows your change in step 14.');
-    await expect(closeUp.locator('.close-up-name')).toContainText('Your change in step 14');
+    await expect(nameOf(page)).toHaveText('With your change in step 14');
     await expect(closeUp.locator('.close-up-controls')).toHaveAttribute('data-elsewhere');
     await expect(closeUp).toContainText('runc create starts an ordinary process.');
     await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-2');
     await page.getByRole('link', { name: 'ssh node-1 crictl ps' }).press('Enter');
     await expect(lastAnswer(page)).toContainText(/Running +nginx/);
-    await noticeOf(page).getByRole('button', { name: 'Show the original' }).click();
-    await expect(noticeOf(page)).toBeHidden();
+    await sideOf(closeUp, 'Original').click();
     await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-1');
   });
 
-  await test.step('after Dismiss, opening the saved edit doesn’t bring the notice back', async () => {
-    await sideOf(closeUp, 'Edited').click();
-    await noticeOf(page).getByRole('button', { name: 'Dismiss' }).click();
-    await expect(sideOf(closeUp, 'Edited')).toBeHidden();
-    await page.goto(pageOf(SCORE));
-    await closeUpOf(page);
-    await expect(rowOf(page)).toBeVisible();
-    await page.goto(pageOf(BIND));
-    await expect(noticeOf(page)).toBeHidden();
-  });
-
-  await test.step('selecting a step in the row applies the edit again, and Reset in another tab hides the notice', async () => {
-    await page.goto(pageOf(SCORE));
-    await closeUpOf(page);
-    await closeUp.locator('.step-row:not([data-stale])').getByRole('button', { name: 'Step 15' }).click();
+  await test.step('Reset in another tab removes the switch', async () => {
     await page.goto(pageOf(BIND));
     await expect(sideOf(closeUp, 'Edited')).toBeVisible();
     const other = await context.newPage();
     await other.goto(pageOf(SCORE));
     await cell(other, SCORE).getByRole('button', { name: 'Reset' }).click();
-    await expect(noticeOf(page)).toBeHidden();
+    await expect(sideOf(closeUp, 'Edited')).toBeHidden();
   });
 });
 
@@ -185,7 +177,7 @@ test('the verdict and the terminal agree at a card, also on the next visit', asy
       await expect(lastAnswer(page)).toContainText('pod/nginx');
       await page.reload();
       await closeUpOf(page);
-      await expect(closeUp).toContainText('Read-only file system');
+      await expect(verdictOf(page)).toContainText('Read-only file system');
       await expect(rowOf(page)).toBeVisible();
       await kubectl(page, 'get pods');
       await expect(lastAnswer(page)).toContainText(CRASHED);

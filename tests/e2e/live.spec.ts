@@ -4,7 +4,7 @@ import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { cell, editorOf, outputOf, revealCalls, rewrite, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { closeUpOf, goalOf, openGoal, scrollToMiddle, timeSliderOf } from './close-up-controls.ts';
+import { closeUpOf, expectDone, openGoal, scrollToMiddle, timeSliderOf } from './close-up-controls.ts';
 import { holdBackCompiler } from './editors.ts';
 import { expect, holdBack, overflow, test } from './fixtures.ts';
 import { scorePage } from './run-column.ts';
@@ -94,7 +94,7 @@ test('the picture and its controls follow the reader’s plugin', async ({ page 
     );
     await run(card);
     await expect(closeUp.locator('[data-setting="favorite"]')).toHaveAttribute('data-gray');
-    await expect(goalOf(page)).toContainText('Done:');
+    await expectDone(page);
   });
 
   await test.step('the current call is highlighted in the card and in the picture', async () => {

@@ -4,7 +4,7 @@ import { changedLines } from '../../src/browser/widgets/cell/source.ts';
 import { cellsIn, withEdits } from '../../src/generator/content/mdx/mdx-cells.ts';
 import type { BookStep } from '../../src/generator/content/steps.ts';
 import { cell, codeOf, runBy } from './cell-card.ts';
-import { closeUpOf, goalOf, openWarmUp } from './close-up-controls.ts';
+import { closeUpOf, expectDone, openWarmUp } from './close-up-controls.ts';
 import { expect } from './fixtures.ts';
 import { answerOf } from './run-column.ts';
 
@@ -37,9 +37,8 @@ async function expectGoalOnOneScreen(page: Page, card: Locator): Promise<void> {
   await card.getByRole('button', { name: 'Hint' }).click();
   await expect.poll(() => findUnseen(card, ['.tasks', '.run'], [])).toEqual([]);
   await runBy(card, () => card.getByRole('button', { name: 'Answer' }).click());
-  await expect(goalOf(page)).toContainText('Done:');
-  // The picture's caption is the verdict, and the row with Run repeats that the goal is done.
-  await expect.poll(() => findUnseen(card, ['.tasks', '.run', '.go .status'], [])).toEqual([]);
+  await expectDone(page);
+  await expect.poll(() => findUnseen(card, ['.tasks', '.run', '.result .sentence'], [])).toEqual([]);
   await expect(page.locator('#picture .close-up-caption')).toBeInViewport({ ratio: 0.99 });
   await card.getByRole('button', { name: 'Reset', exact: true }).click();
   await page.reload();
@@ -66,7 +65,7 @@ export async function expectTaskOnOneScreen(page: Page, { name, text }: BookStep
   await expect(closeUp.locator('.close-up-caption')).toBeInViewport({ ratio: 0.99 });
 
   await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
-  await expect(card.locator('.tasks')).toContainText('✓ Done:');
+  await expectDone(page);
   await expect(answerOf(page)).toContainText('With your change');
   await expect.poll(() => findUnseen(card, ['.tasks', '.run', '.result .sentence'], added)).toEqual([]);
   await expect(closeUp).toBeInViewport({ ratio: 0.99 });

@@ -113,7 +113,7 @@ test('Monaco shows completions and errors across step 14’s tabs, and exposes t
     await page.evaluate((text) => navigator.clipboard.writeText(`${text}\n`), program);
     await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.press('ControlOrMeta+v');
-    await expect(statusOf(folded)).toHaveText('A request was rejected');
+    await expect(folded.locator('.result')).toContainText('is invalid');
     expect(await codeOf(folded)).toBe(program);
   });
 });

@@ -3,12 +3,14 @@ import type { Locator } from '@playwright/test';
 import { cell, codeOf, editorOf, pageOf, rewrite, run } from './cell-card.ts';
 import {
   closeUpOf,
+  expectDone,
   goalOf,
   liveCloseUp,
   openWarmUp,
   scrollToMiddle,
   setControl,
   sideOf,
+  solveGoal,
   timeSliderOf,
 } from './close-up-controls.ts';
 import { expect, findAxeViolations, holdBack, test } from './fixtures.ts';
@@ -175,7 +177,7 @@ test('a step’s card keeps the reader’s code between tasks, and their progres
   await openWarmUp(page);
   await expect(goalOf(page)).toHaveCount(0);
   await card.getByRole('button', { name: 'Make this change' }).click();
-  await expect(tasks).toContainText('✓ Done:');
+  await expectDone(page);
   await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
   expect(await controls.boundingBox()).toEqual(place);
   const changed = await codeOf(card);
@@ -200,13 +202,11 @@ test('a step’s card keeps the reader’s code between tasks, and their progres
     await expect.poll(() => codeOf(card)).toBe(text);
   }
   await expect(another).toBeFocused();
-  await setControl(closeUp, 'isCordoned', true, 'mouse');
-  await setControl(closeUp, 'cpu', '1500m', 'mouse');
-  await expect(goalOf(page)).toContainText('Done');
+  await solveGoal(page, 'filter');
   await page.reload();
   await closeUpOf(page);
   await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
-  await expect(goalOf(page)).toContainText('Done:');
+  await expectDone(page);
   // The saved code no longer does the warm-up, but its mark stays.
   await another.click();
   await expect(tasks).toContainText('✓ Done earlier:');

@@ -141,8 +141,9 @@ test('a step’s result summary and output diff are in view while typing, and th
   }
   await test.step('typing at the window’s edge leaves room for an error', async () => {
     await page.keyboard.insertText('`');
-    await expect(answerOf(page)).toContainText('needs a whole number');
-    await expect.poll(() => isFullyVisible(answerOf(page))).toBe(true);
+    const problem = card.locator('.result .type-problem');
+    await expect(problem).toContainText('number');
+    await expect.poll(() => isFullyVisible(problem)).toBe(true);
     await page.keyboard.press('Backspace');
   });
   await page.keyboard.insertText('0\n  hostname: mine');
@@ -153,11 +154,13 @@ test('a step’s result summary and output diff are in view while typing, and th
   await card.evaluate(({ cell }: CellElement) =>
     cell.write(cell.source.original.replace('- sleep 1h', "- trap 'sleep 40' TERM; sleep 1h"), 'typed'),
   );
-  await expect(answerOf(page)).toContainText('The handler wasn’t done');
+  const caption = page.locator('#picture .close-up-caption');
+  await expect(caption).toContainText('The handler wasn’t done');
   await run(card);
   const originalButton = sideOf(page, 'Original');
   await expect(originalButton).toBeVisible();
-  await expect(answerOf(page)).toContainText('The handler wasn’t done');
+  await expect(answerOf(page)).toContainText('With your change');
   await originalButton.click();
-  await expect(answerOf(page)).toContainText('PID 1 has no SIGTERM handler');
+  await expect(answerOf(page)).toContainText('Without your change');
+  await expect(caption).toContainText('PID 1 has no SIGTERM handler');
 });

@@ -54,8 +54,9 @@ test('a screen reader gets an edit’s result, and nothing for scrolling or typi
     const speech = await recordSpeech(page);
     await card.getByRole('button', { name: 'Make this change' }).press('Enter');
     await expect.poll(speech).toMatch(/In plugin\.ts, (changed|added) lines? \d/);
-    await expect.poll(speech).toMatch(/node-2.* Your change affects other steps\. Step 15: /);
-    await expect.poll(speech).toContain('instead of node-1.\u00a0');
+    await expect.poll(speech).toMatch(/Your change affects other steps\. Step 15: /);
+    await expect.poll(speech).toMatch(/Done\. .*instead of node-1\. node-2 beats node-1/);
+    expect((await speech()).match(/Done/g)).toHaveLength(1);
     await expect(closeUp.getByRole('row', { name: 'the winner' })).toContainText('node-2');
   });
 

@@ -35,9 +35,9 @@ test('a webhook and a score run together, with the keyboard and from a link on a
     await card.getByRole('button', { name: 'Make this change' }).press('Enter');
     await expect(outputOf(card)).toContainText('node-2 has the highest total');
     await expect(card.locator('.tasks')).toContainText('This task is paused');
-    await expect(card.locator('.tasks')).not.toContainText('Done');
+    await expect(card).not.toContainText('Done');
     await card.getByRole('button', { name: 'Untick it' }).press('Enter');
-    await expect(card.locator('.tasks')).toContainText('✓ Done:');
+    await expect(card.locator('.sentence')).toContainText('✓ Done.');
     await expect(card.getByRole('button', { name: 'Another task' })).toBeFocused();
     await expect(box).not.toBeChecked();
   });
@@ -91,13 +91,12 @@ test('a webhook and a score run together, with the keyboard and from a link on a
     await rewrite(cell(page, WEBHOOK), (text) => text.replace("team: 'web'", "disk: 'hdd'"));
     await run(cell(page, WEBHOOK));
     await page.goto(`${pageOf(SCORE)}#${SCORE}`);
-    const headline = (await closeUpOf(page)).locator('.close-up-name');
+    await closeUpOf(page);
     await expect(card.locator('.result')).toContainText('This result is from an older copy of your webhook.');
-    await expect(headline).toContainText('an older copy of your webhook');
     await card.getByRole('button', { name: 'Update from step 7' }).press('Enter');
     await expect(outputOf(card)).not.toContainText('node-2');
     await expect(card.locator('.result')).not.toContainText('older copy');
-    await expect(headline).toContainText('node-1');
+    await expect(card.locator('.sentence')).toContainText('node-1');
     expect(await codeOf(card)).toContain("disk: 'hdd'");
   });
 });

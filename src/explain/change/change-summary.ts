@@ -32,7 +32,6 @@ export interface ChangeSummary {
   /** Where the difference appears in the trace of the `after` and the `before` run, as a number of events. */
   readonly after?: number;
   readonly before?: number;
-  readonly failedCommand?: readonly SentencePart[];
 }
 
 type Side = 'With' | 'Without';
@@ -49,8 +48,10 @@ type DifferenceFinder = (compared: Compared) => ChangeSummary | undefined;
 
 /** Compares the reader's run with the book's, and returns a sentence to show for each of the two. */
 export function compareRuns(book: ComparableRun, edited: ComparableRun, showsMarks = false): SentencePair {
-  const { parts, failedCommand = [] } = summarizeChange(book, edited, 'With', showsMarks);
-  return { sentence: parts, without: summarizeChange(edited, book, 'Without').parts, failedCommand };
+  return {
+    sentence: summarizeChange(book, edited, 'With', showsMarks).parts,
+    without: summarizeChange(edited, book, 'Without').parts,
+  };
 }
 
 /**
@@ -70,15 +71,14 @@ export function summarizeChange(
   const same = lines.some(({ change }) => change) ? '' : describeSameOutput(old, now);
   const output = facts.after.shorten(outputText(after.outputs));
   const failed = describeNewFailure(facts.before.failedCommands, facts.after.failedCommands, output);
-  const failedCommand = failed ? [' ', ...failed] : [];
   const start = `${showsMarks && same ? `${same} ` : ''}${side} your change, `;
   for (const compare of comparisons) {
     const summary = compare(compared);
     if (!summary) continue;
-    if (failed && compare === compareOutput) return { parts: [start, ...failed], failedCommand };
+    if (failed && compare === compareOutput) return { parts: [start, ...failed] };
     if (showsMarks && !same && compare === compareOutput) return { parts: describeChangedLineCount(lines) };
-    const added = compare === compareResponses ? [] : failedCommand;
-    return { ...summary, parts: [start, ...summary.parts, '.', ...added], failedCommand };
+    const added = failed && compare !== compareResponses ? [' ', ...failed] : [];
+    return { ...summary, parts: [start, ...summary.parts, '.', ...added] };
   }
   return { parts: [same] };
 }

@@ -2,7 +2,7 @@
 
 import type { TraceEvent } from '#engine';
 import { ofKind } from '../questions/run.ts';
-import { compareObjects, type Difference, keyedEntries } from './compare-objects.ts';
+import { compareObjects, type Difference } from './compare-objects.ts';
 
 export interface PodChange {
   readonly verb: 'added' | 'removed' | 'dropped' | 'stopped dropping' | 'set' | 'changed';
@@ -71,28 +71,6 @@ export function findLastingChanges(events: readonly TraceEvent[], stored: unknow
   );
 }
 
-/** Returns a copy of `after` without some changes. If several containers got one, all of them lose it. */
-export function undoChanges(changes: readonly PodChange[], before: unknown, after: unknown): unknown {
-  const paths = findChanges(before, after)
-    .filter((each) => changes.map(describeChange).includes(describeChange(each)))
-    .map(({ path }) => path);
-  return restorePaths(before, after, paths);
-}
-
-/** Restores all paths in one pass, because removing a list's item renames any others with its merge key. */
-function restorePaths(before: unknown, after: unknown, paths: PodChange['path'][], field = ''): unknown {
-  if (paths.some((path) => path.length === 0)) return before;
-  const entries = keyedEntries(after, field);
-  for (const key of new Set(paths.flatMap((path) => path.slice(0, 1)))) {
-    const subpaths = paths.filter(([first]) => first === key).map((path) => path.slice(1));
-    const value = restorePaths(keyedEntries(before, field).get(key), entries.get(key), subpaths, key);
-    if (value === undefined) entries.delete(key);
-    else entries.set(key, value);
-  }
-  if (entries.size === 0 && before === undefined) return undefined;
-  return Array.isArray(after ?? before) ? [...entries.values()] : Object.fromEntries(entries);
-}
-
 const findChanges = (before: unknown, after: unknown): PodChange[] =>
   nameDifferences(compareObjects(before, after));
 
@@ -159,7 +137,7 @@ export const describeChange = (change: PodChange): string =>
   `${change.verb} ${change.noun && 'the '}${describeSubject(change)}`;
 
 /** Names what changed, such as "label team=web". */
-export function describeSubject({ verb, noun, name, value }: PodChange): string {
+function describeSubject({ verb, noun, name, value }: PodChange): string {
   // A toleration without a key is named after its operator (see compare-objects.ts).
   if (noun === 'toleration' && name === 'Exists') return 'wildcard toleration';
   return `${noun && `${noun} `}${name}${value === undefined ? '' : `${verb === 'set' ? ' to ' : '='}${value}`}`;

@@ -8,12 +8,6 @@ export interface SentencePair {
   readonly sentence: readonly SentencePart[];
   /** The sentence to show when the reader presses "Original". */
   readonly without?: readonly SentencePart[];
-  /** The parts of the two sentences that the picture already shows, so that the card needn't repeat them. */
-  readonly captions?: readonly SentencePart[];
-  /** An extra sentence about a command that only fails with the edit. `compareRuns` sets it. */
-  readonly failedCommand?: readonly SentencePart[];
-  /** Whether `failedCommand` from `compareRuns` may be appended. Only a sentence from a picture sets this. */
-  readonly isOpen?: boolean;
 }
 
 /** Splits a sentence into parts. Text between `**` and `**` becomes a highlighted part. */

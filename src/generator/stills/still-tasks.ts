@@ -1,5 +1,5 @@
 /** Prepares the tasks of a step's card: the one that it opens with, and the goals' hints and answers. */
-import { GoalRow } from '../../browser/pictures/close-ups/goal.tsx';
+import { CardGoal } from '../../browser/pictures/close-ups/goal.tsx';
 import type { GoalHelp } from '../../browser/widgets/close-up/step-tasks.ts';
 import { goalsOf } from '../content/workshop/step-goals.ts';
 import { renderHtml } from './render-html.ts';
@@ -22,6 +22,6 @@ export async function prerenderTasks(step: string, first?: number, hint?: string
   if (first === undefined) return { firstTask: 'warm-up', goalHtml: '', help };
   const [goal, answer] = [goals[first - 1], answers[first - 1]];
   if (!goal || !answer || !hint) throw new Error(`content/steps/${step}.mdx: the card's goal needs a hint.`);
-  const goalHtml = renderHtml(GoalRow, { goal, scene: { subjects: [] }, isAttempt: false, isJudged: false });
+  const goalHtml = renderHtml(CardGoal, { goal });
   return { firstTask: answer.key, goalHtml, help };
 }

@@ -1,9 +1,8 @@
 import { exercisesOf } from '../../../src/generator/content/exercises.ts';
 import { bookSteps } from '../../../src/generator/content/steps.ts';
-import { solutions } from '../../../src/generator/content/workshop/goal-solutions.ts';
 import { cell } from '../cell-card.ts';
 import { chooseEditor } from '../choose-editor.ts';
-import { closeUpOf, goalOf, openGoal, setControl } from '../close-up-controls.ts';
+import { closeUpOf, setControl, solveGoal } from '../close-up-controls.ts';
 import { asReader, expect, test } from '../fixtures.ts';
 import { byMouse, doExercise } from '../hands.ts';
 
@@ -14,11 +13,8 @@ test('a reader can reach a step’s goal and solve its exercise, which “Your w
 }) => {
   await chooseEditor(page, 'codemirror');
   await page.goto('3-handoff/bind/');
-  const closeUp = await closeUpOf(page);
-  await openGoal(page);
-  for (const [name, value] of Object.entries(solutions['bind']?.[0] ?? {}))
-    await setControl(closeUp, name, value, 'mouse');
-  await expect(goalOf(page)).toContainText('Done');
+  await closeUpOf(page);
+  await solveGoal(page, 'bind');
   const [exercise] = exercisesOf({ steps: bookSteps().filter(({ name }) => name === 'bind') });
   await doExercise(cell(page, exercise?.cell ?? ''), byMouse);
   await page.goto('your-work/');
@@ -28,7 +24,7 @@ test('a reader can reach a step’s goal and solve its exercise, which “Your w
 test('a reader can reach the goal of an embedded close-up', async ({ page }) => {
   await page.goto('embed/bind/v3/');
   const closeUp = page.locator('figure[data-ready]');
-  for (const [name, value] of Object.entries(solutions['bind']?.[0] ?? {}))
+  for (const [name, value] of Object.entries({ cpu: '1200m', redisAfter: '0ms', fails: true }))
     await setControl(closeUp, name, value, 'keyboard');
   await expect(closeUp).toContainText('Done');
 });

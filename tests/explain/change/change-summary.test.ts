@@ -273,12 +273,12 @@ test('compareRuns names a kubectl command that the edit broke, but only if its e
       prints,
     });
   const [met, late] = [await waiting('5s', 'met'), await waiting('100ms', `error: ${error}`)];
-  const { sentence, without = [], failedCommand = [] } = compareRuns(met, late);
-  expect(textOf(failedCommand)).toBe(` [kubectl wait fails]: ${error}.`);
-  expect(textOf(sentence)).toContain(textOf(failedCommand));
+  const { sentence, without = [] } = compareRuns(met, late);
+  expect(textOf(sentence)).toContain(` [kubectl wait fails]: ${error}.`);
   expect(textOf(without)).not.toContain('fails');
-  expect(compareRuns(late, await waiting('200ms', `error: ${error}`)).failedCommand).toEqual([]);
-  expect(compareRuns(met, await waiting('100ms', 'hidden')).failedCommand).toEqual([]);
+  const later = await waiting('200ms', `error: ${error}`);
+  expect(textOf(compareRuns(late, later).sentence)).not.toContain('fails');
+  expect(textOf(compareRuns(met, await waiting('100ms', 'hidden')).sentence)).not.toContain('fails');
 });
 
 test('the summary gives the root cause of an exec that can’t start', async () => {
@@ -289,6 +289,6 @@ test('the summary gives the root cause of an exec that can’t start', async () 
     const { stdout, stderr } = await cluster.kubectl(`exec nginx -- ${command}`);
     return { events: cluster.trace.events, outputs: [{ kind: 'log', level: 'log', text: stdout + stderr }] };
   };
-  const { failedCommand = [] } = compareRuns(await executing('hostname'), await executing('ps'));
-  expect(textOf(failedCommand)).toBe(' [kubectl exec fails]: "ps": executable file not found in $PATH.');
+  const { sentence } = compareRuns(await executing('hostname'), await executing('ps'));
+  expect(textOf(sentence)).toContain(' [kubectl exec fails]: "ps": executable file not found in $PATH.');
 });

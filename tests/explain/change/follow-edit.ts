@@ -4,16 +4,14 @@ import { renderToString } from 'preact-render-to-string';
 import { vi } from 'vitest';
 import type { Cluster } from '#engine';
 import { createClock } from '../../../src/browser/pictures/clock/clock.ts';
-import { lastCaptionOf } from '../../../src/browser/pictures/close-ups/answer.ts';
 import { HEIGHT, WIDE } from '../../../src/browser/pictures/close-ups/close-up.ts';
 import { buildFocusedScene } from '../../../src/browser/pictures/close-ups/focused-scene.ts';
 import { buildScene, stopsOf } from '../../../src/browser/pictures/close-ups/scene.ts';
-import { Drawing } from '../../../src/browser/pictures/close-ups/stage.tsx';
+import { Caption, Drawing } from '../../../src/browser/pictures/close-ups/stage.tsx';
 import { type FollowedEdit, followEdit as follow } from '../../../src/browser/state/run/follow-edit.ts';
 import { Ticket } from '../../../src/browser/state/run/run-service.ts';
 import { type ContinueUntil, showOutcome } from '../../../src/explain/admission/startup/continue-cluster.ts';
 import type { ProgramUsage } from '../../../src/explain/admission/startup/observe.ts';
-import { withFindings } from '../../../src/explain/change/later-steps/edit-summary.ts';
 import { cellsIn, withEdits } from '../../../src/generator/content/mdx/mdx-cells.ts';
 import { type BookStep, bookSteps } from '../../../src/generator/content/steps.ts';
 import { readCardText } from '../../../src/generator/programs/card-files.ts';
@@ -21,7 +19,7 @@ import { closeUpOf } from '../../../src/generator/stills/still-close-up.ts';
 import { programOfText } from '../../../src/runtime/card-text.ts';
 import type { CellRuntime } from '../../../src/runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../src/runtime/sandbox/messages.ts';
-import { type DrawnCloseUp, draw, runText } from '../../browser/pictures/close-ups/play.ts';
+import { type DrawnCloseUp, draw, runText, textOf } from '../../browser/pictures/close-ups/play.ts';
 import { nodeStore } from '../../browser/state/run/node-sandbox.ts';
 
 export type TextEdit = readonly [text: string, replacement: string];
@@ -88,13 +86,11 @@ export interface PageAnswer extends FollowedEdit {
 
 /** Returns what a step's page shows when its card has this text. */
 export async function readPage(step: number, text: string): Promise<PageAnswer> {
-  const followed = await followText(step, text);
-  if (!followed) throw new Error('The edit has no Pod to follow.');
-  const edit = { ...followed, ...withFindings(followed, await followed.investigate(new Ticket())) };
-  const entries = [...edit.earlier, { step: 'Here', title: edit.hereTitle }, ...edit.later];
+  const edit = await followText(step, text);
+  if (!edit) throw new Error('The edit has no Pod to follow.');
   return {
     ...edit,
-    row: entries.length > 1 ? entries.map(({ step, title }) => `${step}: ${title}`) : [],
+    row: [...edit.earlier, ...edit.later].map(({ step, title }) => `${step}: ${title}`),
     picture: draw(await closeUpOf(stepAt(step).name), await runText(text), { program: text }),
   };
 }
@@ -113,5 +109,6 @@ export async function drawStep({ earlier, later, edited: { life } }: FollowedEdi
     ? renderToString(h(Drawing, { closeUp, scene, clock, width: WIDE, height: HEIGHT }))
     : '';
   const outlined = [...html.matchAll(/data-outlines="(.*?)"/g)].map(([, name]) => name);
-  return { html, outlined, caption: scene.stopped ?? lastCaptionOf(closeUp, scene) };
+  const caption = scene.stopped ?? textOf(renderToString(h(Caption, { closeUp, scene, clock })));
+  return { html, outlined, caption };
 }

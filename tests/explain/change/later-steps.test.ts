@@ -262,11 +262,11 @@ test('a collapsed list keeps the step where the Pod stops, and the selected step
   expect(pickUnfolded(later, later[4]).map(({ step }) => step)).toEqual([8, 13, 21, 22]);
 });
 
-test('followEdit says so if the Pod doesn’t get past the edited step', async () => {
+test('a Pod that doesn’t get past the edited step has a verdict, and no later steps', async () => {
   expect(await follow(9, ...suggestedEditsOf(9))).toMatchObject({
     verdict: 'nginx is rejected by no-privileged: No nginx here.',
     later: [],
-    notes: ['Your policy sees image “nginx”, and rejects the Pod.', 'It doesn’t get past this step.'],
+    notes: ['Your policy sees image “nginx”, and rejects the Pod.'],
   });
 });
 
@@ -299,4 +299,12 @@ test('if a policy that’s meant for risky also rejects nginx, the verdict says 
     ["--image nginx'));", "--image nginx'));\nawait cluster.kubectl('create -f risky.yaml');"],
   );
   expect(edit?.verdict).toMatch(/^Your nginx is rejected\. risky is rejected by no-privileged/);
+});
+
+test.each<[string, number, TextEdit, boolean]>([
+  ['a command, and the Pod fares as before', 1, ['--image nginx', '--image nginx --labels a=b'], true],
+  ['a command, and the Pod fails', 1, ['--image nginx', '--image ngnix'], false],
+  ['the Pod', 7, inWebhook("metadata.labels.a = 'b'"), false],
+])('`isVerdictIdle` if the step draws %s', async (_, step, edit, isIdle) => {
+  expect((await follow(step, edit)).isVerdictIdle).toBe(isIdle);
 });

@@ -3,7 +3,7 @@ import { Cluster } from '#engine';
 import { describeRenamedPod } from '../../../src/explain/change/renamed-pod.ts';
 
 test.each([
-  ['/metadata/name', ['The Pod is ', { mark: 'now called web' }, ', so the program can’t find it as nginx.']],
+  ['/metadata/name', 'The Pod is now called web, so the program can’t find it as nginx.'],
   ['/spec/containers/0/name', undefined],
 ])('describeRenamedPod reports a renamed Pod, but not a renamed container: %s', async (path, sentence) => {
   const cluster = new Cluster({

@@ -16,8 +16,8 @@ test('a ready nginx without workers doesn’t count as working, and the request 
   const page = await readPage(7, editCard(7, inWebhook(DROP_SETGID)));
   expect(page).toMatchObject({
     verdict: NO_WORKERS,
-    row: ['Here: Your webhook drops SETGID', '21: It has fewer privileges', '23: It still counts as ready'],
-    notes: ['If your webhook hadn’t dropped the capability SETGID, nginx would work.', SETGID_ERROR],
+    row: ['21: It has fewer privileges', '23: It still counts as ready'],
+    notes: [SETGID_ERROR],
   });
   expect((await drawStep(page, 23)).outlined).toEqual(['status']);
   expect(ofKind(page.edited.life.run.events, 'port.opened', 'traffic.sent')).toEqual([]);

@@ -44,19 +44,18 @@ test('a webhook’s limits rule out the score’s favorite', async () => {
   const { verdict, row, notes, picture } = await runTogether(14, { 7: suggestedEditsOf(7), 14: favorNode2 });
   expect(verdict).toBe('nginx still runs on node-1. It answers on port 80.');
   expect(row).toEqual([
-    '7: Your webhook adds a limit',
+    '7: Your webhook adds limits',
     '8: The limits become requests',
     '13: node-2 is too small',
-    'Here: node-1 still wins',
     '21: Linux enforces the limits',
   ]);
-  expect(notes).toEqual(['Without your webhook’s limit cpu=1500m, nginx would go to node-2.']);
+  expect(notes).toEqual([]);
   expect(picture.caption).toBe(NEVER_ASKED);
 });
 
 test('step 14 lists the webhook whose label the score reads', async () => {
   const page = await runTogether(14, labelAndScore);
-  expect(page.row).toEqual(['7: Your webhook adds a label', 'Here: node-2 is chosen', ...ON_NODE_2]);
+  expect(page.row).toEqual(['7: Your webhook adds a label', ...ON_NODE_2]);
   expect(page.picture.caption).toMatch(/^node-2 beats node-1 .* thanks to your plugin/);
   expect((await drawStep(page, 7)).outlined).toEqual(['yours.example.com']);
 });
@@ -64,13 +63,13 @@ test('step 14 lists the webhook whose label the score reads', async () => {
 test('step 7 lists the score that reads the webhook’s label', async () => {
   const page = await runTogether(7, labelAndScore);
   expect(page.verdict).toBe('nginx now runs on node-2. It answers on port 80.');
-  expect(page.row).toEqual(['Here: Your webhook adds a label', '14: node-2 is chosen', ...ON_NODE_2]);
+  expect(page.row).toEqual(['14: node-2 is chosen', ...ON_NODE_2]);
   expect((await drawStep(page, 14)).caption).toContain('thanks to your plugin');
 });
 
 test('a filter rules out the score’s favorite', async () => {
   const { row, earlier, picture } = await runTogether(14, { 13: [["'broken'", "'ssd'"]], 14: favorNode2 });
-  expect(row).toEqual(['13: node-2 is ruled out', 'Here: node-1 still wins']);
+  expect(row).toEqual(['13: node-2 is ruled out']);
   expect(earlier[0]?.detail).toBe('Your filter rules out node-2. node-2 had a bad disk.');
   expect(picture.caption).toBe(NEVER_ASKED);
 });
@@ -80,7 +79,7 @@ test('the policy rejects a container that the webhook made privileged', async ()
     7: [inWebhook('nginx.securityContext = { privileged: true }')],
   });
   expect(verdict).toMatch(/^nginx is rejected by no-privileged/);
-  expect(row).toEqual(['7: Your webhook sets privileged', 'Here: A rule rejects the Pod']);
+  expect(row).toEqual(['7: Your webhook sets privileged']);
   expect(picture.caption).toMatch(/^no-privileged .* rejects nginx/);
 });
 
@@ -96,7 +95,7 @@ test('harmless rules are called under their own names, and only listed if they c
     'filter Yours',
     'score YourScore',
   ]);
-  expect(row).toEqual(['7: Your webhook adds a label', 'Here: This step']);
+  expect(row).toEqual(['7: Your webhook adds a label']);
   expect(notes).toEqual([]);
 });
 
@@ -104,16 +103,8 @@ test('with all four warm-ups, the page names the rules that were never called', 
   const warmUps = Object.fromEntries(stepRules.map(({ step }) => [step, suggestedEditsOf(step)]));
   const { verdict, row, notes } = await runTogether(14, warmUps);
   expect(verdict).toMatch(/^nginx is rejected by no-privileged/);
-  expect(row).toEqual([
-    '7: Your webhook adds limits',
-    '9: A rule rejects the Pod',
-    'Here: It never gets here',
-  ]);
-  expect(notes).toEqual([
-    expect.stringMatching(/^Your webhook added .* would end up the same way/),
-    'It doesn’t get past step 9.',
-    'Your filter and your score were never called for nginx.',
-  ]);
+  expect(row).toEqual(['7: Your webhook adds limits', '9: A rule rejects the Pod']);
+  expect(notes).toEqual(['Your filter and your score were never called for nginx.']);
 });
 
 test('a node selector on step 7 finds the label that step 13 draws', async () => {
@@ -146,111 +137,41 @@ test.each([
   expect(notes.join()).toContain('never called');
 });
 
-test('a policy that allows the Pod credits the webhook’s label', async () => {
-  const { row, notes } = await runTogether(9, {
-    7: [inWebhook("nginx.env = [{ name: 'A' }]; metadata.labels = { tier: 'db' }")],
+test('a note says what a policy saw of the webhook’s changes', async () => {
+  const { notes } = await runTogether(9, {
+    7: [inWebhook("metadata.labels = { tier: 'db' }")],
     9: [['!object.spec', "'tier' in object.metadata.labels || object.spec"]],
   });
-  expect(row).toEqual([
-    '7: Your webhook adds a label',
-    'Here: Your policy allows it',
-    '20: The container gets A',
-  ]);
-  expect(notes).toEqual([
-    'Without your webhook’s label tier=db, your policy would fail and reject the Pod.',
-    'Your policy sees the label tier=db, and allows the Pod.',
-  ]);
+  expect(notes).toEqual(['Your policy sees the label tier=db, and allows the Pod.']);
 });
 
-const requireLabel = (test: string): TextEdit => ['!object.spec', `(${test}) && !object.spec`];
-const HAS_OWNER = requireLabel("'owner' in object.metadata.labels");
-const ADD_OWNER = "metadata.labels.owner = 'node-1';";
-const WITHOUT_OWNER = 'Without your webhook’s label owner=node-1,';
-
-test.each<[string, number, string, TextEdit[], string]>([
+test.each([
   [
-    'a policy allows a Pod that fails later',
-    9,
-    `${ADD_OWNER} spec.nodeSelector = { pool: 'general' }`,
-    [HAS_OWNER],
-    'Without its label owner=node-1, your policy would reject the Pod.',
+    "spec.containers.push({ name: 'cache', image: 'redis' }); nginx.resources = { limits: { cpu: '1' } }",
+    'object.spec.containers.all(c, has(c.resources.limits))',
+    'no limits in the container cache',
   ],
   [
-    'a policy has nothing to audit',
-    9,
-    ADD_OWNER,
-    [HAS_OWNER, ['[Deny]', '[Audit]']],
-    `${WITHOUT_OWNER} your policy would audit the Pod.`,
+    "spec.volumes.push({ name: 'logs', hostPath: { path: '/var/log' } })",
+    'object.spec.volumes.all(v, !has(v.hostPath))',
+    'Your policy sees the hostPath in the volume logs',
   ],
-  [
-    'either of two labels satisfies a policy',
-    9,
-    ADD_OWNER,
-    [requireLabel("'owner' in object.metadata.labels || 'team' in object.metadata.labels")],
-    'Without these changes, your policy would reject the Pod.',
-  ],
-  [
-    'a filter rules out a node that would have lost',
-    13,
-    ADD_OWNER,
-    [["'broken'", "'hdd' && pod.metadata.labels.owner"]],
-    `${WITHOUT_OWNER} your filter would allow node-3.`,
-  ],
-  [
-    'a score backs the node that would have won',
-    14,
-    ADD_OWNER,
-    [['=== favorite', '=== pod.metadata.labels.owner']],
-    `${WITHOUT_OWNER} your score would prefer no node.`,
-  ],
-])('the webhook gets the credit if %s', async (_, step, line, edits, note) => {
-  const { notes } = await runTogether(step, { 7: [inWebhook(line)], [step]: edits });
-  expect(notes.join(' ')).toContain(note);
-});
-
-test('a rejection is blamed on the webhook’s container, and not on the limit that the policy also read', async () => {
-  const { row, notes } = await runTogether(9, {
-    7: [
-      inWebhook(
-        "spec.containers.push({ name: 'cache', image: 'redis' }); nginx.resources = { limits: { cpu: '1' } }",
-      ),
-    ],
-    9: [['!object.spec', 'object.spec.containers.all(c, has(c.resources.limits)) && !object.spec']],
+])('a note names the part of the Pod that a policy rejects: %s', async (line, check, note) => {
+  const { notes } = await runTogether(9, {
+    7: [inWebhook(line)],
+    9: [['!object.spec', `${check} && !object.spec`]],
   });
-  expect(row[0]).toBe('7: Your webhook adds a container');
-  expect(notes[0]).toBe(
-    'Without your webhook’s container cache, your policy would allow the Pod, and nginx would run on node-1.',
-  );
-  expect(notes[1]).toContain('no limits in the container cache');
+  expect(notes[0]).toContain(note);
 });
 
-test('a toleration gets the credit for opening the control plane, whose taint is drawn', async () => {
+test('a toleration opens the control plane, whose taint is drawn', async () => {
   const page = await runTogether(14, {
     7: [inWebhook("spec.tolerations.push({ operator: 'Exists' }); nginx.env = [{ name: 'A' }]")],
     14: [["'none'", "'control-plane'"]],
   });
-  expect(page.notes).toEqual(['Without your webhook’s wildcard toleration, nginx would go to node-1.']);
+  expect(page.verdict).toMatch(/^nginx now runs on control-plane/);
   // Two nodes have a taint, and each has three bricks, because the plugin's weight is 3.
   expect((await drawStep(page, 14)).html.match(/Taint OK/g)).toHaveLength(6);
-});
-
-test('a rejection is blamed on the webhook’s volume, along with the mount that needs it', async () => {
-  const { notes } = await runTogether(9, {
-    7: [
-      inWebhook(`spec.volumes.push({ name: 'logs', hostPath: { path: '/var/log' } });
-nginx.volumeMounts.push({ name: 'logs', mountPath: '/logs' })`),
-    ],
-    9: [['!object.spec', 'object.spec.volumes.all(v, !has(v.hostPath)) && !object.spec']],
-  });
-  expect(notes[0]).toBe(
-    'Without your webhook’s volume logs and mount logs, your policy would allow the Pod, and nginx would run on node-1.',
-  );
-  expect(notes[1]).toMatch(/^Your policy sees the hostPath in the volume logs/);
-});
-
-test('a webhook isn’t suspected if the score alone moves the Pod', async () => {
-  const { notes } = await runTogether(14, { 7: [inWebhook("nginx.env = [{ name: 'A' }]")], 14: favorNode2 });
-  expect(notes[0]).toMatch(/Without these changes, nginx would end up the same way\.$/);
 });
 
 test('a filter’s reason is in the singular for one node', async () => {

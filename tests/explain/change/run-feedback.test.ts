@@ -10,30 +10,50 @@ import {
 } from '../../../src/explain/change/run-feedback.ts';
 
 const [exercise, authored, outputChange] = [['Solved.'], ['Authored.'], ['Two lines differ.']];
-const picture = { sentence: ['Drawn.'], without: ['The book’s caption.'], captions: ['Drawn.'] };
-const comparison = { sentence: ['With.'], without: ['Without.'], failedCommand: [' A command fails.'] };
+const verdict = { text: 'nginx is rejected.', notes: ['A note.'] };
+const comparison = { sentence: ['With.'], without: ['Without.'] };
+const [done, nearMiss] = [true, false].map((isDone) => ({ isDone, message: 'A message.' }));
 const [hint, consequence, admissionAdvice] = ['A hint.', 'It stays Pending.', 'Use has().'];
 
 test.each<[string, FeedbackFacts, Partial<RunFeedback>]>([
-  ['says nothing without facts', {}, { sentence: [], without: [], advice: undefined, isAnswered: false }],
-  ['puts an exercise first', { exercise, authored, picture, comparison }, { sentence: exercise }],
-  ['prefers the author to the picture', { authored, picture }, { sentence: authored, isAnswered: true }],
-  ['prefers the picture to a comparison', { picture, comparison }, { ...picture, isAnswered: true }],
+  ['says nothing without facts', {}, { sentence: [], without: [], notes: [], advice: undefined }],
+  ['puts an exercise first', { exercise, authored, comparison, isFileRefused: true }, { sentence: exercise }],
   [
-    'adds a failed command to a picture’s open sentence',
-    { picture: { ...picture, isOpen: true }, comparison },
-    { sentence: ['Drawn.', ' A command fails.'] },
+    'says nothing but the finding when a goal is done',
+    { task: done, authored, verdict, admissionAdvice, isFileRefused: true },
+    { sentence: [{ mark: '✓ Done.' }, ' ', 'A message.'], notes: [], advice: undefined },
   ],
   [
-    'prefers a comparison to the output’s change',
-    { comparison, outputChange },
-    { sentence: ['With.'], without: ['Without.'], isCompared: true, isAnswered: false },
+    'says what the warm-up did when it’s done',
+    { task: { isDone: true, message: undefined }, authored, verdict },
+    { sentence: [{ mark: '✓ Done.' }, ' ', 'Authored.'] },
+  ],
+  [
+    'prefers a near miss to the verdict',
+    { task: nearMiss, authored, verdict },
+    { sentence: [{ mark: 'Not yet.' }, ' ', 'A message.'] },
+  ],
+  [
+    'leaves a refused file to its marked line',
+    { task: nearMiss, verdict, isFileRefused: true },
+    { sentence: [] },
+  ],
+  ['prefers the author to the verdict', { authored, verdict }, { sentence: authored }],
+  [
+    'prefers the verdict to a comparison, which still describes the original',
+    { verdict, comparison },
+    { sentence: [verdict.text], notes: verdict.notes, without: ['Without.'] },
+  ],
+  [
+    'falls back on a comparison if the verdict only has notes',
+    { verdict: { ...verdict, text: undefined }, comparison, outputChange },
+    { sentence: ['With.'], notes: verdict.notes, isCompared: true },
   ],
   ['falls back on the output’s change', { outputChange }, { sentence: outputChange, isCompared: false }],
   [
-    'describes the original with the comparison if the picture doesn’t',
-    { authored, picture: { sentence: ['It crashes.'] }, comparison },
-    { without: ['Without.'] },
+    'shows a placeholder for a pending verdict',
+    { verdict: 'pending', comparison },
+    { sentence: ['Checking how your Pod ends up…'], isPending: true },
   ],
   [
     'shows a placeholder for a pending comparison',
@@ -41,21 +61,16 @@ test.each<[string, FeedbackFacts, Partial<RunFeedback>]>([
     { sentence: ['Comparing with the run without your change…'], isPending: true, isCompared: false },
   ],
   [
-    'shows an answer while the comparison is pending',
-    { comparison: 'pending', picture },
-    { sentence: ['Drawn.'], isPending: true },
-  ],
-  [
     'reports a failed comparison',
     { comparison: 'failed', outputChange },
     { sentence: [expect.stringContaining("Couldn't compare")], isPending: false },
   ],
-  ['puts a hint before other advice', { hint, consequence, admissionAdvice, picture }, { advice: hint }],
+  ['puts a hint before other advice', { hint, consequence, admissionAdvice, verdict }, { advice: hint }],
   ['says what Kubernetes did after an error', { consequence, admissionAdvice }, { advice: consequence }],
-  ['leaves that to the picture', { consequence, admissionAdvice, picture }, { advice: undefined }],
+  ['leaves that to the verdict', { consequence, admissionAdvice, verdict }, { advice: undefined }],
   [
-    'shows advice on admission next to the picture',
-    { admissionAdvice, picture },
+    'shows advice on admission next to the verdict',
+    { admissionAdvice, verdict },
     { advice: admissionAdvice },
   ],
 ])('chooseFeedback %s', (_, facts, expected) => {
@@ -68,10 +83,10 @@ test('a card’s result only has the facts about its own run, whenever they arri
   runs.showResult({ run: 1, code: '', outputs: [] });
   runs.addFacts(1, { hint });
   const first = runs.result.value;
-  runs.addFacts(2, { picture });
+  runs.addFacts(2, { outputChange });
   expect(runs.result.value).toBe(first);
   runs.showResult({ run: 2, code: '', outputs: [] });
   runs.addFacts(1, { comparison });
   runs.addFacts(2, { authored });
-  expect(runs.result.value).toEqual({ run: 2, code: '', outputs: [], picture, authored });
+  expect(runs.result.value).toEqual({ run: 2, code: '', outputs: [], outputChange, authored });
 });

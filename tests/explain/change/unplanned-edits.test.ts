@@ -97,7 +97,7 @@ test('a Pod that stops before the edited step gets a button and a picture for th
     'spec:',
     'spec:\n  volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]',
   ]);
-  expect(page.row).toEqual(['13: No node fits', 'Here: It never gets here']);
+  expect(page.row).toEqual(['13: No node fits']);
   expect((await drawStep(page, 13)).outlined).toContain('node-1 VolumeRestrictions');
 });
 
@@ -129,23 +129,9 @@ test('a GPU limit is copied in step 8’s picture, and step 13’s nodes have no
 
 test('a policy’s warning is reported and drawn in step 11', async () => {
   const page = await edit(9, ...suggestedEditsOf(9), ['[Deny]', '[Warn]']);
-  expect(page.row).toEqual(['Here: Your policy warns', '11: The answer has a warning']);
+  expect(page.row).toEqual(['11: The answer has a warning']);
   expect(page.later[0]?.detail).toBe('It says: No nginx here.');
   expect((await drawStep(page, 11)).outlined).toEqual(['warning']);
-});
-
-test.each([
-  ["spec.nodeName = 'node-3'", 'sets nodeName'],
-  ["spec.nodeSelector = { disk: 'ssd' }", 'adds a node selector'],
-  ["spec.nodeSelector = { disk: 'ssd' }; spec.hostname = 'A_'", 'sets hostname'],
-  ["spec.nodeName = 'node-1'; nginx.livenessProbe = { httpGet: { port: 81 } }", 'sets livenessProbe'],
-  ['nginx.securityContext = { runAsGroup: 5, readOnlyRootFilesystem: true }', 'sets readOnlyRootFilesystem'],
-  ["nginx.envFrom = [{ secretRef: { name: 'none' } }]", 'sets envFrom'],
-  ["spec.tolerations.unshift({ key: 'a', operator: 'Exists' })", 'makes several changes'],
-])('the row names the webhook’s change that decides the Pod’s fate, if one does: %s', async (line, title) => {
-  const others =
-    "metadata.labels.a = 'b'; nginx.env = [{ name: 'A' }]; nginx.resources = { limits: { cpu: '500m' } };";
-  expect((await edit(7, inWebhook(others + line))).hereTitle).toBe(`Your webhook ${title}`);
 });
 
 test('a sidecar in front of nginx isn’t compared with nginx', async () => {
@@ -162,7 +148,7 @@ test('step 7 draws a rejection in round 2 at the plugin that rejects', async () 
   expect((await drawStep(page, 7)).html).toContain('round 2: rejected');
 });
 
-test('the row and the card say what an edited policy saw, and what it decided', async () => {
+test('a note and the comparison say what an edited policy saw, and what it decided', async () => {
   const text = editCard(9, ['has(c.securityContext) &&', "c.image.endsWith(':latest') &&"]);
   expect((await readPage(9, text)).notes[0]).toBe(
     'Your policy sees image “nginx”, and allows the Pod. That image has no tag, so node-1 runs nginx:latest.',
@@ -173,29 +159,9 @@ test('the row and the card say what an edited policy saw, and what it decided', 
   });
 });
 
-test.each<[number, TextEdit, boolean]>([
-  [13, ["node.labels['disk'] === 'broken'", 'node.pods.length > 0'], true],
-  [14, ['node.name === favorite ? 100 : 0', 'node.requested.milliCpu'], true],
-  [14, ["'none'", "'node-2'"], false],
-  [14, ['node.name === favorite', "node.labels.disk === 'tape'"], false],
-  [14, ['weight: 1', 'weight: 2'], false],
-])(
-  'step %i only mentions its empty nodes if an edited plugin reads their load, and treats them alike: %s',
-  async (step, change, isMentioned) => {
-    const { notes } = await edit(step, change);
-    expect(/no Pods yet.* workbench/.test(notes.join())).toBe(isMentioned);
-  },
-);
-
-test('step 1 shows a namespace and a Service, and notices that the Service’s port is closed', async () => {
-  const { picture, notes } = await edit(1, [
-    '--image nginx',
-    '--image nginx -n default --port 8080 --expose',
-  ]);
+test('step 1 shows a namespace and a Service', async () => {
+  const { picture } = await edit(1, ['--image nginx', '--image nginx -n default --port 8080 --expose']);
   expect(picture.caption).toContain('default in the URL and a Service');
-  expect(notes).toContain(
-    'The Service nginx sends requests to port 8080, but in this run, nginx listens on port 80.',
-  );
 });
 
 test('an init container’s image isn’t called the second if it’s the only one pulled', async () => {
@@ -203,10 +169,9 @@ test('an init container’s image isn’t called the second if it’s the only o
   expect(row).toContain('19: Only redis is pulled');
 });
 
-test('the verdict, the row and the caption report PodSecurity’s warning', async () => {
-  const { verdict, hereTitle, picture } = await edit(9, ['enforce=privileged', 'warn=restricted']);
+test('the verdict and the caption report PodSecurity’s warning', async () => {
+  const { verdict, picture } = await edit(9, ['enforce=privileged', 'warn=restricted']);
   expect(verdict).toBe('nginx still runs on node-1. PodSecurity warns about it.');
-  expect(hereTitle).toBe('PodSecurity warns');
   expect(picture.caption).toBe('PodSecurity allows nginx, but warns that it would fail “restricted”.');
 });
 
@@ -216,16 +181,11 @@ test('the verdict reports a warning Event, and a note quotes it', async () => {
   expect(notes.join()).toContain('Unable to retrieve some image pull secrets');
 });
 
-test('a note has the part of an error that the verdict has no room for', async () => {
-  const { notes } = await edit(8, ['image: nginx', 'image: nginx\n    imagePullPolicy: always']);
-  expect(notes[0]).toBe('The error goes on: supported values: "Always", "IfNotPresent", "Never".');
-});
-
 test('the verdict names the cause of a CEL error, and doesn’t quote the expression', async () => {
   const check = "object.spec.containers.all(c, c.resources.limits.memory != '')";
   const { verdict, notes } = await edit(9, ['!object.spec', `${check} && !object.spec`]);
   expect(verdict).toBe('nginx is rejected by no-privileged: no such key: limits.');
-  expect(notes).toEqual(['It doesn’t get past this step.']);
+  expect(notes).toEqual([]);
 });
 
 test.each<[number, string, string, string]>([

@@ -8,12 +8,9 @@ import type { Pod } from '#engine';
 import { StartupReason } from '../../../src/browser/pictures/close-ups/steps/admission/startup-reason.tsx';
 import type { FollowedEdit } from '../../../src/browser/state/run/follow-edit.ts';
 import { watchPod } from '../../../src/explain/admission/startup/watch-pod.ts';
-import { describePodFailure } from '../../../src/explain/change/failure-sentence.ts';
 import { columnsOf } from '../../../src/explain/questions/pod-columns.ts';
-import type { Run } from '../../../src/explain/questions/run.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
 import type { Cause } from '../../../src/explain/why/causes/cause.ts';
-import { findPodFailure } from '../../../src/explain/why/causes/diagnose-run.ts';
 import { openCard } from '../../browser/widgets/close-up/open-card.ts';
 import { followEdit, inWebhook, type TextEdit } from '../change/follow-edit.ts';
 import { pastedInput } from '../story/manifests.ts';
@@ -22,8 +19,6 @@ import { explain } from './objects.ts';
 interface BrokenPod {
   readonly container?: object;
   readonly spec?: object;
-  /** The Pod is only waiting, which a card's short run can't tell from a slow start. */
-  readonly isStall?: true;
   /** Mutate runs a Pod on a cluster that has the nodes, objects and images that it asks for. */
   readonly needsCluster?: true;
 }
@@ -38,7 +33,7 @@ const helper = (fields: object): object => ({
 });
 const needsCluster = true;
 
-/** Each Pod's title, its cause, the words in which the card and the verdict must name it, and its fields. */
+/** Each Pod's title, its cause, the words in which the verdict must name it, and its fields. */
 const brokenPods: [string, Cause['kind'], RegExp, BrokenPod][] = [
   [
     'a liveness probe on the wrong port',
@@ -70,13 +65,13 @@ const brokenPods: [string, Cause['kind'], RegExp, BrokenPod][] = [
     'a readiness probe on the wrong port',
     'probe refused',
     /its readiness probe/,
-    { container: { readinessProbe: CLOSED }, isStall: true },
+    { container: { readinessProbe: CLOSED } },
   ],
   [
     'a readiness probe for a missing page',
     'probe status',
     /its readiness probe/,
-    { container: { readinessProbe: { httpGet: { port: 80, path: '/up' } } }, isStall: true },
+    { container: { readinessProbe: { httpGet: { port: 80, path: '/up' } } } },
   ],
   ['a Pod-level memory limit of 256m', 'memory unit', /256m.*256Mi/, { spec: memory('256m') }],
   ['too little memory for the sandbox', 'out of memory', /memory limit/, { container: memory('1Mi') }],
@@ -109,12 +104,7 @@ const brokenPods: [string, Cause['kind'], RegExp, BrokenPod][] = [
     /helper.* code 2/,
     { spec: { ...NEVER, ...helper(script('exit 2')) } },
   ],
-  [
-    'an endless init container',
-    'initializing',
-    /helper/,
-    { spec: helper({ image: 'nginx' }), isStall: true },
-  ],
+  ['an endless init container', 'initializing', /helper/, { spec: helper({ image: 'nginx' }) }],
   ['runAsNonRoot', 'root image', /run as root/, { spec: { securityContext: { runAsNonRoot: true } } }],
   ['a short deadline', 'turned away', /deadline/, { spec: { ...NEVER, activeDeadlineSeconds: 5 } }],
   [
@@ -168,12 +158,6 @@ const brokenPods: [string, Cause['kind'], RegExp, BrokenPod][] = [
 const follow = async (step: number, ...edits: TextEdit[]): Promise<FollowedEdit> =>
   (await followEdit(step, ...edits)) as FollowedEdit;
 
-function readCardSentence(run: Run): string {
-  const failure = findPodFailure(run);
-  const parts = failure ? describePodFailure(failure, run) : [];
-  return parts.map((part) => (typeof part === 'string' ? part : part.mark)).join('');
-}
-
 const askWhy = ({ edited: { life } }: FollowedEdit): Promise<Cause> =>
   explain([...objectsAt(life.run, life.run.events.length).values()], life.last);
 
@@ -194,7 +178,6 @@ for (const [index, [title, kind, words, broken]] of brokenPods.entries())
     const edit = await follow(7, change);
     expect(edit.verdict).toMatch(words);
     await expectTerminalToAgree(change, edit);
-    expect(readCardSentence(edit.edited.life.run)).toMatch(broken.isStall ? /^$/ : words);
     expect((await askWhy(edit)).kind).toBe(kind);
     // Otherwise, the story would assume that the missing objects and images exist.
     const without = ['Secret', 'ConfigMap', 'registry'];
@@ -207,10 +190,9 @@ for (const [index, [title, kind, words, broken]] of brokenPods.entries())
     expect(renderToString(h(StartupReason, { startups })).replace(/<.*?>/g, '')).toMatch(words);
   });
 
-test('the verdict, the card and `why` blame a Filter plugin that throws', async () => {
+test('the verdict and `why` blame a Filter plugin that throws', async () => {
   const edit = await follow(13, ["['disk'] === 'broken'", "['disk'].startsWith('hdd')"]);
   expect(edit.verdict).toBe('nginx gets no node: the plugin Yours failed, so the Pod stays Pending.');
-  expect(readCardSentence(edit.edited.life.run)).toBe(edit.verdict);
   expect((await askWhy(edit)).kind).toBe('plugin failed');
 });
 

@@ -2,7 +2,6 @@
 import type { ComponentChildren } from 'preact';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import type { Run } from '../../../explain/questions/run.ts';
-import type { PodFailure } from '../../../explain/why/causes/diagnose-run.ts';
 import type { Stop as ClockStop } from '../clock/clock.ts';
 import type { Tone } from '../shapes/tone.ts';
 import type { Places } from './settings.ts';
@@ -49,12 +48,6 @@ export interface CloseUp<Facts = unknown> {
   findStopEvents?(run: Run, subject: string, facts: Facts, view?: string): StopEvents;
   /** Whether the picture is about several Pods, so that the terminal doesn't depend on one being stored. */
   readonly hasManyPods?: boolean;
-  /** Whether the last stop shows this failure and its reason. If it doesn't, the card adds them. */
-  showsFailure?(facts: Facts, failure: PodFailure): boolean;
-  /** Whether the last caption reports a failed command. If not, the card reports it after a run. */
-  readonly showsCommandFailures?: boolean;
-  /** A second sentence for the card, with a reason that the last caption has no room for. */
-  reason?(facts: Facts): readonly string[] | undefined;
   /** A sentence that says why the Pod never went through this step. */
   skipped?(run: Run, subject: string): string | undefined;
   /** The name shown above the picture for the unedited run. Defaults to “Your nginx.” */
@@ -126,7 +119,7 @@ export interface Goal<Facts> {
   readonly needsWorkingPods?: boolean;
   isMet(facts: Facts): boolean;
   /**
-   * The success message after "Done:". It must only state what the run shows, so use a function if there are
+   * The success message after "Done". It must only state what the run shows, so use a function if there are
    * several ways to meet the goal.
    */
   readonly finding: string | ((facts: Facts) => string);

@@ -1,6 +1,4 @@
-/**
- * Shows a goal, with a hint or a success message. It appears in a step's card, or above an embed's picture.
- */
+/** Shows a goal: in a step's card, or with its hint or success message in an embed or on a workbench. */
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
@@ -46,10 +44,7 @@ export function GoalRow({
       data-met={isMet || undefined}
       data-reached={isReached || undefined}
     >
-      <svg viewBox="0 0 32 32" aria-hidden="true">
-        <circle cx="16" cy="16" r="15" />
-        <path d={isReached ? 'm9.5 16.5 4.5 4.5 8.5-9.5' : 'M11 24V9h11l-3 4 3 4H11'} />
-      </svg>
+      <GoalIcon isReached={isReached} />
       <p aria-live="polite" aria-atomic="true">
         <span>{isMet ? 'Done:' : isReached ? 'Goal reached earlier:' : 'Goal:'}</span>{' '}
         {isMet ? findingOf(goal, scene) : goal?.text}{' '}
@@ -64,6 +59,31 @@ export function GoalRow({
     </div>
   );
 }
+
+const GoalIcon = ({ isReached }: { readonly isReached: boolean | undefined }): ComponentChildren => (
+  <svg viewBox="0 0 32 32" aria-hidden="true">
+    <circle cx="16" cy="16" r="15" />
+    <path d={isReached ? 'm9.5 16.5 4.5 4.5 8.5-9.5' : 'M11 24V9h11l-3 4 3 4H11'} />
+  </svg>
+);
+
+interface CardGoalProps {
+  readonly goal: Goal<unknown>;
+  /** Whether the card's current run meets the goal, and whether any run has. */
+  readonly isMet?: boolean;
+  readonly isReached?: boolean;
+}
+
+/** The goal at the top of a step's card. The card's result says how a run does on it. */
+export const CardGoal = ({ goal, isMet, isReached }: CardGoalProps): ComponentChildren => (
+  <div class="close-up-goal" data-tone="good" data-reached={isReached || undefined}>
+    <GoalIcon isReached={isReached} />
+    <p>
+      <span>{isReached && !isMet ? 'Goal reached earlier:' : 'Goal:'}</span> {goal.text}{' '}
+      <span>{goal.idea && <TextWithCode of={goal.idea} />}</span>
+    </p>
+  </div>
+);
 
 /**
  * Tracks whether the reader has edited the program since the goal appeared, which enables hints. Call

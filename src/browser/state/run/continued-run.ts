@@ -10,7 +10,7 @@ import type { RunRequest } from './run.ts';
 import type { Ticket } from './run-service.ts';
 
 /** A module that runs before the program, and notes its clusters and whether it asks for random numbers. */
-const buildCollector = (experiment: string): string => `import { host, patchBetween } from '#engine';
+const COLLECTOR = `import { host } from '#engine';
 export const clusters = [];
 export const usage = { usesRandom: false };
 export const { random } = Math;
@@ -22,22 +22,18 @@ const { clusterCreated } = host;
 host.clusterCreated = (cluster, options) => {
   clusters.push(cluster);
   usage.options = options;
-  ${experiment}
   clusterCreated(cluster, options);
 };`;
 
-/**
- * Returns the program with a new entry file, which runs the old entry and then continues its last cluster.
- * @param experiment code that runs for each new cluster, with `options`, `usage` and `patchBetween` in scope
- */
-export function withContinuation({ files, entry }: Program, until: ContinueUntil, experiment = ''): Program {
+/** Returns the program with a new entry file, which runs the old entry and then continues its last cluster. */
+export function withContinuation({ files, entry }: Program, until: ContinueUntil): Program {
   const main = `import { clusters, random, usage } from './one-pod-clusters.ts';
 import './${entry}';
 const { showOutcome } = await ${CHUNK_LOADER}('${CONTINUE}');
 await showOutcome(clusters.at(-1), ${JSON.stringify(until)}, usage);
 Math.random = random;`;
   return {
-    files: { ...files, 'one-pod-clusters.ts': buildCollector(experiment), 'one-pod-continue.ts': main },
+    files: { ...files, 'one-pod-clusters.ts': COLLECTOR, 'one-pod-continue.ts': main },
     entry: 'one-pod-continue.ts',
   };
 }

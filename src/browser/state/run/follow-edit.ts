@@ -3,22 +3,14 @@
  * program, lets both clusters keep running, and compares what happens to the Pod.
  */
 
-import { PLUGIN_COMMENT } from '../../../explain/bring/wrappers.ts';
-import { findCauses } from '../../../explain/change/later-steps/causes.ts';
-import {
-  compareLives,
-  type EditSummary,
-  type Findings,
-} from '../../../explain/change/later-steps/edit-summary.ts';
+import { compareLives, type EditSummary } from '../../../explain/change/later-steps/edit-summary.ts';
 import { findCounterpart, findFollowedPod } from '../../../explain/change/later-steps/followed-pod.ts';
-import { describeEmptyNodes } from '../../../explain/change/later-steps/notes.ts';
+import { hasSameFate } from '../../../explain/change/later-steps/verdict.ts';
 import { type ContinuedRun, type PodLife, readPodLife } from '../../../explain/questions/pod-life.ts';
 import type { Run } from '../../../explain/questions/run.ts';
-import { type StepRule, stepRules } from '../../../explain/step-rules.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
 import { runContinued, withContinuation } from './continued-run.ts';
-import { leaveOut, WATCH_LOAD } from './experiments.ts';
 import type { Ticket } from './run-service.ts';
 
 export interface Edit {
@@ -41,8 +33,8 @@ export interface FollowedRun {
 export interface FollowedEdit extends EditSummary {
   readonly edited: FollowedRun;
   readonly original: FollowedRun;
-  /** Makes the extra runs that explain the verdict. */
-  investigate(ticket: Ticket): Promise<Findings>;
+  /** Whether the verdict is beside the point: the step draws a command or a request, and the Pod fares as before. */
+  readonly isVerdictIdle: boolean;
 }
 
 /**
@@ -90,39 +82,8 @@ export async function followEdit(
     ...compareLives(edited, original, edit.step),
     edited: { program, life: edited },
     original: { program: originalProgram, life: original },
-    investigate: (ticket) =>
-      investigate(edit, edited, original, (each) => runContinued(each, sandbox, ticket)),
+    isVerdictIdle: edit.subject !== pod && hasSameFate(edited, original),
   };
-}
-
-async function investigate(
-  edit: Edit,
-  edited: PodLife,
-  original: PodLife,
-  replay: (program: Program) => Promise<ContinuedRun | undefined>,
-): Promise<Findings> {
-  const runWith = async (experiment: string): Promise<PodLife | undefined> => {
-    const run = await replay(
-      withContinuation(edit.program, { pod: edited.key, endsWithRequest: true }, experiment),
-    );
-    return run && readPodLife(run, edited.key);
-  };
-  const causes = await findCauses(edited, original, (changes) => runWith(leaveOut(changes, edited)));
-  // A brought plugin's wrapper always reads `node.pods`, so that says nothing about the reader's `score`.
-  const isBrought = Object.values(edit.program.files).some((code) => code.includes(PLUGIN_COMMENT));
-  const written = listEditedRules(edit).filter((kind) => kind !== 'score' || !isBrought);
-  const hints = await describeEmptyNodes(edited, written, () => runWith(WATCH_LOAD));
-  return { ...causes, notes: [...causes.notes, ...hints] };
-}
-
-/** Lists the kinds of rules whose file the reader has edited on this card, or copied to it. */
-function listEditedRules({ step, program, original }: Edit): StepRule['kind'][] {
-  const edited = Object.keys(program.files)
-    .filter((path) => program.files[path] !== original.files[path])
-    .map((path) => path.split('/').at(-1));
-  return stepRules
-    .filter((rule) => edited.includes(rule.step === step ? rule.file : rule.copy))
-    .map(({ kind }) => kind);
 }
 
 /** Whether a replay repeats a run. It may not, for example if the program reads the real clock. */

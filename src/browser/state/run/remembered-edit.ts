@@ -1,17 +1,15 @@
-/** Remembers this tab's most recent edit that affects other steps, so that their pages can mention and draw it. */
+/** Remembers this tab's most recent edit that affects other steps, so that their pages can draw it. */
 
 import type { PictureFocus } from '../../../explain/change/later-steps/difference.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { readJson, storedItem, writeOrRemove } from '../../base/dom/browser-storage.ts';
 
-/** The key in sessionStorage. The inline script of components/step/EarlierEdit.astro reads it, too. */
-export const REMEMBERED_EDIT_KEY = 'one-pod.edit';
-const editItem = storedItem('sessionStorage', REMEMBERED_EDIT_KEY);
+const editItem = storedItem('sessionStorage', 'one-pod.edit');
 
-export interface RememberedStep extends PictureFocus {
-  /** The words after "With your change in step 7,". */
-  readonly effect: string;
-}
+/** The last step that draws the Pod's way to Running. */
+const LAST_STEP = 23;
+/** This step needs three etcd members, so it only draws an edit that changes its result. */
+const ETCD_STEP = 10;
 
 /** A step's number, and the address of its page. */
 export interface StepLink {
@@ -20,9 +18,8 @@ export interface StepLink {
 }
 
 export interface RememberedEdit {
-  /** The edited step's number, and the address and key of its card. */
+  /** The edited step's number, and the key of its card. */
   readonly step: number;
-  readonly url: string;
   readonly key: string;
   /** The card's code in the edited run. */
   readonly code: string;
@@ -32,7 +29,7 @@ export interface RememberedEdit {
   readonly program: Program;
   readonly pod: string;
   /** The affected steps, by number. */
-  readonly steps: Readonly<Record<number, RememberedStep>>;
+  readonly steps: Readonly<Record<number, PictureFocus>>;
   /** The step in which the Pod fails, if it does. */
   readonly failsAt?: StepLink | undefined;
   /** Whether the affected steps and all later ones draw the edited run, instead of the original. */
@@ -40,6 +37,13 @@ export interface RememberedEdit {
 }
 
 export const readRememberedEdit = (): RememberedEdit | undefined => readJson(editItem);
+
+/** Returns the remembered edit if it affects this step, or if the reader has chosen to follow it from before. */
+export function findEditToOffer(step: number): RememberedEdit | undefined {
+  const edit = readRememberedEdit();
+  const isFollowed = edit?.showsEdited && edit.step < step && step <= LAST_STEP && step !== ETCD_STEP;
+  return edit && (step in edit.steps || isFollowed) ? edit : undefined;
+}
 
 /** Replaces the remembered edit. Pass undefined to forget it. */
 export const rememberEdit = (edit: RememberedEdit | undefined): void =>

@@ -40,15 +40,15 @@ const MARKED_CHARS_MAX = 20_000;
 export function markOutput(
   { source, runs }: Cell,
   run: PageRun,
-): Pick<CardResultData, 'lines' | 'outputChange'> {
+): Pick<CardResultData, 'lines' | 'outputChange' | 'renamedPod'> {
   const isWhole = run.status === 'done' && !run.from && !hasBrokenYaml(run.events);
   if (!source.bookLines || !run.cell?.original || !isWhole || (runs.seed.peek() ?? 1) !== 1) return {};
   if (outputText(run.outputs).length > MARKED_CHARS_MAX) return {};
   const outputLines = readOutputLines(run);
   const lines = diffLines(source.bookLines, outputLines);
   // The lines about a renamed Pod are missing, but crossing them out would suggest that its fields were removed.
-  const renamed = describeRenamedPod(run.events);
-  if (renamed) return { lines: lines.filter(({ change }) => change !== 'gone'), outputChange: renamed };
+  const renamedPod = describeRenamedPod(run.events);
+  if (renamedPod) return { lines: lines.filter(({ change }) => change !== 'gone'), renamedPod };
   const isSame = !lines.some(({ change }) => change);
   return {
     lines,

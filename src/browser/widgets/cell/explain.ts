@@ -6,8 +6,6 @@
 import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
-import { storeLogIn } from '../../../compact/driver/check.ts';
-import { chooseFeedback } from '../../../explain/change/run-feedback.ts';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { readCalls } from '../../../explain/questions/calls.ts';
 import { hasBrokenYaml, hasErrors } from '../../../explain/questions/half-typed.ts';
@@ -19,7 +17,7 @@ import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
 import type { CardStatus } from './notices.tsx';
 import type { CardResultData } from './runs.ts';
-import { isStepProgram, tabsOf } from './source.ts';
+import { tabsOf } from './source.ts';
 
 /**
  * The longest output that's saved, in characters of JSON. More would use more storage than all of a reader's
@@ -58,9 +56,6 @@ export const checksOf = async (file: string): Promise<Check> =>
 const isComparable = ({ cell }: PageRun, { source }: Cell): boolean =>
   cell?.original !== undefined && !isWorkbench(source.key);
 
-/** Matches the start of kubectl's message when the API server rejects a request. */
-const REJECTED = /^(?:Error from server|The \w+ ".*" is invalid)/m;
-
 export function statusOf(run: PageRun, byReader: boolean): CardStatus {
   const { status, cell, from, outputs } = run;
   if (status === 'stopped')
@@ -70,11 +65,6 @@ export function statusOf(run: PageRun, byReader: boolean): CardStatus {
     return { text: longerMsOf(run) ? 'Took too long' : 'Stopped with an error', tone: 'failed' };
   if (cell?.original && (outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events)))
     return { text: 'Ran into an error', tone: 'failed', leadsToRuntime: true };
-  // The compact cluster's log shows each rejection, and the book's own commands cause some.
-  const texts = outputs.flatMap((output) => ('text' in output && !storeLogIn(output) ? output.text : []));
-  // A step's picture shows its rejections, and its goals may ask for one.
-  if (cell?.original && !from && !isStepProgram(cell) && texts.some((text) => REJECTED.test(text)))
-    return { text: 'A request was rejected', tone: 'done' };
   const words = cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran';
   return { text: words, tone: 'done', leadsToRuntime: true };
 }
@@ -160,7 +150,10 @@ export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> 
   if (refused.length === 0) return;
   const { locateKubectlErrors } = await import('./refused-file.ts');
   const fileProblems = (await Promise.all(refused.map(locateKubectlErrors))).flat();
-  cell.runs.addFacts(run.id, { problems: [...warnings, ...fileProblems] });
+  cell.runs.addFacts(run.id, {
+    problems: [...warnings, ...fileProblems],
+    isFileRefused: fileProblems.length > 0,
+  });
 }
 
 /** Explains why a webhook or a policy failed. */
@@ -227,7 +220,7 @@ export async function compareWhenIdle(cell: Cell, run: PageRun): Promise<void> {
   const isWanted = (): boolean => {
     const result = cell.runs.result.peek();
     const isCurrent = cell.store.run.peek()?.id === run.id && cell.text.peek() === run.cell?.code;
-    return isCurrent && result?.lines !== undefined && !chooseFeedback(result).isAnswered && run.kept === 0;
+    return isCurrent && result?.lines !== undefined && !result.authored && run.kept === 0;
   };
   await new Promise((resolve) => setTimeout(resolve, COMPARE_DELAY_MS));
   if (!isWanted()) return;

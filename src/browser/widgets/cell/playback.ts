@@ -49,7 +49,7 @@ export class CardPlayback {
   readonly drawnPod: ReadonlySignal<string | undefined> = this.#drawnPod;
   /** The id of the call that the picture is playing. */
   readonly playingCall: ReadonlySignal<number | undefined> = this.#playingCall;
-  /** The final caption of a step's picture, once playback has reached it. */
+  /** The final caption of a step's picture, or `'playing'` until playback has reached it. */
   readonly ending: ReadonlySignal<ComponentChildren> = this.#ending;
 
   /** Sets the calls that the card lists. Pass `code` if they came from different code than before. */

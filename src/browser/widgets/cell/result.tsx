@@ -33,11 +33,13 @@ export function ResultView({
 }): VNode {
   const { store } = cell;
   const element = useRef<HTMLElement>(null);
-  const feedback = chooseFeedback(result);
+  const task = cell.extensions.get('taskResultOf')?.(result.code);
+  const verdict = cell.extensions.get('verdictOf')?.(result.code);
+  const feedback = chooseFeedback({ ...result, task, verdict });
   const isCompared = feedback.isCompared || store.side.value === 'without';
   const originalRun = result.run === store.run.value?.id && isCompared ? store.without.value : undefined;
   const showsOriginal = originalRun !== undefined && store.side.value === 'without';
-  // A step's picture has the switch and the caption, unless a call or the map covers it.
+  // A step's picture has the switch, unless a call or the map covers it.
   const hasFrame = isStepProgram(cell.source) && !cell.playback.showsCall.value && !store.isMapOpen.value;
   const hasSwitch = originalRun !== undefined && !hasFrame;
   const outputs = showsOriginal ? originalRun.outputs : result.outputs;
@@ -47,11 +49,14 @@ export function ResultView({
   const looksOld = isOld || !!outdated || cell.runs.running.value !== undefined;
   const isLasting = useDelayedFlag(looksOld);
   const waits = cell.origin.value.waitsForRun || cell.runs.didNotStart.value;
-  const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.playback.ending.value;
+  const { followsPress, wasUsedByReader } = cell.runs;
+  const ending = followsPress && result.run === store.run.value?.id && cell.playback.ending.value;
   const isFinal = !isOld && !cell.runs.running.value && !feedback.isPending;
+  // While the reader types, only announce a step's verdict, and only if it has changed.
+  const isNews = followsPress || (wasUsedByReader && !!(task?.isDone || task?.message || verdict));
   useAnnouncement(
-    isFinal && cell.runs.followsPress && (() => element.current?.querySelector('.sentence')?.textContent),
-    result.run,
+    isFinal && isNews && ending !== 'playing' && (() => readAloud(element.current)),
+    followsPress ? result.run : undefined,
   );
   const checks = cell.runs.checks.value;
   const picture = useLazyModule(cell, 'the picture', loadPicture, cell.source.subject !== undefined);
@@ -136,20 +141,15 @@ export function ResultView({
           !cell.runs.running.value &&
           `From your last visit.${cell.source.driver || cell.store.run.value?.cell?.code === result.code ? '' : ' Run it again to see it in the picture.'}`}
       </p>
-      <p class="sentence">
-        {sentence.map((part) => {
-          if (typeof part !== 'string') return <mark key={part.mark}>{part.mark}</mark>;
-          return hasFrame && feedback.captions.includes(part) ? (
-            <span key={part} class="visually-hidden">
-              {part}
-            </span>
-          ) : (
-            part
-          );
-        })}
-        {/* For screen readers only, because the picture's caption already shows this text. */}
-        {ending && <span class="visually-hidden">{ending}</span>}
+      <p class="sentence" data-done={(task?.isDone && !showsOriginal) || undefined}>
+        {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}
       </p>
+      {!showsOriginal && feedback.notes.length > 0 && <p class="notes">{feedback.notes.join(' ')}</p>}
+      {ending && ending !== 'playing' && (
+        <span class="ending" hidden>
+          {ending}
+        </span>
+      )}
       {!showsOriginal && checks.length > 0 && (
         <ul class="checks" data-part="checks" aria-label="Checks">
           {checks.map(({ passed, isUntried, words }) => (
@@ -167,6 +167,7 @@ export function ResultView({
         />
       )}
       {!showsOriginal &&
+        !task?.isDone &&
         result.problems?.map(({ file, line, column, message }) => (
           <p key={`${file} ${line} ${message}`} class="type-problem" role="alert">
             <SpokenPlace file={file} line={line} />
@@ -186,6 +187,12 @@ export function ResultView({
     </section>
   );
 }
+
+/** Returns the result's sentence and its notes, and the picture's last caption, which only screen readers get here. */
+const readAloud = (result: HTMLElement | null): string =>
+  [...(result?.querySelectorAll(':scope > :is(.sentence, .notes, .ending)') ?? [])]
+    .map(({ textContent }) => textContent)
+    .join(' ');
 
 const runButtonOf = (result: HTMLElement): Element | null | undefined =>
   result.closest('one-pod-cell')?.querySelector('.go');

@@ -1,8 +1,5 @@
-/**
- * Keeps a step's card in sync with its picture: the call that's playing, the final caption, and the summary
- * of an edit's effect.
- */
-import { computed, effect, signal } from '@preact/signals';
+/** Keeps a step's card in sync with its picture: the call that's playing, and the final caption. */
+import { computed, effect } from '@preact/signals';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
@@ -36,32 +33,6 @@ export function syncCardWithPicture(stepCell: Cell, runs: StepRuns, playback: Pl
 
   drawFailedRuleOnLeave(stepCell);
 
-  // The wording of all failures is large, so it loads with the first edit.
-  const wording = signal<typeof import('../../pictures/close-ups/answer.ts') | undefined>(undefined);
-  stepCell.text.subscribe((text) => {
-    if (text !== card.original && !wording.peek())
-      import('../../pictures/close-ups/answer.ts').then((module) => (wording.value = module), console.warn);
-  });
-
-  // Only update the summary for a finished run of the edited card, so that other runs and terminal commands
-  // don't replace it.
-  const edited = computed(() => {
-    const { id, cell, status } = stepCell.store.run.value ?? {};
-    return cell?.original && cell.key === stepCell.source.key && status !== 'pending' ? id : undefined;
-  });
-  effect(() => {
-    const run = edited.value === undefined ? undefined : stepCell.store.run.peek();
-    if (!run || card.label.value || stepCell.store.side.value === 'without') return;
-    const picture = wording.value?.describeEditResult(
-      closeUp,
-      card.bookScene,
-      scene.value,
-      run,
-      run.cell?.code,
-    );
-    stepCell.runs.addFacts(run.id, { picture });
-  });
-
   // When the reader scrolls away from the card, close the call panel if it covers the picture.
   runs.state.subscribe((state) => {
     if (state !== card && document.querySelector('.close-up-place > .call-place'))
@@ -75,9 +46,8 @@ export function syncCardWithPicture(stepCell: Cell, runs: StepRuns, playback: Pl
   effect(() => {
     if (runs.state.value !== card) return;
     const last = stops.value.findLast(({ isMissed }) => !isMissed)?.caption;
-    // Use a no-break space as a placeholder until playback ends.
     stepCell.playback.showEnding(
-      card.label.value ? undefined : playback.hasEnded.value ? withMarkedNames(last) : '\u00a0',
+      card.label.value ? undefined : playback.hasEnded.value ? withMarkedNames(last) : 'playing',
     );
   });
 }

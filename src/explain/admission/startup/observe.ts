@@ -12,8 +12,6 @@ export interface ProgramUsage {
   /** The options of the program's last cluster. */
   readonly options?: ClusterOptions;
   readonly usesRandom: boolean;
-  /** Which kinds of plugins read a node's Pods or their requests. Only set in a run that watches for that. */
-  readonly readsLoad?: Partial<Record<InstalledRule['kind'], boolean>> | undefined;
 }
 
 export interface InstalledRule {
@@ -47,7 +45,6 @@ export const observe = (cluster: Cluster, usage: ProgramUsage, pod?: string): Ob
   files: readMountedFiles(cluster, pod),
   rules: listRules(usage.options ?? {}),
   usesRandom: usage.usesRandom,
-  readsLoad: usage.readsLoad,
 });
 
 function readMountedFiles({ trace }: Cluster, pod: string | undefined): Observations['files'] {

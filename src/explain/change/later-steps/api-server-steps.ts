@@ -3,7 +3,6 @@ import type { Pod, TraceEvent } from '#engine';
 import type { PodLife } from '../../questions/pod-life.ts';
 import { type GateName, gatesOf, warningsOf } from '../../questions/requests.ts';
 import { ofKind } from '../../questions/run.ts';
-import { describeApiError } from '../../wording/describe-api-error.ts';
 import { formatList } from '../../words.ts';
 import { BOOK_CHANGE, changesIn, describeChange, type PodChange, sortChanges } from '../pod-changes.ts';
 import { clipMessage } from '../sentence.ts';
@@ -24,29 +23,13 @@ export function describeRejection(
   const [response] = ofKind(request, 'response.sent');
   if (first || !response || gatesOf(request).find(({ outcome }) => outcome === 'rejected')?.name !== gate)
     return undefined;
-  const { status, message = '' } = response.data;
-  const error = describeApiError(status, message, { verb: 'create', resource: 'pods' });
-  const isAboutAccount = gate === 'authorization' && message.includes('User "system:serviceaccount:');
-  const rest = quoteOmittedReason(message, error);
   return {
     title,
-    summary: `${isAboutAccount ? 'The ServiceAccount ' : ''}${error}.`,
-    detail: rest,
-    note: rest,
+    summary: `The API server rejects ${name} in this step.`,
     isFailure: true,
     outlined: ['error', 'decision'],
     position: response.id,
   };
-}
-
-/** Quotes the part of an error that its `summary` from `describeApiError` had no room for. */
-function quoteOmittedReason(message: string, summary: string): string | undefined {
-  if (/(?:answers \d+|rejects the Pod|is invalid|read the Pod)$/.test(summary))
-    return quoteError(message.replace(/^.*? denied (?:the )?request: /, ''));
-  const [, quoted] = summary.split(/: (.*)/s);
-  if (!quoted || !message.includes(quoted)) return undefined;
-  const rest = message.slice(message.indexOf(quoted) + quoted.length).replace(/^[:,.\s]+|\]$/g, '');
-  return rest ? `The error goes on: ${clipMessage(rest)}` : undefined;
 }
 
 /** Whether a controller created the Pod. Steps 5 and 6 are only about the reader's own requests. */
@@ -83,7 +66,7 @@ export const compareAuthorization: StepComparison = (edited, original) => {
 const mutatorsOf = ({ request }: PodLife): string[] =>
   ofKind(request, 'admission.mutated').map(({ data }) => data.hook ?? data.plugin);
 
-export const hookEditsOf = ({ request }: PodLife): TraceEvent<'admission.mutated'>[] =>
+const hookEditsOf = ({ request }: PodLife): TraceEvent<'admission.mutated'>[] =>
   ofKind(request, 'admission.mutated').filter(({ data }) => data.hook);
 
 /** Names a change in a few words, such as "adds limits" or "sets image". */
@@ -97,7 +80,7 @@ function formatChangeTitle({ verb, noun, name }: PodChange, changes: readonly Po
 }
 
 /** Names up to two kinds of changes, as in "adds a container and a limit". */
-export function formatChangesTitle(changes: readonly PodChange[]): string {
+function formatChangesTitle(changes: readonly PodChange[]): string {
   const titles = [...new Set(changes.map((change) => formatChangeTitle(change, changes)))];
   if (titles.length > 2) return 'makes several changes';
   // Don't repeat the verb.
@@ -105,7 +88,7 @@ export function formatChangesTitle(changes: readonly PodChange[]): string {
 }
 
 /** Lists what the reader's webhooks and policies do to the Pod, unless they do that in the original, too. */
-export function listNewChanges(edited: PodLife, original: PodLife): PodChange[] {
+function listNewChanges(edited: PodLife, original: PodLife): PodChange[] {
   const before = changesIn(hookEditsOf(original)).map(describeChange);
   return sortChanges(changesIn(hookEditsOf(edited))).filter((each) => !before.includes(describeChange(each)));
 }

@@ -25,11 +25,11 @@ export interface PictureFocus {
 export interface StepDifference extends PictureFocus {
   /** A few words for the step's button, such as "node-2 is too small". */
   readonly title: string;
-  /** One sentence about the edited run. It must also make sense after "With your change in step 7,". */
+  /** One sentence about the edited run. It's the caption of the step's picture. */
   readonly summary: string;
   /** A second sentence, with the original's result, or a reason that the trace shows. */
   readonly detail?: string | undefined;
-  /** The text below the row if this is the edited step, whose picture doesn't show `summary`. */
+  /** A note for the card if this is the edited step, whose picture doesn't show `summary`. */
   readonly note?: string | undefined;
   /** Whether the Pod fails in this step. */
   readonly isFailure?: boolean;

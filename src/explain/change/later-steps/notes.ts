@@ -1,17 +1,15 @@
 /** Says what a comparison of two runs couldn't see, such as a field that only matters after step 23. */
-import type { KubeObject, Pod } from '#engine';
+import type { KubeObject } from '#engine';
 import type { InstalledRule } from '../../admission/startup/observe.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
 import { ofKind } from '../../questions/run.ts';
-import type { SchedulingCycle } from '../../questions/scheduling.ts';
-import { objectsOf } from '../../questions/versions.ts';
 import { capitalized, formatList } from '../../words.ts';
 import { findFieldChanges } from '../object-changes.ts';
 import { clipMessage } from '../sentence.ts';
 import { imageOf } from './container-steps.ts';
 import { type AffectedStep, except, pairContainers } from './difference.ts';
 import { stepsOfField, stepsOfKind } from './field-steps.ts';
-import { formatRule, listInstalledRules, readNodeResults, verdictOf } from './rule-decisions.ts';
+import { formatRule, listInstalledRules, verdictOf, wasAskedAboutNode } from './rule-decisions.ts';
 
 const LAST_COMPARED_STEP = 23;
 
@@ -100,34 +98,6 @@ export function describeAssumptions(edited: PodLife, original: PodLife): string[
   ];
 }
 
-/**
- * Points out that the nodes have no Pods, if an edited plugin reads their load and treats them all alike.
- * @param watchLoad runs the program again, to see what its plugins read
- */
-export async function describeEmptyNodes(
-  { run, cycle }: PodLife,
-  editedRules: readonly InstalledRule['kind'][],
-  watchLoad: () => Promise<PodLife | undefined>,
-): Promise<string[]> {
-  if (!cycle || objectsOf<Pod>(run, 'Pod', cycle.started.id).some(({ spec }) => spec.nodeName)) return [];
-  const indifferent = editedRules.filter((kind) =>
-    run.observed?.rules.some((rule) => rule.kind === kind && treatsNodesAlike(rule, cycle)),
-  );
-  const watched = indifferent.length > 0 ? await watchLoad() : undefined;
-  const kinds = indifferent.filter((kind) => watched?.run.observed?.readsLoad?.[kind]);
-  if (!kinds[0]) return [];
-  const rules = capitalized(formatList(kinds.map((kind) => `your ${kind}`)));
-  return [
-    `${rules} ${kinds.length > 1 ? 'treat' : 'treats'} these nodes alike. They have no Pods yet, so node.pods is empty and node.requested is 0. Try busy nodes on the ${capitalized(kinds[0])} workbench.`,
-  ];
-}
-
-/** Whether a scheduler plugin was asked about several nodes, and gave them all the same result. */
-function treatsNodesAlike(rule: InstalledRule, cycle: SchedulingCycle): boolean {
-  const results = readNodeResults(rule, cycle);
-  return results.size > 1 && new Set(results.values()).size === 1;
-}
-
 /** Names the reader's rules that were never called for the Pod, unless that's so in the original, too. */
 export function describeUncalledRules(edited: PodLife, original: PodLife): string[] {
   const before = listUncalledRules(original);
@@ -176,5 +146,5 @@ function mayHaveBeenCalled(rule: InstalledRule, life: PodLife): boolean {
   if (cycle.failed?.data.error?.point.toLowerCase() === kind) return true;
   // The filters' calls for a node that preemption has nominated aren't traced either.
   if (kind === 'filter' && !cycle.filtered) return cycle.selected !== undefined;
-  return readNodeResults(rule, cycle).size > 0;
+  return wasAskedAboutNode(rule, cycle);
 }

@@ -35,10 +35,8 @@ export const comparePolicies: StepComparison = (edited, original) => {
     isStoppedByPolicy(edited) && describeRejection(edited, 'policy', 'A rule rejects the Pod');
   if (rejection) {
     const denial = evaluationsOf(edited).find(({ result }) => result === 'denied');
-    const note = denial
-      ? `${rejection.note ?? ''} ${describeEvaluation(denial, edited)}`.trim()
-      : rejection.note;
-    return { ...rejection, detail: rejection.detail ?? note, note };
+    const note = denial && describeEvaluation(denial, edited);
+    return { ...rejection, detail: note, note };
   }
   const [objection, before] = [edited, original].map((life) =>
     evaluationsOf(life).find(({ result }) => lenientActions[result]),

@@ -1,5 +1,4 @@
 /** Describes how nginx replied to the request that ends an edited run (see request-pod.ts). */
-import type { Service } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { Reply } from '@one-pod/simulator/workbench/requests/request-pod.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
 import { isReady } from '../../questions/pod-state.ts';
@@ -59,21 +58,4 @@ export function listReplyNotes(edited: PodLife, original: PodLife): string[] {
       ? [`Our request came from ${node}. A NetworkPolicy doesn’t block a Pod’s own node.`]
       : []),
   ];
-}
-
-/** Names the Services that select the Pod, but send requests to a port that isn't open. */
-export function describeWrongServicePorts({ run, last, containers }: PodLife): string[] {
-  const [reply] = run.replies ?? [];
-  // We only know nginx's ports, and another container may listen, too.
-  if (!last || reply?.kind !== 'answered' || containers.filter(({ isInit }) => !isInit).length > 1) return [];
-  const { namespace, labels = {} } = last.metadata;
-  return objectsOf<Service>(run, 'Service').flatMap(({ metadata, spec: { selector, ports = [] } = {} }) => {
-    const isSelected = selector && Object.entries(selector).every(([key, value]) => labels[key] === value);
-    const closed = ports
-      .map(({ targetPort }) => targetPort)
-      .find((port) => typeof port === 'number' && !reply.openPorts.includes(port));
-    return metadata.namespace === namespace && isSelected && closed
-      ? `The Service ${metadata.name} sends requests to port ${closed}, but in this run, nginx listens on port ${reply.port}.`
-      : [];
-  });
 }

@@ -25,6 +25,11 @@ export function describeVerdict(edited: PodLife, original: PodLife): string {
   return isOwnRejected ? `Your ${original.name} is rejected. ${fate}` : fate;
 }
 
+/** Whether the Pod ends up as it does in the original run. */
+export const hasSameFate = (edited: PodLife, original: PodLife): boolean =>
+  describeVerdict({ ...edited, run: { ...edited.run, replies: [] } }, original) ===
+    describeVerdict(original, original) && !describeBadReply(replyOf(edited, original));
+
 function describeFate(edited: PodLife, original: PodLife): string {
   const failure = describeFailure(edited);
   if (failure) return failure;
@@ -62,9 +67,7 @@ function describeFailure({ run, key, name, request, containers, isDeleted }: Pod
     const refusals = failure.refusals?.filter(
       ({ node, plugin }) => !node.startsWith('control-plane') || plugin !== 'TaintToleration',
     );
-    return describePodFailure({ ...failure, ...(refusals?.length && { refusals }) }, run, { isBrief: true })
-      .map((part) => (typeof part === 'string' ? part : part.mark))
-      .join('');
+    return describePodFailure({ ...failure, ...(refusals?.length && { refusals }) }, history.last, run);
   }
   if (isDeleted) return undefined;
   for (const { label, spec, failure: stall } of containers) {
@@ -96,7 +99,7 @@ function describeCost(edited: PodLife, original: PodLife): string | undefined {
     : describeDelay(edited, original);
 }
 
-export function describeDelay(edited: PodLife, original: PodLife): string | undefined {
+function describeDelay(edited: PodLife, original: PodLife): string | undefined {
   const [now, before] = [measureStartup(edited), measureStartup(original)];
   const [start, ready] = [Math.round(now.started - before.started), Math.round(now.ready - before.ready)];
   if (ready - Math.max(start, 0) >= NOTICEABLE_SECONDS) return `is ready ${ready} s later`;

@@ -16,13 +16,10 @@ import { type Diagnosis, type PodStage, wasKilled } from './stages.ts';
 export interface PodFailure extends Omit<Diagnosis, 'stage'> {
   /** Before it has a node, a Pod can be `rejected`, `unseen` by any scheduler, or `unscheduled`. */
   readonly stage: PodStage | 'rejected' | 'unseen' | 'unscheduled';
-  /** The Pod's key, such as `default/nginx`. A rejected Pod has the response's `status` instead. */
+  /** The Pod's key, such as `default/nginx`. A rejected Pod has none. */
   readonly pod?: string;
-  readonly status?: number;
   readonly refusals?: readonly NodeRefusal[];
   readonly willRestart?: boolean;
-  /** Whether the exit is missing from the Pod's status, so that kubectl doesn't show it. */
-  readonly isUnreported?: boolean;
 }
 
 /** How long a Pod can wait for a scheduler or a kubelet before that's a failure, in microseconds. */
@@ -54,7 +51,7 @@ export function findPodFailure(run: Run): PodFailure | undefined {
   );
   const { status = 0, message } = response?.data ?? {};
   // A 409 means that the Pod exists.
-  return status >= 400 && status !== 409 ? { stage: 'rejected', status, quote: message } : undefined;
+  return status >= 400 && status !== 409 ? { stage: 'rejected', quote: message } : undefined;
 }
 
 /** Lists a Pod's failures, the main one first. Not being ready isn't one, because that may only take time. */
@@ -81,7 +78,7 @@ export function listFailures(run: Run, history: PodHistory): PodFailure[] {
       const willRestart = (policy === 'Always' && !isInit) || (policy !== 'Never' && exit?.exitCode !== 0);
       const isBadExit = exit && (exit.exitCode !== 0 || willRestart || wasKilled(diagnosis));
       const isFailure = isIgnored || isBadExit || errorStages.includes(stage);
-      return isFailure ? { ...diagnosis, pod, willRestart, isUnreported: exits.has(container) } : [];
+      return isFailure ? { ...diagnosis, pod, willRestart } : [];
     },
   );
 }

@@ -6,7 +6,6 @@
 import { readFileSync } from 'node:fs';
 import { isQuickStep, slowUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { lastCaptionOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
@@ -130,13 +129,6 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
         }
     },
   );
-
-  test('lastCaptionOf matches the last caption that’s drawn', async () => {
-    for (const settings of [{}, ...solved]) {
-      const { scene, caption } = await play(closeUp, settings);
-      expect(lastCaptionOf(closeUp, scene)).toBe(caption);
-    }
-  });
 
   test('the card opens on a file that its first task changes', async () => {
     const { edits = [] } = cellsIn(text).find(({ file }) => file === closeUp.program) ?? {};

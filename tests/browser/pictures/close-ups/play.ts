@@ -60,7 +60,7 @@ export interface DrawnCloseUp<Facts> {
   at(time: number | string): DrawnCloseUp<Facts>;
 }
 
-const textOf = (html: string): string =>
+export const textOf = (html: string): string =>
   html
     .replace(/<[^>]*>/g, '')
     .replaceAll('&quot;', '"')

@@ -17,7 +17,6 @@ test('the default program’s startup phases take as long as those of `kubectl r
   expect(caption).toBe(
     'After that, containerd builds the rest, and nginx will start after 992 ms on the node.',
   );
-  expect(closeUp.reason?.(facts)).toEqual(['The longest part, 341 ms, is the wait for the token’s volume.']);
 });
 
 test('the picture ends with only the volume done, and shows how long each CRI request will take', async () => {
@@ -111,7 +110,7 @@ test.each([
 
 test('with the larger redis image, the pull is the longest phase, and the picture names redis', async () => {
   const { facts, text } = await play(closeUp, (yaml) => yaml.replace('image: nginx', 'image: redis'));
-  expect(closeUp.reason?.(facts)?.[0]).toMatch(/The longest part, .*, is the image/);
+  expect(facts.phases.toSorted((a, b) => b.millis - a.millis)[0]?.name).toBe('image');
   expect(text).toMatch(/^.* redis .* container named nginx/);
 });
 

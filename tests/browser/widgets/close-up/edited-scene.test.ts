@@ -1,4 +1,4 @@
-/** Tests what the later steps' pages draw and say after "Show mine". */
+/** Tests what the later steps' pages draw and say when the reader selects "Edited". */
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
@@ -21,7 +21,7 @@ interface ShownStep {
   readonly html: string;
 }
 
-async function showMine(
+async function showEdited(
   edit: FollowedEdit,
   step: number,
   remembered = summarizeEffects(edit, (number) => `/step-${number}/`),
@@ -45,7 +45,7 @@ test('with node-2 as the favorite, the picture and the terminal say node-2 on st
   const { store } = nodeStore();
   store.setClusterSource({ firstRun: () => ({ program: edit.edited.program, trigger: 'page', title: '' }) });
   for (let step = 15; step <= 23; step++) {
-    const { scene, moments, html } = await showMine(edit, step);
+    const { scene, moments, html } = await showEdited(edit, step);
     expect(scene.facts, `step ${step}`).toBeDefined();
     // Step 15 also draws the nodes that don't get the Pod.
     const texts = [step === 15 ? html.split('close-up-caption')[1] : html];
@@ -60,23 +60,23 @@ test('with node-2 as the favorite, the picture and the terminal say node-2 on st
 
 test('the steps before a rejection draw the edited command, and those after it link to the rejection', async () => {
   const edit = await followWarmUp(2);
-  expect((await showMine(edit, 4)).scene.subject).toBe('run nginx --image nginx -n shop');
-  expect((await showMine(edit, 6)).scene.subject).toContain('create pods');
+  expect((await showEdited(edit, 4)).scene.subject).toBe('run nginx --image nginx -n shop');
+  expect((await showEdited(edit, 6)).scene.subject).toContain('create pods');
   for (const step of [8, 15, 23]) {
-    const { html, moments } = await showMine(edit, step);
+    const { html, moments } = await showEdited(edit, step);
     expect(html).toContain('It stops in <a href="/step-7/">step 7</a>.');
     expect(moments.map(({ isStored }) => isStored)).toEqual([false]);
   }
 });
 
 test('an edit that an earlier release remembered, without `failsAt`, still says why its Pod stopped', async () => {
-  const steps = { 7: { effect: 'the API server rejects nginx.', url: '/step-7/' } };
-  const { scene } = await showMine(await followWarmUp(2), 16, { pod: 'shop/nginx', steps });
+  const steps = { 7: {} };
+  const { scene } = await showEdited(await followWarmUp(2), 16, { pod: 'shop/nginx', steps });
   expect(scene.stopped).toContain('namespaces "shop" not found');
 });
 
 test('a Pod that keeps exiting is drawn at its first start in step 16, and still gets to step 23', async () => {
   const edit = (await followEdit(7, inWebhook("nginx.args = ['sleep', '5']"))) as FollowedEdit;
-  expect((await showMine(edit, 16)).html).toContain('will start after');
-  expect((await showMine(edit, 23)).html).toContain('isn’t Ready anymore');
+  expect((await showEdited(edit, 16)).html).toContain('will start after');
+  expect((await showEdited(edit, 23)).html).toContain('isn’t Ready anymore');
 });

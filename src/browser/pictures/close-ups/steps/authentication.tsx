@@ -16,8 +16,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ user }) => !user,
-  showsCommandFailures: true,
   ground: 'server',
   description:
     'The Pod waits at the API server’s first gate. The gate checks the certificate’s signature, copies its name and group, and opens.',

@@ -29,7 +29,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsCommandFailures: true,
   ground: 'server',
   description:
     'The API server’s gate has a door for each authorizer, and each request tries one door after another. The request is three words: who asks, a verb and a resource. The door RBAC compares them with a binding and its role.',

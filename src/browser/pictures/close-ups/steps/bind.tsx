@@ -6,12 +6,11 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './bind/drawing.tsx';
-import { type Attempt, type Facts, milestonesOf, read, rivalOf, subjects } from './bind/facts.ts';
+import { type Attempt, type Facts, read, rivalOf, subjects } from './bind/facts.ts';
 import { settings } from './bind/settings.ts';
 import { findStopEvents } from './bind/stop-events.ts';
 import { stops } from './bind/stops.tsx';
 import { formatCpus } from './scheduling/cpu.ts';
-import { MISSING_NODE_OUTCOME } from './scheduling/missing-node.ts';
 import { describeSkippedScheduling } from './scheduling/skipped.ts';
 
 const requests: readonly ControlOption[] = [
@@ -25,9 +24,6 @@ const delays: readonly ControlOption[] = [
   ...[4, 8, 12].map((millis): ControlOption => [`${millis}ms`, `+${millis} ms`]),
 ];
 
-const namesMissingNode = ({ attempts }: Facts): boolean =>
-  attempts.some(({ isNodeMissing }) => isNodeMissing);
-
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/bind.ts',
   settings,
@@ -36,9 +32,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: (facts, { stage }) =>
-    stage === 'unscheduled' || (stage === 'no node' && namesMissingNode(facts)),
-  reason: (facts) => (milestonesOf(facts).at(-1)?.attempt.isNodeMissing ? [MISSING_NODE_OUTCOME] : undefined),
   skipped: describeSkippedScheduling,
   ground: 'scheduler',
   description:

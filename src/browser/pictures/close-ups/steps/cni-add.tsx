@@ -14,7 +14,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ failure }) => failure !== undefined,
   ground: 'land',
   canBeTall: true,
   description:

@@ -5,7 +5,7 @@ import { Drawing } from './create-container/drawing.tsx';
 import { type Facts, read } from './create-container/facts.ts';
 import { settings } from './create-container/settings.ts';
 import { findStopEvents } from './create-container/stop-events.ts';
-import { reason, stops } from './create-container/stops.tsx';
+import { stops } from './create-container/stops.tsx';
 
 const images = optionsOf('nginx', 'busybox');
 const argsOptions: readonly ControlOption[] = [
@@ -27,7 +27,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  reason,
   ground: 'land',
   description:
     'Each word of the command line is a chip. The image’s chips drop into two slots, the Pod’s chips knock them out, and containerd prints what’s left into config.json.',

@@ -10,7 +10,6 @@ import { type Facts, read } from './created/facts.ts';
 import { settings } from './created/settings.ts';
 import { findStopEvents } from './created/stop-events.ts';
 import { stops } from './created/stops.tsx';
-import { isPlainExit } from './node/plain-exit.ts';
 
 const images = optionsOf('nginx', 'ngnix');
 const nodes: readonly ControlOption[] = [
@@ -25,10 +24,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ isNodeUnknown, isKubeletStopped, exitCode }, failure) =>
-    ['unseen', 'no node', 'unreported'].includes(failure.stage)
-      ? isNodeUnknown || isKubeletStopped
-      : exitCode !== undefined && isPlainExit(failure),
   ground: 'quiet',
   description:
     'The API server stands between a laptop, etcd, the scheduler and a kubelet. Pipes carry copies of the Pod out, and roads carry writes back.',

@@ -20,7 +20,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ mistakes }) => mistakes?.length !== 0,
   ground: 'server',
   description:
     'The API server writes its defaults between your lines of the Pod. Then the Pod comes to a gate that checks it for mistakes.',

@@ -25,8 +25,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ answer }) => answer?.error !== undefined,
-  showsCommandFailures: true,
   ground: 'server',
   description:
     'The Pod lands on the leader’s disk, and crosses to the other members. A timer runs until a majority has it.',

@@ -36,7 +36,6 @@ const onePod: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: (_, { stage }) => stage === 'unscheduled',
   ground: 'scheduler',
   description:
     'A checklist has a column for each node and a row for each plugin. A node is out at its first cross.',

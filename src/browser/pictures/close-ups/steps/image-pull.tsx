@@ -29,9 +29,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: (_, { stage }) => stage === 'not pulled',
-  reason: ({ isMadeUp }) =>
-    isMadeUp ? ['Our simulated registry accepts most names, so a real pull might fail.'] : undefined,
   ground: 'land',
   canBeTall: true,
   description:

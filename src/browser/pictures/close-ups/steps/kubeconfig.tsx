@@ -19,7 +19,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsCommandFailures: true,
   ground: 'kubectl',
   description:
     'The kubeconfig files lie side by side. A wire runs from the command to a context, to a cluster’s entry, and to that cluster.',

@@ -41,8 +41,6 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ...onePod,
   ...withTable(onePod, (requests) => ({ limits: judgeLimits(requests) })),
   settings,
-  showsFailure: (facts) => !facts.table && (facts.rejection ?? facts.invalid) !== undefined,
-  reason: (facts) => (facts.table ? undefined : explainNoEffect(facts)),
   Controls: () => (
     <>
       <Switch setting="swapsImage" label="swap the image" />
@@ -73,17 +71,6 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
 
 const optsOutLate = ({ lines, containers }: Facts): boolean =>
   lines.some((line) => line.added > 0 && optsOut(line)) && containers.some(({ hasToken }) => hasToken);
-
-/** Why the stored Pod isn't what the webhook asked for. */
-function explainNoEffect(facts: Facts): string[] | undefined {
-  const { mutators, rejection, invalid } = facts;
-  if ((rejection ?? invalid) !== undefined) return undefined;
-  if (mutators.every(({ kind }) => kind === 'plugin')) return ['No webhook was called for this Pod.'];
-  if (optsOutLate(facts)) return ['The token was already mounted, and it stays.'];
-  if (mutators.some(({ name, written }) => name === 'DefaultTolerationSeconds' && written[1] > 0))
-    return ['In round 2, the default tolerations come back.'];
-  return undefined;
-}
 
 function webhookHint(facts: Facts): string | undefined {
   const { lines, rejection } = facts;

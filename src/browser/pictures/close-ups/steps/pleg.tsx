@@ -2,7 +2,6 @@
 
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, optionsOf, Slider, Switch } from '../kit/controls.tsx';
-import { isPlainExit } from './node/plain-exit.ts';
 import { Drawing } from './pleg/drawing.tsx';
 import { type Facts, isReplacedWhileAnswering, read } from './pleg/facts.ts';
 import { settings } from './pleg/settings.ts';
@@ -27,7 +26,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ lives }, failure) => lives.some(({ exit }) => exit) && isPlainExit(failure),
   ground: 'land',
   canBeTall: true,
   description:

@@ -16,7 +16,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsCommandFailures: true,
   ground: 'kubectl',
   description:
     'Envelopes travel from your laptop into the API server. Some replies drop into a box of cards. Below, each command has a list of its requests.',

@@ -22,7 +22,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ previous }, { exit }) => exit !== undefined && previous !== undefined,
   ground: 'land',
   canBeTall: true,
   description:

@@ -2,9 +2,7 @@
 
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption } from '../kit/controls.tsx';
-import { isPlainExit } from './node/plain-exit.ts';
 import { listChanges } from './runc/changes.tsx';
-import { describeDifferences } from './runc/differences.ts';
 import { Drawing } from './runc/drawing.tsx';
 import { type Facts, NOT_FOUND, read } from './runc/facts.ts';
 import { settings } from './runc/settings.ts';
@@ -21,8 +19,6 @@ const memoryLimits: readonly ControlOption[] = [
   ['64Mi', '64Mi'],
 ];
 
-/** The most characters of a log line that the card quotes. The program's output has the whole line. */
-const LOG_LINE_MAX = 120;
 /** Programs that some image has, so their names aren't typos. */
 const realPrograms = ['nginx', 'bash', 'curl'];
 
@@ -33,17 +29,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ failure, exitCode, isOutOfMemory }, failed) =>
-    failure !== undefined || isOutOfMemory || (exitCode !== undefined && isPlainExit(failed)),
-  reason(facts) {
-    const { exitCode, lastLogLine, failure } = facts;
-    if (exitCode && lastLogLine)
-      return [
-        `Its log ends with: ${lastLogLine.slice(0, LOG_LINE_MAX)}${lastLogLine.length > LOG_LINE_MAX ? '…' : ''}`,
-      ];
-    const others = describeDifferences(facts).slice(1).join(' ');
-    return others && !failure && exitCode === undefined ? [others] : undefined;
-  },
   ground: 'land',
   canBeTall: true,
   description:

@@ -37,7 +37,6 @@ const onePod: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ failure }) => failure?.plugin !== undefined,
   skipped: describeSkippedScheduling,
   ground: 'scheduler',
   description: 'Each plugin throws bricks onto the nodes. The Pod jumps onto the highest stack.',

@@ -33,7 +33,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsCommandFailures: true,
   ground: 'server',
   description:
     'A patch travels from the kubelet to the API server, and changes the stored status. A copy goes on to your laptop, where kubectl prints it. After a plain start, each stored version travels from its author through the API server to etcd.',

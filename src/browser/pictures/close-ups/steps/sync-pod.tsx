@@ -6,7 +6,7 @@ import { type Facts, firstIncompletePhase, hasLargeImage, isToken, read } from '
 import { totalMillis } from './sync-pod/phases.ts';
 import { settings } from './sync-pod/settings.ts';
 import { findStopEvents } from './sync-pod/stop-events.ts';
-import { describeLongestPhase, formatMillis, stopNames, stops } from './sync-pod/stops.tsx';
+import { formatMillis, stopNames, stops } from './sync-pod/stops.tsx';
 
 const volumeKinds: readonly ControlOption[] = [
   ['', 'none'],
@@ -28,9 +28,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ mountError, isHeard }, { stage }) =>
-    mountError !== undefined || !isHeard || stage === 'not pulled',
-  reason: describeLongestPhase,
   ground: 'land',
   canBeTall: true,
   description:

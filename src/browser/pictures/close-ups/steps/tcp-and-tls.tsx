@@ -16,7 +16,6 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsCommandFailures: true,
   ground: 'kubectl',
   description:
     'A road leads from your laptop to the machine that answers. Its certificate comes back, and gets three checks.',

@@ -3,7 +3,7 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { type WithTable, withTable } from './admission/with-table.tsx';
 import { Drawing } from './validating-admission/drawing.tsx';
-import { type Facts, isClosed, read } from './validating-admission/facts.ts';
+import { type Facts, read } from './validating-admission/facts.ts';
 import { judge } from './validating-admission/goals.ts';
 import { settings } from './validating-admission/settings.ts';
 import { findStopEvents } from './validating-admission/stop-events.ts';
@@ -39,7 +39,6 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ...onePod,
   ...withTable(onePod, judge),
   settings,
-  showsFailure: (facts, { stage }) => stage === 'rejected' && !facts.table && facts.gates.some(isClosed),
   Controls: () => (
     <>
       <Switch setting="sendsRisky" label="send risky" />

@@ -1,6 +1,6 @@
 /** Checks which later steps each run of an edited card affects, and holds the step that's selected. */
 import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
-import type { AffectedStep, Findings } from '../../../../explain/change/later-steps/edit-summary.ts';
+import type { AffectedStep } from '../../../../explain/change/later-steps/edit-summary.ts';
 import { hasErrors, hasFailedRule } from '../../../../explain/questions/half-typed.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import type { CellRuntime } from '../../../../runtime/protocol.ts';
@@ -23,7 +23,6 @@ interface CheckResult {
 export class EditTracker {
   readonly #cell: Cell;
   readonly #check: RunSlot<CheckResult>;
-  readonly #investigation: RunSlot<{ readonly edit: FollowedEdit; readonly findings: Findings }>;
   /** The card's last run, if it's an edited one that worked. */
   readonly #run = signal<PageRun | undefined>(undefined);
   readonly #subject = signal<string | undefined>(undefined);
@@ -32,17 +31,11 @@ export class EditTracker {
     this.#subject.value === undefined ? undefined : this.#check.lastResult.value,
   );
   readonly #selectedStep = signal<number | undefined>(undefined);
-  readonly #wasRowUsed = signal(false);
 
-  /** Whether the reader has selected an entry of the row. */
-  readonly wasRowUsed: ReadonlySignal<boolean> = this.#wasRowUsed;
+  /** The code of the card's last run, if that run gets checked. */
+  readonly code: ReadonlySignal<string | undefined> = computed(() => this.#run.value?.cell?.code);
   /** The result of the last check. It stays while the next run is being checked. */
   readonly edit: ReadonlySignal<FollowedEdit | undefined> = computed(() => this.#checked.value?.edit);
-  /** What the extra runs have shown about `edit`, once they've ended. */
-  readonly findings: ReadonlySignal<Findings | undefined> = computed(() => {
-    const last = this.#investigation.lastResult.value;
-    return last?.edit === this.edit.value ? last?.findings : undefined;
-  });
   /** Whether we couldn't check the run in the picture, for example without a network. */
   readonly hasFailed: ReadonlySignal<boolean> = computed(() => this.#check.failure.value !== undefined);
   /** Whether the run in the picture is still being checked. */
@@ -86,15 +79,6 @@ export class EditTracker {
         run: async (ticket) => ({ run, subject, edit: await this.#follow(run, subject, sandbox, ticket) }),
       };
     });
-    this.#investigation = cell.store.service.want('extra', () => {
-      const { run, subject, edit } = this.#check.result.value ?? {};
-      return (
-        edit && {
-          key: `${run?.id} ${subject}`,
-          run: async (ticket) => ({ edit, findings: await edit.investigate(ticket) }),
-        }
-      );
-    });
     cell.store.run.subscribe((run) => this.#handleRun(run));
     effect(() => {
       // A status label means that the picture shows something else, such as the original run.
@@ -106,7 +90,6 @@ export class EditTracker {
 
   select(step: number | undefined): void {
     this.#selectedStep.value = step ?? this.#cell.step;
-    this.#wasRowUsed.value = true;
   }
 
   #handleRun(run: PageRun | undefined): void {

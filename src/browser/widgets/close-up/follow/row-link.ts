@@ -1,4 +1,4 @@
-/** Builds the link from the verdict to the card's list of affected steps, which a phone has below the code. */
+/** Builds the link from the picture to the card's list of affected steps, which a phone has below the code. */
 
 import type { EditSummary } from '../../../../explain/change/later-steps/edit-summary.ts';
 import type { RunName } from '../../../pictures/close-ups/step-top.tsx';
@@ -11,6 +11,6 @@ export function buildRowLink({ earlier, later }: EditSummary): RunName['link'] {
 
 function showRow(): void {
   const row = document.querySelector('one-pod-cell .step-row');
-  row?.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus({ preventScroll: true });
+  row?.querySelector<HTMLElement>('button')?.focus({ preventScroll: true });
   row?.scrollIntoView({ block: 'end' });
 }

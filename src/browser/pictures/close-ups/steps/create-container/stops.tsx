@@ -39,15 +39,6 @@ const variablesIn = ({ variables }: Facts): string =>
 
 const setsCommandLine = ({ command, args }: Facts): boolean => command.length + args.length > 0;
 
-/**
- * Returns an extra sentence about the environment variables, if the last caption is taken up by the Pod's
- * command line.
- */
-export const reason = (facts: Facts): string[] | undefined =>
-  facts.variables.length > 0 && setsCommandLine(facts)
-    ? [`The environment has ${variablesIn(facts)}.`]
-    : undefined;
-
 function resultCaption(facts: Facts): string {
   const { entrypoint, command, args, variables } = facts;
   if (variables.length > 0 && !setsCommandLine(facts))

@@ -65,8 +65,6 @@ export interface Facts {
   readonly isKilled: boolean;
   /** Whether the kubelet has reported the container as `OOMKilled`. */
   readonly isOutOfMemory: boolean;
-  /** The last line of the container's log, if the run includes a `kubectl logs` for it. */
-  readonly lastLogLine?: string | undefined;
 }
 
 interface RuncWork {
@@ -138,7 +136,6 @@ export function read(
     exitCode: stage ? undefined : containerStateOf(run, id)?.exitCode,
     isKilled: ofKind(run.events, 'container.signaled').some(({ data }) => data.id === id),
     isOutOfMemory: exitReasonOf(stored, id) === 'OOMKilled',
-    lastLogLine: lastLogLineOf(run.events.slice(answer.id), nameOf(pod)),
   };
 }
 
@@ -148,17 +145,6 @@ function exitReasonOf(pod: Pod | undefined, id: string): string | undefined {
   return [...containerStatuses, ...initContainerStatuses]
     .flatMap(({ state, lastState }) => [state?.terminated, lastState?.terminated])
     .find((exit) => exit?.containerID?.endsWith(id))?.reason;
-}
-
-/** Matches the timestamp, level and process ID at the start of an nginx log line. */
-const LOG_PREFIX = /^[\d/]+ [\d:]+ \[\w+\] \d+#\d+: /;
-
-function lastLogLineOf(events: Run['events'], pod: string): string | undefined {
-  const logs = ofKind(events, 'command.finished').findLast(({ data }) => {
-    const words = data.line.split(/[ /]/);
-    return data.exitCode === 0 && words.includes('logs') && words.includes(pod);
-  });
-  return logs?.data.stdout.trim().split('\n').at(-1)?.replace(LOG_PREFIX, '');
 }
 
 /** Extracts runc's error from the first failed StartContainer response after the event `id`. */

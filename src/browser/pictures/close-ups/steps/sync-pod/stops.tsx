@@ -115,22 +115,6 @@ function describeOutcome(facts: Facts): ComponentChildren {
   );
 }
 
-/** Returns a sentence about the slowest phase, or undefined if the Pod didn't start cleanly. */
-export function describeLongestPhase(facts: Facts): string[] | undefined {
-  const { phases, isHeard, unusedClaim } = facts;
-  if (!isHeard || unusedClaim || firstIncompletePhase(facts)) return undefined;
-  const [longest] = phases.toSorted((a, b) => b.millis - a.millis);
-  const part = {
-    volumes: `the wait for ${volumesLabel(facts)}`,
-    sandbox: 'the sandbox',
-    init: 'the wait for init containers',
-    image: 'the image',
-    container: 'the description',
-    process: 'the start',
-  }[longest?.name ?? 'process'];
-  return [`The longest part, ${formatMillis(longest?.millis ?? 0)}, is ${part}.`];
-}
-
 function describeIncompletePhase(facts: Facts, gap: StartupPhase['name']): ComponentChildren {
   const { mountError, initContainers, containers, status } = facts;
   if (mountError)

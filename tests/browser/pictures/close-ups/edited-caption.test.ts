@@ -1,38 +1,26 @@
 // @module-tag slow
-/** Tests the "answer": the sentence in a step's card that describes the effect of a reader's edit. */
+/** Tests that a step's last caption, its picture and its output show the effect of a reader's edit. */
 import { expect, test } from 'vitest';
-import { describeEditResult } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { runText as runProgram } from '../../../content/run-cell.ts';
-import { type DrawnCloseUp, draw, play, programOf, runText } from './play.ts';
+import { type DrawnCloseUp, draw, programOf, runText } from './play.ts';
 
 type Edit = readonly [from: string | RegExp, to: string];
 
-async function outcomeOf(
-  step: string,
-  edit: Edit,
-): Promise<{ answer: string | undefined; drawn: DrawnCloseUp<unknown> }> {
+async function drawEdit(step: string, edit: Edit): Promise<DrawnCloseUp<unknown>> {
   const { closeUp }: { closeUp: CloseUp } = await import(
     `../../../../src/browser/pictures/close-ups/steps/${step}.tsx`
   );
   const program = codeSolution({}, edit)(programOf(closeUp), closeUp.settings);
-  const run = await runText(program);
-  const drawn = draw(closeUp, run, { program });
-  const answer = describeEditResult(closeUp, (await play(closeUp)).scene, drawn.scene, run, program)
-    ?.sentence.map((part) => (typeof part === 'string' ? part : part.mark))
-    .join('')
-    .replaceAll('\u00a0', ' ');
-  return { answer, drawn };
+  return draw(closeUp, await runText(program), { program });
 }
 
-const answerTo = async (step: string, edit: Edit): Promise<string | undefined> =>
-  (await outcomeOf(step, edit)).answer;
+const captionOf = ({ scene, caption }: DrawnCloseUp<unknown>): string =>
+  (scene.stopped ?? caption).replaceAll('\u00a0', ' ');
 
-const webhook = (line: string): Edit => [/metadata.labels = .*/, line];
 const container = (line: string): Edit => [/^( +)image: nginx$/m, `      image: nginx\n      ${line}`];
-const goldDisk = webhook("spec.nodeSelector = { disk: 'gold' };");
 
 test.each<[string, Edit, string]>([
   [
@@ -104,77 +92,16 @@ test.each<[string, Edit, string]>([
   [
     'mutating-admission',
     ["'web' };", "'web' }; spec.automountServiceAccountToken = false;"],
-    'Your webhook set automountServiceAccountToken to false, and made 1 more change. The token was already mounted, and it stays.',
+    'Your webhook set automountServiceAccountToken to false, and made 1 more change.',
   ],
   [
     'mutating-admission',
     ["'web' };", "'web' }; metadata.name = 'web';"],
-    'Your webhook set name to web, and added the label team=web. The Pod is now called web, so the program can’t find it as nginx.',
+    'Your webhook set name to web, and added the label team=web.',
   ],
-  [
-    'mutating-admission',
-    ["['CREATE']", "['UPDATE']"],
-    'ServiceAccount added the token’s volume. No webhook was called for this Pod.',
-  ],
-])(
-  '%s: describeEditResult returns the last caption if the edit changed it (%#)',
-  async (step, edit, answer) => {
-    expect(await answerTo(step, edit)).toBe(answer);
-  },
-);
-
-test.each<[string, Edit, string]>([
-  [
-    'mutating-admission',
-    goldDisk,
-    "disk=gold. nginx gets no node: 3 nodes didn't match Pod's node affinity/selector",
-  ],
-  [
-    'mutating-admission',
-    webhook("spec.containers[0].image = 'nginx:nope';"),
-    'can’t get the image nginx:nope',
-  ],
-  ['mutating-admission', webhook("spec.schedulerName = 'mine';"), 'mine, hasn’t looked at it'],
-  [
-    'mutating-admission',
-    webhook('spec.securityContext = { runAsNonRoot: true };'),
-    'start: container has runAsNonRoot and image will run as root.',
-  ],
-  ['authentication', ['O=system:masters', 'O=devs'], "You aren't allowed to create Pods."],
-  ['create-container', container('command: [nope]'), '"nope": executable file not found in $PATH.'],
-  ['runc', container('securityContext: { runAsUser: 7 }'), 'failed (13: Permission denied)'],
-  ['runc', container('command: [sh, -c, echo oops; exit 3]'), 'It exits with 3. Its log ends with: oops'],
-  ['runc', container('resources: { limits: { memory: 1Mi } }'), 'OOM-killed'],
-  [
-    'image-pull',
-    ['--image nginx', '--image busybox'],
-    'nginx’s container exits with code 0, which kubectl doesn’t show yet.',
-  ],
-  ['coming-back', ['--image nginx', '--image nope'], 'A Pod of web can’t start'],
-])('%s: describeEditResult says why the edit makes the Pod fail (%#)', async (step, edit, expected) => {
-  expect(await answerTo(step, edit)).toContain(expected);
-});
-
-test('describeEditResult only suggests a fix if the failure meets no goal', async () => {
-  expect(await answerTo('cni-add', ['--image nginx', '--image nginx:nope'])).toMatch(
-    /can’t get the image nginx:nope \(\w+\)\.$/,
-  );
-  expect(await answerTo('mutating-admission', webhook("spec.containers[0].image = 'nginx:nope';"))).toContain(
-    'Correct the name or the tag.',
-  );
-});
-
-test.each<[string, Edit]>([
-  // The Pod only takes a millisecond longer to start.
-  ['sync-pod', container(`env: [{ name: A, value: ${'b'.repeat(2000)} }]`)],
-  // The only difference is that the picture ends at an earlier stop.
-  ['cni-add', ['-sSI 10.244.1.2', '-m 1 10.244.1.9']],
-  // The edit doesn't affect the reader's plugin.
-  ['score', ['--image nginx', '--image redis']],
-  // A container that dies with its node doesn't count as a failure.
-  ['node-dies', ['--replicas 2', '--replicas 4']],
-])('%s: describeEditResult returns nothing if the edit doesn’t change the outcome', async (step, edit) => {
-  expect(await answerTo(step, edit)).toBeUndefined();
+  ['mutating-admission', ["['CREATE']", "['UPDATE']"], 'ServiceAccount added the token’s volume.'],
+])('%s: the last caption says what the edit did (%#)', async (step, edit, caption) => {
+  expect(captionOf(await drawEdit(step, edit))).toBe(caption);
 });
 
 const server = (address: string): Edit => ['--image nginx', `--image nginx --server ${address}`];
@@ -183,7 +110,7 @@ const privileged = container('securityContext: { privileged: true }');
 const halfCpu = container('resources: { limits: { cpu: 500m } }');
 const variable = container('env: [{ name: MODE, value: dev }]');
 
-test.each<[step: string, edit: Edit, inAnswer: string, inPicture: string]>([
+test.each<[step: string, edit: Edit, inCaption: string, inPicture: string]>([
   ['tcp-and-tls', server('http://172.18.0.2:6443'), 'only accepts TLS', 'plain HTTP'],
   ['tcp-and-tls', server('https://172.18.0.2:443'), 'Nothing listens', 'refused'],
   ['tcp-and-tls', server('https://nope:6443'), 'no address for that name', 'no such host'],
@@ -194,7 +121,7 @@ test.each<[step: string, edit: Edit, inAnswer: string, inPicture: string]>([
     'etcd exited',
   ],
   ['score', ['node.name === favorite ? 100', "node.name === 'node-2' ? 1"], 'a tie', '+94 Yours 3 × 1 397'],
-  ['bind', ['name: node }', "name: 'node-9' }"], 'Pending until a controller deletes it', 'no such node'],
+  ['bind', ['name: node }', "name: 'node-9' }"], 'no kubelet starts it', 'no such node'],
   [
     'bind',
     [/^spec:$/m, 'spec:\n  nodeName: node-9'],
@@ -219,10 +146,10 @@ test.each<[step: string, edit: Edit, inAnswer: string, inPicture: string]>([
     'no Pod',
   ],
 ])(
-  '%s: describeEditResult and the picture both show the edit’s effect (%#)',
-  async (step, edit, inAnswer, inPicture) => {
-    const { answer, drawn } = await outcomeOf(step, edit);
-    expect(answer).toContain(inAnswer);
+  '%s: the caption and the picture both show the edit’s effect (%#)',
+  async (step, edit, inCaption, inPicture) => {
+    const drawn = await drawEdit(step, edit);
+    expect(captionOf(drawn)).toContain(inCaption);
     expect(drawn.text).toContain(inPicture);
   },
 );
@@ -245,10 +172,4 @@ test.each<[string, Edit, RegExp]>([
 ])('%s: the program’s output shows the edit’s effect (%#)', async (step, edit, printed) => {
   const { shown } = await runProgram(readCardText(`steps/${step}.ts`).replace(...edit));
   expect(shown.join('\n')).toMatch(printed);
-});
-
-test('a favorite that isn’t a node’s name is pointed out', async () => {
-  expect(await answerTo('score', ["'none'", "'node2'"])).toBe(
-    'There’s no node called node2, so nothing changes.',
-  );
 });
