@@ -39,6 +39,7 @@ const testsOfContent: Readonly<Record<string, readonly string[]>> = {
   'content/cells/small': compactTests,
   'content/cells/workbench': ['tests/content/starters', `${CLOSE_UPS}/workbenches`],
   'content/glossary': ['tests/generator/content/glossary'],
+  'content/official-docs': ['tests/content/official-docs'],
   'content/mysteries': ['tests/extras/mysteries/core/'],
   'content/questions': ['tests/content/questions'],
   'content/recipes': ['tests/generator/content/reference/recipes'],
