@@ -59,6 +59,12 @@
   word: capabilities
   step: 21
   text: Linux splits root’s privileges into separate permissions, called capabilities. Even if a container runs as root, it gets only some of them, unless it’s privileged. With `securityContext.capabilities`, you can add more or take some away.
+- id: certificate
+  word: certificate
+  step: 3
+  forms: [certificate authority]
+  unmarked: true
+  text: A signed ID for a server or a user, which is only of use with its private key. A certificate authority (CA) signs it. If kubectl doesn’t accept the API server’s certificate, you get an `x509` error.
 - id: cgroup
   word: cgroup
   step: 21
@@ -89,6 +95,10 @@
   forms: [ConfigMaps, config map]
   unmarked: true
   text: An object that holds settings. A Pod can get them as environment variables or as files.
+- id: consensus
+  word: consensus
+  step: 10
+  text: Agreement among several machines on the same data, even if some of them fail. etcd’s members reach it with Raft.
 - id: container
   word: container
   step: 21
@@ -202,6 +212,12 @@
   word: field manager
   step: 11
   text: The name of the program that set a field, such as `kubectl-run`. The API server remembers it for each field. With `kubectl apply --server-side`, you get an error if you try to change a field that another manager set, unless you add `--force-conflicts`.
+- id: filter
+  word: filter
+  step: 13
+  forms: [Filter plugin]
+  unmarked: true
+  text: A check with which the scheduler rules out nodes that can’t run a Pod. One no is enough. If no node is left, the event `FailedScheduling` lists the reasons.
 - id: finalizer
   word: finalizer
   step: 25
@@ -219,6 +235,10 @@
   word: HPACK
   step: 4
   text: How HTTP/2 compresses headers. When kubectl sends a header for the second time on a connection, it can send just a small number instead.
+- id: http2
+  word: HTTP/2
+  step: 3
+  text: The version of HTTP that kubectl normally uses with the API server. It cuts requests into pieces, called frames, so that several requests can share one connection.
 - id: image
   word: image
   step: 19
@@ -279,7 +299,6 @@
 - id: label
   word: label
   step: 24
-  forms: [selector]
   unmarked: true
   text: "A key and a value on an object, such as `app: web`. Services and Deployments find their Pods with a selector, which says what labels to look for. So does `kubectl get pods -l app=web`."
 - id: layer
@@ -324,6 +343,11 @@
   step: 4
   forms: [manifests]
   text: A file that describes an object, such as the YAML you give to `kubectl apply`. Images have manifests too, which list their layers.
+- id: mutating-admission
+  word: mutating admission
+  step: 7
+  unmarked: true
+  text: The first phase of admission, in which plugins and webhooks can change an object. If your Pod has a container or a volume that you didn’t write, it probably came from here.
 - id: mvcc
   word: MVCC
   step: 10
@@ -407,6 +431,10 @@
   word: QoS class
   step: 16
   text: "`Guaranteed`, `Burstable` or `BestEffort`, depending on the requests and limits you set; `kubectl describe pod` shows it. When a node runs out of memory, Linux usually kills `BestEffort` containers first."
+- id: quorum
+  word: quorum
+  step: 10
+  text: More than half of etcd’s members, such as two out of three. Without a quorum, etcd can’t store anything.
 - id: raft
   word: Raft
   step: 10
@@ -465,9 +493,17 @@
   forms: [sandbox]
   text: What a node sets up for a Pod before it starts your containers, such as the Pod’s network and the pause container. If that fails, `kubectl describe pod` shows `FailedCreatePodSandBox`.
 - id: scheduler
-  word: kube-scheduler
+  word: scheduler
   step: 13
+  forms: [kube-scheduler]
+  unmarked: true
   text: The component that chooses a node for each new Pod that doesn’t name one. If it can’t find one, the Pod stays `Pending`, and `kubectl describe pod` shows `FailedScheduling`.
+- id: score
+  word: score
+  step: 14
+  forms: [Score plugin]
+  unmarked: true
+  text: The points that a scheduler plugin gives each node that has passed the filters, from 0 to 100. Each plugin’s points are multiplied by its weight, and the node with the highest total gets the Pod.
 - id: seccomp
   word: seccomp
   step: 21
@@ -477,6 +513,18 @@
   step: 6
   unmarked: true
   text: An object that holds a password, a key or a token for Pods to use. Its values are written in base64, which isn’t encryption.
+- id: security-context
+  word: securityContext
+  step: 9
+  forms: [security context]
+  unmarked: true
+  text: The settings of a Pod or a container that say which user it runs as, and what it may do. Examples are `runAsUser`, `capabilities` and `seccompProfile`.
+- id: selector
+  word: selector
+  step: 24
+  forms: [label selector, field selector]
+  unmarked: true
+  text: A condition that picks some objects. A label selector, such as `app=web`, is how a Service finds its Pods. A field selector, such as `spec.nodeName=node-1`, is how a kubelet asks for its own.
 - id: server-side-apply
   word: server-side apply
   step: 11
@@ -508,6 +556,11 @@
   word: snapshotter
   step: 19
   text: The part of containerd that stacks an image’s layers and adds an empty one for the files your container writes. A restart creates a new container with a new, empty layer, so those files are lost.
+- id: spec
+  word: spec
+  step: 1
+  unmarked: true
+  text: The part of an object that says what you want, such as a Pod’s containers and their images.
 - id: startup-probe
   word: startup probe
   step: 22
@@ -525,6 +578,11 @@
   step: 16
   forms: [static Pods]
   text: A Pod that the kubelet starts from a file on its node. On clusters made with kubeadm, the API server runs in one, and `kubectl delete` doesn’t stop it.
+- id: object-status
+  word: status
+  step: 23
+  unmarked: true
+  text: The part of an object in which the cluster reports what it has. The kubelet writes most of a Pod’s status, and `kubectl get pods` sums up the last report.
 - id: status
   word: Status
   step: 11
@@ -544,6 +602,10 @@
   step: 13
   forms: [taints, tainted]
   text: A mark on a node that keeps Pods away unless they tolerate it. A `NoExecute` taint also evicts Pods that are already there, and a `PreferNoSchedule` taint only makes the node less likely to be chosen. Control plane nodes usually have a taint, and `kubectl describe node` shows it.
+- id: tls
+  word: TLS
+  step: 3
+  text: The protocol that encrypts a connection, and puts the S into HTTPS. It begins with a handshake, in which kubectl checks the API server’s certificate.
 - id: toleration
   word: toleration
   step: 13
@@ -554,6 +616,11 @@
   step: 14
   forms: [topologySpreadConstraints]
   text: A rule in a Pod’s spec (`topologySpreadConstraints`) that spreads similar Pods over your nodes or zones. That way, one failed node doesn’t take down all of those Pods.
+- id: validating-admission
+  word: validating admission
+  step: 9
+  unmarked: true
+  text: The last phase of admission, in which plugins, policies and webhooks can reject an object, but can’t change it.
 - id: veth
   word: veth
   step: 18
