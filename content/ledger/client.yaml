@@ -1,4 +1,9 @@
 claims:
+  recap:
+    - { claim: client/posts }
+    - { claim: client/only-stored }
+    - { claim: client/twice }
+    - { claim: first-breath/status }
   posts:
     - { claim: story/https }
     - { cell: cluster/run.ts, holds: [stores nginx, pod/nginx created] }

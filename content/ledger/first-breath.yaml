@@ -1,4 +1,9 @@
 claims:
+  recap:
+    - { claim: first-breath/starts }
+    - { claim: first-breath/reports }
+    - { claim: first-breath/real }
+    - { claim: first-breath/only-stored }
   reports:
     - { claim: story/reports }
     - { claim: pleg/new-container }

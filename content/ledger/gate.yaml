@@ -1,4 +1,9 @@
 claims:
+  recap:
+    - { claim: gate/hooks }
+    - { claim: gate/default-team }
+    - { claim: gate/turned-away }
+    - { claim: gate/edits }
   only-one-to-etcd:
     - { recording: story/nginx.json, at: setup.flags, holds: '--etcd-servers=http://127.0.0.1:2379' }
   hooks:

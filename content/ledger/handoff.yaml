@@ -1,4 +1,8 @@
 claims:
+  recap:
+    - { claim: handoff/watches }
+    - { claim: handoff/three-moves }
+    - { claim: handoff/binds }
   watches:
     - { claim: story/watches }
   three-moves:

@@ -1,4 +1,10 @@
 claims:
+  recap:
+    - { claim: node/asks }
+    - { claim: node/sandbox }
+    - { claim: node/pull }
+    - { claim: node/created }
+    - { claim: node/left-behind }
   asks:
     - { claim: story/own-node }
   shared:
