@@ -52,9 +52,6 @@ claims:
     - { cell: gate/webhook-server.ts, holds: [AdmissionReview, admission.k8s.io/v1, team] }
   insists-on-https:
     - { source: staging/src/k8s.io/apiserver/pkg/util/webhook/validation.go, function: ValidateWebhookURL }
-  third-way:
-    - { source: pkg/features/kube_features.go, function: 'MutatingAdmissionPolicy in defaultVersionedKubernetesFeatureGates' }
-    - { recording: story/nginx.json, at: setup.admissionOrder, holds: MutatingAdmissionPolicy }
   reads-skip:
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/get.go, function: 'GetResource and ListResource' }
   scope:
@@ -62,9 +59,6 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/generic/webhook.go, function: Webhook.ShouldCallHook }
   still-has-account:
     - { claim: mutating-admission/opt-out }
-  look-again:
-    - { claim: mutating-admission/second-round }
-    - { claim: mutating-admission/reinvocation }
   hook-order:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/configuration/mutating_webhook_manager.go, function: MutatingWebhookConfigurationSorter.ByName }
     - { claim: mutating-admission/webhook-contract }

@@ -42,6 +42,7 @@ test('the row of affected steps previews an edit in their pictures, and updates 
 }) => {
   await page.goto(pageOf(WEBHOOK));
   const [card, closeUp, row] = [cell(page, WEBHOOK), await closeUpOf(page), rowOf(page)];
+  await openWarmUp(page);
   const clockPlace = await timeSliderOf(closeUp).boundingBox();
   await openWarmUp(page);
   await card.getByRole('button', { name: 'Make this change' }).click();

@@ -86,7 +86,8 @@ function nameDifferences(
     if (field === 'securityContext' && name === 'capabilities')
       return compareCapabilities(from ?? {}, to ?? {}, path);
     if (!noun && (nouns.has(name) || groups.includes(name))) return nameDifferences(inner, path, name);
-    if (from && to && /^(?:initC|c)ontainers$/.test(field)) return nameDifferences(inner, path);
+    if (from && to && ['containers', 'initContainers', 'tolerations'].includes(field))
+      return nameDifferences(inner, path);
     // A mount is matched by its path, but called by its volume's shorter name.
     const subject = {
       noun,

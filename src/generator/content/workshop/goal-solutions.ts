@@ -61,7 +61,13 @@ export const solutions: Readonly<Record<string, readonly Solution[]>> = {
   ],
 
   // The API server: the object
-  'mutating-admission': [{ disabled: ['ServiceAccount'] }],
+  'mutating-admission': [
+    { disabled: ['ServiceAccount'] },
+    codeSolution({}, [
+      "team: 'web' };",
+      "team: 'web' };\n      for (const toleration of spec.tolerations ?? [])\n        toleration.tolerationSeconds = 30;",
+    ]),
+  ],
   'defaulting-and-validation': [{ cpuLimit: '2', cpuRequest: '500m' }, { image: 'nginx:1.29' }],
   'validating-admission': [{ sendsRisky: true, readsInit: true }],
 

@@ -202,3 +202,34 @@ test('an excerpt that has to leave out parents keeps metadata and spec', async (
   );
   expect(text).toMatch(/metadata:.*labels:.*team: web.*spec:.*limits: cpu: 1500m memory: 64Mi/);
 });
+
+/** Like `adding`, but checks the goal about the wait for a node. */
+const waitingWith = (line: string) => play(closeUp, codeSolution({}, ["'web' };", `'web' }; ${line}`]), 1);
+const shortWait =
+  "{ key: 'node.kubernetes.io/unreachable', operator: 'Exists', tolerationSeconds: 30, effect: 'NoExecute' }";
+
+test.each([
+  'for (const each of spec.tolerations) each.tolerationSeconds = 30;',
+  'spec.tolerations[1].tolerationSeconds /= 10;',
+  `spec.tolerations = [${shortWait}];`,
+  `spec.tolerations.unshift(${shortWait});`,
+])('“%s” shortens the wait for a node, and the picture shows the new time', async (line) => {
+  const { isGoalMet, text } = await waitingWith(line);
+  expect(isGoalMet).toBe(true);
+  expect(text).toMatch(/tolerationSeconds: 30\b/);
+});
+
+test('the caption names the field that changed in the tolerations', async () => {
+  const { caption } = await waitingWith('for (const each of spec.tolerations) each.tolerationSeconds = 30;');
+  expect(caption).toBe('Your webhook set tolerationSeconds to 30, and added the label team=web.');
+});
+
+test.each([
+  ['spec.tolerations[0].tolerationSeconds = 30;', /wait 300 seconds.*unreachable/],
+  ['spec.tolerations[1].tolerationSeconds = 60;', /wait 60 seconds/],
+  ['spec.tolerations = [];', /wait 300 seconds/],
+  [`spec.tolerations.push(${shortWait});`, /only the first one counts/],
+  ['delete spec.tolerations[1].tolerationSeconds;', /forever/],
+])('“%s” misses the shorter wait, and gets a hint', async (line, expected) => {
+  expect(await waitingWith(line)).toMatchObject({ isGoalMet: false, hint: expect.stringMatching(expected) });
+});

@@ -10,12 +10,15 @@ import { settings } from './mutating-admission/settings.ts';
 import { findStopEvents } from './mutating-admission/stop-events.ts';
 import { stops } from './mutating-admission/stops.tsx';
 
+const SHORT_WAIT = 30;
+
+const isAccepted = ({ rejection, invalid }: Facts): boolean => (rejection ?? invalid) === undefined;
 const optsOut = ({ text }: { text: string }): boolean => text.includes('automountServiceAccountToken: false');
 const podOptsOut = ({ lines }: Facts): boolean => lines.some((line) => line.added === 0 && optsOut(line));
-const hasSuggestedLimits = ({ limitMillis, rejection, invalid }: Facts): boolean =>
-  (rejection ?? invalid) === undefined &&
-  limitMillis['cpu'] === 1500 &&
-  limitMillis['memory'] === 64 * 2 ** 20 * 1000;
+const hasSuggestedLimits = (facts: Facts): boolean =>
+  isAccepted(facts) &&
+  facts.limitMillis['cpu'] === 1500 &&
+  facts.limitMillis['memory'] === 64 * 2 ** 20 * 1000;
 const hadToken = ({ lines }: Facts): boolean => lines.some(({ tokenOf }) => tokenOf);
 
 /** The base of the close-up, which follows one Pod. `closeUp` adds a table of requests to it. */
@@ -66,6 +69,16 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
         return podOptsOut(facts) ? 'automount is off. Who adds the token?' : webhookHint(facts);
       },
     },
+    {
+      text: 'Make your Pod wait only half a minute for a node that stops answering.',
+      idea: 'If a list might be missing, write `?? []` after it.',
+      // The workbench's goal has the number 2.
+      number: 3,
+      needsCode: true,
+      isMet: (facts) => !facts.table && isAccepted(facts) && facts.waits[0] === SHORT_WAIT,
+      finding: 'A webhook runs after the built-in plugins, so it can overrule them.',
+      hint: (facts) => (facts.table ? undefined : waitHint(facts)),
+    },
   ],
 };
 
@@ -78,4 +91,15 @@ function webhookHint(facts: Facts): string | undefined {
   if (lines.some(({ tokenOf, removed }) => tokenOf && removed))
     return 'ServiceAccount ran again and put the token back. What if it didn’t run at all?';
   return optsOutLate(facts) ? 'Too late: the token is already there.' : undefined;
+}
+
+function waitHint(facts: Facts): string | undefined {
+  const { waits, lines } = facts;
+  const isTrying = lines.some(
+    ({ text, tone, removed }) => /toleration/.test(text) && (tone === 'reader' || removed !== undefined),
+  );
+  if (!isAccepted(facts) || !isTrying) return undefined;
+  if (waits.includes(SHORT_WAIT)) return 'Two tolerations match that node, and only the first one counts.';
+  if (waits[0] === null) return 'Without a time, your Pod would wait forever.';
+  return `Your Pod would wait ${waits[0] ?? 0} seconds. The toleration that counts has the key node.kubernetes.io/unreachable.`;
 }

@@ -38,5 +38,6 @@ export function describeMutation({ name, kind, changes }: Mutator, round: 0 | 1)
   if (usual && changes[round].some(({ noun }) => noun === 'mount'))
     return { word: 'token', clause: `added a ${round === 0 ? 'volume' : 'mount'} for the token` };
   const sign = first.verb === 'removed' || first.verb === 'dropped' ? '− ' : '';
-  return usual ?? { word: `${sign}${first.noun || first.name}`, clause };
+  const word = first.path.includes('tolerations') ? 'toleration' : first.noun || first.name;
+  return usual ?? { word: `${sign}${word}`, clause };
 }

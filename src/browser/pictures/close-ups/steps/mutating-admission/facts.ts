@@ -9,6 +9,7 @@ import {
   MUTATING_WEBHOOKS,
   pluginOrder,
 } from '@one-pod/simulator/internal/apiserver/admission/order.ts';
+import { tolerates } from '@one-pod/simulator/plugin-api/scheduling/taints.ts';
 import type { Pod, TraceEvent } from '#engine';
 import {
   changesIn,
@@ -49,6 +50,8 @@ export interface Facts {
   readonly containers: readonly { readonly name: string; readonly hasToken: boolean }[];
   /** The first container's limits, in thousandths of a CPU or a byte. */
   readonly limitMillis: Readonly<Record<string, number>>;
+  /** The `tolerationSeconds` of each toleration for an unreachable node, or null for forever. Only the first counts. */
+  readonly waits: readonly (number | null)[];
   /** The error message, if mutating admission rejected the Pod. */
   readonly rejection?: string;
   /** Why validation rejected the Pod after this step, such as for two containers with one name. */
@@ -60,6 +63,8 @@ export interface Facts {
  * second round follows them.
  */
 export const FIRST_MUTATOR_STOP = 2;
+
+const UNREACHABLE = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' } as const;
 
 const kinds = [
   'hook.called',
@@ -124,7 +129,11 @@ export function read(run: Run, pod: string): Facts | undefined {
     return writer < 0 ? Math.min(version, 1) : FIRST_MUTATOR_STOP + writer;
   };
 
-  const { containers = [], volumes } = (versions.at(-1)?.object as Partial<Pod> | undefined)?.spec ?? {};
+  const {
+    containers = [],
+    volumes,
+    tolerations,
+  } = (versions.at(-1)?.object as Partial<Pod> | undefined)?.spec ?? {};
   const { message = '' } = ofKind(request, 'response.sent')[0]?.data ?? {};
   return {
     pod: nameOf(pod),
@@ -146,6 +155,9 @@ export function read(run: Run, pod: string): Facts | undefined {
           : projected?.sources?.some((source) => source?.serviceAccountToken);
       }),
     })),
+    waits: (tolerations ?? [])
+      .filter((each) => each && tolerates(each, UNREACHABLE))
+      .map(({ tolerationSeconds }) => tolerationSeconds ?? null),
     ...(isRejected && { rejection: message }),
     ...(ofKind(request, 'object.validated')[0]?.data.causes[0] && { invalid: message }),
   };
