@@ -6,6 +6,8 @@ upstream:
   - { source: pkg/apis/core/v1/defaults.go }
   - { source: pkg/apis/core/validation/validation.go }
   - { source: staging/src/k8s.io/apiserver/pkg/registry/rest/create.go }
+notes:
+  schema: Validation is made of ordinary functions, so it can compare a request with its limit. The API server uses a schema for custom resources, and for server-side apply.
 claims:
   before-admission:
     - { ledger: c02 }
@@ -13,11 +15,9 @@ claims:
   depends:
     - { cell: steps/defaulting-and-validation.ts, holds: Always }
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Container }
+    - { recording: api/pod-create-valid.json, at: image-00, holds: 'imagePullPolicy' }
   millicores:
     - { source: staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go, function: ParseQuantity }
-  pull-policy:
-    - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Container }
-    - { recording: api/pod-create-valid.json, at: image-00, holds: 'imagePullPolicy' }
   seven-defaults:
     - { cell: steps/defaulting-and-validation.ts, holds: 30 }
     - { source: pkg/apis/core/v1/defaults.go, function: 'SetDefaults_PodSpec and SetDefaults_Container' }
@@ -25,9 +25,6 @@ claims:
   limit-to-request:
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Pod }
     - { cell: steps/defaulting-and-validation.ts, whatIf: Set a limit of 2 CPUs, holds: 2 }
-  class:
-    - { source: pkg/apis/core/v1/helper/qos/qos.go, function: ComputePodQOS }
-    - { source: pkg/kubelet/qos/policy.go, function: GetContainerOOMScoreAdjust }
   reserved:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: computePodResourceRequest }
   all-at-once:
@@ -40,10 +37,6 @@ claims:
   subresources:
     - { source: pkg/apis/core/validation/validation.go, function: 'ValidatePodUpdate and ValidatePodResize' }
     - { recording: api/writes.json, at: resize, holds: '200' }
-  seven-mistakes:
-    - { cell: gate/seven-at-once.ts, holds: containerPort }
-  alone:
-    - { recording: api/decoding.json, at: unknown-strict-and-invalid, holds: ['400', BadRequest] }
   who-set-it:
     - { ledger: m06 }
   schema:
@@ -52,8 +45,5 @@ waived:
   said again:
     - No, defaults only fill in blanks
     - Defaulting only looks at the Pod
-    - The API server only fills in fields
-    - If you switch a running Pod
   direction:
     - So you write the test Pod's request
-    - With --dry-run=server

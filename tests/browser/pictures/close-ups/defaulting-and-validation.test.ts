@@ -83,3 +83,29 @@ test('a Pod that mutating admission rejects gets its defaults, but isn’t valid
   expect(facts.lines.filter(({ origin }) => origin === 'default')).toHaveLength(7);
   expect(caption).toBe('The API server rejects the Pod before validation.');
 });
+
+test.each(['nginx:1.29', 'docker.io/library/nginx:stable', `nginx@sha256:${'a'.repeat(64)}`])(
+  'the image %s gets another pull policy, which the picture marks',
+  async (image) => {
+    const { isGoalMet, caption, html } = await play(closeUp, { image }, 1);
+    expect(isGoalMet).toBe(true);
+    expect(caption).toBe('For this image, imagePullPolicy defaults to IfNotPresent. The Pod is valid.');
+    expect(html).toMatch(/data-tone="reader"[^>]*>imagePullPolicy: IfNotPresent/);
+  },
+);
+
+test.each([
+  ['image: nginx:latest', /latest version too/],
+  ['image: redis', /latest version too/],
+  ['image: nginx\n    imagePullPolicy: IfNotPresent', /You wrote that one/],
+])('%j doesn’t change the default pull policy, and gets a hint', async (lines, hint) => {
+  const drawn = await play(closeUp, (card) => card.replace('image: nginx', lines), 1);
+  expect(drawn).toMatchObject({ isGoalMet: false, hint: expect.stringMatching(hint) });
+});
+
+test('the caption says that a field of your own gets no default', async () => {
+  const { caption } = await play(closeUp, (card) =>
+    card.replace('spec:', '$&\n  terminationGracePeriodSeconds: 5'),
+  );
+  expect(caption).toBe('The Pod already has terminationGracePeriodSeconds, so it stays 5.');
+});

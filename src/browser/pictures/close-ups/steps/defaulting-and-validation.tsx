@@ -28,7 +28,6 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice setting="cpuLimit" label="CPU limit" options={[NONE, ...optionsOf('2')]} />
       <Choice setting="cpuRequest" label="request" options={[NONE, ...optionsOf('500m', '3')]} />
-      <Choice setting="image" label="Image" options={optionsOf('nginx', 'nginx:1.29')} />
     </>
   ),
   Drawing,
@@ -54,15 +53,20 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Make the API server fill in another imagePullPolicy, without writing one yourself.',
+      needsCode: true,
       isMet: (facts) =>
         facts.mistakes?.length === 0 &&
         pullPolicyIn(facts)?.origin === 'default' &&
         pullPolicyIn(facts)?.text.endsWith('IfNotPresent') === true,
-      finding: 'With a specific version of the image, the default is IfNotPresent.',
-      hint: (facts) =>
-        pullPolicyIn(facts)?.origin === 'sent'
-          ? 'You wrote that one. What does the default depend on?'
-          : undefined,
+      finding: 'The node will only download this image if it doesn’t have it yet.',
+      hint(facts) {
+        if (pullPolicyIn(facts)?.origin === 'sent')
+          return 'You wrote that one. What does the default depend on?';
+        return facts.lines.some(({ text }) => /image: (?!nginx$)/.test(text)) &&
+          pullPolicyIn(facts)?.text.endsWith('Always')
+          ? 'That image means the latest version too, so the default is still Always.'
+          : undefined;
+      },
     },
   ],
 };

@@ -13,6 +13,16 @@ export interface SpecLine {
   readonly field: string;
 }
 
+/** The defaults that the step's text explains, with the values that plain nginx gets. */
+const usualDefaults = ['imagePullPolicy: Always', 'terminationGracePeriodSeconds: 30'];
+
+/** Whether a line has one of those fields, but with another value, or with one that the Pod brought along. */
+export const isUnusual = ({ text, origin }: SpecLine): boolean =>
+  usualDefaults.some(
+    (usual) =>
+      text.trim().split(':')[0] === usual.split(':')[0] && (origin === 'sent' || text.trim() !== usual),
+  );
+
 const specOf = (pod: unknown) =>
   linesOf([{ object: pod as PodVersion['object'], author: { name: 'kubectl', role: 'kubectl' } }]).filter(
     ({ path, text }) => path.startsWith('spec.') && !text.endsWith('resources: {}'),

@@ -11,7 +11,7 @@ import { Part } from '../../kit/part.tsx';
 import { At, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import type { Facts } from './facts.ts';
-import type { SpecLine } from './spec-lines.ts';
+import { isUnusual, type SpecLine } from './spec-lines.ts';
 
 export const SHEET_PADDING = 6;
 
@@ -76,7 +76,7 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
           writtenOf(line),
         ];
         const isMarked = isWrong(line, facts) && progress('Check') > 0.3;
-        const tone = isMarked ? 'bad' : tones[line.origin];
+        const tone = isMarked ? 'bad' : isUnusual(line) ? 'reader' : tones[line.origin];
         const limit =
           line.origin === 'copied' && !text.endsWith(':')
             ? lines.findIndex(({ field }) => field === line.field.replace('.requests.', '.limits.'))
@@ -101,7 +101,7 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
                 width={width - 8}
                 height={pitch - 1}
                 radius={3}
-                fill={isMarked ? undefined : 'var(--wash)'}
+                fill={isMarked || isUnusual(line) ? undefined : 'var(--wash)'}
               />
             </At>
             <At spot={[11, y]} opacity={line.origin === 'sent' ? 0 : written}>

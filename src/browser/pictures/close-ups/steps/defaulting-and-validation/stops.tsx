@@ -7,6 +7,7 @@ import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import type { FactTable, Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { type Facts, RESOURCES, type Resource, type ResourceAmount, type ResourceAmounts } from './facts.ts';
+import { isUnusual } from './spec-lines.ts';
 
 const names: Readonly<Record<string, string>> = { cpu: 'CPU', memory: 'memory' };
 
@@ -38,7 +39,7 @@ export function stops(facts: Facts): Stop[] {
   };
   const sent: Stop = {
     name: 'Sent',
-    caption: 'Back before admission, your Pod’s spec arrives with many blanks.',
+    caption: 'Your Pod arrives with many blanks. No plugin has seen it yet.',
     shows: lines.filter(({ origin }) => origin === 'sent'),
   };
   if (facts.unreadable !== undefined)
@@ -76,7 +77,7 @@ export function stops(facts: Facts): Stop[] {
     (isAdmitted || !mistakes) && admission,
     {
       name: 'Check',
-      caption: describeValidation(mistakes?.length ?? 0),
+      caption: describeValidation(facts),
       shows: mistakes,
       isMissed: !mistakes,
       seconds: 2,
@@ -92,14 +93,27 @@ export function stops(facts: Facts): Stop[] {
   return all.filter((stop) => !!stop);
 }
 
-const describeValidation = (mistakes: number): ComponentChildren =>
-  mistakes === 0 ? (
-    'The missing fields are filled in, and validation finds no mistakes.'
+function describeValidation({ mistakes = [], lines }: Facts): ComponentChildren {
+  if (mistakes.length > 0)
+    return (
+      <>
+        Validation finds <Name tone="bad">{formatCount(mistakes.length, 'mistake')}</Name>, so nothing is
+        stored.
+      </>
+    );
+  const unusual = lines.findLast(isUnusual);
+  if (!unusual) return 'The missing fields are filled in, and validation finds no mistakes.';
+  const [field, value] = unusual.text.trim().split(': ');
+  return unusual.origin === 'sent' ? (
+    <>
+      The Pod already has <Name tone="reader">{field}</Name>, so it stays {value}.
+    </>
   ) : (
     <>
-      Validation finds <Name tone="bad">{formatCount(mistakes, 'mistake')}</Name>, so nothing is stored.
+      For this image, {field} defaults to <Name tone="reader">{value}</Name>. The Pod is valid.
     </>
   );
+}
 
 function describeReservation({ requests, node }: Facts): ComponentChildren {
   if (!node) return 'The Pod has no node, so nothing is reserved.';
