@@ -12,8 +12,6 @@ notes:
 claims:
   quota-last:
     - { ledger: c07 }
-  pods-come-later:
-    - { source: pkg/controller/controller_utils.go, function: RealPodControl.createPods }
   nginx-passes:
     - { cell: steps/validating-admission.ts, holds: [no-privileged created, pod/nginx created] }
   comes-after:
@@ -44,8 +42,6 @@ claims:
   restricted-rejects:
     - { cell: steps/validating-admission.ts, whatIf: Switch to restricted, holds: [allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile] }
     - { claim: validating-admission/podsecurity }
-  debug-list:
-    - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/matching/matching.go, function: Matcher.Matches }
   podsecurity:
     - { recording: api/pod-security.json, holds: [enforce, warn, restricted, baseline] }
     - { source: staging/src/k8s.io/pod-security-admission/admission/admission.go, function: Admission.ValidatePodController }

@@ -199,3 +199,40 @@ test('a rule that reads a missing field gets a hint about has()', async () => {
     'Pod nginx has no initContainers, so your rule fails. Ask has() before you read that field.',
   );
 });
+
+const withRule = (expression: string, sendsRisky = true) =>
+  play(
+    closeUp,
+    codeSolution({ sendsRisky }, [
+      '  matchConstraints:',
+      `  - expression: "${expression}"\n  matchConstraints:`,
+    ]),
+  );
+
+test.each([
+  '!has(object.spec.initContainers)',
+  '!object.spec.?initContainers.orValue([]).exists(c, c.?securityContext.?privileged.orValue(false))',
+  'has(object.spec.initContainers) ? object.spec.initContainers.all(c, !has(c.securityContext)) : true',
+])('the second rule %s meets the goal', async (expression) => {
+  expect((await withRule(expression)).finding).toBe('Your policy rejects risky, and nginx still gets in.');
+});
+
+test('a rule that needs init containers gets a hint about nginx', async () => {
+  const { hint } = await withRule('has(object.spec.initContainers) && false');
+  expect(hint).toBe('Your rule rejects Pod nginx, too. The expression has to be true for it.');
+});
+
+test('a rule for init containers gets a reminder to send risky', async () => {
+  expect((await withRule('!has(object.spec.initContainers)', false)).hint).toContain('“send risky”');
+});
+
+test('a policy that swaps one list for the other is told about its new gap', async () => {
+  const { finding } = await play(
+    closeUp,
+    codeSolution({ sendsRisky: true }, [
+      '!object.spec.containers',
+      '!has(object.spec.initContainers) || !object.spec.initContainers',
+    ]),
+  );
+  expect(finding).toContain('a new gap');
+});

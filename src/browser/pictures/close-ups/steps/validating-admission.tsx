@@ -43,7 +43,6 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     <>
       <Switch setting="sendsRisky" label="send risky" />
       <Choice setting="level" label="PodSecurity" options={levels} />
-      <Switch setting="readsInit" label="second rule" />
     </>
   ),
   isWarmUpDone: (facts) =>
@@ -53,10 +52,14 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     !facts.rejection?.includes('No privileged containers'),
   goals: [
     {
-      text: 'Send the Pod named risky. Make your policy reject it, and still allow nginx.',
-      idea: 'The switch “send risky” sends it.',
+      text: 'Make your policy reject risky, and still allow nginx.',
+      idea: 'To send that Pod, use the switch “send risky”.',
+      needsCode: true,
       isMet: ({ judgments }) => judgments['twoPods']?.isMet === true,
-      finding: 'Your policy rejects risky, and nginx still gets in.',
+      finding: ({ judgments }) =>
+        judgments['readsContainers']?.isMet
+          ? 'Your policy rejects risky, and nginx still gets in.'
+          : 'Your policy rejects risky. But it no longer reads the ordinary containers, which is a new gap.',
       hint: ({ judgments }) => judgments['twoPods']?.hint,
     },
   ],

@@ -18,13 +18,23 @@ export const day: BookObjects = {
 
 const UNWANTED = ['Pod risky', 'Pod two-containers', 'Pod init-container', 'Deployment agent'];
 
-export function judge(requests: AdmissionsByTitle, { events }: Run): Record<'twoPods' | 'day', Judgment> {
-  const isTrying = ofKind(events, 'manifest.sent').some(
-    ({ data }) => data.purpose === 'policy' && /\.\??privileged/.test(JSON.stringify(data.object)),
-  );
+export function judge(
+  requests: AdmissionsByTitle,
+  { events }: Run,
+): Record<'twoPods' | 'day' | 'readsContainers', Judgment> {
+  const policyMentions = (pattern: RegExp): boolean =>
+    ofKind(events, 'manifest.sent').some(
+      ({ data }) => data.purpose === 'policy' && pattern.test(JSON.stringify(data.object)),
+    );
+  const isTrying = policyMentions(/\.\??(?:privileged|initContainers)/);
+  const lacksRisky = !requests.has('Pod risky') && policyMentions(/initContainers/);
+  const reads = ofKind(events, 'policy.evaluated').flatMap(({ data }) => data.reads ?? []);
   return {
-    twoPods: judgeGoal(requests, twoPods, isTrying, describeMistake),
+    twoPods: lacksRisky
+      ? { isMet: false, hint: 'To test your rule, switch on “send risky”.' }
+      : judgeGoal(requests, twoPods, isTrying, describeMistake),
     day: judgeGoal(requests, day, isTrying, describeMistake),
+    readsContainers: { isMet: reads.some(({ path }) => path.includes('containers')) },
   };
 }
 
@@ -41,5 +51,5 @@ function describeMistake(admission: Admission, title: string): string | undefine
   if (UNWANTED.includes(title)) return undefined;
   return namespace === 'kube-system'
     ? 'The network plugin has to get in. Your rule can read request.namespace.'
-    : `Your rule rejects ${title}, too.`;
+    : `Your rule rejects ${title}, too. The expression has to be true for it.`;
 }

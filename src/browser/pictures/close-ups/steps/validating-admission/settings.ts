@@ -2,7 +2,7 @@
 import { between } from '../../places/command.ts';
 import { item } from '../../places/field.ts';
 import { lines } from '../../places/lines.ts';
-import type { Places } from '../../places/place.ts';
+import { type Places, unmarked } from '../../places/place.ts';
 
 const SECOND_RULE = `- expression: |
     !has(object.spec.initContainers) ||
@@ -12,9 +12,11 @@ const SECOND_RULE = `- expression: |
       c.securityContext.privileged)
   message: No privileged init containers.`;
 
+const readsInit = item('policy.yaml', 'spec.validations', 'message', SECOND_RULE);
+
 /** The settings that this step shares with the Validate workbench. */
 export const ruleSettings: Places = {
-  readsInit: item('policy.yaml', 'spec.validations', 'message', SECOND_RULE),
+  readsInit,
   level: between('enforce='),
 };
 
@@ -24,4 +26,5 @@ export const settings: Places = {
     keepsTab: true,
   },
   ...ruleSettings,
+  readsInit: unmarked(readsInit),
 };
