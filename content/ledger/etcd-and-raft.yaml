@@ -11,6 +11,7 @@ upstream:
   - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go }
 notes:
   event-lease: Events are stored in etcd too, but with a lease, so etcd deletes them after about an hour.
+  raft: In Raft, each member keeps a log of all writes. An entry is committed when the leader knows that a majority has it, and only then do the members apply it to their databases.
 claims:
   event-lease:
     - { ledger: m08 }
@@ -32,10 +33,6 @@ claims:
   no-majority:
     - { source: server/etcdserver/v3_server.go, function: EtcdServer.processInternalRaftRequestOnce, project: etcd }
     - { ledger: c12 }
-  gives-up:
-    - { source: server/config/config.go, function: ServerConfig.ReqTimeout, project: etcd }
-    - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go, function: createHandler }
-    - { source: client/v3/retry_interceptor.go, function: Client.unaryClientInterceptor, project: etcd }
   new-leader:
     - { cell: gate/new-leader.ts, holds: [pod/nginx created, pre-candidate] }
     - { source: raft/raft.go, function: stepLeader, project: etcd }
@@ -56,6 +53,9 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/server/options/etcd.go, function: EtcdOptions.maybeApplyResourceTransformers }
   timed-out:
     - { cell: evidence/stored-anyway.ts, holds: ['etcdserver: request timed out', Running] }
+  at-work:
+    - { claim: etcd-and-raft/two-stopped }
+    - { cell: evidence/stored-anyway.ts, holds: ['etcdserver: request timed out', 'nginx: master process'] }
 waived:
   said again:
     - Many clusters keep

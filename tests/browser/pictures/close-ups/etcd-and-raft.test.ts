@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/etcd-and-raft.tsx';
 import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
-import { draw, play, runText, runWith } from './play.ts';
+import { draw, play, programOf, runText, runWith } from './play.ts';
 
 const two = ['etcd-3', 'etcd-2'];
 
@@ -11,7 +11,7 @@ test('a write commits with two of three members', async () => {
   expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([2200, 2500, undefined]);
   expect(at('Majority').caption).toBe('nginx is on 2 of 3 disks, so it’s stored.');
   expect(at('Majority').text).toContain('2 disks are enough');
-  expect(caption).toBe('nginx is on a majority, 2 of 3 disks, so etcd answers after 3.2\u00a0ms.');
+  expect(caption).toBe('etcd-3 is down, but 2 of 3 disks are a majority, so etcd answers after 3.2\u00a0ms.');
 });
 
 test('no disk gets a check mark until a majority has the Pod, even if the error comes first', async () => {
@@ -121,4 +121,35 @@ test('the cross on the link to a stopped etcd-1 is clear of the API server’s w
   );
   const wireY = fromY + ((toY - fromY) * (x - fromX)) / (toX - fromX);
   expect(y - wireY).toBeGreaterThan(24);
+});
+
+/** Runs the step's program with `before` above the command, and `during` while kubectl waits. */
+const around = (before: string, during: string) =>
+  play(
+    closeUp,
+    codeSolution({}, ['const answer', `${before}\nconst answer`], ['// kubectl is waiting', `${during}\n//`]),
+  );
+const stopTwo = "await cluster.stop('etcd-2'); await cluster.stop('etcd-3');";
+const restart = (delay: string): string => `await cluster.sleep('${delay}'); await cluster.start('etcd-2');`;
+
+test.each([
+  [stopTwo, restart('2s')],
+  [stopTwo, `${restart('5s')} await cluster.start('etcd-3');`],
+  ['', stopTwo + restart('3s')],
+])('kubectl hangs and then succeeds with “%s” before it, and “%s” while it waits', async (before, during) => {
+  expect((await around(before, during)).isGoalMet).toBe(true);
+});
+
+test.each([
+  [stopTwo, '', /never got a majority/],
+  [stopTwo, restart('9s'), /too late/],
+  ["await cluster.stop('etcd-2');", restart('3s'), /no wait/],
+])('“%s” and then “%s” miss the first goal, and get a hint', async (before, during, hint) => {
+  expect(await around(before, during)).toMatchObject({ isGoalMet: false, hint: expect.stringMatching(hint) });
+});
+
+test('restarting etcd-2 doesn’t count as the setting that restarts etcd-3', () => {
+  const program = withSettings(programOf(closeUp), { backAfter: 3 }, closeUp.settings);
+  const delayIn = (text: string) => readSettings(text, closeUp.settings)['backAfter'];
+  expect([delayIn(program), delayIn(program.replace("start('etcd-3')", "start('etcd-2')"))]).toEqual([3, 0]);
 });

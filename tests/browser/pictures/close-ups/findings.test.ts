@@ -88,7 +88,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ],
   ['workbench/validate', 0, codeSolution({}, [/privileged: true/g, ''])],
   ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }],
-  ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 3 }, 'waits'],
+  ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 3 }, 'slow command'],
   ['etcd-and-raft', 1, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }, 'doesn’t undo'],
   ['created', 0, { stopped: ['kubelet/node-1'] }],
   ['created', 0, codeSolution({}, ['spec:', 'spec:\n  nodeSelector: { disk: none }']), 'stored'],

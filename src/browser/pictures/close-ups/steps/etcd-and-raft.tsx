@@ -4,18 +4,12 @@
  */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Group, Switch } from '../kit/controls.tsx';
+import { Group, Switch } from '../kit/controls.tsx';
 import { Drawing } from './etcd-and-raft/drawing.tsx';
 import { type Facts, read, subjects } from './etcd-and-raft/facts.ts';
 import { settings } from './etcd-and-raft/settings.ts';
 import { findStopEvents } from './etcd-and-raft/stop-events.ts';
 import { HANG_MICROS, stops } from './etcd-and-raft/stops.tsx';
-
-const delays: readonly ControlOption[] = [
-  [0, 'never'],
-  [3, 'after 3 s'],
-  [10, 'after 10 s'],
-];
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/etcd-and-raft.ts',
@@ -29,14 +23,11 @@ export const closeUp: CloseUp<Facts> = {
   description:
     'The Pod lands on the leader’s disk, and crosses to the other members. A timer runs until a majority has it.',
   Controls: () => (
-    <>
-      <Group label="Up at first">
-        {['etcd-1', 'etcd-2', 'etcd-3'].map((name) => (
-          <Switch key={name} setting="stopped" item={name} label={name} inverted />
-        ))}
-      </Group>
-      <Choice setting="backAfter" label="Restart etcd-3" options={delays} />
-    </>
+    <Group label="Up at first">
+      {['etcd-1', 'etcd-2', 'etcd-3'].map((name) => (
+        <Switch key={name} setting="stopped" item={name} label={name} inverted />
+      ))}
+    </Group>
   ),
   Drawing,
   isWarmUpDone: ({ members }) => members.some(({ name, isStopped }) => name === 'etcd-1' && isStopped),
@@ -44,16 +35,21 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Make kubectl hang for a few seconds, and then succeed.',
       idea: "`await cluster.stop('etcd-3')` stops a member, and `cluster.start` brings it back.",
+      needsCode: true,
       isMet: ({ answer }) => answer !== undefined && !answer.error && answer.at >= HANG_MICROS,
-      finding: 'The request waits in case etcd recovers.',
+      finding: 'A short outage of etcd only looks like a slow command.',
       hint({ answer, storedAt, members }) {
         if (!members.some(({ isStopped }) => isStopped)) return undefined;
-        if (storedAt === undefined) return 'What if a member came back while kubectl is waiting?';
-        return answer?.error ? 'It came back too late.' : 'With a majority, there’s no wait.';
+        if (storedAt === undefined)
+          return 'The write never got a majority, so kubectl failed. It has to succeed.';
+        return answer?.error
+          ? 'etcd got its majority back too late.'
+          : 'etcd had a majority right away, so there was no wait.';
       },
     },
     {
       text: 'Make kubectl report an error even though the Pod gets stored.',
+      needsCode: true,
       isMet: ({ answer, storedAt }) => answer?.error !== undefined && storedAt !== undefined,
       finding: 'An error doesn’t undo a write.',
       hint,

@@ -3,20 +3,17 @@
 import { lines } from '../../places/lines.ts';
 import { stoppedBefore } from '../../places/lists.ts';
 import { literal } from '../../places/literal.ts';
-import { formatLiteral } from '../../places/literal-text.ts';
-import type { Place, Places } from '../../places/place.ts';
+import { type Place, type Places, unmarked } from '../../places/place.ts';
 
 const scope = { below: 'const answer', above: 'display(await answer)' };
-const wait = literal('await cluster.sleep(', { ...scope, followedBy: '); await cluster.start(' });
-const started = literal('await cluster.start(', scope);
+const wait = literal('await cluster.sleep(', { ...scope, followedBy: "); await cluster.start('etcd-3')" });
 
-/** The setting for the seconds until the program restarts an etcd member. 0 means never. */
+/** The seconds until the program restarts etcd-3, or 0 for never. It has no control, but embeds may set it. */
 const backAfter: Place = {
   find(text) {
     const seconds = /^([\d.]+)s$/.exec(`${wait.find(text)?.value}`)?.[1] ?? 0;
-    const member = formatLiteral(started.find(text)?.value ?? 'etcd-3');
     const restart = (delay: unknown): Place =>
-      lines(`await cluster.sleep('${Number(delay)}s');\nawait cluster.start(${member});`, {
+      lines(`await cluster.sleep('${Number(delay)}s');\nawait cluster.start('etcd-3');`, {
         ...scope,
         before: scope.above,
       });
@@ -36,5 +33,5 @@ const backAfter: Place = {
 
 export const settings: Places = {
   stopped: stoppedBefore('const answer'),
-  backAfter,
+  backAfter: unmarked(backAfter),
 };

@@ -115,6 +115,9 @@ function describeLaterChanges(facts: Facts, { stopped, leader }: NonNullable<Fac
 
 function describeAnswer(facts: Facts, { at, error }: NonNullable<Facts['answer']>): ComponentChildren {
   const time = formatCaptionTime(at);
+  const [down, other] = facts.members.filter(({ isStopped, backAt }) => isStopped && backAt === undefined);
+  if (!error && at < HANG_MICROS && down && !other)
+    return `${down.name} is down, but ${formatMajority(facts)} are a majority, so etcd answers after ${time}.`;
   if (!error)
     return at < HANG_MICROS
       ? `${facts.pod} is on a majority, ${formatMajority(facts)}, so etcd answers after ${time}.`
