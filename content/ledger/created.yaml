@@ -24,9 +24,6 @@ claims:
   typing-error:
     - { cell: steps/created.ts, whatIf: Mistype the image, holds: [pod/nginx created, ErrImagePull] }
     - { cell: evidence/promise.ts, holds: [exit code 0, 0/1] }
-  two-managers:
-    - { cell: gate/two-owners.ts, holds: conflict }
-    - { recording: kubectl/apply.json, at: apply-ssa-conflict, holds: conflict }
   wide:
     - { source: pkg/printers/internalversion/printers.go, function: AddHandlers }
     - { cell: gate/table.ts, holds: Nominated Node }

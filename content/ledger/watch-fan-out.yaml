@@ -7,6 +7,8 @@ upstream:
   - { source: pkg/registry/core/pod/strategy.go }
   - { source: staging/src/k8s.io/client-go/tools/cache/reflector.go }
 notes:
+  selections: The scheduler asks for all Pods that haven’t finished. It watches running Pods, too, to know how much room is left on each node.
+  own-node: Each kubelet only asks for the Pods on its own node, so the kubelet on node-1 gets your Pod once it’s bound.
   opening-delay: Your Pod is stored 74 ms after you press Enter. Opening your own watch takes about 5 ms, so the times in this step’s program are that much later.
 claims:
   opening-delay:
@@ -31,9 +33,9 @@ claims:
     - { recording: story/nginx.json, at: setup.watchersOpenBefore, holds: ['fieldSelector=spec.nodeName%3Dnode-1', 'fieldSelector=status.phase%21%3DSucceeded%2Cstatus.phase%21%3DFailed'] }
     - { ledger: c17 }
   types:
-    - { cell: handoff/selections.ts, holds: [MODIFIED, DELETED] }
+    - { cell: evidence/selections.ts, holds: [MODIFIED, DELETED] }
   told-deleted:
-    - { cell: handoff/selections.ts, holds: DELETED }
+    - { cell: evidence/selections.ts, holds: DELETED }
   away:
     - { cell: handoff/too-late.ts, holds: '410' }
     - { source: staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go, function: watcherBookmarkTimeBuckets.popExpiredWatchersThreadUnsafe }
@@ -51,9 +53,6 @@ claims:
     - { source: pkg/scheduler/scheduler.go, function: newPodInformer }
     - { source: staging/src/k8s.io/client-go/tools/cache/controller.go, function: processDeltas }
     - { claim: watch-fan-out/renewed }
-  its-job:
-    - { source: pkg/scheduler/framework/plugins/schedulinggates/scheduling_gates.go, function: SchedulingGates.PreEnqueue }
-    - { source: pkg/scheduler/eventhandlers.go, function: responsibleForPod }
   numbered:
     - { cell: steps/watch-fan-out.ts, holds: ADDED }
     - { claim: etcd-and-raft/revisions }
@@ -62,4 +61,3 @@ claims:
 waived:
   direction:
     - This program opens your watch
-    - On a real cluster, run the first
