@@ -44,7 +44,6 @@ test('the row of affected steps previews an edit in their pictures, and updates 
   const [card, closeUp, row] = [cell(page, WEBHOOK), await closeUpOf(page), rowOf(page)];
   await openWarmUp(page);
   const clockPlace = await timeSliderOf(closeUp).boundingBox();
-  await openWarmUp(page);
   await card.getByRole('button', { name: 'Make this change' }).click();
   await expect(row.getByRole('button')).toHaveText([/^Step 8/, /^Step 13/, /^Step 21/]);
   await expect(verdictOf(page)).toContainText('✓ Done.');
