@@ -20,7 +20,7 @@ const firstClickMs = (page: Page): Promise<number> =>
 
 async function runProgram(page: Page): Promise<void> {
   // This scrolls the message's button out of view, because the exercise is far below it.
-  await page.locator('[data-file="client/same-body.ts"] [data-action="run"]').press('Enter');
+  await page.locator('[data-file="client/one-call.ts"] [data-action="run"]').press('Enter');
   await page.locator('.result .output').waitFor();
   // The reader looks at the result.
   await page.waitForTimeout(2_000);
@@ -40,7 +40,7 @@ export const bench: Bench = {
       const times: number[] = [];
       for (let count = 0; count < PAGES; count++) {
         const page = await (await browser()).newPage({ serviceWorkers: 'block' });
-        await page.goto(new URL('1-client/post/', url).href, { waitUntil: 'networkidle' });
+        await page.goto(new URL('1-client/tcp-and-tls/', url).href, { waitUntil: 'networkidle' });
         // Expand the collapsed sections that contain the button and the exercise.
         await page.locator('details').evaluateAll((all) => {
           for (const each of all)

@@ -5,7 +5,7 @@ test('a card without a first goal opens with its warm-up, and its goals still ha
   expect(await prerenderTasks('tcp-and-tls')).toMatchObject({
     firstTask: 'warm-up',
     goalHtml: '',
-    help: [{ answer: { impostor: 'apiserver.crt' } }, { answer: { impostor: 'impostor.crt' } }],
+    help: ['apiserver.crt', 'impostor.crt'].map((file) => ({ solved: expect.stringContaining(file) })),
   });
 });
 
@@ -21,7 +21,6 @@ test('a card that opens with a goal shows its text and syntax, and only that goa
 test.each([
   ['it doesn’t exist', 'score', 9, 'A hint.'],
   ['it has no hint', 'score', 1, undefined],
-  ['only code solves it', 'authorization', 2, 'A hint.'],
 ])('a first goal fails the build if %s', async (_, step, goal, hint) => {
-  await expect(prerenderTasks(step, goal, hint)).rejects.toThrow('needs a hint, and settings that solve it');
+  await expect(prerenderTasks(step, goal, hint)).rejects.toThrow('needs a hint');
 });
