@@ -82,3 +82,9 @@ test.each([
     hint: expect.stringContaining(hint),
   });
 });
+
+test('the caption names the namespace of a rejected request', async () => {
+  expect((await play(closeUp, codeSolution({}, ['--image', '-n shop --image']))).caption).toBe(
+    'The test cluster rejects kubectl’s request for the namespace shop.',
+  );
+});

@@ -107,7 +107,7 @@ test.each([
 
 test('after step 2’s warm-up, the caption reports the rejection, and the Pod isn’t stored', async () => {
   const { moments, drawn } = await visitStops('kubeconfig', {}, suggestedEditsOf(2));
-  expect(drawn.caption).toContain('which rejects the request');
+  expect(drawn.caption).toContain('rejects kubectl’s request');
   expect(moments.at(-1)?.isStored).toBe(false);
 });
 

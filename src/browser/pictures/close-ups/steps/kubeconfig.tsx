@@ -91,7 +91,7 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Make kubectl call the cluster in staging.yaml.',
       needsCode: true,
       isMet: ({ host, lacksCredentials }) => host === STAGING && !lacksCredentials,
-      finding: 'kubectl called staging’s address. The call times out, because that cluster isn’t simulated.',
+      finding: 'You chose the cluster. The call only times out because staging isn’t simulated.',
       hint({ host, context, files, lacksCredentials, hasContextFlag }) {
         if (host === STAGING && lacksCredentials)
           return 'That’s staging, but which file has your credentials?';

@@ -57,7 +57,7 @@ export const closeUp: CloseUp<Facts> = {
         peer !== 'server' && hasPod && !failed && status >= 400,
       finding: ({ peer }) =>
         peer === 'forger'
-          ? 'Without the checks, anyone can read your Pod. But a forger can’t sign as you, so the API server refuses it.'
+          ? 'The impostor passed your Pod on. But a forger can’t sign as you, so the API server refused it.'
           : 'The impostor read a request that failed.',
       hint,
     },

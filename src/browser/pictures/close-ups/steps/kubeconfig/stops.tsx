@@ -67,6 +67,12 @@ function describeCall(facts: Facts): ComponentChildren {
         You picked {context}, but {verb} {server}: the first file’s entry wins.
       </>
     );
+  if (facts.isRejected && facts.namespace)
+    return (
+      <>
+        The {server} cluster rejects kubectl’s request for the namespace {facts.namespace}.
+      </>
+    );
   if (hasConnected)
     return (
       <>
