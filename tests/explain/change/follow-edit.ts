@@ -26,7 +26,8 @@ export type TextEdit = readonly [text: string, replacement: string];
 
 const { sandbox } = nodeStore().store.runtimes;
 
-const replays: CellRuntime = {
+/** A sandbox that can also run the programs of `withContinuation`. */
+export const replays: CellRuntime = {
   ...sandbox,
   run(program, options) {
     // The Node.js sandbox can't load chunks, and turns views into text.

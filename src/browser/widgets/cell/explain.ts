@@ -25,12 +25,6 @@ import { tabsOf } from './source.ts';
  */
 const SAVED_OUTPUT_MAX = 100_000;
 
-/**
- * How long to wait after a typed edit has run before comparing it, so that the extra run doesn't slow down
- * typing.
- */
-const COMPARE_DELAY_MS = 500;
-
 type EditedResult = typeof import('./edited-result.ts');
 
 /** The lazy-loaded edited-result.ts module, or undefined until it has loaded. */
@@ -213,16 +207,14 @@ export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
 }
 
 /**
- * Compares a step's run with the original program once typing pauses, as pressing Run would. The original's
- * run is cached.
+ * Compares a step's run with the original program, as pressing Run would. The original's run is cached.
  */
-export async function compareWhenIdle(cell: Cell, run: PageRun): Promise<void> {
+export async function summarizeTypedEdit(cell: Cell, run: PageRun): Promise<void> {
   const isWanted = (): boolean => {
     const result = cell.runs.result.peek();
     const isCurrent = cell.store.run.peek()?.id === run.id && cell.text.peek() === run.cell?.code;
     return isCurrent && result?.lines !== undefined && !result.authored && run.kept === 0;
   };
-  await new Promise((resolve) => setTimeout(resolve, COMPARE_DELAY_MS));
   if (!isWanted()) return;
   const [originalRun, { summarizeChange }] = await Promise.all([cell.store.compare(), loadComparison()]);
   if (originalRun && isWanted())

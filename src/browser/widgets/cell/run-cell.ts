@@ -51,7 +51,8 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
     await explain.checkExercise(cell, run);
     await explain.revealFailedCall(cell, run);
     if (wasAskedFor) void explain.compareWithBook(cell, run);
-    else if (run.trigger === 'typing') void explain.compareWhenIdle(cell, run).catch(console.warn);
+    else if (run.trigger === 'typing')
+      void cell.runs.comparison.request({ run: () => explain.summarizeTypedEdit(cell, run) });
   }
   if (run) throwIfNotRun(run);
   // Preload the rest of the engine when idle, in case the reader goes offline before the next run.

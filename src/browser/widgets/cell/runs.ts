@@ -87,6 +87,8 @@ export class Runs {
   readonly isSolved: ReadonlySignal<boolean> = this.#isSolved;
   /** The panel that a run has opened below the buttons, such as a shell. */
   readonly panel: ReadonlySignal<ComponentChildren> = this.#panel;
+  /** The slot for comparing a typed edit with the original, which waits until the page has nothing else to run. */
+  readonly comparison: RunSlot<void>;
   /** The longer time limit that the reader has asked for. It also applies to their next edits. */
   extendedTimeoutMs: number | undefined;
   /**
@@ -112,6 +114,7 @@ export class Runs {
     this.#extensions = extensions;
     this.#store = store;
     this.#slot = store.createSlot();
+    this.comparison = store.service.createSlot('extra');
     this.#run = run;
   }
 

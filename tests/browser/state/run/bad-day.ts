@@ -1,0 +1,84 @@
+/** A fake clock, and a sandbox whose runs are sometimes slow, or can't start. The seed decides when. */
+import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
+import { RandomStream } from '@one-pod/simulator/sim/random.ts';
+import { onTestFinished, vi } from 'vitest';
+import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
+import { failureMessage, type SandboxFailure } from '../../../../src/runtime/failure.ts';
+import { type CellRuntime, exitCodes, type RunningProgram } from '../../../../src/runtime/protocol.ts';
+import { createRunState } from '../../../../src/runtime/run/run-state.ts';
+
+export const SEEDS: readonly number[] = Array.from({ length: scaleForSoak(4) }, (_, at) => at + 1);
+
+export class BadDay {
+  readonly pick: <Item>(items: readonly Item[]) => Item;
+  isOffline = false;
+  /** Whether some runs take seconds, or don't start in time. */
+  isBusy = true;
+  readonly sandbox: CellRuntime;
+  readonly store: PageStore;
+  /** The programs that are really running. The fake clock stands still for them. */
+  readonly #working = new Set<Promise<unknown>>();
+
+  constructor(seed: number, real: CellRuntime) {
+    const random = new RandomStream(seed, 'bad day');
+    this.pick = <Item>(items: readonly Item[]): Item => items[random.below(items.length)] as Item;
+    onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+    const work = {
+      tab: '',
+      history: async () => [],
+      async saveRevision() {},
+      async saveRun() {},
+      listen() {},
+    };
+    vi.stubGlobal('document', { work, addEventListener() {}, getElementById() {} });
+    vi.stubGlobal('window', {});
+    this.sandbox = { ...real, run: (program, options) => this.#run(real, program, options) };
+    this.store = new PageStore(new Runtimes(async () => '{ "engine": [] }', 'sandbox', this.sandbox));
+  }
+
+  #run(real: CellRuntime, ...[program, options]: Parameters<CellRuntime['run']>): RunningProgram {
+    const unstarted = createRunState(program, options, { command() {}, stop() {}, end() {} });
+    let run = unstarted.run;
+    const start = (): void => {
+      const isLate = this.isBusy && this.pick([true, false, false, false, false]);
+      const failure: SandboxFailure | false = this.isOffline
+        ? { reason: 'download', path: 'engine.js' }
+        : isLate && { reason: 'timeout' };
+      if (failure)
+        return unstarted.failed({ name: 'BrowserError', message: failureMessage(failure), failure });
+      run = real.run(program, options);
+      const ended = run.exit.then(async (exitCode) => {
+        await run.ask({ from: 0, to: 0 });
+        this.#working.delete(ended);
+        exited.resolve(exitCode);
+      });
+      this.#working.add(ended);
+    };
+    const exited = Promise.withResolvers<number>();
+    const timer = setTimeout(start, this.pick(this.isBusy ? [5, 50, 50, 300, 2_500] : [5]));
+    void unstarted.run.exit.then(exited.resolve);
+    return {
+      ...run,
+      exit: exited.promise,
+      ask: (question) => exited.promise.then(() => run.ask(question)),
+      command: (request, pace) => exited.promise.then(() => run.command(request, pace)),
+      kill() {
+        clearTimeout(timer);
+        run.kill();
+        exited.resolve(exitCodes.killed);
+      },
+    };
+  }
+
+  /** Lets time pass in small steps, and calls `check` after each. */
+  async pass(ms: number, check: () => unknown): Promise<void> {
+    for (let passed = 0; passed < ms; passed += 100) {
+      await vi.advanceTimersByTimeAsync(Math.min(100, ms - passed));
+      await vi.dynamicImportSettled();
+      await Promise.all(this.#working);
+      await check();
+    }
+  }
+}
