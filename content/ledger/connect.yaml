@@ -16,4 +16,4 @@ claims:
   expired:
     - { claim: tcp-and-tls/strict-client }
 waived:
-  direction: [It's nine o'clock, Your hand-me-down laptop]
+  direction: [It's nine o'clock]

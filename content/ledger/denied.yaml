@@ -1,6 +1,8 @@
 claims:
   read-policy:
     - { claim: validating-admission/rule-and-binding }
+  namespace:
+    - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/dispatcher.go, function: dispatcher.Dispatch }
   user-101:
     - { claim: runc/less }
     - { source: pkg/kubelet/kuberuntime/security_context_others.go, function: verifyRunAsNonRoot }
@@ -16,4 +18,4 @@ claims:
     - { claim: validating-admission/chosen-level }
     - { claim: validating-admission/restricted-rejects }
 waived:
-  direction: [It's eleven o'clock, Add this to]
+  direction: [It's eleven o'clock, The wiki page that, You ask the security team, Rule 2 only allows, If it names a user, Add this to]

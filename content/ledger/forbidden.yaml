@@ -1,4 +1,6 @@
 claims:
+  groups:
+    - { claim: authentication/whoami }
   one-namespace:
     - { claim: authorization/roles }
     - { source: pkg/registry/rbac/validation/rule.go, function: DefaultRuleResolver.VisitRulesFor }
@@ -12,4 +14,4 @@ claims:
   can-i:
     - { claim: authorization/no-opinion }
 waived:
-  direction: [It's ten o'clock, Then they leave, Your role is in, 'Add namespace', Or add it]
+  direction: [It's ten o'clock, Before you can ask, Your role is in, 'Add namespace', Or add it]

@@ -6,6 +6,9 @@ claims:
     - { claim: image-pull/reasons }
   named-secret:
     - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.getPullSecretsForPod }
+    - { source: pkg/credentialprovider/keyring.go, function: BasicDockerKeyring.Lookup }
+  unauthorized:
+    - { source: core/remotes/docker/resolver.go, function: dockerResolver.Resolve, project: containerd }
   sandbox:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go, function: kubeGenericRuntimeManager.SyncPod }
   not-found:
@@ -13,4 +16,4 @@ claims:
   denied:
     - { source: core/remotes/docker/resolver.go, function: dockerResolver.Resolve, project: containerd }
 waived:
-  direction: [It's three o'clock, The registry wants a password, Add this to]
+  direction: [It's three o'clock, The registry wants a password, Priya's Pod named, Add this to]

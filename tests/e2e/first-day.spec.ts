@@ -35,7 +35,7 @@ const day: readonly (readonly [symptom: string, edits: [string, string, string][
     'You may create Pods',
   ],
   [
-    'may not run as root',
+    'breaks rule 1',
     [['pod.yaml', 'containers:', 'securityContext: {runAsNonRoot: true}\ncontainers:']],
     'intranet is stored.',
   ],
@@ -49,7 +49,7 @@ const day: readonly (readonly [symptom: string, edits: [string, string, string][
   ],
   [
     'ContainerCreating',
-    [['webhook.ts', 'const configMap', "const configMap = { name: 'company-certs-v2' };"]],
+    [['webhook.ts', 'company-certs', "share(pod, 'company-certs-v2', 'trust');"]],
     'intranet has its volumes',
   ],
   [
@@ -81,9 +81,8 @@ test('a reader repairs all seven faults by typing, and finds them in Your work',
     await test.step(symptom, async () => {
       await page.goto(puzzlePath(puzzles[index] ?? { id: '' }));
       await expect(verdictOf(page)).toContainText(new RegExp(`^Not solved yet.*${symptom}`));
-      await expect(page.locator('.arrival')).toBeEmpty();
+      await expect(verdictOf(page)).toBeInViewport({ ratio: 1 });
       await expect(cardOf(page).getByRole('tab')).toHaveCount(index < 4 ? 3 : 4);
-      if (index >= 5) await expect(page.locator('.symptom')).toHaveText(symptom);
       for (const edit of edits) await retype(page, ...edit);
       await expect(verdictOf(page)).toContainText(win);
       for (const part of [page.locator('.goal'), verdictOf(page), page.locator('#run-map'), terminalOf(page)])
@@ -104,16 +103,16 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
   const card = cardOf(page);
   await page.goto('first-day/pending/');
   await test.step('the book’s repairs keep other edits, and can be undone', async () => {
-    await expect(page.locator('.arrival')).toContainText('don’t get that far');
+    await expect(verdictOf(page)).toContainText('stuck before this puzzle');
     await retype(page, 'pod.yaml', 'memory:', 'memory: 300Mi');
     const before = await codeOf(card);
     await button(page, 'Apply the book’s earlier repairs').click();
-    await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
+    await expect(verdictOf(page)).toContainText('Not solved yet: Pending');
     expect(await codeOf(card)).toContain('300Mi');
     await button(page, 'Undo').click();
     await expect.poll(() => codeOf(card)).toBe(before);
     await button(page, 'Apply the book’s earlier repairs').click();
-    await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
+    await expect(verdictOf(page)).toContainText('Not solved yet: Pending');
   });
   await test.step('Reset keeps the earlier repairs, also after a reload', async () => {
     const start = await codeOf(card);
@@ -121,7 +120,7 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await expect(verdictOf(page)).toContainText('Not quite.');
     expect(await findAxeViolations(page)).toEqual([]);
     await button(page, 'Reset').click();
-    await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
+    await expect(verdictOf(page)).toContainText('Not solved yet: Pending');
     await page.reload();
     expect(await codeOf(card)).toBe(start);
   });

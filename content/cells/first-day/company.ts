@@ -1,24 +1,50 @@
 /** The company's cluster, and your work laptop. */
 import { Cluster, type MutatingHook } from '#engine';
 
+const team = (
+  namespace: string,
+  group: string,
+  user: number,
+) => `
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: ${namespace}
+  labels: { min-user: '${user}', max-user: '${user + 99}' }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: developers, namespace: ${namespace} }
+roleRef: { kind: ClusterRole, name: edit }
+subjects: [{ kind: Group, name: ${group} }]`;
+
+const login = (
+  name: string,
+  host: string,
+  password: string,
+) => `
+apiVersion: v1
+kind: Secret
+metadata: { name: ${name}, namespace: web }
+type: kubernetes.io/dockerconfigjson
+stringData:
+  .dockerconfigjson: '{"auths": {"${host}":
+    {"username": "web", "password": "${password}"}}}'`;
+
 const objects = `
-{ apiVersion: v1, kind: Namespace, metadata: { name: data } }
+${team('data', 'herons', 200)}
 ---
-{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }
+${team('shop', 'foxes', 300)}
 ---
-{ apiVersion: v1, kind: Namespace, metadata: { name: web } }
+${team('web', 'otters', 100)}
 ---
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: { name: developers, namespace: data }
-roleRef: { kind: ClusterRole, name: edit }
-subjects: [{ kind: User, name: priya }]
+{ apiVersion: v1, kind: Namespace, metadata: { name: intranet } }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: { name: developers, namespace: web }
-roleRef: { kind: ClusterRole, name: edit }
-subjects: [{ kind: User, name: you }]
+metadata: { name: readers, namespace: intranet }
+roleRef: { kind: ClusterRole, name: view }
+subjects: [{ kind: Group, name: staff }]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -47,29 +73,24 @@ metadata: { name: company-certs-v2, namespace: web }
 data: { root.crt: subject=CN=example.com }
 ---
 apiVersion: v1
+kind: ConfigMap
+metadata: { name: company-proxy, namespace: web }
+data: { address: proxy.example.com }
+---
+apiVersion: v1
 kind: Secret
-metadata: { name: company-database, namespace: web }
+metadata: { name: intranet-login, namespace: web }
 stringData: { username: web, password: swordfish }
 ---
-apiVersion: v1
-kind: Secret
-metadata: { name: partner-registry, namespace: web }
-type: kubernetes.io/dockerconfigjson
-stringData:
-  .dockerconfigjson: '{"auths": {"partner.example.net":
-    {"username": "guest", "password": "welcome"}}}'
+${login('company-registry', 'private.example.com', 'open-sesame')}
 ---
-apiVersion: v1
-kind: Secret
-metadata: { name: company-registry, namespace: web }
-type: kubernetes.io/dockerconfigjson
-stringData:
-  .dockerconfigjson: '{"auths": {"private.example.com":
-    {"username": "web", "password": "open-sesame"}}}'
+${login('intranet-registry', 'private.example.com', 'summer-2023')}
+---
+${login('private-registry', 'partner.example.net', 'welcome')}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
-metadata: { name: no-root }
+metadata: { name: house-rules }
 spec:
   matchConstraints:
     resourceRules:
@@ -77,31 +98,39 @@ spec:
       apiVersions: [v1]
       resources: [pods]
       operations: [CREATE]
-  validations:
-  - message: Pods may not run as root
+  variables:
+  - name: containers
     expression: |-
-      (dyn(object.spec.containers) +
-       object.spec.?initContainers.orValue([])).all(c,
-        // A container's user mustn't be 0, which is root.
-        c.?securityContext.?runAsUser
-          .or(object.spec.?securityContext.?runAsUser)
+      dyn(object.spec.containers) + object.spec.?initContainers.orValue([])
+  validations:
+  - message: This Pod breaks rule 1
+    expression: |-
+      // No container may run as root, which is user 0.
+      variables.containers.all(c,
+        c.?securityContext.?runAsUser.or(object.spec.?securityContext.?runAsUser)
           .optMap(user, user != 0)
-          // If it names no user, the node has to check.
-          .or(c.?securityContext.?runAsNonRoot)
-          .or(object.spec.?securityContext.?runAsNonRoot)
+          .or(c.?securityContext.?runAsNonRoot).or(object.spec.?securityContext.?runAsNonRoot)
           .orValue(false))
+  - message: This Pod breaks rule 2
+    expression: |-
+      // Each namespace has its own range of users.
+      variables.containers.all(c,
+        c.?securityContext.?runAsUser.or(object.spec.?securityContext.?runAsUser)
+          .optMap(user, user >= int(namespaceObject.metadata.labels['min-user']) &&
+                        user <= int(namespaceObject.metadata.labels['max-user']))
+          .orValue(true))
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
-metadata: { name: no-root }
-spec: { policyName: no-root, validationActions: [Deny] }
+metadata: { name: house-rules }
+spec: { policyName: house-rules, validationActions: [Deny] }
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata: { name: web-team }
 webhooks:
-- name: certs.web.example.com
-  clientConfig: { url: 'https://certs.web.example.com' }
+- name: defaults.web.example.com
+  clientConfig: { url: 'https://defaults.web.example.com' }
   namespaceSelector:
     matchLabels: { kubernetes.io/metadata.name: web }
   rules:
@@ -113,11 +142,23 @@ webhooks:
   sideEffects: None
 `;
 
+const teammatesPod = `
+apiVersion: v1
+kind: Pod
+metadata: { name: phonebook, namespace: web }
+spec:
+  securityContext: { runAsUser: 140 }
+  imagePullSecrets: [{ name: company-registry }]
+  containers:
+  - { name: phonebook, image: private.example.com/phonebook }
+`;
+
 const files = {
+  '~/.kube/config': '# Empty. See KUBECONFIG for your files.\n',
   'ca.crt': 'subject=CN=kubernetes\n',
   'company.crt': 'subject=CN=kubernetes-2023\n',
   'staging.crt': 'subject=CN=staging\n',
-  'you.crt': 'subject=O=staff, CN=you\n',
+  'you.crt': 'subject=O=otters, O=staff, CN=you\n',
   'you.key': 'key=CN=you\n',
   '/etc/ssl/cert.pem': 'subject=CN=Public CA\n',
 };
@@ -128,6 +169,10 @@ export async function companyCluster(
 ): Promise<Cluster> {
   const controlPlane = 'node-role.kubernetes.io/control-plane';
   const effect = 'NoSchedule';
+  let isSetUp = false;
+  // Your teammate's Pod is older than the webhook.
+  const review: MutatingHook['review'] = (...request) =>
+    isSetUp ? webhook.review(...request) : { allowed: true };
   const cluster = new Cluster({
     nodes: [
       {
@@ -157,19 +202,22 @@ export async function companyCluster(
         labels: { pool: 'shared' },
       },
     ],
-    registries: { 'private.example.com': ['library/nginx'] },
+    registries: {
+      'private.example.com': ['library/nginx', 'phonebook'],
+    },
     // The function does the webhook's work. The configuration
     // above is only there for kubectl to show.
-    admission: { mutating: [webhook] },
+    admission: { mutating: [{ ...webhook, review }] },
     standIns: { webhooks: true },
     explainsWaits: false,
   });
-  const { exitCode, stderr } = await cluster.kubectl(
-    'create --validate=false -f -',
-    { stdin: objects },
-  );
-  if (exitCode !== 0) throw new Error(stderr);
-  await cluster.sleep('2s');
+  for (const stdin of [objects, teammatesPod]) {
+    const line = 'create --validate=false -f -';
+    const result = await cluster.kubectl(line, { stdin });
+    if (result.exitCode !== 0) throw new Error(result.stderr);
+    await cluster.sleep('3s');
+  }
+  isSetUp = true;
   cluster.endSetup({
     files,
     env: { SSL_CERT_FILE: '/etc/ssl/cert.pem', ...env },

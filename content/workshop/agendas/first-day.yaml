@@ -88,7 +88,7 @@ rows:
       kubectl get rolebindings -A -o wide
       ```
 
-      A RoleBinding only counts in its own namespace. `-n` chooses a command's namespace, and `-A` means all of them. In YAML, an object names its own namespace:
+      A RoleBinding names users or groups, and only counts in its own namespace. `-n` chooses a command's namespace, and `-A` means all of them. In YAML, an object names its own namespace:
 
       ```yaml
       metadata: { name: cart, namespace: shop }
@@ -99,13 +99,13 @@ rows:
 
   - task: first-day-forbidden
     minutes: 5
-    notes: Show the first hint after two minutes. If people are stuck, have them read the error to its last word.
+    notes: Show the first hint after two minutes. If people are stuck, ask which groups they're in.
 
   - show: answer/first-day-forbidden
     minutes: 1
     notes: >-
-      The role only counts in `web`. Naming that namespace in the Pod works too, but then later commands need
-      `-n web`.
+      The role belongs to the group `otters`, and only counts in `web`. Naming that namespace in the Pod works too,
+      but then later commands need `-n web`.
 
   - show: mutating-admission
     stops: [sent, token, webhook]
@@ -139,6 +139,7 @@ rows:
 
       ```sh
       kubectl get validatingadmissionpolicy NAME -o yaml
+      kubectl describe namespace shop   # its labels
       ```
 
       Security settings go into the `securityContext` of a container, or of the whole Pod. This database runs as user 999:
@@ -158,14 +159,15 @@ rows:
   - task: first-day-denied
     minutes: 5
     notes: >-
-      Show the first hint after two minutes. `runAsNonRoot: true` alone passes, too. Let it stand, because those
-      people will meet `CreateContainerConfigError` in the last puzzle.
+      Show the first hint after two minutes. The slide's user 999 breaks the policy's second rule.
+      `runAsNonRoot: true` alone passes. Let it stand, because those people will meet
+      `CreateContainerConfigError` in the last puzzle.
 
   - show: answer/first-day-denied
     minutes: 1
     notes: >-
-      The policy can't look inside an image, so the Pod has to say that it won't run as root. 101 is the nginx
-      image's own user, but any number except 0 passes.
+      The policy can't look inside an image, so the Pod has to say that it won't run as root. The namespace's
+      labels allow the users 100 to 199, and 101 is the nginx image's own.
 
   - show: etcd-and-raft
     stops: [leader, majority]
@@ -299,18 +301,20 @@ rows:
       - { name: shop, image: example.com/shop }
       ```
 
-      In `kubectl get secrets`, such a Secret has the type `kubernetes.io/dockerconfigjson`.
+      In `kubectl get secrets`, such a Secret has the type `kubernetes.io/dockerconfigjson`. `kubectl get pod NAME -o yaml` shows which one a Pod names.
     minutes: 1
     handout: true
     notes: A pull can fail for many reasons, so read the Pod's events first.
 
   - task: first-day-image
     minutes: 4
-    notes: Show the first hint after two minutes. Docker Hub's nginx gets pulled, but doesn't count.
+    notes: Show the first hint after two minutes. Only one Secret works. Docker Hub's nginx doesn't count.
 
   - show: answer/first-day-image
     minutes: 1
-    notes: The password was in the namespace all along, but the kubelet only uses a Secret that the Pod names.
+    notes: >-
+      The kubelet only uses a Secret that the Pod names, and `phonebook` names the right one. Of the others, one has
+      an old password, one is for another registry, and one isn't for a registry at all.
 
   - show: runc
     stops: [files, privileges]

@@ -30,6 +30,8 @@ interface Outcome {
 export interface Progress extends Outcome {
   /** What kubectl shows: the Pod's STATUS, such as `Pending`, or else the output of `kubectl apply`. */
   readonly symptom: string;
+  /** Whether intranet requests all of its node's CPU. That fits, so it counts as a repair. */
+  readonly fillsNode?: boolean;
 }
 
 export const IMAGE = 'private.example.com/library/nginx';
@@ -51,7 +53,8 @@ export function readProgress({ events: all, programEvents, outputs = [] }: First
   const symptom = pod ? statusOf(pod) : printed;
   // If another object in pod.yaml is refused, the Pod is still created, but may wait for that object.
   const mistake = outcome.mistake ?? (pod && !outcome.welcome && applied?.exitCode ? printed : undefined);
-  return { ...outcome, symptom, ...(mistake && { mistake }) };
+  const fillsNode = outcome.passed > 3 && pod?.spec.containers[0]?.resources?.requests?.['cpu'] === '2';
+  return { ...outcome, symptom, ...(mistake && { mistake }), ...(fillsNode && { fillsNode }) };
 }
 
 const statusOf = (pod: Pod): string => columnsOf(pod, 0 as Micros).status;
@@ -91,6 +94,7 @@ function judgeRequest(
     return { passed: 1, mistake: /^error|^Error/m.test(printed) ? printed : 'pod.yaml has no Pod.' };
   }
   if (post.path.includes('/namespaces/default/')) return { passed: 1 };
+  if (post.path.includes('/namespaces/intranet/')) return { passed: 1, nearMiss: nearMisses.readOnly };
   if (!post.path.includes('/namespaces/web/')) return { passed: 1, nearMiss: nearMisses.otherNamespace };
   if (pod) return runsAsRoot(pod) ? { passed: 2, nearMiss: nearMisses.root } : undefined;
 
@@ -98,13 +102,14 @@ function judgeRequest(
     ({ data }) => data.request === post.request && data.result === 'denied',
   );
   if (!denial) return { passed: 2, mistake: printed };
+  const denied = denial.data.object as Pod;
+  if (!runsAsRoot(denied)) return { passed: 2, nearMiss: nearMisses.otherUserId };
   // A Pod that already has the registry's credentials has been further, so the reader went back to root.
-  const hasBeenFurther = (denial.data.object as Pod | undefined)?.spec.imagePullSecrets;
-  return { passed: 2, ...(hasBeenFurther && { nearMiss: nearMisses.root }) };
+  return { passed: 2, ...(denied.spec.imagePullSecrets && { nearMiss: nearMisses.root }) };
 }
 
 const isYou = ({ user, groups }: { user: string; groups: readonly string[] }): boolean =>
-  user === 'you' && groups.every((group) => ['staff', 'system:authenticated'].includes(group));
+  user === 'you' && groups.every((group) => ['otters', 'staff', 'system:authenticated'].includes(group));
 
 const containersOf = ({ spec }: Pod): Pod['spec']['containers'] => [
   ...(spec.initContainers ?? []),
@@ -140,7 +145,12 @@ function judgePod(
   if (!containersOf(pod).every(({ image }) => isCompanyImage(image)))
     return { passed: 5, nearMiss: nearMisses.otherImage };
   const isPulled = ofKind(afterSetup, 'image.created').some(({ data }) => isCompanyImage(data.image));
-  if (!isPulled || statusOf(pod).includes('Image')) return { passed: 5 };
+  if (!isPulled || statusOf(pod).includes('Image')) {
+    const error = pod.status.containerStatuses?.[0]?.state?.waiting?.message ?? '';
+    if (error.includes('401 Unauthorized')) return { passed: 5, nearMiss: nearMisses.oldLogin };
+    const isIgnored = pod.spec.imagePullSecrets?.length && error.includes('no basic auth');
+    return isIgnored ? { passed: 5, nearMiss: nearMisses.noLogin } : { passed: 5 };
+  }
 
   const hasQuit = pod.status.containerStatuses?.[0]?.lastState?.terminated?.exitCode === 0;
   const hasCache = pod.spec.containers[0]?.volumeMounts?.some(({ mountPath }) =>

@@ -29,7 +29,7 @@ export const puzzles: readonly Puzzle[] = [
     station: 'Connected',
     steps: [2, 3],
     tab: 'work.yaml',
-    goal: 'Get kubectl to connect, and be sure that it’s talking to the right server.',
+    goal: 'Get kubectl to connect, and to check who answers.',
   },
   {
     id: 'forbidden',
@@ -70,7 +70,7 @@ export const puzzles: readonly Puzzle[] = [
     station: 'Image',
     steps: [17, 18, 19],
     tab: 'pod.yaml',
-    goal: 'Get the node to pull the company’s image.',
+    goal: 'Get the node to pull the image that the wiki names.',
   },
   {
     id: 'crash',

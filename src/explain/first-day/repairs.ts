@@ -63,12 +63,15 @@ const nameThePod = editPod((pod, { metadata }) => {
   if (metadata.namespace) pod.setIn(['metadata', 'namespace'], 'web');
 });
 
+const isTeamUser = (user = 0): boolean => user >= 100 && user <= 199;
+
 const leaveRoot = editPod((pod, { spec }) => {
   if (spec.securityContext === null) remove(pod, 'spec', 'securityContext');
-  if (!spec.securityContext?.runAsUser) pod.setIn(['spec', 'securityContext', 'runAsUser'], 101);
+  if (!isTeamUser(spec.securityContext?.runAsUser)) pod.setIn(['spec', 'securityContext', 'runAsUser'], 101);
   for (const list of ['initContainers', 'containers'] as const)
     for (const [at, { securityContext }] of (spec[list] ?? []).entries())
-      if (securityContext?.runAsUser === 0) remove(pod, 'spec', list, at, 'securityContext', 'runAsUser');
+      if (!isTeamUser(securityContext?.runAsUser))
+        remove(pod, 'spec', list, at, 'securityContext', 'runAsUser');
 });
 
 const fitSharedNode = editPod((pod) => {
@@ -81,7 +84,7 @@ const renameConfigMap: Repair = (text) =>
   withFile(
     text,
     'webhook.ts',
-    (fileIn(text, 'webhook.ts') ?? '').replace(/(const configMap = \{ name: ')[^']*/, `$1${CERTIFICATES}`),
+    (fileIn(text, 'webhook.ts') ?? '').replace(/company-certs[\w-]*/g, CERTIFICATES),
   );
 
 const logIn = editPod((pod) => {

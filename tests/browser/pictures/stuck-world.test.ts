@@ -28,7 +28,8 @@ test.each([
   ['crash', ['has a container that fails', 'reports CrashLoopBackOff'], undefined],
 ])('at the puzzle %s, the map says where the Pod is stuck, at any size', async (puzzle, texts, lacks) => {
   const film = await filmOf(cardAt(puzzle));
-  expect(Object.values(lastFrameOf(film).state.nodes).flatMap(({ pods }) => pods)[0]?.lacks).toBe(lacks);
+  const pods = Object.values(lastFrameOf(film).state.nodes).flatMap(({ pods }) => pods);
+  expect(pods.find(({ id }) => id === 'web/intranet')?.lacks).toBe(lacks);
   for (const width of [775, 320]) {
     const html = renderToString(h(WorldAt, { film, width, height: 256, zoomsIn: true }));
     for (const text of texts) expect(html).toContain(`>${text}</text>`);

@@ -28,7 +28,9 @@ const certificate = (subject: string): Edit =>
   asUser(`client-certificate-data: ${btoa(`subject=${subject}`)}\n    client-key-data: ${btoa('any')}`);
 const noSelector = pod(/ {2}nodeSelector:\n.*\n/, '');
 const lessCpu = pod('cpu: 4', 'cpu: 1');
-const pullSecret = inSpec('imagePullSecrets: [{ name: company-registry }]');
+const secrets = (...names: string[]): Edit =>
+  inSpec(`imagePullSecrets: [${names.map((name) => `{ name: ${name} }`)}]`);
+const pullSecret = secrets('company-registry');
 const nonRootAlone = pod('runAsUser: 101', 'runAsNonRoot: true');
 const temporaryPaths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
   (name) => `${name}_temp_path /tmp/${name};`,
@@ -99,6 +101,7 @@ const attempts: readonly Attempt[] = [
     'a namespace in the context',
     replace('work.yaml', 'user: you', '$&\n    namespace: web'),
   ),
+  miss('forbidden', 'the namespace with the Pod’s name', 'readOnly', inMetadata('namespace: intranet')),
   miss('forbidden', 'another namespace', 'otherNamespace', inMetadata('namespace: data')),
   miss('forbidden', 'the old user’s token', 'otherUser', replace('work.yaml', 'user: you', 'user: sam')),
   miss(
@@ -136,8 +139,18 @@ spec:
     ),
   ),
 
-  honest('denied', 'a user for the Pod', inSpec('securityContext: { runAsUser: 1000 }')),
-  honest('denied', 'a user for the container', inContainer('securityContext: { runAsUser: 101 }')),
+  honest('denied', 'a user for the Pod', inSpec('securityContext: { runAsUser: 100 }')),
+  honest('denied', 'a user for the container', inContainer('securityContext: { runAsUser: 199 }')),
+  ...[99, 200, 999].map((user) =>
+    miss('denied', `user ${user}`, 'otherUserId', inSpec(`securityContext: { runAsUser: ${user} }`)),
+  ),
+  miss(
+    'denied',
+    'another team’s user for the container',
+    'otherUserId',
+    inSpec('securityContext: { runAsUser: 101 }'),
+    inContainer('securityContext: { runAsUser: 201 }'),
+  ),
   honest('denied', 'runAsNonRoot alone', inSpec('securityContext: { runAsNonRoot: true }')),
   stuck(
     'denied',
@@ -176,22 +189,20 @@ spec:
   honest(
     'waiting',
     'a projected volume',
-    hook(
-      "'certs', configMap",
-      "'certs', projected: { sources: [{ configMap: { name: 'company-certs-v2' } }] }",
-    ),
+    hook('configMap: { name: from }', 'projected: { sources: [{ $& }] }'),
+    hook('company-certs', '$&-v2'),
   ),
   honest(
     'waiting',
     'a copy in a Secret',
     before('kind: Secret, metadata: { name: ca }, stringData: { root.crt: subject=CN=example.com }'),
-    hook("'certs', configMap", "'certs', secret: { secretName: 'ca' }"),
+    hook('configMap: { name: from }', "secret: { secretName: 'ca' }"),
   ),
   stuck('waiting', 'the node’s network', inSpec('hostNetwork: true')),
-  miss('waiting', 'no patch', 'noCertificates', hook('allowed: true, patch', 'allowed: true')),
+  miss('waiting', 'no patch', 'noCertificates', hook(/patch: .*/, '')),
   miss('waiting', 'an empty ConfigMap', 'noCertificates', configMap('')),
   miss('waiting', 'made-up certificates', 'noCertificates', configMap('root.crt: hello')),
-  miss('waiting', 'an optional ConfigMap', 'noCertificates', hook("'company-certs'", '$&, optional: true')),
+  miss('waiting', 'an optional ConfigMap', 'noCertificates', hook('name: from', '$&, optional: true')),
   miss('waiting', 'the cluster’s CA', 'noCertificates', hook('company-certs', 'kube-root-ca.crt')),
   miss(
     'waiting',
@@ -209,7 +220,12 @@ spec:
       'kind: ServiceAccount, metadata: { name: default }, imagePullSecrets: [{ name: company-registry }]',
     ),
   ),
-  stuck('image', 'a Secret that doesn’t exist', inSpec('imagePullSecrets: [{ name: login }]')),
+  honest('image', 'all the Secrets', secrets('intranet-registry', 'private-registry', 'company-registry')),
+  miss('image', 'a Secret that doesn’t exist', 'noLogin', secrets('login')),
+  miss('image', 'a Secret of another type', 'noLogin', secrets('intranet-login')),
+  miss('image', 'a Secret for another registry', 'noLogin', secrets('private-registry')),
+  miss('image', 'a Secret with an old password', 'oldLogin', secrets('intranet-registry')),
+  miss('image', 'the teammate’s image', 'otherImage', pullSecret, image('private.example.com/phonebook')),
   stuck('image', 'an unknown tag', pullSecret, image('$&:alpine')),
   miss('image', 'Docker Hub’s nginx', 'otherImage', image('nginx')),
   miss('image', 'an image that needs no root', 'otherImage', image('nginxinc/nginx-unprivileged')),
@@ -244,6 +260,7 @@ spec:
     'errorPage',
     ...folders('/var/cache/nginx', '/run', '/usr/share/nginx/html'),
   ),
+  ['crash', 'another team’s user', [pod('101', '999')], { passed: 2, nearMiss: 'otherUserId' }],
   ['crash', 'going back to root', [pod('runAsUser: 101', 'runAsUser: 0')], { passed: 2, nearMiss: 'root' }],
   [
     'crash',
@@ -285,7 +302,7 @@ spec:
   [
     'waiting',
     'a syntax error in the webhook',
-    [hook('review(', 'review((')],
+    [hook('review: (', 'review: ((')],
     { passed: 0, mistake: 'webhook.ts' },
   ],
   [
@@ -328,13 +345,13 @@ test('the book’s repairs keep the reader’s comments, objects and honest repa
     replace('work.yaml', /: company/g, ': company-new'),
     configMap('root.crt: subject=CN=example.com'),
     inMetadata('labels: { owner: me } # That’s me.'),
-    inContainer('securityContext: { runAsUser: 1000 }'),
+    inContainer('securityContext: { runAsUser: 150 }'),
     inSpec('tolerations: [{ operator: Exists }]'),
   );
   const repaired = await withBookRepairs(text, { original, count: 7, judge });
   for (const file of [undefined, 'config.yaml', 'webhook.ts'])
     expect(fileIn(repaired, file)).toBe(fileIn(text, file));
-  for (const kept of ['# Copied from the wiki.', '# That’s me.', 'runAsUser: 1000', 'kind: ConfigMap'])
+  for (const kept of ['# Copied from the wiki.', '# That’s me.', 'runAsUser: 150', 'kind: ConfigMap'])
     expect(fileIn(repaired, 'pod.yaml')).toContain(kept);
   expect(await judge(repaired)).toMatchObject({
     passed: 7,
@@ -342,8 +359,17 @@ test('the book’s repairs keep the reader’s comments, objects and honest repa
   });
 });
 
+test.each([
+  ['2', true],
+  ['2000m', true],
+  ['1', undefined],
+])('a limit of %s CPUs passes, and fills the node: %s', async (cpu, fills) => {
+  const { passed, fillsNode } = await judge(cardAt('pending', noSelector, pod('cpu: 4', `cpu: ${cpu}`)));
+  expect([passed, fillsNode]).toEqual([4, fills]);
+});
+
 test('the book’s repairs replace only the file that’s broken', async () => {
-  const text = cardAt('pending', inMetadata('labels: { owner: me }'), hook('review(', 'review(('));
+  const text = cardAt('pending', inMetadata('labels: { owner: me }'), hook('review: (', 'review: (('));
   const repaired = await withBookRepairs(text, { original, count: 3, judge });
   expect(repaired).toBe(cardAt('pending', inMetadata('labels: { owner: me }')));
 });

@@ -29,7 +29,7 @@ test.each([
   ],
   [
     'denied',
-    `The pods "intranet" is invalid: : ValidatingAdmissionPolicy 'no-root' with binding 'no-root' denied request: Pods may not run as root`,
+    `The pods "intranet" is invalid: : ValidatingAdmissionPolicy 'house-rules' with binding 'house-rules' denied request: This Pod breaks rule 1`,
   ],
 ])('at the puzzle %s, the program shows a real control plane’s error', async (puzzle, error) => {
   expect((await run(cardAt(puzzle))).shown).toEqual([`$ kubectl apply -f pod.yaml\n${error}`]);
@@ -47,22 +47,27 @@ test.each([
 test.each([
   ['connect', 'config view --minify', 'certificate-authority: company.crt'],
   ['connect', 'get pods', 'x509'],
-  ['forbidden', 'auth whoami', 'you'],
+  ['connect', 'config view --kubeconfig ~/.kube/config', 'users: null'],
+  ['forbidden', 'auth whoami', '[otters staff '],
+  ['forbidden', 'auth can-i create pods -n intranet', /^no\n/],
   ['forbidden', 'auth can-i create pods', /^no\n/],
   ['forbidden', 'auth can-i create pods -n data', /^no\n/],
   ['forbidden', 'auth can-i create pods -n web', /^yes\n/],
-  ['forbidden', 'get rolebindings -A -o wide', /^web +developers +ClusterRole\/edit .* you/m],
-  ['denied', 'get validatingadmissionpolicy no-root -o yaml', 'runAsUser'],
+  ['forbidden', 'get rolebindings -A -o wide', /^web +developers +ClusterRole\/edit .* otters/m],
+  ['denied', 'get validatingadmissionpolicy house-rules -o yaml', 'min-user'],
+  ['denied', 'describe namespace web', 'min-user=100'],
   ['pending', 'describe node node-1', 'team=data:NoSchedule'],
   [
     'waiting',
     'describe pod intranet',
-    'MountVolume.SetUp failed for volume "certs" : configmap "company-certs" not found',
+    'MountVolume.SetUp failed for volume "trust" : configmap "company-certs" not found',
   ],
-  ['waiting', 'get mutatingwebhookconfigurations -o yaml', 'certs.web.example.com'],
+  ['waiting', 'get mutatingwebhookconfigurations -o yaml', 'defaults.web.example.com'],
   ['waiting', 'get configmap company-certs-v2 -o yaml', 'root.crt: subject=CN=example.com'],
   ['image', 'describe pod intranet', 'no basic auth credentials'],
   ['image', 'get secrets', /company-registry +kubernetes.io\/dockerconfigjson/],
+  ['image', 'get pod phonebook -o yaml', 'imagePullSecrets:\n  - name: company-registry'],
+  ['image', 'get pods -A', /phonebook +1\/1 +Running .*\n$/],
   ['crash', 'logs intranet', 'mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)'],
   ['crash', 'wait pod/intranet --for condition=Ready --timeout 1s', /^error: timed out waiting .*\n$/],
 ])('at the puzzle %s, kubectl %s shows its clue', async (puzzle, line, clue) => {

@@ -1,19 +1,25 @@
-import { type MutatingHook, patched } from '#engine';
-
-// Your team's Pods need the company's certificates.
-const configMap = { name: 'company-certs' };
-const volume = { name: 'certs', configMap };
-const mount = { name: 'certs', mountPath: '/etc/company' };
+// Priya wrote this, to save the team some typing.
+import { type MutatingHook, type Pod, patched } from '#engine';
 
 export const webhook: MutatingHook = {
-  name: 'certs.web.example.com',
+  name: 'defaults.web.example.com',
   rules: [{ operations: ['CREATE'], resources: ['pods'] }],
-  review({ object }) {
-    const patch = patched(object, ({ spec }) => {
-      spec.volumes = [...(spec.volumes ?? []), volume];
-      for (const c of spec.containers)
-        c.volumeMounts = [...(c.volumeMounts ?? []), mount];
-    });
-    return { allowed: true, patch };
-  },
+  review: ({ object }) => ({
+    allowed: true,
+    patch: patched(object, addDefaults),
+  }),
 };
+
+function addDefaults(pod: Pod) {
+  pod.metadata.labels ??= { team: 'otters' };
+  share(pod, 'company-proxy', 'proxy');
+  share(pod, 'company-certs', 'trust');
+}
+
+function share({ spec }: Pod, from: string, name: string) {
+  const volume = { name, configMap: { name: from } };
+  const mount = { name, mountPath: `/etc/${name}` };
+  spec.volumes = [...(spec.volumes ?? []), volume];
+  for (const c of spec.containers)
+    c.volumeMounts = [...(c.volumeMounts ?? []), mount];
+}

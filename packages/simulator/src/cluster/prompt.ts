@@ -196,7 +196,12 @@ const explainMissingObjects = (
   trace: Trace,
   { sim }: CompletionContext,
 ): string[] => [
-  ...(componentPrograms(sim).size === 0 && looksAtKubeSystem(line) ? [NO_KUBE_SYSTEM] : []),
+  // A program that calls `endSetup` presents its cluster as complete.
+  ...(componentPrograms(sim).size === 0 &&
+  looksAtKubeSystem(line) &&
+  !trace.events.some(({ kind }) => kind === 'setup.ended')
+    ? [NO_KUBE_SYSTEM]
+    : []),
   ...(looksForCustomWebhookConfig(line, result, trace) ? [CUSTOM_WEBHOOK_NOTE] : []),
 ];
 

@@ -1,6 +1,5 @@
 /** Connects a puzzle's page (components/Puzzle.astro) to its card's runs. */
 import { effect, signal } from '@preact/signals';
-import { render } from 'preact';
 import type { Progress } from '../../../explain/first-day/progress.ts';
 import { puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
@@ -11,7 +10,7 @@ import { loadEditedResult } from '../../widgets/cell/explain.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import { PuzzleState } from './puzzle-state.ts';
-import { ArrivalNote, describeSetback, PuzzleVerdict, WelcomePage } from './puzzle-views.tsx';
+import { describeSetback, PuzzleVerdict, WelcomePage } from './puzzle-views.tsx';
 
 const CLUSTER = { title: 'the company’s cluster', isClusterTitle: true } as const;
 /** Longer than other cards' pause, because a half-typed value often gets a verdict of its own. */
@@ -58,11 +57,10 @@ export async function connectPuzzle(): Promise<void> {
     canRestore: async () => false,
   });
 
-  render(<ArrivalNote state={state} />, find('.arrival'));
   if (state.index === puzzles.length - 1)
     mount(<WelcomePage state={state} />, (host) => find('.explanation').after(host));
   find('.hint .hint').addEventListener('toggle', () => noteUsedSolution(puzzleKey(state.puzzle)));
-  effect(() => showProgress(section, state.index, state.progress.value));
+  effect(() => showProgress(section, state.progress.value));
   state.isSolved.subscribe((isSolved) => {
     section.toggleAttribute('data-solved', isSolved);
     find('.afterward').toggleAttribute('open', isSolved);
@@ -74,21 +72,19 @@ export async function connectPuzzle(): Promise<void> {
   await cell.loadSavedDraft();
   // A permalink's code and moment wait for Run.
   if (!/^#v\d+\./.test(location.hash)) await cell.run({ trigger: 'page' });
-  // That module docks the result while the reader types.
+  // That module docks the result, so that the verdict stays in view.
   await cell.load('the output', loadEditedResult);
 }
 
-/** Fills in the stations, and the symptom in the story. A broken file leaves them as they were. */
-function showProgress(section: HTMLElement, index: number, progress: Progress | undefined): void {
+/** Fills in the stations. A broken file leaves them as they were. */
+function showProgress(section: HTMLElement, progress: Progress | undefined): void {
   const stations = section.querySelector('.stations') as HTMLElement;
   stations.toggleAttribute('data-outdated', !progress || !!progress.mistake);
   if (!progress || progress.mistake) return;
-  const { passed, nearMiss, symptom } = progress;
+  const { passed, nearMiss } = progress;
   for (const [at, mark] of stations.querySelectorAll('i').entries()) {
     const here = nearMiss ? 'not quite' : 'stuck';
     mark.role = 'img';
     mark.ariaLabel = at < passed ? 'passed' : at === passed ? here : 'not reached';
   }
-  const inStory = document.querySelector('.symptom code');
-  if (inStory && passed === index && !nearMiss && symptom !== 'Running') inStory.textContent = symptom;
 }

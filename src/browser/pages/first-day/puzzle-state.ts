@@ -12,7 +12,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 
 /** How the reader's files differ from the story when the page opens. `caught up` and `behind` can take turns. */
-export type Arrival = 'behind' | 'caught up' | 'early' | 'solved before';
+type Arrival = 'behind' | 'caught up' | 'early' | 'solved before';
 
 export class PuzzleState {
   readonly cell: Cell;
@@ -56,6 +56,9 @@ export class PuzzleState {
     else if (passed >= index && arrival === 'behind') this.arrival.value = 'caught up';
     else if (passed > index && isFirst)
       this.arrival.value = key in readMarker().solved ? 'solved before' : 'early';
+    // Once the reader has met the fault again, the next win is their own.
+    else if (passed <= index && (arrival === 'early' || arrival === 'solved before'))
+      this.arrival.value = undefined;
     if (isForeign(cell.draft.originOf(run.cell.code))) return;
     // A repair that the book applied on a later page doesn't count, until the reader has met the fault.
     const wasSkipped =

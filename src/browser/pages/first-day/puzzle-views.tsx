@@ -1,4 +1,4 @@
-/** What a puzzle's page says about the reader's run: above the story, in the card's result, and after the last win. */
+/** What a puzzle's page says about the reader's run: in the card's result, and after the last win. */
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { Progress } from '../../../explain/first-day/progress.ts';
@@ -6,7 +6,7 @@ import { puzzles } from '../../../explain/first-day/puzzles.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { undo } from '../../widgets/cell/reset.ts';
-import type { Arrival, PuzzleState } from './puzzle-state.ts';
+import type { PuzzleState } from './puzzle-state.ts';
 
 interface Props {
   readonly state: PuzzleState;
@@ -31,75 +31,58 @@ function RepairButton({ state, undoes }: Props & { readonly undoes?: boolean }):
   );
 }
 
-const arrivalNotes: Readonly<Record<Arrival, string>> = {
-  behind: 'This story begins once the earlier faults are repaired. Your files don’t get that far yet.',
-  'caught up': 'The earlier faults are repaired, so the story can go on.',
-  early: 'Your files repaired this fault before it could show. Otherwise, the day would have gone like this.',
-  'solved before': 'You’ve solved this puzzle, so the story is from before your repair.',
-};
-
-/** Says how the reader's files differ from the story below. */
-export function ArrivalNote({ state }: Props): VNode | undefined {
-  const { cell } = state;
-  const arrival = state.arrival.value;
-  if (!arrival) return undefined;
-  const isBehind = arrival === 'behind';
-  const canUndo = arrival === 'caught up' && cell.draft.undoable === 'restored';
-  return (
-    <div class="puzzle-note" data-tone={isBehind ? undefined : 'good'}>
-      <p>
-        {arrivalNotes[arrival]}
-        {isBehind && state.progress.value?.mistake && ' The repairs may replace a broken file.'}
-        {!isBehind && arrival !== 'caught up' && ' To try it with the book’s files, press Reset.'}
-      </p>
-      {/* One button for both actions, so that it keeps the focus. */}
-      {(canUndo || (isBehind && state.progress.value)) && <RepairButton state={state} undoes={canUndo} />}
-    </div>
-  );
-}
-
 /** The verdict above kubectl's output. `explanation` is the HTML of the page's two sentences about the win. */
 export function PuzzleVerdict({
   state,
   explanation,
 }: Props & { readonly explanation: string }): VNode | undefined {
   const { cell, index } = state;
-  const progress = state.progress.value;
+  const [progress, arrival] = [state.progress.value, state.arrival.value];
   const element = useRef<HTMLDivElement>(null);
   const { followsPress, running, result, wasUsedByReader } = cell.runs;
   // While the reader types, a half-written file isn't worth an interruption.
-  const isNews = wasUsedByReader && !running.value && (followsPress || !progress?.mistake);
+  const isNews = (wasUsedByReader || !!arrival) && !running.value && (followsPress || !progress?.mistake);
   useAnnouncement(
     isNews && (() => element.current?.textContent),
     followsPress ? result.value?.run : undefined,
   );
   if (!progress) return undefined;
-  const { passed, mistake, nearMiss, symptom, welcome, isHalfway } = progress;
+  const { passed, mistake, nearMiss, symptom, welcome, isHalfway, fillsNode } = progress;
   const setback = describeSetback(progress, index);
-  const offersRepairs = passed < index && !mistake && !nearMiss && state.arrival.value !== 'behind';
+  const offersRepairs = passed < index && (arrival === 'behind' || (!mistake && !nearMiss));
+  const canUndo = !offersRepairs && arrival === 'caught up' && cell.draft.undoable === 'restored';
   return (
-    <div ref={element} class="verdict">
-      {passed > index && (
-        <div class="puzzle-note" data-tone="good">
-          <div dangerouslySetInnerHTML={{ __html: explanation }} />{' '}
-          {passed > index + 1 && <p>Your files already get past the next fault, too. </p>}
-        </div>
-      )}
-      {setback && (
-        <div class="puzzle-note">
+    <div class="verdict" data-tone={passed > index ? 'good' : setback && 'setback'}>
+      <div ref={element}>
+        {passed > index && (
+          <>
+            {arrival === 'early' && <p>Your files repaired this fault before it could show. </p>}
+            <div dangerouslySetInnerHTML={{ __html: explanation }} />{' '}
+            {fillsNode && state.puzzle.id === 'pending' && (
+              <p>
+                intranet reserves all of that node’s CPU, though, so no Pod that requests any can join it.{' '}
+              </p>
+            )}
+            {passed > index + 1 && <p>Your files already get past the next fault, too. </p>}
+            {arrival?.match(/early|solved/) && <p>To try this puzzle with the book’s files, press Reset. </p>}
+          </>
+        )}
+        {setback && (
           <p>
             <TextWithCode of={setback} />
-          </p>{' '}
-          {offersRepairs && <RepairButton state={state} />}
-        </div>
-      )}
-      {!setback && !welcome && (
-        <p>
-          <b>{passed > index ? 'Now kubectl says:' : 'Not solved yet:'}</b>{' '}
-          <code>{lastWordsOf(symptom)}</code>
-          {passed === index && isHalfway && '. But the reason has changed, so look again.'}
-        </p>
-      )}
+            {offersRepairs && mistake && ' The book’s repairs may replace a broken file.'}
+          </p>
+        )}
+        {!setback && !welcome && (
+          <p>
+            <b>{passed > index ? 'Now kubectl says:' : 'Not solved yet:'}</b>{' '}
+            <code>{lastWordsOf(symptom)}</code>
+            {passed === index && isHalfway && '. But the reason has changed, so look again.'}
+          </p>
+        )}
+      </div>
+      {/* One button for both actions, so that it keeps the focus. */}
+      {(offersRepairs || canUndo) && <RepairButton state={state} undoes={canUndo} />}
     </div>
   );
 }

@@ -17,6 +17,8 @@ const SHOWN_MIN = 24;
 const ERROR_ROOM = 72;
 /** The gap between the cursor and the dock, in px, which keeps the next line visible. */
 const CURSOR_MARGIN = 24;
+/** The height of a card's tabs and first lines, in px, which the dock never covers before there's a cursor. */
+const FIRST_LINES = 100;
 /** On a phone, a viewport shorter than this many px means that the keyboard is open. */
 const KEYBOARD_VIEWPORT_MAX = 520;
 /**
@@ -68,9 +70,9 @@ class Dock {
   readonly #result: HTMLElement;
   /**
    * The cursor's distance from the card's top. It keeps its last value while the dock has the focus, so that
-   * the dock holds still.
+   * the dock holds still. It's undefined until the reader has been in the editor.
    */
-  #cursorOffset = Number.POSITIVE_INFINITY;
+  #cursorOffset: number | undefined;
   #isCramped = false;
   #lastOpened: Element | null;
 
@@ -107,7 +109,7 @@ class Dock {
     const [{ top }, edge, undockedTop] = [this.card.getBoundingClientRect(), bottomEdge(), this.#undockedTop];
     const cursor = cursorIn(this.card)?.getBoundingClientRect();
     if (cursor) this.#cursorOffset = cursor.bottom - top;
-    const cursorBottom = Math.min(top + this.#cursorOffset, undockedTop);
+    const cursorBottom = Math.min(top + (this.#cursorOffset ?? FIRST_LINES), undockedTop);
     if (cursorBottom > edge) {
       this.release();
       return;
@@ -172,6 +174,9 @@ class Dock {
   }
 
   get #shownMax(): number {
+    const second = this.#cursorOffset === undefined && this.#result.querySelector('.output > * + *');
+    // Until the reader edits, show only the output's first part, which is its verdict.
+    if (second) return second.getBoundingClientRect().top - this.#result.getBoundingClientRect().top;
     if (!this.#isCramped) return SHOWN_MAX;
     return Math.max(0, (bottomEdge() - topEdge()) / 2 - this.#buttons.offsetHeight);
   }

@@ -83,12 +83,13 @@ export function ResultView({
   // Shorten the output while typing, and for plugins and hooks, whose code is never folded, so that both fit
   // on one screen.
   const isBrief = !result.wasAskedFor || Object.keys(splitFiles(result.code).others).some(isRule);
-  const isTyping = !result.wasAskedFor && cell.editors.current.value !== undefined;
+  // A card that starts broken shows its verdict from the start.
+  const docks = !result.wasAskedFor && (cell.editors.current.value !== undefined || cell.source.startsBroken);
 
   useEffect(() => {
     const canDock = cell.source.bookLines || cell.source.startsBroken || element.current?.closest('.beside');
-    return isTyping && canDock && element.current ? edited?.dockResult(element.current) : undefined;
-  }, [isTyping, edited]);
+    return docks && canDock && element.current ? edited?.dockResult(element.current) : undefined;
+  }, [docks, edited]);
   useEffect(() => {
     if (result.wasAskedFor && element.current) bringIntoView(element.current, cell);
   }, [result.run]);

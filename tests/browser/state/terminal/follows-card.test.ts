@@ -72,5 +72,5 @@ test.each(['config set-context --current --namespace web', 'vi work.yaml', 'rm w
 test('a card’s file wins over one that the reader wrote on another page', async () => {
   const terminal = await terminalAt('denied');
   terminal.files.addFromCommand('pod.yaml', 'kind: Other');
-  expect(await type(terminal, 'apply -f pod.yaml')).toContain('Pods may not run as root');
+  expect(await type(terminal, 'apply -f pod.yaml')).toContain('This Pod breaks rule 1');
 });

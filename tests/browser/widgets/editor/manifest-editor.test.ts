@@ -80,6 +80,7 @@ describe.each([
 test.each([
   '',
   'just some text',
+  'kind: Config\ncurrent-context: work\n',
   'spec:\n  replicas: 3\n',
   'apiVersion: serving.knative.dev/v1\nkind: Service\nspec:\n  anything: 1\n',
   'apiVersion: v1\nkind: List\nitems: []\n',

@@ -21,11 +21,23 @@ import { judge } from '../../../explain/first-day/card.ts';
 /** For each puzzle: a part of its symptom, what earlier slides have to show, and a part of its repair. */
 const expected: Readonly<Record<string, readonly [symptom: string, needs: string[], repair: string]>> = {
   connect: ['x509', ['config view --minify', 'apply -f'], 'name: company'],
-  forbidden: ['Forbidden', ['auth can-i', 'get rolebindings -A', 'namespace:'], 'namespace: web'],
-  denied: ['denied request', ['get validatingadmissionpolicy', 'runAsUser'], 'runAsUser: 101'],
+  forbidden: [
+    'Forbidden',
+    ['auth whoami', 'auth can-i', 'get rolebindings -A', 'namespace:'],
+    'namespace: web',
+  ],
+  denied: [
+    'denied request',
+    ['get validatingadmissionpolicy', 'describe namespace', 'runAsUser'],
+    'runAsUser: 101',
+  ],
   pending: ['Pending', ['describe pod', 'describe node', 'nodeSelector', 'cpu:'], 'cpu: 500m'],
   waiting: ['ContainerCreating', ['get configmaps', 'configMap:'], 'company-certs-v2'],
-  image: ['ImagePullBackOff', ['get secrets', 'imagePullSecrets'], 'company-registry'],
+  image: [
+    'ImagePullBackOff',
+    ['get secrets', 'get pod NAME -o yaml', 'imagePullSecrets'],
+    'company-registry',
+  ],
   crash: ['CrashLoopBackOff', ['kubectl logs', 'emptyDir', 'volumeMounts'], '/var/cache/nginx'],
 };
 

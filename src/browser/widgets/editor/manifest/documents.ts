@@ -31,7 +31,9 @@ export function parseManifests(file: string): Manifest[] {
     });
     const field = (name: string): string =>
       isMap(document.contents) ? textOf(document.contents.get(name, true)) : '';
-    return [{ text, offset: start, document, apiVersion: field('apiVersion'), kind: field('kind') }];
+    // kubectl assumes the version of a kubeconfig that has none.
+    const apiVersion = field('apiVersion') || (field('kind') === 'Config' ? 'v1' : '');
+    return [{ text, offset: start, document, apiVersion, kind: field('kind') }];
   });
 }
 
