@@ -87,7 +87,7 @@ test('a reader repairs all seven faults by typing, and finds them in Your work',
       await expect(verdictOf(page)).toContainText(win);
       for (const part of [page.locator('.goal'), verdictOf(page), page.locator('#run-map'), terminalOf(page)])
         await expect(part).toBeInViewport();
-      await expect(page.getByRole('img', { name: 'passed' })).toHaveCount(index + 1);
+      await expect(page.getByRole('link', { name: ': passed' })).toHaveCount(index + 1);
       await expect(page.locator('#puzzle .main-button[rel="next"]')).toBeVisible();
     });
   await expect(page.locator('.served-page')).toContainText('Welcome to nginx!');

@@ -3,6 +3,7 @@ import { effect, signal } from '@preact/signals';
 import type { Progress } from '../../../explain/first-day/progress.ts';
 import { puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { announce } from '../../base/dom/announce.ts';
 import { mount } from '../../base/dom/mount.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
@@ -10,7 +11,7 @@ import { loadEditedResult } from '../../widgets/cell/explain.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import { PuzzleState } from './puzzle-state.ts';
-import { describeSetback, PuzzleVerdict, WelcomePage } from './puzzle-views.tsx';
+import { describeSetback, PuzzleVerdict, spokenTextOf, WelcomePage } from './puzzle-views.tsx';
 
 const CLUSTER = { title: 'the company’s cluster', isClusterTitle: true } as const;
 /** Longer than other cards' pause, because a half-typed value often gets a verdict of its own. */
@@ -60,6 +61,9 @@ export async function connectPuzzle(): Promise<void> {
   if (state.index === puzzles.length - 1)
     mount(<WelcomePage state={state} />, (host) => find('.explanation').after(host));
   find('.hint .hint').addEventListener('toggle', () => noteUsedSolution(puzzleKey(state.puzzle)));
+  // Orca's arrow keys don't leave a hint's button, so they can't reach its text.
+  for (const hint of section.querySelectorAll<HTMLDetailsElement>('.hint'))
+    hint.addEventListener('toggle', () => hint.open && announce(spokenTextOf(hint.querySelector('div'))));
   effect(() => showProgress(section, state.progress.value));
   state.isSolved.subscribe((isSolved) => {
     section.toggleAttribute('data-solved', isSolved);
@@ -82,9 +86,10 @@ function showProgress(section: HTMLElement, progress: Progress | undefined): voi
   stations.toggleAttribute('data-outdated', !progress || !!progress.mistake);
   if (!progress || progress.mistake) return;
   const { passed, nearMiss } = progress;
-  for (const [at, mark] of stations.querySelectorAll('i').entries()) {
+  for (const [at, link] of stations.querySelectorAll('a').entries()) {
     const here = nearMiss ? 'not quite' : 'stuck';
-    mark.role = 'img';
-    mark.ariaLabel = at < passed ? 'passed' : at === passed ? here : 'not reached';
+    const state = at < passed ? 'passed' : at === passed ? here : 'not reached';
+    link.ariaLabel = `${link.textContent}: ${state}`;
+    link.firstElementChild?.setAttribute('data-state', state);
   }
 }

@@ -5,7 +5,6 @@ import type { Progress } from '../../../explain/first-day/progress.ts';
 import { puzzles } from '../../../explain/first-day/puzzles.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useAnnouncement } from '../../base/dom/announce.ts';
-import { undo } from '../../widgets/cell/reset.ts';
 import type { PuzzleState } from './puzzle-state.ts';
 
 interface Props {
@@ -21,12 +20,23 @@ export function describeSetback(progress: Progress, index: number): string | und
   return `intranet is stuck before this puzzle, on the way to “${puzzles[progress.passed]?.station}.”`;
 }
 
-function RepairButton({ state, undoes }: Props & { readonly undoes?: boolean }): VNode {
+/** Returns an element's text, without the marks that link to evidence. */
+export const spokenTextOf = (element: Element | null): string =>
+  element?.textContent.replaceAll('†', '') ?? '';
+
+function RepairButton({ state }: Props): VNode {
   const isBusy = state.isRepairing.value;
-  const press = (): Promise<void> => (undoes ? undo(state.cell) : state.catchUp());
+  const press = ({ currentTarget }: { readonly currentTarget: Element }): void => {
+    // This button is about to go, and Undo appears next to Run.
+    currentTarget
+      .closest('one-pod-cell')
+      ?.querySelector<HTMLElement>('.go button')
+      ?.focus({ preventScroll: true });
+    void state.catchUp();
+  };
   return (
-    <button type="button" class="plain-button" aria-disabled={isBusy} onClick={() => isBusy || press()}>
-      {isBusy ? 'Applying the repairs…' : undoes ? 'Undo' : 'Apply the book’s earlier repairs'}
+    <button type="button" class="plain-button" aria-disabled={isBusy} onClick={isBusy ? undefined : press}>
+      {isBusy ? 'Applying the repairs…' : 'Apply the book’s earlier repairs'}
     </button>
   );
 }
@@ -40,20 +50,24 @@ export function PuzzleVerdict({
   const [progress, arrival] = [state.progress.value, state.arrival.value];
   const element = useRef<HTMLDivElement>(null);
   const { followsPress, running, result, wasUsedByReader } = cell.runs;
-  // While the reader types, a half-written file isn't worth an interruption.
-  const isNews = (wasUsedByReader || !!arrival) && !running.value && (followsPress || !progress?.mistake);
   useAnnouncement(
-    isNews && (() => element.current?.textContent),
+    (wasUsedByReader || !!arrival) &&
+      !running.value &&
+      (() => `${spokenTextOf(element.current)} ${progress?.mistake ?? ''}`),
     followsPress ? result.value?.run : undefined,
   );
   if (!progress) return undefined;
   const { passed, mistake, nearMiss, symptom, welcome, isHalfway, fillsNode } = progress;
   const setback = describeSetback(progress, index);
   const offersRepairs = passed < index && (arrival === 'behind' || (!mistake && !nearMiss));
-  const canUndo = !offersRepairs && arrival === 'caught up' && cell.draft.undoable === 'restored';
   return (
-    <div class="verdict" data-tone={passed > index ? 'good' : setback && 'setback'}>
-      <div ref={element}>
+    <div
+      ref={element}
+      class="verdict"
+      data-suffices={!mistake || undefined}
+      data-tone={passed > index ? 'good' : setback && 'setback'}
+    >
+      <div>
         {passed > index && (
           <>
             {arrival === 'early' && <p>Your files repaired this fault before it could show. </p>}
@@ -80,9 +94,8 @@ export function PuzzleVerdict({
             {passed === index && isHalfway && '. But the reason has changed, so look again.'}
           </p>
         )}
-      </div>
-      {/* One button for both actions, so that it keeps the focus. */}
-      {(offersRepairs || canUndo) && <RepairButton state={state} undoes={canUndo} />}
+      </div>{' '}
+      {offersRepairs && <RepairButton state={state} />}
     </div>
   );
 }

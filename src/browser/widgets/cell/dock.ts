@@ -17,7 +17,7 @@ const SHOWN_MIN = 24;
 const ERROR_ROOM = 72;
 /** The gap between the cursor and the dock, in px, which keeps the next line visible. */
 const CURSOR_MARGIN = 24;
-/** The height of a card's tabs and first lines, in px, which the dock never covers before there's a cursor. */
+/** The height of a card's tabs and first lines, in px. */
 const FIRST_LINES = 100;
 /** On a phone, a viewport shorter than this many px means that the keyboard is open. */
 const KEYBOARD_VIEWPORT_MAX = 520;
@@ -70,7 +70,7 @@ class Dock {
   readonly #result: HTMLElement;
   /**
    * The cursor's distance from the card's top. It keeps its last value while the dock has the focus, so that
-   * the dock holds still. It's undefined until the reader has been in the editor.
+   * the dock holds still.
    */
   #cursorOffset: number | undefined;
   #isCramped = false;
@@ -109,7 +109,7 @@ class Dock {
     const [{ top }, edge, undockedTop] = [this.card.getBoundingClientRect(), bottomEdge(), this.#undockedTop];
     const cursor = cursorIn(this.card)?.getBoundingClientRect();
     if (cursor) this.#cursorOffset = cursor.bottom - top;
-    const cursorBottom = Math.min(top + (this.#cursorOffset ?? FIRST_LINES), undockedTop);
+    const cursorBottom = Math.min(top + (this.#cursorOffset ?? this.#offsetWithoutCursor), undockedTop);
     if (cursorBottom > edge) {
       this.release();
       return;
@@ -154,6 +154,11 @@ class Dock {
     ];
   }
 
+  /** Before the reader has been in the editor, only a verdict is docked, below the card's first lines. */
+  get #offsetWithoutCursor(): number {
+    return this.#result.querySelector('.output > .verdict') ? FIRST_LINES : Number.POSITIVE_INFINITY;
+  }
+
   /** The open Tools row or panel, if any. These may be too tall to dock. */
   get #openPanel(): Element | null {
     return this.card.querySelector('.tools, .panel');
@@ -174,10 +179,9 @@ class Dock {
   }
 
   get #shownMax(): number {
-    const second = this.#cursorOffset === undefined && this.#result.querySelector('.output > * + *');
-    // Until the reader edits, show only the output's first part, which is its verdict.
-    if (second) return second.getBoundingClientRect().top - this.#result.getBoundingClientRect().top;
-    if (!this.#isCramped) return SHOWN_MAX;
+    // If a verdict says all there is to say, leave the room to the code.
+    const rest = this.#result.querySelector('[data-suffices] + *')?.getBoundingClientRect();
+    if (!this.#isCramped) return rest ? rest.top - this.#result.getBoundingClientRect().top : SHOWN_MAX;
     return Math.max(0, (bottomEdge() - topEdge()) / 2 - this.#buttons.offsetHeight);
   }
 }
