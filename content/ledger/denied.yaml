@@ -18,4 +18,4 @@ claims:
     - { claim: validating-admission/chosen-level }
     - { claim: validating-admission/restricted-rejects }
 waived:
-  direction: [It's eleven o'clock, The wiki page that, You ask the security team, Rule 2 only allows, If it names a user, Add this to]
+  direction: [It's eleven o'clock, You may create Pods now, The wiki page that, You ask the security team, Rule 2 only allows, If it names a user, Add this to]

@@ -31,6 +31,8 @@ stringData:
   .dockerconfigjson: '{"auths": {"${host}":
     {"username": "web", "password": "${password}"}}}'`;
 
+const registry = 'private.example.com';
+
 const objects = `
 ${team('data', 'herons', 200)}
 ---
@@ -38,7 +40,9 @@ ${team('shop', 'foxes', 300)}
 ---
 ${team('web', 'otters', 100)}
 ---
-{ apiVersion: v1, kind: Namespace, metadata: { name: intranet } }
+apiVersion: v1
+kind: Namespace
+metadata: { name: intranet }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -82,9 +86,9 @@ kind: Secret
 metadata: { name: intranet-login, namespace: web }
 stringData: { username: web, password: swordfish }
 ---
-${login('company-registry', 'private.example.com', 'open-sesame')}
+${login('company-registry', registry, 'open-sesame')}
 ---
-${login('intranet-registry', 'private.example.com', 'summer-2023')}
+${login('intranet-registry', registry, 'summer-2023')}
 ---
 ${login('private-registry', 'partner.example.net', 'welcome')}
 ---
@@ -101,23 +105,30 @@ spec:
   variables:
   - name: containers
     expression: |-
-      dyn(object.spec.containers) + object.spec.?initContainers.orValue([])
+      dyn(object.spec.containers) +
+      object.spec.?initContainers.orValue([])
+  - name: labels
+    expression: namespaceObject.metadata.labels
   validations:
   - message: This Pod breaks rule 1
     expression: |-
       // No container may run as root, which is user 0.
       variables.containers.all(c,
-        c.?securityContext.?runAsUser.or(object.spec.?securityContext.?runAsUser)
+        c.?securityContext.?runAsUser
+          .or(object.spec.?securityContext.?runAsUser)
           .optMap(user, user != 0)
-          .or(c.?securityContext.?runAsNonRoot).or(object.spec.?securityContext.?runAsNonRoot)
+          .or(c.?securityContext.?runAsNonRoot)
+          .or(object.spec.?securityContext.?runAsNonRoot)
           .orValue(false))
   - message: This Pod breaks rule 2
     expression: |-
       // Each namespace has its own range of users.
       variables.containers.all(c,
-        c.?securityContext.?runAsUser.or(object.spec.?securityContext.?runAsUser)
-          .optMap(user, user >= int(namespaceObject.metadata.labels['min-user']) &&
-                        user <= int(namespaceObject.metadata.labels['max-user']))
+        c.?securityContext.?runAsUser
+          .or(object.spec.?securityContext.?runAsUser)
+          .optMap(user,
+            user >= int(variables.labels['min-user']) &&
+            user <= int(variables.labels['max-user']))
           .orValue(true))
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -202,9 +213,7 @@ export async function companyCluster(
         labels: { pool: 'shared' },
       },
     ],
-    registries: {
-      'private.example.com': ['library/nginx', 'phonebook'],
-    },
+    registries: { [registry]: ['library/nginx', 'phonebook'] },
     // The function does the webhook's work. The configuration
     // above is only there for kubectl to show.
     admission: { mutating: [{ ...webhook, review }] },
