@@ -42,7 +42,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: `Start nginx in less than ${GOAL_MILLIS} ms, on a node that has to download the image.`,
-      idea: 'What does it wait for, and not need?',
+      idea: 'nginx doesn’t need everything that it waits for.',
       needsCode: true,
       needsWorkingPods: true,
       isMet: (facts) => isFast(facts) && facts.hasDownloaded && runsNginx(facts),
