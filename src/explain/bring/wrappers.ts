@@ -43,10 +43,7 @@ export const $webhook: $engine.MutatingHook = {
   },
 };`;
 
-/** The comment above the plugin's wrapper, by which we recognize a brought plugin. */
-export const PLUGIN_COMMENT = '// The rest turns your functions into a plugin.';
-
-const PLUGIN = `${PLUGIN_COMMENT} A plugin's
+const PLUGIN = `// The rest turns your functions into a plugin. A plugin's
 // scores are whole numbers, so this map has your exact ones.
 const $exact = new Map<string, number>();
 

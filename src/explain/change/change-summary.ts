@@ -12,11 +12,11 @@ import { describeKiller } from './failure-sentence.ts';
 import { describeMovedPods, type MovedPod } from './moved-pods.ts';
 import { describeFieldChange, type FieldChange, findFieldChanges, importanceOf } from './object-changes.ts';
 import {
-  describeChangedLineCount,
   describeOutputChange,
   describeSameOutput,
   diffLines,
   type MarkedLine,
+  OUTPUT_DIFFERS,
   truncateLine,
 } from './output-changes.ts';
 import { type ComparableRun, readOutputLines } from './output-lines.ts';
@@ -76,7 +76,7 @@ export function summarizeChange(
     const summary = compare(compared);
     if (!summary) continue;
     if (failed && compare === compareOutput) return { parts: [start, ...failed] };
-    if (showsMarks && !same && compare === compareOutput) return { parts: describeChangedLineCount(lines) };
+    if (showsMarks && !same && compare === compareOutput) return { parts: OUTPUT_DIFFERS };
     const added = failed && compare !== compareResponses ? [' ', ...failed] : [];
     return { ...summary, parts: [start, ...summary.parts, '.', ...added] };
   }

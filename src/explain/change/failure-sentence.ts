@@ -23,7 +23,7 @@ export const nameExitingContainer = (label: string, pod: string): string =>
 
 /** Says that a stored Pod has failed, and why. It only quotes Kubernetes' message if there's no plainer cause. */
 export function describePodFailure(failure: PodFailure, pod: Pod, run: Run): string {
-  const { stage, pod: key = '', container = nameOf(key), clue, exit, quote = '' } = failure;
+  const { stage, pod: key, container = nameOf(key), clue, exit, quote = '' } = failure;
   const shorten = createNameShortener(run.events);
   const name = formatPodName(shorten(nameOf(key))).replace(/^a Pod /, 'A Pod ');
   const isMain = container === nameOf(key) || pod.spec.containers.every((each) => each.name === container);

@@ -186,7 +186,7 @@ test('a difference in the output takes priority over one in a stored field', asy
   ];
   expect(textOf(compareRuns(book, edited).sentence)).toContain('prints “[b]” instead of “a”');
   expect(textOf(compareRuns(book, edited, true).sentence)).toBe(
-    'With your change, [one line] of the output is different.',
+    'With your change, [the marked lines] are different.',
   );
   expect(textOf(compareRuns(book, { ...edited, outputs: book.outputs }, true).sentence)).toBe(
     'The output is the same. With your change, nginx has the label [team=data].',

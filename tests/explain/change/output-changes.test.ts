@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { Cluster, type TraceEvent, type View } from '#engine';
 import { MarkedOutput } from '../../../src/browser/pictures/output/marked-output.tsx';
 import {
-  describeChangedLineCount,
   describeSameOutput,
   diffLines,
   withoutReplacedRows,
@@ -96,40 +95,18 @@ test('the brief view only shows the changed lines and their table’s header', (
 });
 
 test.each([
-  ['a changed row', 'NAME   STATUS\na      Up\nb      Down', [], 'one line of the output is different'],
-  ['a renamed row', 'NAME   STATUS\na      Up\nc      Up', [], 'one line of the output is different'],
-  ['a missing row', 'NAME   STATUS\na      Up', ['b Up'], 'one line of the output is gone'],
-  [
-    'a changed row below a missing one',
-    'NAME   STATUS\nb      Down',
-    ['a Up'],
-    'one line of the output is different, and one line is gone',
-  ],
-  [
-    'a changed row and a new one',
-    'NAME   STATUS\na      Up\nb      Down\nc      Up',
-    [],
-    'two lines of the output are different',
-  ],
-  [
-    'a new column',
-    'NAME   STATUS   NODE\na      Up       x\nb      Up       y',
-    [],
-    'three lines of the output are different',
-  ],
-  [
-    'a message in the table’s place',
-    'No resources found',
-    ['NAME STATUS', 'a Up', 'b Up'],
-    'the program prints one line in place of the crossed-out ones',
-  ],
-])('a table only crosses out the rows that nothing replaces: %s', (_name, after, crossedOut, sentence) => {
+  ['a changed row', 'NAME   STATUS\na      Up\nb      Down', []],
+  ['a renamed row', 'NAME   STATUS\na      Up\nc      Up', []],
+  ['a missing row', 'NAME   STATUS\na      Up', ['b Up']],
+  ['a changed row below a missing one', 'NAME   STATUS\nb      Down', ['a Up']],
+  ['a changed row and a new one', 'NAME   STATUS\na      Up\nb      Down\nc      Up', []],
+  ['a new column', 'NAME   STATUS   NODE\na      Up       x\nb      Up       y', []],
+  ['a message in the table’s place', 'No resources found', ['NAME STATUS', 'a Up', 'b Up']],
+])('a table only crosses out the rows that nothing replaces: %s', (_name, after, crossedOut) => {
   const lines = diffLines(linesOf('NAME   STATUS\na      Up\nb      Up'), linesOf(after));
   expect(withoutReplacedRows(lines).flatMap(({ change, key }) => (change === 'gone' ? key : []))).toEqual(
     crossedOut,
   );
-  const parts = describeChangedLineCount(lines).map((part) => (typeof part === 'string' ? part : part.mark));
-  expect(parts.join('')).toBe(`With your change, ${sentence}.`);
 });
 
 test('a large logged object counts as one line, and is drawn folded', () => {

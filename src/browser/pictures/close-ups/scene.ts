@@ -6,7 +6,7 @@
 import { type ReaderCall, readCalls } from '../../../explain/questions/calls.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
-import { findPodFailure, type PodFailure } from '../../../explain/why/causes/diagnose-run.ts';
+import { hasPodFailed } from '../../../explain/why/causes/diagnose-run.ts';
 import type { StepLink } from '../../state/run/remembered-edit.ts';
 import type { PodMoment } from '../../state/run/run.ts';
 import { BUSY_DAY, type CloseUp, type Goal, type Stop, VIEW_SEPARATOR } from './close-up.ts';
@@ -26,8 +26,8 @@ export interface Scene {
   readonly stoppedAt?: StepLink;
   /** Whether the Pod bypassed the step, as opposed to stopping before it. */
   readonly isSkipped?: true;
-  /** The first of the run's Pods that has failed, whether or not it's the subject. */
-  readonly failure?: PodFailure;
+  /** Whether any of the run's Pods has failed, even if it isn't the subject. */
+  readonly hasFailure?: true;
   readonly calls?: readonly ReaderCall[];
   /** The names of the drawing's `Part`s that an edit on an earlier step has changed. */
   readonly outlined?: readonly string[];
@@ -70,8 +70,7 @@ export function buildScene(
   const subjects = closeUp.subjects?.(run, view) ?? podsOf(run);
   const subject = subjects.find((each) => each === wanted) ?? findDefaultSubject(subjects, named);
   const calls = closeUp.calls?.(run, view) ?? readCalls(run);
-  const failure = subjects.includes(BUSY_DAY) ? undefined : findPodFailure(run);
-  if (subject === undefined) return { subjects, calls, ...(failure && { failure }) };
+  if (subject === undefined) return { subjects, calls };
   const facts = closeUp.read(run, subject, isEdited, view);
   const skipped = facts === undefined ? closeUp.skipped?.(run, subject) : undefined;
   const scene: Scene = {
@@ -79,7 +78,7 @@ export function buildScene(
     subject,
     ...(view && { view }),
     calls,
-    ...(failure && { failure }),
+    ...(!subjects.includes(BUSY_DAY) && hasPodFailed(run) && { hasFailure: true }),
     ...(skipped && { isSkipped: true }),
     ...(facts === undefined ? { stopped: skipped ?? describeWherePodStopped(run, subject) } : { facts }),
   };
@@ -99,8 +98,8 @@ function findDefaultSubject(subjects: readonly string[], named: string): string 
   return matches.length === 1 ? matches[0] : undefined;
 }
 
-export const meetsGoal = (goal: Goal<unknown> | undefined, { facts, failure }: Scene): boolean =>
-  facts !== undefined && !(failure && goal?.needsWorkingPods) && (goal?.isMet(facts) ?? false);
+export const meetsGoal = (goal: Goal<unknown> | undefined, { facts, hasFailure }: Scene): boolean =>
+  facts !== undefined && !(hasFailure && goal?.needsWorkingPods) && (goal?.isMet(facts) ?? false);
 
 export const findingOf = (goal: Goal<unknown> | undefined, { facts }: Scene): string | undefined =>
   typeof goal?.finding === 'function' ? goal.finding(facts) : goal?.finding;

@@ -3,11 +3,7 @@
  * the first run doesn't wait for them.
  */
 
-import {
-  describeChangedLineCount,
-  describeSameOutput,
-  diffLines,
-} from '../../../explain/change/output-changes.ts';
+import { describeSameOutput, diffLines, OUTPUT_DIFFERS } from '../../../explain/change/output-changes.ts';
 import { readOutputLines } from '../../../explain/change/output-lines.ts';
 import { outputText } from '../../../explain/change/output-text.ts';
 import { describeRenamedPod } from '../../../explain/change/renamed-pod.ts';
@@ -52,9 +48,7 @@ export function markOutput(
   const isSame = !lines.some(({ change }) => change);
   return {
     lines,
-    outputChange: isSame
-      ? [describeSameOutput(source.bookLines, outputLines)]
-      : describeChangedLineCount(lines),
+    outputChange: isSame ? [describeSameOutput(source.bookLines, outputLines)] : OUTPUT_DIFFERS,
   };
 }
 

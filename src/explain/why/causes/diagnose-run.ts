@@ -14,10 +14,10 @@ import { listDiagnoses } from './diagnose.ts';
 import { type Diagnosis, type PodStage, wasKilled } from './stages.ts';
 
 export interface PodFailure extends Omit<Diagnosis, 'stage'> {
-  /** Before it has a node, a Pod can be `rejected`, `unseen` by any scheduler, or `unscheduled`. */
-  readonly stage: PodStage | 'rejected' | 'unseen' | 'unscheduled';
-  /** The Pod's key, such as `default/nginx`. A rejected Pod has none. */
-  readonly pod?: string;
+  /** Before it has a node, a Pod can be `unseen` by any scheduler, or `unscheduled`. */
+  readonly stage: PodStage | 'unseen' | 'unscheduled';
+  /** The Pod's key, such as `default/nginx`. */
+  readonly pod: string;
   readonly refusals?: readonly NodeRefusal[];
   readonly willRestart?: boolean;
 }
@@ -37,21 +37,19 @@ const errorStages: readonly PodStage[] = [
   'not started',
 ];
 
-/** Returns the first failure among a run's Pods. A container that's back after one crash doesn't count. */
-export function findPodFailure(run: Run): PodFailure | undefined {
-  for (const history of new Map(readPodHistories(run).map((each) => [each.key, each])).values()) {
-    const failure = listFailures(run, history).find((each) => each.restarts !== 1 || wasKilled(each));
-    if (failure) return failure;
-  }
+/** Whether one of a run's Pods has failed or was rejected. A container that's back after one crash doesn't count. */
+export function hasPodFailed(run: Run): boolean {
+  for (const history of new Map(readPodHistories(run).map((each) => [each.key, each])).values())
+    if (listFailures(run, history).some((each) => each.restarts !== 1 || wasKilled(each))) return true;
   const create = ofKind(run.events, 'request.received').findLast(
     ({ data }) => data.method === 'POST' && /\/pods(?:\?|$)/.test(data.path),
   );
   const response = ofKind(run.events, 'response.sent').find(
     ({ data }) => data.request === create?.data.request,
   );
-  const { status = 0, message } = response?.data ?? {};
+  const status = response?.data.status ?? 0;
   // A 409 means that the Pod exists.
-  return status >= 400 && status !== 409 ? { stage: 'rejected', quote: message } : undefined;
+  return status >= 400 && status !== 409;
 }
 
 /** Lists a Pod's failures, the main one first. Not being ready isn't one, because that may only take time. */
