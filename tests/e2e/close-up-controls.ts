@@ -1,7 +1,7 @@
 /** Helpers that operate the controls of a close-up (a step's picture), by mouse or by keyboard. */
 import type { Locator, Page } from '@playwright/test';
 import type { Setting } from '../../src/browser/pictures/close-ups/settings.ts';
-import { goalsOf } from '../../src/generator/content/workshop/step-goals.ts';
+import type { GoalHelp } from '../../src/browser/widgets/close-up/step-tasks.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
 import { cell, codeOf, rewrite, run } from './cell-card.ts';
 import { expect, whenReady } from './fixtures.ts';
@@ -63,10 +63,13 @@ export const expectDone = (page: Page): Promise<void> => expect(verdictOf(page))
 
 /** Opens a goal of a step such as `score`, and solves it by writing the book's answer into the card. */
 export async function solveGoal(page: Page, step: string, index = 0): Promise<void> {
-  const { key = '', program = '', solved = '' } = (await goalsOf(step))[index] ?? {};
-  await openTask(page, new RegExp(`^${key}$`));
-  await rewrite(cell(page, program), () => solved);
-  await run(cell(page, program));
+  const card = cell(page, `steps/${step}.ts`);
+  // The build puts the answers from `goalsOf` here. That function needs Vite, so Playwright can't call it.
+  const help: GoalHelp[] = JSON.parse((await card.locator('.tasks').getAttribute('data-help')) ?? '');
+  await openWarmUp(page);
+  for (let task = 0; task <= index; task++) await card.getByRole('button', { name: 'Another task' }).click();
+  await rewrite(card, () => help[index]?.solved ?? '');
+  await run(card);
   await expectDone(page);
 }
 
