@@ -33,6 +33,9 @@ const results: Record<string, Promise<readonly Output[]>> = {};
 const outputsOf = (program: Program): Promise<readonly Output[]> =>
   (results[JSON.stringify(program)] ??= runAtBuild(program.entry, { program }).then(
     ({ outputs }) => outputs,
+    ({ message }: Error) => [
+      { kind: 'error', error: { name: 'SyntaxError', message, file: 'scheduler.ts' } },
+    ],
   ));
 
 const sandbox: CellRuntime = {

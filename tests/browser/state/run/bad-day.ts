@@ -34,6 +34,7 @@ export class BadDay {
     };
     vi.stubGlobal('document', { work, addEventListener() {}, getElementById() {} });
     vi.stubGlobal('window', {});
+    vi.stubGlobal('matchMedia', () => new EventTarget());
     this.sandbox = { ...real, run: (program, options) => this.#run(real, program, options) };
     this.store = new PageStore(new Runtimes(async () => '{ "engine": [] }', 'sandbox', this.sandbox));
   }
