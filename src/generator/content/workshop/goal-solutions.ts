@@ -100,7 +100,7 @@ export const solutions: Readonly<Record<string, readonly Solution[]>> = {
     codeSolution({}, ['image: nginx', 'image: nginx\n    - name: redis\n      image: redis']),
   ],
   'cni-add': [{ image: 'nginx:typo' }, { image: 'nginx:typo', tool: 'ping -c 1' }],
-  'image-pull': [{ image: 'example.com/nginx' }, { image: 'nginx:stable', onNode: ['nginx:stable'] }],
+  'image-pull': [{ image: 'example.com/library/nginx' }, { image: 'nginx:stable', onNode: ['nginx:stable'] }],
   'create-container': [
     { command: ['echo'], args: ['hello'] },
     { command: [], image: 'busybox', args: ['echo', 'hello'] },

@@ -72,3 +72,8 @@ test.each([
 ])('the image %s gets a hint for the first goal', async (image, hint) => {
   expect((await play(closeUp, { image })).hint).toContain(hint);
 });
+
+test('the last caption says why a request was refused', async () => {
+  expect((await play(closeUp, { image: 'nginx:typo' })).caption).toContain('address without a container');
+  expect((await play(closeUp, { image: 'redis' })).caption).toContain('nothing listens on port 80');
+});

@@ -36,7 +36,7 @@ export const closeUp: CloseUp<Facts> = {
         facts.cable !== undefined &&
         isWithoutContainer(facts) &&
         (facts.hasPause || (!!facts.packet && facts.packet.outcome !== 'lost')),
-      finding: 'The address doesn’t need a container.',
+      finding: 'The plugins hand out the address before any container starts.',
       hint({ packet, container, status }) {
         if (packet?.outcome === 'lost') return 'It’s cut off, but the container still runs.';
         if (packet?.outcome !== 'refused') return undefined;

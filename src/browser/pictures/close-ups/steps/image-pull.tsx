@@ -53,7 +53,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make the node download nginx from a registry other than Docker Hub.',
-      idea: 'There’s one at `example.com`.',
+      idea: 'The server `example.com` has a copy, in the same folder.',
       needsCode: true,
       isMet: ({ name, server, requests, error }) =>
         isNginx(name) && !/(^|\.)docker\.io$/.test(server) && requests > 0 && !error,

@@ -62,11 +62,15 @@ export function stops(facts: Facts): Stop[] {
       seconds: 1.8,
     },
     start,
-    ...(packet ? packetStops(packet, running.length > 1 ? undefined : container) : []),
+    ...(packet ? packetStops(packet, running.length, container) : []),
   ];
 }
 
-function packetStops({ port, outcome, isPluggedIn, missing }: Packet, container: string | undefined): Stop[] {
+function packetStops(
+  { port, outcome, isPluggedIn, missing }: Packet,
+  runningCount: number,
+  container: string | undefined,
+): Stop[] {
   const what = port === undefined ? 'ping' : 'request';
   const lost = {
     route: `The node has no route into the Pod’s cable, so the ${what} never reaches the Pod.`,
@@ -77,7 +81,11 @@ function packetStops({ port, outcome, isPluggedIn, missing }: Packet, container:
   const answered =
     port === undefined
       ? 'Linux answers the ping. The address belongs to the Pod’s network, not to a container.'
-      : `${container ?? 'The Pod'} answers. The address belongs to the Pod’s network, which was there first.`;
+      : `${runningCount === 1 ? container : 'The Pod'} answers. The address belongs to the Pod’s network, which was there first.`;
+  const refused =
+    runningCount === 0
+      ? 'The Pod has its address without a container. Linux gets the request, and refuses it.'
+      : `The Pod’s network has the address, but nothing listens on port ${port}: connection refused.`;
   return [
     {
       name: 'Send',
@@ -87,10 +95,7 @@ function packetStops({ port, outcome, isPluggedIn, missing }: Packet, container:
     },
     {
       name: 'Answer',
-      caption:
-        outcome === 'refused'
-          ? `The Pod’s network has the address, but nothing listens on port ${port}: connection refused.`
-          : answered,
+      caption: outcome === 'refused' ? refused : answered,
       shows: outcome,
       isMissed: outcome === 'lost',
       seconds: 1.8,
