@@ -164,6 +164,13 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['runc', 1, { image: 'busybox', command: ['ngnix'] }],
   ['pleg', 0, { script: 'nginx; sleep 63.9; exit 1' }],
   ['pleg', 0, { script: 'nginx; sleep 5; exit 0', restartPolicy: 'Never' }],
+  ['pleg', 2, codeSolution({ probe: true }, ['port: 80', 'port: 8080']), 'believes the probe'],
+  [
+    'pleg',
+    2,
+    codeSolution({}, ['let answers', `${kubectl('set image pod/nginx nginx=nginx:stable')} let answers`]),
+    'still answering',
+  ],
   ['pleg', 1, { script: 'sleep 1h', probe: true }, 'A failing probe'],
   ['pleg', 1, { script: 'nginx; sleep 5; nginx -s stop; sleep 1h', probe: true }],
   [
@@ -175,6 +182,8 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['status-patch', 0, { probeSeconds: 1 }],
   ['status-patch', 1, { startSeconds: 4, probeSeconds: 1 }, 'soon'],
   ['status-patch', 1, { startSeconds: 5, probeSeconds: 1 }],
+  ['status-patch', 2, { startSeconds: 60 }, 'never asks the Pod'],
+  ['status-patch', 2, { startSeconds: 8 }],
   ['first-request', 0, { web1Sleeps: true, web2Sleeps: true, hasProbe: false }],
   ['first-request', 0, codeSolution({}, ['seq 12', 'seq 1']), 'went to one Pod'],
   [
