@@ -106,7 +106,7 @@ test('a slider stays responsive during a slow run, and only its latest value run
   await releaseRun(page);
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   const { programs } = await page.evaluate(() => window.sandboxPort);
-  expect(programs.map((text) => /const favorite = '(.*)'/.exec(text)?.[1])).toEqual(['node-1', 'node-2']);
+  expect(programs.map((text) => /const favorite = '(.*?)'/.exec(text)?.[1])).toEqual(['node-1', 'node-2']);
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-2');
 
   await test.step('the terminal and the map use the new run after a control moves', async () => {
