@@ -14,6 +14,7 @@ claims:
     - { recording: story/nginx.json, at: [e0011, e0032], holds: [no node hint available, pod_not_batchable] }
     - { ledger: m09 }
   yours-last:
+    - { claim: filter/first-refusal }
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.expandMultiPointPlugins }
   one-falls:
     - { recording: story/nginx.json, at: [e0012, e0043], holds: [control-plane, 'evaluatedNodes: 4', 'feasibleNodes: 3'] }
