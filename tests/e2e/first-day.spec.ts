@@ -107,12 +107,12 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await retype(page, 'pod.yaml', 'memory:', 'memory: 300Mi');
     const before = await codeOf(card);
     await button(page, 'Apply the book’s earlier repairs').click();
-    await expect(verdictOf(page)).toContainText('Not solved yet: Pending');
+    await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
     expect(await codeOf(card)).toContain('300Mi');
     await button(page, 'Undo').click();
     await expect.poll(() => codeOf(card)).toBe(before);
     await button(page, 'Apply the book’s earlier repairs').click();
-    await expect(verdictOf(page)).toContainText('Not solved yet: Pending');
+    await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
   });
   await test.step('Reset keeps the earlier repairs, also after a reload', async () => {
     const start = await codeOf(card);
@@ -120,7 +120,7 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await expect(verdictOf(page)).toContainText('Not quite.');
     expect(await findAxeViolations(page)).toEqual([]);
     await button(page, 'Reset').click();
-    await expect(verdictOf(page)).toContainText('Not solved yet: Pending');
+    await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
     await page.reload();
     expect(await codeOf(card)).toBe(start);
   });
