@@ -53,22 +53,23 @@ export class BadDay {
       const ended = run.exit.then(async (exitCode) => {
         await run.ask({ from: 0, to: 0 });
         this.#working.delete(ended);
-        exited.resolve(exitCode);
+        end(exitCode);
       });
       this.#working.add(ended);
     };
-    const exited = Promise.withResolvers<number>();
+    let end: (exitCode: number) => void = () => {};
+    const exit = new Promise<number>((resolve) => (end = resolve));
     const timer = setTimeout(start, this.pick(this.isBusy ? [5, 50, 50, 300, 2_500] : [5]));
-    void unstarted.run.exit.then(exited.resolve);
+    void unstarted.run.exit.then(end);
     return {
       ...run,
-      exit: exited.promise,
-      ask: (question) => exited.promise.then(() => run.ask(question)),
-      command: (request, pace) => exited.promise.then(() => run.command(request, pace)),
+      exit,
+      ask: (question) => exit.then(() => run.ask(question)),
+      command: (request, pace) => exit.then(() => run.command(request, pace)),
       kill() {
         clearTimeout(timer);
         run.kill();
-        exited.resolve(exitCodes.killed);
+        end(exitCodes.killed);
       },
     };
   }
