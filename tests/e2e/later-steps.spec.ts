@@ -185,6 +185,18 @@ test('the verdict and the terminal agree at a card, also on the next visit', asy
     });
   await kubectl(page, 'get pods --show-labels');
   await expect(lastAnswer(page)).toContainText('shift=late');
+
+  await test.step('with a second Pod, a table picks the one to draw, and starts with the stuck one', async () => {
+    const second = "await cluster.kubectl('run cache --image ngnix');";
+    await rewrite(card, (text) => text.replace(readOnly, '').replace('const pod =', `${second} $&`));
+    await run(card);
+    await expect(verdictOf(page)).toContainText('1 of 2 Pods runs');
+    await expect(nameOf(page)).toHaveText('cache');
+    await card.getByRole('radio', { name: 'cache', checked: true }).press('ArrowDown');
+    await expect(verdictOf(page)).toContainText('nginx still runs');
+    await expect(card.getByRole('radio', { name: 'nginx', checked: true })).toBeFocused();
+    expect(await findAxeViolations(page, { part: '.pod-table' })).toEqual([]);
+  });
 });
 
 test.describe('on a phone', () => {

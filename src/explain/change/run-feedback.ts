@@ -1,4 +1,5 @@
 /** Chooses what a card says about a run, from the facts that the page's parts have found out about it. */
+import type { PodFate } from './later-steps/verdict.ts';
 import type { SentencePair, SentencePart } from './sentence.ts';
 
 /** How a run does on the task that a step's card shows. */
@@ -12,6 +13,14 @@ export interface TaskResult {
 export interface PodVerdict {
   readonly text: string | undefined;
   readonly notes: readonly string[];
+  readonly choice?: PodChoice | undefined;
+}
+
+/** The Pods of a run that has several, and the key of the one that the page follows. */
+export interface PodChoice {
+  readonly pods: readonly PodFate[];
+  readonly followed: string;
+  pick(key: string): void;
 }
 
 /** Each fact has one producer, and the facts can arrive in any order. */
@@ -24,6 +33,8 @@ export interface FeedbackFacts {
   readonly verdict?: PodVerdict | 'pending' | undefined;
   /** Whether the result points to a line of YAML that kubectl or the API server refused. */
   readonly isFileRefused?: boolean;
+  /** A sentence about the edited YAML files that the run never read. */
+  readonly unreadFiles?: string | undefined;
   /** The comparison with a run of the original program. */
   readonly comparison?: SentencePair | 'pending' | 'failed' | undefined;
   /** How the output differs from the one that the build saved. */
@@ -82,5 +93,6 @@ export function chooseFeedback(facts: FeedbackFacts): RunFeedback {
     return { ...feedback, sentence, notes: [], advice: undefined };
   }
   if (isFileRefused && !exercise) return { ...feedback, sentence: [], notes: [] };
+  if (facts.unreadFiles) return { ...feedback, sentence: [facts.unreadFiles, ' ', ...(fate ?? [])] };
   return task?.message ? { ...feedback, sentence: [{ mark: 'Not yet.' }, ' ', task.message] } : feedback;
 }

@@ -15,7 +15,9 @@ export function createNameShortener(events: readonly TraceEvent[]): (text: strin
     const { name = '', generateName, labels = {} } = object?.metadata ?? {};
     const hash = labels['pod-template-hash'];
     const start = hash && name.includes(`-${hash}`) ? name.slice(0, name.indexOf(hash)) : generateName;
-    if (start && name.startsWith(start)) short.set(name, `${start}…`);
+    // A StatefulSet's Pods have a `generateName`, but their names are the same in each run.
+    if (start && name.startsWith(start) && !labels['statefulset.kubernetes.io/pod-name'])
+      short.set(name, `${start}…`);
     if (hash) short.set(hash, '…');
     for (const volume of (object as Partial<Pod> | undefined)?.spec?.volumes ?? [])
       if (volume.name.startsWith(TOKEN_VOLUME)) short.set(volume.name, `${TOKEN_VOLUME}…`);

@@ -77,7 +77,10 @@ export function readPodLife<Source extends Run & Partial<ContinuedRun>>(
   // Another Pod may have had the same name before or after this one.
   const isCurrent = ({ called, answeredAt }: CriCall): boolean =>
     called.id > (creation?.id ?? 0) && answeredAt !== undefined && answeredAt <= (deletion?.at ?? Infinity);
-  const name = createNameShortener(writes)(nameOf(key));
+  // A rejected replica only has its owner's name, as in `web-7887448d46-…`.
+  const name = key.endsWith('-…')
+    ? createNameShortener(run.events)(nameOf(key).slice(0, -2)).replace(/(-…)?$/, '-…')
+    : createNameShortener(writes)(nameOf(key));
   return {
     run,
     key,

@@ -56,10 +56,7 @@ async function renderCloseUp(step: string, target: 'page' | 'embed' = 'page'): P
   const file = join('content/cells', closeUp.program);
   const { trace, untraced } = await runAtBuild(file, { text: program });
   const scene = (isEmbed ? buildScene : buildSceneWithMoments)(closeUp, { events: trace, untraced });
-  if (scene.facts === undefined)
-    throw new Error(
-      `${file} doesn't reach its step. ${scene.stopped ?? `Its subject has to match one of: ${scene.subjects.join(', ')}`}`,
-    );
+  if (scene.facts === undefined) throw new Error(`${file} doesn't reach its step. ${scene.stopped}`);
   const clock = createClock(stopsOf(closeUp, scene));
   const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
   clock.load(clock.stops.value, 0);

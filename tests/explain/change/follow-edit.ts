@@ -65,7 +65,7 @@ export function editCard(step: number, ...edits: readonly TextEdit[]): string {
 export const followEdit = (step: number, ...edits: readonly TextEdit[]): Promise<FollowedEdit | undefined> =>
   followText(step, editCard(step, ...edits));
 
-async function followText(step: number, text: string): Promise<FollowedEdit | undefined> {
+async function followText(step: number, text: string, picked?: string): Promise<FollowedEdit | undefined> {
   const closeUp = await closeUpOf(stepAt(step).name);
   const original = readCardText(closeUp.program);
   const run = await runText(text);
@@ -74,7 +74,8 @@ async function followText(step: number, text: string): Promise<FollowedEdit | un
     program: programOfText(text, 'card.ts'),
     original: programOfText(original, 'card.ts'),
     run,
-    subject: buildScene(closeUp, run).subject ?? '',
+    subject: buildScene(closeUp, run, picked).subject ?? '',
+    picked,
   };
   return follow(edit, replays, new Ticket());
 }
@@ -86,8 +87,8 @@ export interface PageAnswer extends FollowedEdit {
 }
 
 /** Returns what a step's page shows when its card has this text. */
-export async function readPage(step: number, text: string): Promise<PageAnswer> {
-  const edit = await followText(step, text);
+export async function readPage(step: number, text: string, picked?: string): Promise<PageAnswer> {
+  const edit = await followText(step, text, picked);
   if (!edit) throw new Error('The edit has no Pod to follow.');
   return {
     ...edit,

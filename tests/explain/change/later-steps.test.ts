@@ -207,7 +207,11 @@ test.each<[number, TextEdit, string[]]>([
     ],
   ],
   [3, ['new Cluster()', 'new Cluster({ nodes: 1 })'], [STILL_RUNS, '13: It has fewer nodes to go to']],
-  [4, ['web --image nginx', 'web --image ngnix'], [`web ${NO_IMAGE} ngnix.`, '19: The pull fails']],
+  [
+    4,
+    ['web --image nginx', 'web --image ngnix'],
+    [`1 of 2 Pods runs, on node-1. web ${NO_IMAGE} ngnix.`, '19: The pull fails'],
+  ],
   [
     5,
     ['O=system:masters', 'O=dev'],
@@ -283,7 +287,7 @@ test.each(Array.from({ length: 22 }, (_, index) => index + 1))(
   { tags: ['slow'] },
   async (step) => {
     expect(await follow(step, ['import ', '// A comment\nimport '])).toMatchObject({
-      verdict: STILL_RUNS,
+      verdict: step === 4 ? `Both Pods run, on node-1. ${STILL_RUNS}` : STILL_RUNS,
       here: undefined,
       later: [],
       earlier: [],
@@ -298,7 +302,7 @@ test('if a policy that’s meant for risky also rejects nginx, the verdict says 
     ['spec.containers', 'spec.initContainers'],
     ["--image nginx'));", "--image nginx'));\nawait cluster.kubectl('create -f risky.yaml');"],
   );
-  expect(edit?.verdict).toMatch(/^Your nginx is rejected\. risky is rejected by no-privileged/);
+  expect(edit?.verdict).toMatch(/^Neither Pod runs\. nginx is rejected by no-privileged/);
 });
 
 test.each<[string, number, TextEdit, boolean]>([

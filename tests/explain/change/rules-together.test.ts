@@ -38,7 +38,7 @@ const labelAndScore: Record<number, TextEdit[]> = {
   14: [['node.name === favorite', 'node.labels.disk === pod.metadata.labels.disk']],
 };
 const ON_NODE_2 = ['15: It’s bound to node-2', '18: It gets an address on node-2'];
-const NEVER_ASKED = 'node-1 wins. Your score was never asked about node-2, which step 13 ruled out.';
+const NEVER_ASKED = 'node-1 wins. Your score was never asked about node-2.';
 
 test('a webhook’s limits rule out the score’s favorite', async () => {
   const { verdict, row, notes, picture } = await runTogether(14, { 7: suggestedEditsOf(7), 14: favorNode2 });
@@ -50,7 +50,14 @@ test('a webhook’s limits rule out the score’s favorite', async () => {
     '21: Linux enforces the limits',
   ]);
   expect(notes).toEqual([]);
-  expect(picture.caption).toBe(NEVER_ASKED);
+  expect(picture.caption).toBe(`${NEVER_ASKED} Your webhook set limits, so node-2 doesn't have enough CPU.`);
+});
+
+test('step 14 names the webhook whose selector leaves one node to score', async () => {
+  const { picture } = await runTogether(14, { 7: [inWebhook("spec.nodeSelector = { disk: 'hdd' }")] });
+  expect(picture.caption).toMatch(
+    /^Only node-3 can run nginx.* Your webhook set nodeSelector, so 2 nodes didn't/,
+  );
 });
 
 test('step 14 lists the webhook whose label the score reads', async () => {
@@ -71,7 +78,7 @@ test('a filter rules out the score’s favorite', async () => {
   const { row, earlier, picture } = await runTogether(14, { 13: [["'broken'", "'ssd'"]], 14: favorNode2 });
   expect(row).toEqual(['13: node-2 is ruled out']);
   expect(earlier[0]?.detail).toBe('Your filter rules out node-2. node-2 had a bad disk.');
-  expect(picture.caption).toBe(NEVER_ASKED);
+  expect(picture.caption).toBe(`${NEVER_ASKED} In step 13, node-2 had a bad disk.`);
 });
 
 test('the policy rejects a container that the webhook made privileged', async () => {

@@ -67,6 +67,8 @@ export class CloseUpState {
   /** The program's text with the controls' latest changes, which may not have run yet. */
   readonly #requestedText = signal('');
   readonly #picked = signal<string | undefined>(undefined);
+  /** The subject and view that the reader has picked, which the run may not have. */
+  readonly picked: ReadonlySignal<string | undefined> = this.#picked;
   /** The program's last run that the picture can draw. */
   readonly #run = signal<PageRun | undefined>(undefined);
   /** The program's last run that ended without an error. */

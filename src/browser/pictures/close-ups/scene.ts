@@ -4,9 +4,10 @@
  */
 
 import { type ReaderCall, readCalls } from '../../../explain/questions/calls.ts';
+import { readPodHistories } from '../../../explain/questions/pod-history.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
-import { hasPodFailed } from '../../../explain/why/causes/diagnose-run.ts';
+import { hasPodFailed, listFailures } from '../../../explain/why/causes/diagnose-run.ts';
 import type { StepLink } from '../../state/run/remembered-edit.ts';
 import type { PodMoment } from '../../state/run/run.ts';
 import { BUSY_DAY, type CloseUp, type Goal, type Stop, VIEW_SEPARATOR } from './close-up.ts';
@@ -14,7 +15,7 @@ import { describeWherePodStopped } from './where-it-stopped.ts';
 
 export interface Scene {
   readonly subjects: readonly string[];
-  /** The Pod or command to draw. Undefined if there are several candidates, and the reader has to pick. */
+  /** The Pod or command to draw. Undefined until there's a run. */
   readonly subject?: string;
   /** The part of the run that's selected, such as one container. Each close-up has its own values. */
   readonly view?: string;
@@ -68,9 +69,8 @@ export function buildScene(
 ): Scene {
   const [wanted, view] = picked?.split(VIEW_SEPARATOR) ?? [];
   const subjects = closeUp.subjects?.(run, view) ?? podsOf(run);
-  const subject = subjects.find((each) => each === wanted) ?? findDefaultSubject(subjects, named);
   const calls = closeUp.calls?.(run, view) ?? readCalls(run);
-  if (subject === undefined) return { subjects, calls };
+  const subject = subjects.find((each) => each === wanted) ?? findDefaultSubject(run, subjects, named);
   const facts = closeUp.read(run, subject, isEdited, view);
   const skipped = facts === undefined ? closeUp.skipped?.(run, subject) : undefined;
   const scene: Scene = {
@@ -87,15 +87,16 @@ export function buildScene(
 }
 
 /**
- * Returns the busy day, the only subject, or the only match for the pattern `named`. Returns '' if there are
- * no subjects, and undefined if the reader has to pick.
+ * Returns the busy day, or else a subject that matches the pattern `named`, if any does. Of several, that's a
+ * Pod that has failed, the first Pod, or the last command. Returns '' if there are no subjects.
  */
-function findDefaultSubject(subjects: readonly string[], named: string): string | undefined {
+function findDefaultSubject(run: Run, subjects: readonly string[], named: string): string {
   if (subjects.includes(BUSY_DAY)) return BUSY_DAY;
-  if (subjects.length <= 1) return subjects[0] ?? '';
   const pattern = new RegExp(`^${named.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`, 's');
   const matches = subjects.filter((each) => pattern.test(each) || pattern.test(nameOf(each)));
-  return matches.length === 1 ? matches[0] : undefined;
+  const candidates = matches.length > 0 ? matches : subjects;
+  const pods = readPodHistories(run).filter(({ key }) => candidates.includes(key));
+  return (pods.find((pod) => listFailures(run, pod).length > 0) ?? pods[0])?.key ?? candidates.at(-1) ?? '';
 }
 
 export const meetsGoal = (goal: Goal<unknown> | undefined, { facts, hasFailure }: Scene): boolean =>

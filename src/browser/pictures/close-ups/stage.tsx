@@ -97,7 +97,7 @@ export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Pro
         </div>
       )}
       {scene.facts === undefined ? (
-        <NoDrawing scene={scene} pick={pick} />
+        <p>{scene.stopped ?? CANNOT_DRAW}</p>
       ) : (
         <PickContext.Provider value={pick && open}>
           {panel?.(clock.time.value)}
@@ -120,20 +120,6 @@ export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Pro
 
 export const formatSubject = (subject: string): string =>
   subject.startsWith('default/') ? `Pod ${nameOf(subject)}` : subject;
-
-/** Explains why there's nothing to draw, or asks which subject (such as a Pod) to draw. */
-export function NoDrawing({ scene, pick }: Pick<Props, 'scene' | 'pick'>): ComponentChildren {
-  if (scene.subject !== undefined) return <p>{scene.stopped ?? CANNOT_DRAW}</p>;
-  return (
-    <fieldset class="close-up-pick" aria-label="What the picture shows">
-      {scene.subjects.map((subject) => (
-        <button key={subject} type="button" class="tool" onClick={() => pick?.(subject)}>
-          {formatSubject(subject)}
-        </button>
-      ))}
-    </fieldset>
-  );
-}
 
 const CANNOT_DRAW = 'Couldn’t draw this run. The full map still shows it.';
 
@@ -179,7 +165,6 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
 /** Shows the caption of the current stop (keyframe), as soon as the animation starts moving to it. */
 export function Caption({ closeUp, scene, clock }: StageProps): ComponentChildren {
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
-  if (scene.subject === undefined) return 'This run has several candidates. Pick the one to draw.';
   if (scene.stoppedAt)
     return (
       <>

@@ -3,10 +3,17 @@
  * program, lets both clusters keep running, and compares what happens to the Pod.
  */
 
-import { compareLives, type EditSummary } from '../../../explain/change/later-steps/edit-summary.ts';
+import { except } from '../../../explain/change/later-steps/difference.ts';
+import {
+  compareLives,
+  type EditSummary,
+  hasStarted,
+} from '../../../explain/change/later-steps/edit-summary.ts';
 import { findCounterpart, findFollowedPod } from '../../../explain/change/later-steps/followed-pod.ts';
-import { hasSameFate } from '../../../explain/change/later-steps/verdict.ts';
+import { listPodFates } from '../../../explain/change/later-steps/pod-fates.ts';
+import { hasSameFate, type PodFate } from '../../../explain/change/later-steps/verdict.ts';
 import { type ContinuedRun, type PodLife, readPodLife } from '../../../explain/questions/pod-life.ts';
+import { choosePod } from '../../../explain/questions/pod-manifests.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
@@ -22,6 +29,8 @@ export interface Edit {
   readonly run: Run;
   /** The Pod or command that the step's picture draws. */
   readonly subject: string;
+  /** What the reader has picked, which may be a Pod that's only created after the program has ended. */
+  readonly picked?: string | undefined;
 }
 
 export interface FollowedRun {
@@ -33,6 +42,9 @@ export interface FollowedRun {
 export interface FollowedEdit extends EditSummary {
   readonly edited: FollowedRun;
   readonly original: FollowedRun;
+  readonly pods: readonly PodFate[];
+  /** Whether to draw this step from the replay, because the card's picture has another Pod, or ends too early. */
+  readonly replacesSubject: boolean;
   /** Whether the verdict is beside the point: the step draws a command or a request, and the Pod fares as before. */
   readonly isVerdictIdle: boolean;
 }
@@ -42,6 +54,9 @@ export interface FollowedEdit extends EditSummary {
  * cached run can usually be reused for the comparison.
  */
 const USUAL_MINUTES = 2;
+
+/** The first of the steps that draw a Pod instead of a request, that schedule it, and that start it. */
+const FIRST_STEP = { pod: 7, scheduler: 13, node: 16 } as const;
 
 /** Caches the original's runs, by their program as JSON. */
 const originals = new Map<string, ContinuedRun>();
@@ -64,14 +79,22 @@ export async function followEdit(
   };
   if (needsNode(edit.program.files)) return undefined;
   const usual = await runOriginal(withContinuation(edit.original, { minutes: USUAL_MINUTES }));
-  const pod = usual && findFollowedPod(edit.run, edit.subject, usual);
-  if (!pod) return undefined;
+  const drawn = usual && findFollowedPod(edit.run, edit.subject, usual);
+  if (!drawn) return undefined;
 
-  const program = withContinuation(edit.program, { pod });
-  // Only this replay sends the request. The page also runs `program`, and shows its output and trace.
-  const withRequest = withContinuation(edit.program, { pod, endsWithRequest: true });
-  const run = await runContinued(withRequest, sandbox, ticket);
-  if (!run || !startsWith(run, edit.run)) return undefined;
+  // Only the replays send the request. The page also runs the edited program, and shows its output and trace.
+  const replay = (pod: string): Promise<ContinuedRun | undefined> =>
+    runContinued(withContinuation(edit.program, { pod, endsWithRequest: true }), sandbox, ticket);
+  const first = await replay(drawn);
+  if (!first || !startsWith(first, edit.run)) return undefined;
+  // Follow a Pod that the edit has left stuck, and nginx before others. Most programs end before that shows.
+  const [fates, usualFates] = [listPodFates(first), listPodFates(usual)];
+  const stuck = except(listStuckPods(fates), listStuckPods(usualFates));
+  const picked = fates.find(({ key }) => key === edit.picked)?.key;
+  const pod = picked ?? choosePod(stuck, '') ?? drawn;
+  const run = pod === drawn ? first : await replay(pod);
+  if (!run) return undefined;
+  const pods = run.outcome.minutes === first.outcome.minutes ? fates : listPodFates(run);
 
   const originalProgram = withContinuation(edit.original, { minutes: run.outcome.minutes });
   const originalRun = await runOriginal(originalProgram);
@@ -79,12 +102,25 @@ export async function followEdit(
   const edited = readPodLife(run, pod);
   const original = readPodLife(originalRun, findCounterpart(originalRun, pod));
   return {
-    ...compareLives(edited, original, edit.step),
-    edited: { program, life: edited },
+    ...compareLives(edited, original, edit.step, pods),
+    pods,
+    replacesSubject:
+      edit.step >= FIRST_STEP.pod && (pod !== drawn || (pods.length > 1 && endsEarly(edit, edited))),
+    edited: { program: withContinuation(edit.program, { pod }), life: edited },
     original: { program: originalProgram, life: original },
-    isVerdictIdle: edit.subject !== pod && hasSameFate(edited, original),
+    isVerdictIdle: edit.subject !== pod && pods.length === usualFates.length && hasSameFate(edited, original),
   };
 }
+
+/** Whether the program ended before the Pod got through the edited step, as when it only waits for nginx. */
+function endsEarly({ run, step }: Edit, life: PodLife): boolean {
+  const early = readPodLife(run, life.key);
+  if (step >= FIRST_STEP.node) return hasStarted(early) !== hasStarted(life);
+  return step >= FIRST_STEP.scheduler && early.cycle?.selected?.id !== life.cycle?.selected?.id;
+}
+
+const listStuckPods = (pods: readonly PodFate[]): string[] =>
+  pods.flatMap(({ key, state }) => (state === 'stuck' ? key : []));
 
 /** Whether a replay repeats a run. It may not, for example if the program reads the real clock. */
 const startsWith = (replay: Run, { events }: Run): boolean =>

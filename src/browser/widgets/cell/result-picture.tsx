@@ -49,7 +49,7 @@ function Picture({ cell, closeUp }: { readonly cell: Cell; readonly closeUp: Clo
         </span>
       </p>
       <div class="close-up-clock">{scene.facts !== undefined && <ClockBar clock={playback.clock} />}</div>
-      {scene.subject !== undefined && <SubjectPicker scene={scene} pick={pick} />}
+      <SubjectPicker scene={scene} pick={pick} />
     </div>
   );
 }

@@ -36,6 +36,7 @@ export function ResultView({
   const task = cell.extensions.get('taskResultOf')?.(result.code);
   const verdict = cell.extensions.get('verdictOf')?.(result.code);
   const feedback = chooseFeedback({ ...result, task, verdict });
+  const choice = verdict === 'pending' ? undefined : verdict?.choice;
   const isCompared = feedback.isCompared || store.side.value === 'without';
   const originalRun = result.run === store.run.value?.id && isCompared ? store.without.value : undefined;
   const showsOriginal = originalRun !== undefined && store.side.value === 'without';
@@ -145,6 +146,7 @@ export function ResultView({
       <p class="sentence" data-done={(task?.isDone && !showsOriginal) || undefined}>
         {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}
       </p>
+      {!showsOriginal && edited && choice && <edited.PodTable {...choice} />}
       {!showsOriginal && feedback.notes.length > 0 && <p class="notes">{feedback.notes.join(' ')}</p>}
       {ending && ending !== 'playing' && (
         <span class="ending" hidden>

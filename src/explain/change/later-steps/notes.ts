@@ -2,6 +2,7 @@
 import type { KubeObject } from '#engine';
 import type { InstalledRule } from '../../admission/startup/observe.ts';
 import type { PodLife } from '../../questions/pod-life.ts';
+import { podsOf } from '../../questions/requests.ts';
 import { ofKind } from '../../questions/run.ts';
 import { capitalized, formatList } from '../../words.ts';
 import { findFieldChanges } from '../object-changes.ts';
@@ -20,7 +21,9 @@ export function describeUnseenChanges(
   affected: readonly AffectedStep[],
   hasWarning: boolean,
 ): string[] {
-  const fields = listChangedFields(edited, original).filter(
+  // A field can make no difference to this Pod, and still keep another one away.
+  const hasMorePods = podsOf(edited.run).length > podsOf(original.run).length;
+  const fields = (hasMorePods ? [] : listChangedFields(edited, original)).filter(
     (field) => !affected.some(({ step }) => stepsOfField(field).includes(step)),
   );
   const objectsBefore = listObjects(original);
@@ -73,10 +76,14 @@ function listChangedFields(edited: PodLife, original: PodLife): string[] {
 /** Maps the objects that the program created, such as "the Service web", to the step that teaches their kind. */
 function listObjects({ run }: PodLife): Map<string, number> {
   const objects = new Map<string, number>();
-  for (const { data } of ofKind(run.events, 'etcd.put')) {
-    const { kind = '', metadata } = data.value as KubeObject;
+  const stored = ofKind(run.events, 'etcd.put').map(({ data }) => data.value as KubeObject);
+  // Leave out a workload, such as a Deployment, whose Pods the run already has.
+  const owned = stored.filter(({ kind }) => ['Pod', 'ReplicaSet', 'Job'].includes(kind));
+  const owners = new Set(owned.map(({ metadata }) => metadata.ownerReferences?.[0]?.uid));
+  for (const { kind = '', metadata } of stored) {
     const [step] = stepsOfKind(kind);
-    if (step && !metadata.ownerReferences) objects.set(`the ${kind} ${metadata.name}`, step);
+    if (step && !metadata.ownerReferences && !owners.has(metadata.uid))
+      objects.set(`the ${kind} ${metadata.name}`, step);
   }
   return objects;
 }

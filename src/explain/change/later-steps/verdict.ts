@@ -1,14 +1,17 @@
 /** Says how an edited program's Pod ends up and whether it answers, and names the cause or the cost. */
+import type { Event } from '@one-pod/simulator/api/generated/core-v1.ts';
 import type { Pod } from '#engine';
+import { formatPodName } from '../../questions/generated-names.ts';
 import { findPodHistory } from '../../questions/pod-history.ts';
-import { hasMadeUpImage, type PodLife } from '../../questions/pod-life.ts';
+import { hasMadeUpImage, type PodLife, readPodLife } from '../../questions/pod-life.ts';
 import { isReady } from '../../questions/pod-state.ts';
-import { podCreationEventsOf } from '../../questions/requests.ts';
 import { ofKind } from '../../questions/run.ts';
 import { writesOf } from '../../questions/versions.ts';
 import { listDiagnoses } from '../../why/causes/diagnose.ts';
 import { listFailures } from '../../why/causes/diagnose-run.ts';
 import { describeApiError } from '../../wording/describe-api-error.ts';
+import { formatCount } from '../../wording/format-count.ts';
+import { formatList } from '../../words.ts';
 import { describePodFailure } from '../failure-sentence.ts';
 import { mainContainerOf } from './difference.ts';
 import { describeBadReply, replyOf } from './reply.ts';
@@ -17,12 +20,39 @@ import { findNewWarning } from './warnings.ts';
 /** The smallest delay that's reported. The kubelet only checks on its containers once a second. */
 export const NOTICEABLE_SECONDS = 3;
 
-export function describeVerdict(edited: PodLife, original: PodLife): string {
+/** How one of a run's Pods ends up. */
+export interface PodFate {
+  readonly key: string;
+  readonly name: string;
+  readonly node: string | undefined;
+  readonly state: 'stuck' | 'starting' | 'ready' | 'finished' | 'deleted';
+  readonly reason: string;
+}
+
+/** Says how the followed Pod ends up. If the run has several `pods`, it counts them first. */
+export function describeVerdict(edited: PodLife, original: PodLife, pods: readonly PodFate[] = []): string {
   const fate = describeFate(edited, original);
-  // A rule that's meant for another Pod, such as step 9's risky one, may also hit the reader's own.
-  const [answer] = ofKind(podCreationEventsOf(edited.run, original.key), 'response.sent');
-  const isOwnRejected = edited.key !== original.key && (answer?.data.status ?? 0) >= 400;
-  return isOwnRejected ? `Your ${original.name} is rejected. ${fate}` : fate;
+  const kept = pods.filter(({ state }) => state !== 'deleted');
+  if (kept.length < 2) return fate;
+  const working = kept.filter(({ state }) => state === 'ready' || state === 'finished');
+  const hasProblem = describeBadReply(replyOf(edited, original)) ?? findNewWarning(edited, original);
+  // The count says all there is to say about a healthy replica.
+  const isCovered = edited.name.endsWith('…') && working.some(({ key }) => key === edited.key) && !hasProblem;
+  return `${describeCount(working, kept)}${isCovered ? '' : ` ${fate}`}`;
+}
+
+function describeCount(working: readonly PodFate[], all: readonly PodFate[]): string {
+  if (working.length === 0) return all.length === 2 ? 'Neither Pod runs.' : 'No Pod runs.';
+  const verbs = new Set(working.map(({ state }) => (state === 'ready' ? 'run' : 'finish')));
+  const verb = [...verbs].map((each) =>
+    working.length > 1 ? each : `${each}${each === 'run' ? 's' : 'es'}`,
+  );
+  const nodes = [...new Set(working.map(({ node = '' }) => node))].sort();
+  const where = `${verb.join(' or ')}, on ${nodes.length > 3 ? `${nodes.length} nodes` : formatList(nodes)}.`;
+  // One rejected `web-…` stands for all the replicas that are missing, so there's no total.
+  if (all.some(({ key }) => key.endsWith('…'))) return `Only ${formatCount(working.length, 'Pod')} ${where}`;
+  if (working.length < all.length) return `${working.length} of ${all.length} Pods ${where}`;
+  return `${all.length === 2 ? 'Both' : `All ${all.length}`} Pods ${where}`;
 }
 
 /** Whether the Pod ends up as it does in the original run. */
@@ -42,7 +72,23 @@ function describeFate(edited: PodLife, original: PodLife): string {
   return reply?.kind === 'answered' ? `${ending} It answers on port ${reply.port}.` : ending;
 }
 
-function describeFailure({ run, key, name, request, containers, isDeleted }: PodLife): string | undefined {
+/** Returns the key of the Pod for which the scheduler deleted this one. */
+export function findPreemptor({ run, last, isDeleted }: PodLife): string | undefined {
+  const related = (isDeleted ? ofKind(run.events, 'etcd.put') : [])
+    .map(({ data }) => data.value as Partial<Event> | undefined)
+    .find((each) => each?.reason === 'Preempted' && each.involvedObject?.uid === last?.metadata.uid)?.related;
+  return related && `${related.namespace}/${related.name}`;
+}
+
+export function describeFailure(life: PodLife): string | undefined {
+  const { run, key, node, request, containers, isDeleted } = life;
+  const name = formatPodName(life.name).replace(/^a Pod /, 'A Pod ');
+  const preemptor = findPreemptor(life);
+  if (preemptor) {
+    const other = readPodLife(run, preemptor);
+    const gain = other.node === node ? `gets ${node}` : 'has a higher priority';
+    return `${name} is preempted by ${formatPodName(other.name)}, which ${gain}.`;
+  }
   const history = findPodHistory(run, key);
   if (!history) {
     const { status = 0, message = '' } = ofKind(request, 'response.sent')[0]?.data ?? {};

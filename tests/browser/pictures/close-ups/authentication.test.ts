@@ -40,7 +40,7 @@ test('the reader can pick any client of a run to draw, and the trace never conta
     `yours: certificate (unknown authority) and token → ${account}`,
     'yours: no credentials → system:anonymous',
   ]);
-  expect(draw(closeUp, run).scene.subject, 'the reader has to pick').toBeUndefined();
+  expect(draw(closeUp, run).scene.subject).toBe('yours: no credentials → system:anonymous');
   expect(draw(closeUp, run, { subject: 'yours: token → 401' }).facts.token).toBe('invalid');
   expect(JSON.stringify(run.events)).not.toContain('let-me-in');
 });

@@ -185,13 +185,13 @@ test('running another cell doesn’t change the picture or its controls', async 
   expect([state.scene.value, state.program.value, state.label.value]).toEqual([scene, program, undefined]);
 });
 
-test('if several Pods match the close-up’s subject, or none does, the reader picks one', async () => {
+test('if several Pods match the close-up’s subject, or none does, it draws the first until the reader picks one', async () => {
   for (const subject of ['web-*', 'nginx']) {
     const { state, edit } = await openStep({ ...score, subject } as CloseUp);
     await edit(twoPods);
-    expect(state.scene.value).toEqual({ subjects: ['default/web-a', 'default/web-b'], calls: [] });
-    state.pick('default/web-a');
     expect(state.scene.value.facts).toMatchObject({ pod: 'web-a' });
+    state.pick('default/web-b');
+    expect(state.scene.value.facts).toMatchObject({ pod: 'web-b' });
   }
 });
 

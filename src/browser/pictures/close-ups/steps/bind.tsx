@@ -6,7 +6,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './bind/drawing.tsx';
-import { type Attempt, type Facts, read, rivalOf, subjects } from './bind/facts.ts';
+import { type Attempt, type Facts, read, rivalOf } from './bind/facts.ts';
 import { settings } from './bind/settings.ts';
 import { findStopEvents } from './bind/stop-events.ts';
 import { stops } from './bind/stops.tsx';
@@ -28,7 +28,6 @@ export const closeUp: CloseUp<Facts> = {
   program: 'steps/bind.ts',
   settings,
   subject: 'nginx',
-  subjects,
   read,
   stops,
   findStopEvents,

@@ -4,8 +4,9 @@ import type { AffectedStep } from '../../../../explain/change/later-steps/edit-s
 import { hasErrors, hasFailedRule } from '../../../../explain/questions/half-typed.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import type { CellRuntime } from '../../../../runtime/protocol.ts';
+import { VIEW_SEPARATOR } from '../../../pictures/close-ups/close-up.ts';
 import type { CloseUpState } from '../../../pictures/close-ups/close-up-state.ts';
-import { type FollowedEdit, followEdit } from '../../../state/run/follow-edit.ts';
+import { type Edit, type FollowedEdit, followEdit } from '../../../state/run/follow-edit.ts';
 import type { PageRun } from '../../../state/run/run.ts';
 import type { RunSlot, Ticket } from '../../../state/run/run-service.ts';
 import type { Cell } from '../../cell/cell.ts';
@@ -17,6 +18,7 @@ const PAUSE_MS = 120;
 interface CheckResult {
   readonly run: PageRun;
   readonly subject: string;
+  readonly picked: string | undefined;
   readonly edit: FollowedEdit | undefined;
 }
 
@@ -26,6 +28,8 @@ export class EditTracker {
   /** The card's last run, if it's an edited one that worked. */
   readonly #run = signal<PageRun | undefined>(undefined);
   readonly #subject = signal<string | undefined>(undefined);
+  /** The subject that the reader has picked, if any. */
+  readonly #picked = signal<string | undefined>(undefined);
   readonly #isBlank = signal(false);
   readonly #checked = computed(() =>
     this.#subject.value === undefined ? undefined : this.#check.lastResult.value,
@@ -41,9 +45,14 @@ export class EditTracker {
   /** Whether the run in the picture is still being checked. */
   readonly isChecking: ReadonlySignal<boolean> = computed(() => {
     const [run, subject, checked] = [this.#run.value, this.#subject.value, this.#checked.value];
-    const isChecked = checked?.run === run && checked?.subject === subject;
+    const isChecked =
+      checked?.run === run && checked?.subject === subject && checked?.picked === this.#picked.value;
     return run !== undefined && subject !== undefined && !isChecked && !this.hasFailed.value;
   });
+  /** Whether `edit` is about the card's last run, although it may follow another Pod than the one that's picked. */
+  readonly hasCheckedRun: ReadonlySignal<boolean> = computed(
+    () => this.#checked.value?.run === this.#run.value,
+  );
   /** Whether `edit` is about an older run, or about code that has changed since. */
   readonly isStale: ReadonlySignal<boolean> = computed(
     () => this.isChecking.value || this.#checked.value?.run.cell?.code !== this.#cell.text.value,
@@ -56,27 +65,39 @@ export class EditTracker {
   });
   /** Whether `selected` is the reader's choice. */
   readonly hasChosenStep: ReadonlySignal<boolean> = computed(() => this.#selectedStep.value !== undefined);
-  /** The selected step, as long as the edit affects it. Undefined means this page's own step. */
+  /** The selected step, as long as the edit affects it. Undefined means this page's own picture. */
   readonly selected: ReadonlySignal<AffectedStep | undefined> = computed(() => {
-    const { earlier = [], later = [] } = this.edit.value ?? {};
-    const number = this.#selectedStep.value;
+    const { earlier = [], later = [], replacesSubject } = this.edit.value ?? {};
+    const [number, own] = [this.#selectedStep.value, this.#cell.step];
+    // Don't replace the picture unasked while one of its controls is in use.
+    const mayReplace = this.#run.value?.trigger !== 'control' || this.#picked.value !== undefined;
+    const ofOtherPod =
+      replacesSubject && mayReplace ? { step: own, lastStep: own, title: '', summary: '' } : undefined;
     if (number !== undefined)
-      return [...earlier, ...later].find(({ step, lastStep }) => step <= number && number <= lastStep);
-    // If this step has nothing to draw, show where the Pod stopped, unless a control of this picture is in use.
-    const isReplaced = this.#isBlank.value && this.#run.value?.trigger !== 'control';
-    return isReplaced ? earlier.find(({ isFailure }) => isFailure) : undefined;
+      return (
+        [...earlier, ...later].find(({ step, lastStep }) => step <= number && number <= lastStep) ??
+        ofOtherPod
+      );
+    // If this step has nothing to draw, show where the Pod stopped.
+    const isReplaced = (this.#isBlank.value || replacesSubject) && mayReplace;
+    return (isReplaced ? earlier.find(({ isFailure }) => isFailure) : undefined) ?? ofOtherPod;
   });
 
   constructor(cell: Cell, card: CloseUpState, sandbox: CellRuntime) {
     this.#cell = cell;
     this.#check = cell.store.service.want('verdict', () => {
-      const [run, subject] = [this.#run.value, this.#subject.value];
+      const [run, subject, picked] = [this.#run.value, this.#subject.value, this.#picked.value];
       // Skip the check if the code has changed again, because its next run needs the CPU.
       if (!run || subject === undefined || run.cell?.code !== cell.text.value) return false;
       return {
-        key: `${run.id} ${subject}`,
+        key: `${run.id} ${subject} ${picked}`,
         pauseMs: PAUSE_MS,
-        run: async (ticket) => ({ run, subject, edit: await this.#follow(run, subject, sandbox, ticket) }),
+        run: async (ticket) => ({
+          run,
+          subject,
+          picked,
+          edit: await this.#follow(run, { subject, picked }, sandbox, ticket),
+        }),
       };
     });
     cell.store.run.subscribe((run) => this.#handleRun(run));
@@ -84,6 +105,7 @@ export class EditTracker {
       // A status label means that the picture shows something else, such as the original run.
       if (card.label.value) return;
       this.#subject.value = card.scene.value.subject;
+      this.#picked.value = card.picked.value?.split(VIEW_SEPARATOR)[0];
       this.#isBlank.value = card.scene.value.facts === undefined;
     });
   }
@@ -109,7 +131,7 @@ export class EditTracker {
 
   #follow(
     run: PageRun,
-    subject: string,
+    choice: Pick<Edit, 'subject' | 'picked'>,
     sandbox: CellRuntime,
     ticket: Ticket,
   ): Promise<FollowedEdit | undefined> {
@@ -117,6 +139,6 @@ export class EditTracker {
     const { program, cell, events, programEvents, untraced } = run;
     const original = cell?.original ?? buildCardProgram(source, source.original);
     const withoutCommands = { events: events.slice(0, programEvents), untraced };
-    return followEdit({ step, program, original, run: withoutCommands, subject }, sandbox, ticket);
+    return followEdit({ step, program, original, run: withoutCommands, ...choice }, sandbox, ticket);
   }
 }

@@ -9,8 +9,8 @@ import type { LaterPicture } from '../step-runs.ts';
 
 interface Props {
   readonly picture: LaterPicture;
-  /** The address of the later step's page. */
-  readonly url: string;
+  /** The address of the later step's page. Undefined if the picture is this step's, of another Pod. */
+  readonly url: string | undefined;
   onRead(): void;
 }
 
@@ -41,9 +41,11 @@ export function LaterPictureView({ picture, url, onRead }: Props): ComponentChil
       <p class="close-up-caption later-caption">
         <span>
           {caption ? withMarkedNames(caption) : <Caption {...stage} />}{' '}
-          <a href={url} onClick={onRead}>
-            Read step {step}
-          </a>
+          {url && (
+            <a href={url} onClick={onRead}>
+              Read step {step}
+            </a>
+          )}
         </span>
       </p>
     </>

@@ -20,6 +20,8 @@ export interface Attempt {
   readonly node?: string | undefined;
   /** Why the scheduler ruled out `Facts.node` for this Pod. */
   readonly refusal?: string | undefined;
+  /** The node on which the scheduler makes room for the Pod, by preempting others. */
+  readonly nominated?: string | undefined;
   /** When the Binding was sent. */
   readonly sent?: number | undefined;
   readonly stored?: number | undefined;
@@ -70,8 +72,6 @@ function groupIntoBursts(run: Run): Burst[] {
   }
   return bursts;
 }
-
-export const subjects = (run: Run): string[] => [...new Set(groupIntoBursts(run).map(([{ pod }]) => pod))];
 
 export const findBurst = (run: Run, pod: string): Burst | undefined =>
   groupIntoBursts(run).findLast(([first]) => first.pod === pod) ??
@@ -141,6 +141,7 @@ function readAttempt(run: Run, cycle: SchedulingCycle, node: string, zero: numbe
     started: timeOf(started) ?? 0,
     decided: timeOf(assumed ?? failed) ?? 0,
     refusal: refused?.reasons.join(', '),
+    nominated: ofKind(cycle.events, 'pod.nominated')[0]?.data.node,
   };
   if (!assumed) return decision;
   return {

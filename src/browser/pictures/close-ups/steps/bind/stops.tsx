@@ -106,6 +106,8 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
       </>
     );
   if (kind === 'Refuse') {
+    if (attempt.nominated)
+      return `${pod} doesn’t fit, so the scheduler preempts what has a lower priority on ${attempt.nominated}.`;
     if (!lacksCpu(attempt)) return `The scheduler finds no node for ${pod}.`;
     const inEtcd = attempts.filter((other) => other.storedNode === node && (other.stored ?? 0) <= at);
     const needed = [attempt, ...inEtcd].reduce((sum, each) => sum + each.cpuMillis, facts.takenMillis);

@@ -1,13 +1,10 @@
 /** Explains that a Pod bypassed the scheduler, if it was created with a `nodeName`. */
 import type { Pod } from '#engine';
-import { podsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { lacksNode, MISSING_NODE_OUTCOME } from './missing-node.ts';
 
-export function describeSkippedScheduling(run: Run, subject: string): string | undefined {
-  // Fall back to the first Pod, because `subject` is empty if a step only lists Pods that the scheduler saw.
-  const pod = subject || (podsOf(run)[0] ?? '');
+export function describeSkippedScheduling(run: Run, pod: string): string | undefined {
   const [created] = writesOf(run, pod);
   const node = (created?.data.value as Pod | undefined)?.spec.nodeName;
   if (!created || !node) return undefined;

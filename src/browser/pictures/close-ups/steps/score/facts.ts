@@ -1,12 +1,15 @@
 /** Reads the scheduler's scoring from a trace: each node's points from each plugin, and the winner. */
 
 import { quantityMillis, quantityValue } from '@one-pod/simulator/api/quantities.ts';
+import type { NodeRefusal } from '@one-pod/simulator/internal/scheduler/trace-events.ts';
 import { scoredPodRequests } from '@one-pod/simulator/plugin-api/scheduling/pod-requests.ts';
 import type { Node, Pod } from '#engine';
-import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
+import { podCreationEventsOf } from '../../../../../explain/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
-import { isControlPlaneTaint } from '../../../../../explain/why/messages/refusals.ts';
+import { insufficientResources, isControlPlaneTaint } from '../../../../../explain/why/messages/refusals.ts';
+import { describeNodeRefusals } from '../../../../../explain/wording/describe-refusals.ts';
 import { podsBefore } from '../scheduling/cpu.ts';
 import type { DayFacts } from '../scheduling/day/facts.ts';
 import { readScoreEffect, type ScoreEffect } from '../scheduling/effect.ts';
@@ -52,6 +55,8 @@ export interface Facts {
   readonly effect?: ScoreEffect;
   /** The nodes that Filter ruled out, apart from a tainted control plane. Only set with `effect`. */
   readonly unasked?: readonly string[];
+  /** Why Filter ruled them out. Without `effect`, it's only set if a webhook is the cause. */
+  readonly whyUnasked?: string;
   readonly day?: DayFacts;
   /**
    * Why scheduling failed. `plugin` is the one that returned an error, and is unset if no node passed Filter.
@@ -66,8 +71,21 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
   if (!cycle) return undefined;
   const { started, scored, selected, failed } = cycle;
   const winner = selected?.data.node;
+  const objects = objectsOf<Node>(run, 'Node', (scored ?? started).id);
+  const controlPlane = objects.filter(({ spec }) => spec.taints?.some(isControlPlaneTaint));
+  const refusals = (cycle.filtered?.data.refused ?? []).filter(
+    ({ node, plugin }) =>
+      plugin !== 'TaintToleration' || !controlPlane.some(({ metadata }) => metadata.name === node),
+  );
+  const blame = blameWebhook(run, pod, refusals);
   if (!scored || winner === undefined) {
-    const emptyFacts = { pod: nameOf(pod), plugins: [], nodes: [], moreNodes: 0 };
+    const emptyFacts = {
+      pod: nameOf(pod),
+      plugins: [],
+      nodes: [],
+      moreNodes: 0,
+      ...(blame && { whyUnasked: blame }),
+    };
     if (winner !== undefined) return { ...emptyFacts, winner };
     const { message = '', error } = failed?.data ?? {};
     if (error?.point === 'Score' || error?.point === 'PreScore')
@@ -79,18 +97,11 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
   const plugins = scored.data.plugins.filter(
     ({ plugin, normalized }) => custom.includes(plugin) || normalized.some((points) => points > 0),
   );
-  const objects = objectsOf<Node>(run, 'Node', scored.id);
   const stored = podsBefore(run, scored.id);
   const [scoredPod, pods] = [stored.get(pod), [...stored.values()]];
   const effect = readScoreEffect(cycle);
-  const controlPlane = objects.filter(({ spec }) => spec.taints?.some(isControlPlaneTaint));
-  const unasked = (cycle.filtered?.data.refused ?? [])
-    .filter(
-      ({ node, plugin }) =>
-        plugin !== 'TaintToleration' || !controlPlane.some(({ metadata }) => metadata.name === node),
-    )
-    .map(({ node }) => node)
-    .sort();
+  const unasked = refusals.map(({ node }) => node).sort();
+  const whyUnasked = unasked[0] && (blame ?? `In step 13, ${describeNodeRefusals(refusals)}.`);
   const tied = names.filter((name, at) => name !== winner && totals[at] === selected?.data.score).sort();
   // The nodes that the caption names are drawn, even if others have more points.
   const named = [
@@ -129,8 +140,33 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
     moreNodes: names.length - nodes.length,
     winner,
     tied,
-    ...(effect && (isEdited || effect.kind !== 'equal') && { effect, unasked }),
+    ...(effect &&
+      (isEdited || effect.kind !== 'equal') && { effect, unasked, ...(whyUnasked && { whyUnasked }) }),
   };
+}
+
+/** The Pod's fields for which each built-in filter rules out a node. */
+const filteredFields: Readonly<Record<string, string>> = {
+  NodeResourcesFit: 'requests|limits',
+  NodeAffinity: 'nodeSelector|nodeAffinity',
+  InterPodAffinity: 'podAffinity|podAntiAffinity',
+  PodTopologySpread: 'topologySpreadConstraints',
+  NodePorts: 'hostPort',
+};
+
+/** Says that nodes were ruled out for a field that the Pod only has because a webhook added it. */
+function blameWebhook(run: Run, pod: string, refusals: readonly NodeRefusal[]): string | undefined {
+  for (const { data } of ofKind(podCreationEventsOf(run, pod), 'admission.mutated'))
+    for (const { plugin, reasons } of data.plugin === 'MutatingAdmissionWebhook' ? refusals : []) {
+      const [resource = ''] = insufficientResources(reasons);
+      const pattern = new RegExp(`"(${filteredFields[plugin]})":[^}]*${resource}`);
+      const [before, after] = [data.before, data.object].map((each) =>
+        pattern.exec(JSON.stringify((each as Pod).spec)),
+      );
+      if (after && !before)
+        return `Your webhook set ${after[1]}, so ${describeNodeRefusals(refusals.filter((each) => each.plugin === plugin))}.`;
+    }
+  return undefined;
 }
 
 function freePercent(resource: 'cpu' | 'memory', node: Node | undefined, pods: readonly Pod[]): number {

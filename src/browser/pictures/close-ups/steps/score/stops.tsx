@@ -82,17 +82,20 @@ const creditOf = (plugin: ScorePluginFacts): string =>
     : longNameOf(plugin.name).toLowerCase();
 
 function describeResult(facts: Facts): ComponentChildren {
-  const { unasked = [], effect, winner, day, tied = [] } = facts;
-  if (unasked.length === 0 || day) return describeWinner(facts);
-  const nodes = formatNamesOrCount(unasked, 'node');
-  return effect?.kind === 'equal' && tied.length === 0 ? (
+  const { unasked = [], whyUnasked, effect, winner, day, tied = [] } = facts;
+  if (!whyUnasked || day) return describeWinner(facts);
+  const isIdle = effect?.kind === 'equal' && tied.length === 0;
+  return (
     <>
-      <Name tone="good">{winner}</Name> wins. <Name tone="reader">Your score</Name> was never asked about{' '}
-      {nodes}, which step 13 ruled out.
-    </>
-  ) : (
-    <>
-      {describeWinner(facts)} Your score was never asked about {nodes}.
+      {isIdle ? (
+        <>
+          <Name tone="good">{winner}</Name> wins.
+        </>
+      ) : (
+        describeWinner(facts)
+      )}{' '}
+      {unasked.length > 0 && `Your score was never asked about ${formatNamesOrCount(unasked, 'node')}. `}
+      {whyUnasked}
     </>
   );
 }
