@@ -1,7 +1,10 @@
 /** Tests what a step's page says and draws when an edit's run has several Pods. */
 import { expect, test } from 'vitest';
+import type { CloseUp } from '../../../src/browser/pictures/close-ups/close-up.ts';
+import { buildScene, meetsGoal } from '../../../src/browser/pictures/close-ups/scene.ts';
 import { withSettings } from '../../../src/browser/pictures/close-ups/settings.ts';
 import { settings } from '../../../src/browser/pictures/close-ups/steps/bind/settings.ts';
+import { closeUp } from '../../../src/browser/pictures/close-ups/steps/filter.tsx';
 import { explainMistakes } from '../../../src/browser/widgets/cell/mistakes.ts';
 import type { CellSource } from '../../../src/browser/widgets/cell/source.ts';
 import { chooseFeedback } from '../../../src/explain/change/run-feedback.ts';
@@ -97,6 +100,10 @@ test('the table lists the stuck Pod first, and the reader can pick another', asy
     ['web-…', 'node-3', 'Runs. Only this node fit.'],
   ]);
   expect(picture.caption).toMatch(/^No node is left/);
+  // Only node-3 is left for the third replica, but that doesn't solve the step's goal.
+  const scene = buildScene(closeUp as CloseUp, await runText(text), pods[3]?.key);
+  expect(closeUp.goals.some((goal) => goal.isMet(scene.facts as never))).toBe(true);
+  expect((closeUp as CloseUp).goals.some((goal) => meetsGoal(goal, scene))).toBe(false);
   expect((await readPage(13, text, pods[2]?.key)).edited.life.node).toBe('node-2');
 });
 

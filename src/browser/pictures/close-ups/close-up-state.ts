@@ -215,12 +215,13 @@ export class CloseUpState {
 
   /**
    * The text of the displayed program, for checking goals. Undefined if it hasn't run, has failed or is
-   * pending, or if the picture includes terminal commands or another step's rule.
+   * pending, or if the picture has terminal commands, another step's rule or another Pod.
    */
   readonly judgedText: ReadonlySignal<string | undefined> = computed(() => {
     const [run, latest] = [this.#run.value, this.#store.latest.value];
     const hasWorked = (each?: PageRun): boolean => each?.status === 'done' && !firstError(each);
     if (!hasWorked(run) || (this.#isRunOfProgram(latest) && !hasWorked(latest))) return undefined;
+    if (this.scene.value.isAside) return undefined;
     if (tickedRulesOf(this.closeUp.program, this.program.value).length > 0) return undefined;
     return this.isPending.value || this.label.value?.isElsewhere ? undefined : this.program.value;
   });

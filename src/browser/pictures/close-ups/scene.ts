@@ -17,6 +17,8 @@ export interface Scene {
   readonly subjects: readonly string[];
   /** The Pod or command to draw. Undefined until there's a run. */
   readonly subject?: string;
+  /** Whether the subject is one of several Pods, and not the one that the step's tasks are about. */
+  readonly isAside?: true;
   /** The part of the run that's selected, such as one container. Each close-up has its own values. */
   readonly view?: string;
   /** The result of `CloseUp.read`. Undefined if the subject never reached the step. */
@@ -70,12 +72,20 @@ export function buildScene(
   const [wanted, view] = picked?.split(VIEW_SEPARATOR) ?? [];
   const subjects = closeUp.subjects?.(run, view) ?? podsOf(run);
   const calls = closeUp.calls?.(run, view) ?? readCalls(run);
-  const subject = subjects.find((each) => each === wanted) ?? findDefaultSubject(run, subjects, named);
+  const matches = subjects.includes(BUSY_DAY) ? [BUSY_DAY] : findMatches(subjects, named);
+  const subject =
+    subjects.find((each) => each === wanted) ?? chooseSubject(run, matches[0] ? matches : subjects);
+  const isAside =
+    subjects.length > 1 &&
+    matches[0] !== BUSY_DAY &&
+    !matches.includes(subject) &&
+    podsOf(run).includes(subject);
   const facts = closeUp.read(run, subject, isEdited, view);
   const skipped = facts === undefined ? closeUp.skipped?.(run, subject) : undefined;
   const scene: Scene = {
     subjects,
     subject,
+    ...(isAside && { isAside }),
     ...(view && { view }),
     calls,
     ...(!subjects.includes(BUSY_DAY) && hasPodFailed(run) && { hasFailure: true }),
@@ -86,21 +96,20 @@ export function buildScene(
   return scene;
 }
 
-/**
- * Returns the busy day, or else a subject that matches the pattern `named`, if any does. Of several, that's a
- * Pod that has failed, the first Pod, or the last command. Returns '' if there are no subjects.
- */
-function findDefaultSubject(run: Run, subjects: readonly string[], named: string): string {
-  if (subjects.includes(BUSY_DAY)) return BUSY_DAY;
+/** Returns the subjects that match a pattern, in which `*` stands for any text. */
+function findMatches(subjects: readonly string[], named: string): string[] {
   const pattern = new RegExp(`^${named.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`, 's');
-  const matches = subjects.filter((each) => pattern.test(each) || pattern.test(nameOf(each)));
-  const candidates = matches.length > 0 ? matches : subjects;
+  return subjects.filter((each) => pattern.test(each) || pattern.test(nameOf(each)));
+}
+
+/** Returns a Pod that has failed, or else the first Pod or the last command. Returns '' if there's none. */
+function chooseSubject(run: Run, candidates: readonly string[]): string {
   const pods = readPodHistories(run).filter(({ key }) => candidates.includes(key));
   return (pods.find((pod) => listFailures(run, pod).length > 0) ?? pods[0])?.key ?? candidates.at(-1) ?? '';
 }
 
-export const meetsGoal = (goal: Goal<unknown> | undefined, { facts, hasFailure }: Scene): boolean =>
-  facts !== undefined && !(hasFailure && goal?.needsWorkingPods) && (goal?.isMet(facts) ?? false);
+export const meetsGoal = (goal: Goal<unknown> | undefined, { facts, hasFailure, isAside }: Scene): boolean =>
+  facts !== undefined && !isAside && !(hasFailure && goal?.needsWorkingPods) && (goal?.isMet(facts) ?? false);
 
 export const findingOf = (goal: Goal<unknown> | undefined, { facts }: Scene): string | undefined =>
   typeof goal?.finding === 'function' ? goal.finding(facts) : goal?.finding;

@@ -36,8 +36,9 @@ export function describeVerdict(edited: PodLife, original: PodLife, pods: readon
   if (kept.length < 2) return fate;
   const working = kept.filter(({ state }) => state === 'ready' || state === 'finished');
   const hasProblem = describeBadReply(replyOf(edited, original)) ?? findNewWarning(edited, original);
-  // The count says all there is to say about a healthy replica.
-  const isCovered = edited.name.endsWith('…') && working.some(({ key }) => key === edited.key) && !hasProblem;
+  // The count says all there is to say about a healthy Pod that the edit has added.
+  const isCovered =
+    edited.key !== original.key && working.some(({ key }) => key === edited.key) && !hasProblem;
   return `${describeCount(working, kept)}${isCovered ? '' : ` ${fate}`}`;
 }
 
