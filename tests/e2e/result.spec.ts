@@ -159,7 +159,7 @@ test('a step’s result summary and output diff are in view while typing, and th
   await run(card);
   const originalButton = sideOf(page, 'Original');
   await expect(originalButton).toBeVisible();
-  await expect(answerOf(page)).toContainText('With your change');
+  await expect(answerOf(page)).toContainText('✓ Done.');
   await originalButton.click();
   await expect(answerOf(page)).toContainText('Without your change');
   await expect(caption).toContainText('PID 1 has no SIGTERM handler');

@@ -52,9 +52,12 @@ export async function connectEarlierEdit(
     else runs.earlierEdit.value = undefined;
   };
   document.addEventListener('visibilitychange', () => document.hidden || void recheck());
-  (await pageWork()).listen(
-    (message) => message.type === 'revision' && message.revision.cell === edit.key && void recheck(),
-  );
+  (await pageWork()).listen((message) => {
+    const hasChanged = message.type === 'revision' && message.revision.cell === edit.key;
+    if (!hasChanged || !runs.earlierEdit.peek() || savedTextOf(message.revision) === edit.savedText) return;
+    rememberEdit(undefined);
+    runs.earlierEdit.value = undefined;
+  });
 }
 
 /** Whether the tab still remembers this edit. Forgets the edit if its card has changed since, in any tab. */
