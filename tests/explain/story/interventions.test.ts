@@ -102,6 +102,13 @@ test.for<[string, Intervention[], string | undefined, string, RegExp]>([
   },
 );
 
+test('the label of a killed process is red for as long as it says “killed”', async () => {
+  const script = buildScript(await tellStory(nginx, { interventions: ['kill nginx'] }));
+  const frames = Array.from({ length: 400 }, (_, at) => buildFrame(script, 'process', at / 20));
+  const killed = frames.flatMap(({ labels }) => labels.filter(({ note }) => note === 'killed'));
+  expect([...new Set(killed.map(({ tone }) => tone))]).toEqual(['bad']);
+});
+
 describe.each(Object.entries(inputs))('for %s', (name, input) => {
   // The pasted manifest has a Deployment too.
   const tags = name === 'a typed Deployment' ? ['soak'] : [];

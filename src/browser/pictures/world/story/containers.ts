@@ -45,8 +45,11 @@ export function setupProgressOf(
 }
 
 /** Returns a value that rises to 1 as the reader kills the main process, and falls to 0 as it restarts. */
-export const killProgressOf = ({ share }: Instant): number =>
+const killProgressOf = ({ share }: Instant): number =>
   ease(between(share('kill'), 0, 0.4)) * (1 - ease(share('revive')));
+
+/** Whether the main process is shown as dead, which lasts until halfway through its restart. */
+export const isKilled = ({ share }: Instant): boolean => share('kill') > 0 && share('revive') <= 0.5;
 
 export function containerStateOf(cast: Cast, moment: Instant, container: StoryContainer): ContainerState {
   const { share } = moment;
@@ -60,7 +63,7 @@ export function containerStateOf(cast: Cast, moment: Instant, container: StoryCo
     ({ at, passed }, probe) => passed && share(containerBeatKey('probe', container, probe), at) >= 1,
   );
   const look = ((): Pick<ContainerState, 'tone' | 'mark'> => {
-    if (killed > 0 && share('revive') === 0) return { tone: 'bad', mark: 'cross' };
+    if (isMain && isKilled(moment)) return { tone: 'bad', mark: 'cross' };
     if (exited > 0.5)
       return exitCode || isStuck ? { tone: 'bad', mark: 'cross' } : { tone: 'quiet', mark: 'tick' };
     if (isFirst && started < EXEC_AT) return { tone: 'quiet', mark: undefined };

@@ -9,7 +9,7 @@ import type { Label } from '../labels.ts';
 import { NODE_SIZE, type Plot } from '../layout.ts';
 import { arcBetween } from '../way.ts';
 import { containerBeatKey, reportsIn } from './beats.ts';
-import { containerStateOf, currentRunOf, EXEC_AT, setupProgressOf } from './containers.ts';
+import { containerStateOf, currentRunOf, EXEC_AT, isKilled, setupProgressOf } from './containers.ts';
 import { leaveSlip } from './control-plane.ts';
 import { type Direction, type SceneContext, verdictLabel } from './direction.ts';
 import { isToken, sandboxIn, visibleVolumesOf } from './on-nodes.ts';
@@ -227,7 +227,7 @@ function processLabel(context: SceneContext, plot: Plot, container: StoryContain
   const notes = [
     ending,
     moment.share('revive') > 0.5 && `started again, at ${cast.story.aftermath?.ip}`,
-    moment.share('kill') > 0 && 'killed',
+    isKilled(moment) && 'killed',
     isRunc && 'It isn’t your program yet.',
     run > 0 && 'started again',
     container.role === 'init' && 'The others wait for it.',
