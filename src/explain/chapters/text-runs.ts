@@ -78,7 +78,7 @@ async function runToMatchText(
     { ...workspace, own },
     (log) => !!log && !log.bug && matches(log),
   );
-  const note = `This picture uses the book’s code in place of your ${formatFiles(replaced)}, so that it matches the text.`;
+  const note = `This picture uses the book’s code in place of your ${formatFiles(replaced)}, so that it matches the text. “Try it” runs yours.`;
   return replaced.length > 0 ? { ...run, note } : run;
 }
 
