@@ -20,11 +20,13 @@ export interface KubeObject {
     nodeSelector?: Labels;
     nodeName?: string;
     restartPolicy?: string;
+    resources?: Resources;
+    securityContext?: SecurityContext;
     /** `kubectl cordon` sets this on a Node. */
     unschedulable?: boolean;
     /** `kubectl taint` sets these on a Node. */
     taints?: Taint[];
-    tolerations?: Partial<Taint & { operator: string }>[];
+    tolerations?: Partial<Toleration>[];
   };
   /** What has become of that. */
   status?: {
@@ -39,9 +41,27 @@ export interface Container {
   name: string;
   image: string;
   ports?: { containerPort: number }[];
+  resources?: Resources;
+  securityContext?: SecurityContext;
 }
 
 type Taint = { key: string; value?: string; effect: string };
+type Toleration = Taint & {
+  operator: string;
+  tolerationSeconds: number;
+};
+/** Amounts are strings, as in `{ cpu: '100m' }`. */
+type Resources = { requests?: Labels; limits?: Labels };
+
+interface SecurityContext {
+  runAsUser?: number;
+  runAsGroup?: number;
+  runAsNonRoot?: boolean;
+  privileged?: boolean;
+  capabilities?: { add?: string[]; drop?: string[] };
+  seccompProfile?: { type: string; localhostProfile?: string };
+  [other: string]: unknown;
+}
 
 /** Whether the object has every one of these labels. */
 export function hasLabels(

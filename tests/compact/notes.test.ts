@@ -41,8 +41,9 @@ describe('the referee', () => {
     ['first.resources = { cpu: 1 }', /no field `spec.containers\[0].resources.cpu`.*Step 13/],
     ["metadata.deletionTimestamp = '2020-01-01T00:00:00Z'", "wouldn't store `metadata.deletionTimestamp`"],
     ["metadata.creationTimestamp = '2020-01-01T00:00:00Z'", "wouldn't store `metadata.creationTimestamp`"],
-    ['spec.securityContext = { runAsNonRoot: true }', /^Kubernetes uses `spec.securityContext`.*may refuse/],
+    ['spec.securityContext = { runAsNonRoot: true }', /^Here, it's up to your files.*may refuse/],
     ['first.livenessProbe = { httpGet: { port: 80 } }', /^Kubernetes uses.*no probes.*22/],
+    ["first.resources.limits = { cpu: '1' }", /^Kubernetes gives each container empty `resources`/],
     ["spec.restartPolicy = 'Never'", 'up to your files'],
   ])('answers %s with %s', async (code, expected) => {
     expect(await readNote(inMutate(code))).toMatch(expected);
@@ -330,13 +331,31 @@ test('reading a field that only the engine’s running Pod has gets a note', asy
   const { body } = await cluster.request({ method: 'GET', path: '/api/v1/namespaces/default/pods/nginx' });
   const paths = listFields(body)
     .map(([path]) => path)
-    // The default tolerations are for taints that our nodes never get.
-    .filter((path) => !USED_FIELDS['Pod']?.has(path) && path !== 'spec.tolerations');
+    // The default tolerations are for taints that our nodes never get, and the other two fields are empty.
+    .filter(
+      (path) => !USED_FIELDS['Pod']?.has(path) && !/^spec.*(tolerations|resources|Context)$/.test(path),
+    );
   expect(paths).toContain('status.containerStatuses');
   const note = await readNote(inScore(paths.map((path) => `pod.${path};`).join('')));
   expect(paths.filter((path) => !note?.includes(`\`${path}\``))).toEqual([]);
-  expect(await readNote(inScore('pod.spec.nodeSelector; pod.spec.affinity;'))).toBeUndefined();
+  const optional = 'nodeSelector affinity securityContext containers[0].resources'.split(' ');
+  expect(await readNote(inScore(optional.map((path) => `pod.spec.${path};`).join('')))).toBeUndefined();
 });
+
+test.each([
+  ["{ key: 'gpu', value: 'yes' }", false],
+  ["{ operator: 'Exists' }", false],
+  ["{ key: 'gpu', value: 'no' }", true],
+  ["{ key: 'spot', operator: 'Exists' }", true],
+  ["{ key: 'gpu', operator: 'Exists', effect: 'NoExecute' }", true],
+])(
+  'with the toleration %s, a real scheduler rules out the tainted node: %s',
+  async (toleration, isRuledOut) => {
+    const commands = ['k taint node node-1 gpu=yes:NoSchedule', 'k run web --image nginx'];
+    const note = await readNote({ ...inMutate(`spec.tolerations = [${toleration}]`), commands }, 3);
+    expect(/would have ruled out node-1/.test(note ?? '')).toBe(isRuledOut);
+  },
+);
 
 test('a timer’s error says that there is no clock', async () => {
   const { bug } = await runChapter(5, inReport('setTimeout(() => {}, 1000);'));

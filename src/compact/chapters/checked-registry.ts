@@ -4,9 +4,8 @@ import { type Hooks, PodRegistry } from '../cluster/pod-registry.ts';
 import { wrap } from '../driver/wrap.ts';
 import { Status } from '../status.ts';
 import type { Store } from '../store.ts';
-import { changesBetween } from '../words.ts';
 import type { PodWrite } from './chapter-log.ts';
-import { diffFields } from './field-changes.ts';
+import { diffFields, type FieldChange, shortenPath } from './field-changes.ts';
 import { causeIn, type Journal, senderOf } from './journal.ts';
 import { noteFilledInFields } from './notes/filled-in.ts';
 import { pickPodName } from './pod-name.ts';
@@ -17,6 +16,7 @@ const IN_MUTATE = { file: FILE, functionName: 'mutate' };
 const WRITE_A_STATUS = "Write throw new Status('Forbidden', 'your message').";
 /** Each keystroke runs everything again, so stay small. */
 const PODS_MAX = 20;
+const CHANGES_SHOWN = 4;
 
 /** Creates a registry that calls the hooks in the reader's admission.ts, if that file runs. */
 export const createRegistry = (
@@ -96,12 +96,10 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
       sent = structuredClone(original);
       const pod = pass('mutate', sent, () => next(original));
       network.admission = { sent: structuredClone(pod) };
-      const changes = changesBetween(sent, pod);
-      const hasMoreContainers = pod.spec.containers?.length > sent.spec.containers?.length;
-      const words = hasMoreContainers ? 'adds a container' : describeChanges(changes);
-      const by = senderOf(network.sender);
-      const event = { type: 'mutated', pod: nameOf(pod), by, changes: diffFields(sent, pod) } as const;
-      if (changes) journal.record('API server', words, event, IN_MUTATE);
+      const changes = diffFields(sent, pod);
+      const event = { type: 'mutated', pod: nameOf(pod), by: senderOf(network.sender), changes } as const;
+      const words = [...changes.slice(0, CHANGES_SHOWN).map(describeChange), '…'].slice(0, changes.length);
+      if (changes.length > 0) journal.record('API server', words.join(', '), event, IN_MUTATE);
       return pod;
     },
     applyOwnRules(next, pod, old) {
@@ -123,16 +121,13 @@ export function logAdmission(registry: PodRegistry, journal: Journal): void {
 /** Whether this is a `new Error(…)`, as opposed to a Status, a Mistake, or a bug such as a TypeError. */
 const isPlainError = (error: unknown): error is Error => Object(error).constructor === Error;
 
-/** Turns `+a=1 +b=2 −b=1 −c=3` into `adds a=1, sets b=2, removes c=3`. */
-function describeChanges(changes: string): string {
-  const all = changes.split(/ (?=[+−])/);
-  const phrases = all.flatMap((change) => {
-    const [pair, name] = [change.slice(1), change.slice(1, change.indexOf('=') + 1)];
-    const isReplaced = ['+', '−'].every((sign) => all.some((other) => other.startsWith(sign + name)));
-    if (change.startsWith('−')) return isReplaced ? [] : `removes ${pair}`;
-    return `${isReplaced ? 'sets' : 'adds'} ${pair}`;
-  });
-  return phrases.join(', ');
+/** Says, for example, `adds team=web` or `removes a container`. */
+function describeChange({ path, value, was }: FieldChange): string {
+  const verb = value === undefined ? 'removes' : was === undefined ? 'adds' : 'sets';
+  if (path === 'spec.containers' && Array.isArray(value) && was) return 'reorders the containers';
+  if (/ontainers\[\d+]$/.test(path)) return `${verb} a container`;
+  const [field, shown] = [shortenPath(path), value === undefined ? was : value];
+  return typeof shown === 'object' ? `${verb} ${field}` : `${verb} ${field}=${shown}`.replace(/\n.*/s, '…');
 }
 
 /** Explains a rejection that lacks a reason or a message, such as `throw 'no'`. Other errors stay as they are. */

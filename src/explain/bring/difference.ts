@@ -16,9 +16,14 @@ export interface Difference {
 
 /** Says what `mutate` did, as in "gave nginx the label `team=web`". */
 export function describeMutation(pod: string, changes: readonly PodField[]): string {
-  const set = changes.flatMap(({ path, value }) =>
-    value === undefined ? [] : { path, value, was: undefined },
-  );
+  const findSet = (path: string): unknown => changes.find((each) => each.path === path)?.value;
+  const set = changes.flatMap(({ path, value }) => {
+    // A container with a new name and a new image is a new container, and counts as one change.
+    const [container] = /^spec\.\w*ontainers\[\d+]/.exec(path) ?? [];
+    if (container && findSet(`${container}.name`) && findSet(`${container}.image`))
+      return path === `${container}.name` ? { path: container, value, was: undefined } : [];
+    return value === undefined ? [] : { path, value, was: undefined };
+  });
   if (set.length > 0) return `gave ${pod} ${formatFields(set)}`;
   return `removed ${formatList(changes.map(({ path }) => code(path)))} from ${pod}`;
 }

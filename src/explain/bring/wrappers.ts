@@ -23,7 +23,16 @@ export const $webhook: $engine.MutatingHook = {
   reinvocationPolicy: 'Never',
   review({ object }) {
     let rejection: $Status | undefined;
-    const patch = $engine.patched(object, (pod) => {
+    // Kubernetes sends \`resources: {}\`, where a chapter's Pod
+    // has no such field. That would defeat a default with ??=.
+    const json = JSON.stringify(object, (key, value) =>
+      /^(resources|securityContext)$/.test(key) &&
+      JSON.stringify(value) === '{}'
+        ? undefined
+        : value,
+    );
+    const sent: typeof object = JSON.parse(json);
+    const patch = $engine.patched(sent, (pod) => {
       const { metadata, spec } = pod;
       // Your code expects a map of labels, even an empty one.
       metadata.labels = { ...metadata.labels };

@@ -9,7 +9,7 @@ import type { Comparison } from './edits/comparison.ts';
 import { describeCause } from './edits/describe-cause.ts';
 import { blameFile, describeDifference, describeNoDifference } from './edits/describe-edit.ts';
 import { type Difference, findDifferences } from './edits/differences.ts';
-import { type ComparedRun, isRefusal } from './edits/history.ts';
+import { type ComparedRun, type History, isRefusal } from './edits/history.ts';
 import { stopsPod } from './edits/outcomes.ts';
 import type { Probe } from './edits/probe.ts';
 import { editedFiles } from './files.ts';
@@ -86,7 +86,7 @@ export function viewEdit(chapter: ClusterChapter, comparison: Comparison, probe?
   );
   const ending =
     other && !own
-      ? `, which hides your change to ${code(file)}`
+      ? `, which ${probe?.hiddenPod ? 'hides' : 'may hide'} your change to ${code(file)}`
       : stopped && `, while ${lowerFirstWord(stopped)}`;
   return {
     moment,
@@ -111,7 +111,8 @@ function followsError({ cause, outcome }: Difference, { commands }: ChapterLog):
 
 /**
  * Compares a run with all of the book's files. What the reader's other files do is old news, such as an earlier
- * task, unless it hides the edit's effect on `hiddenPod`, or stops the Pod that the edit's `own` effect is about.
+ * task, unless it hides the edit's effect on `hiddenPod`, keeps a Pod from reaching the edited file, or stops the
+ * Pod that the edit's `own` effect is about.
  */
 function findOtherCause(
   { file, now, book, original }: Comparison,
@@ -120,13 +121,14 @@ function findOtherCause(
 ): { file: string; difference: Difference; all: Difference[] } | undefined {
   const all = original ? findDifferences(now, original) : [];
   const suspects = editedFiles(book.files, original?.files ?? {});
+  const reaches = ({ entries }: History): boolean => entries.some(({ row }) => row.file === file);
   const difference = all.find(({ pod, outcome, rank, cause }) =>
     own
       ? pod.now.name === own.pod.now.name &&
         rank < own.rank &&
         stopsPod(outcome) &&
         cause.entry.row.file !== file
-      : pod.book.name === hiddenPod,
+      : pod.book.name === hiddenPod || (reaches(pod.book) && !reaches(pod.now)),
   );
   const culprit = suspects.find((each) => each === difference?.cause.entry.row.file) ?? suspects[0];
   return difference && culprit ? { file: culprit, difference, all } : undefined;

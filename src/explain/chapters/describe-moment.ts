@@ -39,7 +39,10 @@ export function describeMoment(log: ChapterLog, moment: number): string {
   const clause = buildClause(event, clusterAt(log, moment - 1));
   if (event.type !== 'mutated')
     return formatClause({ ...clause, action: clause.action + (clause.context ?? '') });
-  return formatClause({ ...clause, detail: `it ${words.replace(/\S+=[^\s,]*/g, code)}` });
+  return formatClause({
+    ...clause,
+    detail: `it ${words.replace(/(?<=adds |sets |removes )(?!a )[^\s,]+/g, code)}`,
+  });
 }
 
 /** @param before the cluster just before the event */

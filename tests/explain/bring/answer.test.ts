@@ -129,6 +129,16 @@ test.each<[string, ChapterFiles, string]>([
     'nginx and redis run on node-1. Your `admission.ts` gave nginx and redis the field `tolerations[2].key: a`',
   ],
   [
+    'sets a default for a field that Kubernetes sends empty',
+    mutating(`${CONTAINER}.resources ??= { limits: { memory: '1Gi' } };`),
+    'nginx and redis run on node-1. Your `admission.ts` gave nginx and redis the field `resources.limits.memory: 1Gi`,',
+  ],
+  [
+    'puts a container first',
+    mutating("pod.spec.containers.unshift({ name: 'cache', image: 'redis' });"),
+    'nginx runs on node-1, and redis goes to node-1. Your `admission.ts` gave nginx and redis the new first container `cache`,',
+  ],
+  [
     'removes a label',
     mutating('delete pod.metadata.labels.run;'),
     'nginx and redis run on node-1. Your `admission.ts` removed `metadata.labels.run` from nginx,',

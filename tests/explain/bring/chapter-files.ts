@@ -39,6 +39,11 @@ export const admissionFiles: Readonly<Record<string, string>> = {
   'top-level state': admission('pod.metadata.labels.number = String(++count);', 'let count = 0;'),
   'a sidecar': admission(`pod.spec.containers.push({ name: 'cache', image: 'redis' });
     for (const each of pod.spec.containers) each.image = each.image.replace('miner', 'nginx');`),
+  'defaults for fields that Kubernetes sends empty':
+    admission(`pod.spec.securityContext ??= { runAsUser: 101 };
+    for (const each of pod.spec.containers) each.resources ??= { limits: { memory: '128Mi' } };
+    pod.metadata.labels.user = \`\${pod.spec.securityContext.runAsUser}\`;
+    pod.metadata.labels.memory = pod.spec.containers[0].resources?.limits?.memory ?? 'none';`),
   hasLabels: admission(
     "if (hasLabels(pod, DATA)) pod.metadata.labels.disk = 'ssd';",
     "import { hasLabels, type Labels } from './objects.ts';\nconst DATA: Labels = { team: 'data' };",
@@ -86,6 +91,11 @@ function isOpen({ name, taints, unschedulable }: Node): boolean {
   'the wrapper’s own names': scheduler(
     'weight * toNode(node) + plugin',
     'const weight = -0.5;\nconst plugin = 1;\nconst toNode = (node: Node) => node.room;',
+  ),
+  'a filter on the Pod’s fields': scheduler(
+    'node.room + (pod.spec.tolerations?.some(({ key }) => key === node.name) ? 9 : 0)',
+    '',
+    "!pod.spec.containers[0].resources?.requests?.cpu && (pod.spec.nodeSelector?.disk ?? 'hdd') !== node.labels.disk",
   ),
   'no semicolons': scheduler(
     'BONUS[node.labels.disk] ?? 0',

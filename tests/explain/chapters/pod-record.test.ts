@@ -20,10 +20,10 @@ test('nginx’s record fills in, and still says ContainerCreating when its conta
   expect(fieldsAt('stores nginx')).toEqual([...sent, 'Pending by API server']);
   expect(fieldsAt('starts nginx')).toEqual([
     ...placed,
-    'ContainerCreating by sync.ts',
     '10.244.1.2 by sync.ts',
+    'ContainerCreating by sync.ts',
   ]);
-  expect(listFields(log, 'nginx')).toEqual([...placed, 'Running by report.ts', '10.244.1.2 by sync.ts']);
+  expect(listFields(log, 'nginx')).toEqual([...placed, '10.244.1.2 by sync.ts', 'Running by report.ts']);
   expect(listFields(log, 'redis')).toContain('team=data by run.ts');
 });
 

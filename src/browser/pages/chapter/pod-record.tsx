@@ -41,7 +41,7 @@ export function PodRecord({ run: { log, bookLog, isOld, isStarting }, pod, momen
         {state !== 'stored' && !isStarting && <em data-state={state}>{state}</em>}
       </p>
       <dl translate={false}>
-        {RECORD_FIELDS.map((field) => {
+        {[...new Set([...RECORD_FIELDS, ...[...entries, ...old].map(({ field }) => field)])].map((field) => {
           const own = entries.filter((entry) => entry.field === field);
           const lost = old.filter((was) => was.field === field && !own.some(({ path }) => path === was.path));
           return (

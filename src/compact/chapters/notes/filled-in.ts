@@ -1,13 +1,13 @@
 /** Notes code that reads a field which Kubernetes would have filled in, such as `creationTimestamp`. */
 import type { KubeObject } from '../../objects.ts';
 import type { Journal } from '../journal.ts';
-import { NO_CPU, onMissingField, withAdvice } from './left-out.ts';
+import { onMissingField, withAdvice } from './left-out.ts';
 
-/** The fields of Pods and Nodes that Kubernetes sets, and we don't. Any others may be missing there, too. */
+/** The fields of Pods and Nodes that Kubernetes sets, and we don't. Any others may be missing or empty there, too. */
 const FILLED_IN = {
   metadata: /^(creationTimestamp|deletion(Timestamp|GracePeriodSeconds)|generation|managedFields)$/,
-  spec: /^((restart|dns|preemption)Policy|serviceAccount(Name)?|schedulerName|priority|securityContext|volumes|enableServiceLinks|terminationGracePeriodSeconds|podCIDRs?)$/,
-  'spec.containers[0]': /^(imagePullPolicy|resources|volumeMounts|terminationMessage(Path|Policy))$/,
+  spec: /^((restart|dns|preemption)Policy|serviceAccount(Name)?|schedulerName|priority|volumes|enableServiceLinks|terminationGracePeriodSeconds|podCIDRs?)$/,
+  'spec.containers[0]': /^(imagePullPolicy|volumeMounts|terminationMessage(Path|Policy))$/,
   status:
     /^(conditions|containerStatuses|hostIPs?|podIPs|qosClass|startTime|observedGeneration|resources|addresses|capacity|images|nodeInfo)$/,
   'status.allocatable': /^(cpu|memory|ephemeral-storage)$/,
@@ -15,8 +15,6 @@ const FILLED_IN = {
 
 const EXPLANATIONS: Record<string, string> = {
   restartPolicy: 'In Kubernetes, it defaults to `Always`.',
-  resources: `In Kubernetes, it's empty unless something sets it. ${NO_CPU}`,
-  securityContext: "In Kubernetes, it's empty unless something sets it.",
   imagePullPolicy: 'In Kubernetes, it defaults to `Always` for the tag `latest`, as step 8 shows.',
   deletionTimestamp: 'Kubernetes sets it while a Pod shuts down, as step 25 shows. We delete Pods at once.',
 };

@@ -15,7 +15,10 @@ const TOPICS: [RegExp, string][] = [
   [/containerStatuses|exitCode|restartPolicy/, 'Step 22 shows how a real kubelet handles exits.'],
   [/securityContext/, 'A real node may refuse to start a container that breaks its `securityContext`.'],
   [/affinity|topologySpread/i, 'Steps 13 and 14 have the full scheduler.'],
-  [/containers\[[1-9]|initContainers/, "Our nodes only run the first of a Pod's `containers`."],
+  [
+    /containers\[[1-9]|initContainers/,
+    "A real node runs all of a Pod's containers. Ours only run the first of `containers`.",
+  ],
   [/volume/, 'Step 16 has volumes.'],
   [/finalizers/, 'Step 25 has finalizers.'],
   [

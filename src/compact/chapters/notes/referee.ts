@@ -1,7 +1,7 @@
 /** Repeats a write on the detailed engine, and says whether Kubernetes would refuse it or drop a field. */
 import { type ApiResponse, Cluster, host } from '#engine';
 import { isSame, type Pod } from '../../cluster/objects.ts';
-import type { Container, KubeObject } from '../../objects.ts';
+import type { KubeObject } from '../../objects.ts';
 import { isRecord } from '../field-changes.ts';
 import { withoutEarlierWrites } from './earlier-writes.ts';
 import { formatFields, withAdvice } from './left-out.ts';
@@ -14,17 +14,8 @@ const UNCHECKED =
   "Couldn't check whether Kubernetes accepts this Pod or Node. Check your connection and run again.";
 
 /** The unused fields that readers can read without a type error. */
-const TYPED_FIELDS: string[] = [
-  'metadata.annotations',
-  'spec.nodeSelector',
-  'spec.restartPolicy',
-  'spec.tolerations',
-  'spec.containers[0].ports',
-] satisfies (
-  | `metadata.${keyof Pod['metadata']}`
-  | `spec.${keyof Pod['spec']}`
-  | `spec.containers[0].${keyof Container}`
-)[];
+const TYPED_FIELDS =
+  /^(metadata\.annotations|spec\.(containers\[0]\.)?(nodeSelector|restartPolicy|tolerations|ports|resources|securityContext))$/;
 
 /** Judges one command's writes. `words` is empty if there's nothing to say. */
 export async function judgeWrites(writes: UnusualWrite[]): Promise<{ words: string; isRefused?: true }> {
@@ -139,7 +130,7 @@ function describeFields({ after, paths }: UnusualWrite, { headers, body }: ApiRe
   const dropped = unused.filter(
     (path) => (!theirs.has(path) || isReplaced(path)) && !isEmpty(ours.get(path)),
   );
-  const typed = unused.filter((path) => TYPED_FIELDS.includes(path));
+  const typed = unused.filter((path) => TYPED_FIELDS.test(path) && !dropped.includes(path));
   const ignored = unused.filter((path) => !dropped.includes(path) && !typed.includes(path));
   return [
     ...unknown.map((path) => `A ${after.kind} has no field \`${path}\`, so Kubernetes wouldn't store it.`),

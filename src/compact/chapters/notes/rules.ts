@@ -10,6 +10,8 @@ import { isKubeletStopped, noteOnFinalPhase, noteOnWrites } from './writes.ts';
 
 const NO_USERS =
   'Our API server lets anyone do anything. Steps 5 and 6 check who you are, and what you may do.';
+const NO_EMPTY_FIELDS =
+  'Kubernetes gives each container empty `resources`, and each Pod an empty `securityContext`. Here, both are missing until a file sets them, so use `?.` or `??=`.';
 const GET_NODES = /^.*\bget +(no|nodes?)\b/;
 
 /** A command gets the first rule that applies. */
@@ -84,7 +86,8 @@ function noteOnError({ entries }: Typed): string | undefined {
     .map(
       (entry) => (entry.kind === 'error' && entry.bug.message) || (entry.kind === 'refusal' && entry.message),
     )
-    .map((message) => adviceOn(missingName.exec(message || '')?.[0] ?? ''))
+    .map((message) => missingName.exec(message || '')?.[0] ?? '')
+    .map((name) => (/^(limits|requests|runAs\w+)$/.test(name) ? NO_EMPTY_FIELDS : adviceOn(name)))
     .find(Boolean);
 }
 

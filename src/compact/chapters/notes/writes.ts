@@ -1,10 +1,12 @@
 /** Notes a write that would have other consequences in Kubernetes. */
+import { findUntoleratedTaint, type Taint, type Toleration } from '#engine';
 import { imageOf, isSame, type Pod } from '../../cluster/objects.ts';
 import type { Write } from '../../driver/entries.ts';
 import type { NoteRule } from '../../driver/notes.ts';
 import { hasFinished, hasLabels, type KubeObject } from '../../objects.ts';
 import { roomOn } from '../../scheduling.ts';
 import type { CompactCluster } from '../cluster.ts';
+import { isRecord } from '../field-changes.ts';
 
 export const noteOnWrites: NoteRule<CompactCluster> = ({ entries }, cluster) =>
   entries.map((entry) => entry.kind === 'write' && noteOnWrite(entry, cluster)).find(Boolean);
@@ -95,8 +97,10 @@ function noteOnPlacement({ spec }: Pod, isNew: boolean, { terminal }: CompactClu
   const skipped = (field: string): string =>
     `A real scheduler would have ruled out ${name}. To do that here, check \`${field}\` in \`filter\`.`;
   if (!hasLabels(node, spec.nodeSelector ?? {})) return skipped('pod.spec.nodeSelector');
-  if (spec.tolerations?.length) return undefined;
-  if (node.spec?.unschedulable) return skipped('node.unschedulable');
-  if (node.spec?.taints?.some(({ effect }) => effect !== 'PreferNoSchedule')) return skipped('node.taints');
-  return undefined;
+  // The referee has the note for tolerations that are no list of objects.
+  const tolerations = [spec.tolerations].flat().filter(isRecord) as Toleration[];
+  const isBarredBy = (taints: object[] = []) => findUntoleratedTaint(taints as Taint[], tolerations);
+  const cordon = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+  if (node.spec?.unschedulable && isBarredBy([cordon])) return skipped('node.unschedulable');
+  return isBarredBy(node.spec?.taints) && skipped('node.taints');
 }

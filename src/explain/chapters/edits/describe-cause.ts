@@ -87,9 +87,11 @@ function describeMutation(
   });
   const name = added.find(({ path }) => path === 'metadata.name');
   if (name?.value) return `\`mutate\` now renames ${pod} to ${name.value}.`;
-  const given = added.filter((change) => !isRemoval(change));
-  if (given.length > 0) return `\`mutate\` now gives ${pod} ${formatFields(given)}.`;
-  if (added.length > 0) return `\`mutate\` now takes ${formatFields(added)} from ${pod}.`;
+  const [given, taken] = [added.filter((each) => !isRemoval(each)), added.filter(isRemoval)].map(
+    formatFields,
+  );
+  const actions = [given && `gives ${pod} ${given}`, taken && `takes ${taken} from ${given ? 'it' : pod}`];
+  if (given || taken) return `\`mutate\` now ${actions.filter(Boolean).join(', and ')}.`;
   const dropped = old.filter(({ path }) => !changes.some((change) => change.path === path));
   return dropped.length > 0 ? `\`mutate\` no longer gives ${pod} ${formatFields(dropped)}.` : undefined;
 }

@@ -1,5 +1,6 @@
 /** Says how Pods end up after an edit. Backticks mark code. */
 import { UNNAMED_POD } from '../../../compact/chapters/pod-name.ts';
+import { programIn } from '../../../compact/cluster/images.ts';
 import { capitalized, code, count, formatList } from '../../words.ts';
 import { clusterAt } from '../cluster-at.ts';
 import { buildClause, lowerFirstWord } from '../describe-moment.ts';
@@ -74,6 +75,10 @@ function explainHalt({ outcome, cause, pod }: Difference): string {
   return `, because ${refusal.event.type === 'runtime' ? refusal.event.refusal : describeEntry(refusal, pod.now)}`;
 }
 
+/** Whether a Pod has an nginx that would answer in Kubernetes, but that isn't its first container. */
+const isNginxSidelined = ({ facts }: History): boolean =>
+  (facts.stored?.spec?.containers ?? []).findIndex(({ image }) => programIn(image) === 'nginx') > 0;
+
 const podNameOf = ({ pod }: Difference): string => (pod.now.name === UNNAMED_POD ? pod.book : pod.now).name;
 
 /** Returns a clause without its period, such as "redis goes to node-2". */
@@ -112,7 +117,7 @@ export function summarizeOutcome(difference: Difference, others: readonly Differ
         'no-pod': `\`curl\` doesn’t find ${pods.names}`,
         'no-address': `\`curl\` finds no address for ${pods.names}`,
         unreachable: `\`curl\` can’t reach ${pods.names} at the stored address`,
-        refused: `\`curl\` is refused at ${pods.names}`,
+        refused: `\`curl\` is refused at ${pods.names}${isNginxSidelined(pod.now) ? ', because our nodes only run a Pod’s first container' : ''}`,
         welcome: `${pods.do('answers')} \`curl\``,
       }[outcome.result];
     case 'refusal':
@@ -120,11 +125,13 @@ export function summarizeOutcome(difference: Difference, others: readonly Differ
     case 'fields': {
       const fields = describeFields(outcome.changes);
       const nouns = [...new Set(outcome.changes.map(({ path }) => nounOf(path)))];
+      const isRemoved = outcome.changes.every(isRemoval);
+      const plural = nouns.length > 1 ? 'fields' : `${nouns[0]?.replace(/s$/, 'se')}s`;
       if (others.some((each) => JSON.stringify(each.outcome) !== JSON.stringify(outcome)))
-        return `${pods.are} stored with other ${formatList(nouns.map((noun) => noun.replace(/s$/, 'se').concat('s')))}`;
+        return `${pods.are} stored with ${isRemoved ? 'fewer' : 'other'} ${plural}`;
       if (!cause.includes(fields.replace(/^\w+ /, ''))) return `${pods.are} stored ${fields}`;
-      const reference = outcome.changes.length > 1 ? 'those fields' : `that ${nouns[0]}`;
-      return `${pods.are} stored ${outcome.changes.every(isRemoval) ? 'without' : 'with'} ${reference}`;
+      const reference = outcome.changes.length > 1 ? `those ${plural}` : `that ${nouns[0]}`;
+      return `${pods.are} stored ${isRemoved ? 'without' : 'with'} ${reference}`;
     }
     case 'detour':
       return describeStanding(pods, outcome.standing);
