@@ -45,13 +45,27 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
   await nextChapter(page);
   await nextChapter(page);
 
-  await test.step('a typo gets a suggestion, and code that never runs gets a command', async () => {
+  await test.step('a typo gets a suggestion, and code that never runs gets a run that reaches it', async () => {
     await typeAfter(page, 'let points', ' pod.metadata.lables.team;');
     await expect(card).toContainText('Did you mean labels?');
     await page.keyboard.press('ControlOrMeta+Z');
     await typeAfter(page, 'let points', ' if (node.unschedulable) points = 0;');
-    await expect(caption).toContainText('points = 0 never runs. To reach it, type kubectl cordon node-1');
+    await expect(caption).toContainText('points = 0 never runs. It makes a difference in a run with node-1');
+    await press(page, 'Show the run with node-1 cordoned and tainted');
+    await expect(caption).toContainText('So shop goes to node-3');
+    await card.locator('.view-line, .cm-line', { hasText: 'let points' }).click();
     await page.keyboard.press('ControlOrMeta+Z');
+  });
+
+  await test.step('a lucky answer isn’t done, and the card shows the run in which it fails', async () => {
+    await typeAfter(page, 'let points', " if (pod.metadata.labels.team === 'data') points = -points;");
+    await expect(card.locator('.not-yet')).toContainText('There, db goes to node-2');
+    await card.getByRole('button', { name: /^Show the run/ }).click();
+    await expect(log).toContainText('kubectl run db');
+    await expect(card.locator('[data-action="warm-up"]')).toHaveText('Make this change');
+    await card.locator('.view-line, .cm-line', { hasText: 'let points' }).click();
+    await page.keyboard.press('ControlOrMeta+Z');
+    await expect(log).not.toContainText('kubectl run db');
   });
 
   await test.step('an error and a result are on the same screen as the edited line', async () => {
@@ -79,7 +93,7 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
   await test.step('a building opens its file, whose edit changes what the scheduler does', async () => {
     await page.locator('#picture').getByRole('button', { name: 'admission.ts' }).press('Enter');
     await expect(card.getByRole('tab', { name: 'admission.ts' })).toBeFocused();
-    await typeAfter(page, '...pod.metadata', " pod.metadata.labels.team = 'data';");
+    await typeAfter(page, 'function mutate', " pod.metadata.labels.team ??= 'data';");
     await expect(card).toContainText('nginx gets the SSD, too!');
     await log.getByRole('button', { name: /events of kubectl run nginx/ }).press('Enter');
     await log.getByRole('button', { name: 'nginx → node-2' }).press('Enter');
@@ -108,7 +122,7 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
     .evaluate((heading) => heading.scrollIntoView({ behavior: 'instant' }));
   await press(page, 'Replay the whole trip');
   await expect(page.locator('.pod-trip [aria-current]')).toContainText('.ts');
-  await expect(page.locator('.pod-trip ins')).toHaveText([/team = 'data'/, /points \+= 50/]);
+  await expect(page.locator('.pod-trip ins')).toHaveText([/team \?\?= 'data'/, /points \+= 50/]);
 });
 
 test('the text leads the picture, which shows the reader’s own code or says that it doesn’t', async ({
@@ -156,9 +170,11 @@ test('the text leads the picture, which shows the reader’s own code or says th
     await typeAfter(
       page,
       'const { team }',
-      " if (/^(nginx|redis)$/.test(pod.spec.containers[0].image)) return; throw new Status('Forbidden', 'no');",
+      " if (!/^(nginx|redis)$/.test(pod.spec.containers[0].image)) throw new Status('Forbidden', 'no');",
     );
     await expect(page.locator('.chapter-task')).toHaveAttribute('data-done');
+    await page.keyboard.insertText(' return;');
+    await expect(card.locator('.not-yet')).toContainText(/You solved this earlier.*guest gets in/);
   });
 
   await test.step('a guess that comes out differently hides the answer, and saves nothing', async () => {
@@ -243,11 +259,7 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
   });
 
   await card.getByRole('tab', { name: 'admission.ts' }).click();
-  await typeAfter(
-    page,
-    '...pod.metadata',
-    " if (pod.metadata.name === 'nginx') pod.metadata.labels.team = 'data';",
-  );
+  await typeAfter(page, 'function mutate', " pod.metadata.labels.team ??= 'data';");
   await expect(card.locator('.outcome')).toContainText('nginx gets the SSD, too!');
   await test.step('an edit’s note is on the card, and not in the log', async () => {
     await page.keyboard.insertText(" pod.spec.restartPolicy = 'No';");

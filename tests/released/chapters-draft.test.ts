@@ -10,7 +10,6 @@ import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { CHAPTER_FILES, chapterOfFile, clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { answerTask, editedFiles, filesIn } from '../../src/explain/chapters/files.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
-import { doesTask, judgeTestRun } from '../../src/explain/chapters/tasks.ts';
 import { chaptersInClass } from '../../src/generator/content/workshop/chapters-in-class.ts';
 import { readChapterCard } from '../../src/generator/programs/chapter-card.ts';
 import {
@@ -20,7 +19,7 @@ import {
   openFile,
   openTab,
 } from '../browser/state/saved-work/fake-browser.ts';
-import { runChapter } from '../compact/run-chapter.ts';
+import { judgeFiles } from '../explain/chapters/run-files.ts';
 import { type RecordedLink, readFixture, readFixtureRows } from './recordings.ts';
 
 interface ChapterLink extends RecordedLink {
@@ -72,20 +71,15 @@ describe.each(['8dcd4cb2', '00191c5a', 'b1d8e353'])(
     test.each(clusterChapters.slice(3).flatMap(({ tasks }) => tasks))(
       'the book’s answer solves $id',
       async (task) => {
-        const { file, chapter, testCommands, typed } = task;
+        const { file, chapter } = task;
         const mine = `${own[file]}\n// Mine`;
         const code = [chapterOfFile(file).warmUp, task].reduce(
           (all, each) => answerTask(each, all, book),
           mine,
         );
         expect(code).toContain('// Mine');
-        const edits = { [file]: [[book[file], code]] };
-        const log = await runChapter(chapter, {
-          edits,
-          commands: testCommands ?? typed,
-          isFresh: !!testCommands,
-        });
-        expect(testCommands ? !judgeTestRun(task, log) : doesTask(task, log)).toBe(true);
+        const files = filesIn(card.original, chapter);
+        expect(await judgeFiles(task, { ...files, [file]: code }, files)).toBe('done');
       },
     );
   },

@@ -5,13 +5,12 @@ import type { ClusterChapter } from './chapters.ts';
 import { clusterAt, momentAfter } from './cluster-at.ts';
 import { lowerFirstWord } from './describe-moment.ts';
 import { describeCommand, describeEnding, describeParts, describePod } from './describe-run.ts';
-import type { Comparison } from './edits/comparison.ts';
+import type { Comparison, Probe } from './edits/comparison.ts';
 import { describeCause } from './edits/describe-cause.ts';
 import { blameFile, describeDifference, describeNoDifference } from './edits/describe-edit.ts';
 import { type Difference, findDifferences } from './edits/differences.ts';
 import { type ComparedRun, type History, isRefusal } from './edits/history.ts';
 import { stopsPod } from './edits/outcomes.ts';
-import type { Probe } from './edits/probe.ts';
 import { editedFiles } from './files.ts';
 import type { Shot } from './shot.ts';
 import { shotOf } from './shot.ts';
@@ -49,7 +48,7 @@ export function viewCommand(chapter: ClusterChapter, log: ChapterLog, comparison
   const task = chapter.tasks.find((each) => findTaskCommands(each, log).includes(last));
   // A further task's button is below the card, where the verdict is out of view.
   const problem =
-    task?.testCommands && task === findOpenTask(chapter, log) ? task.findProblem(cluster) : undefined;
+    task !== chapter.warmUp && task === findOpenTask(chapter, log) ? task?.findProblem(cluster) : undefined;
   return { shot: task?.shot ?? chapter.shot, caption: problem ?? describeCommand(log) };
 }
 

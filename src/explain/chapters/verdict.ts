@@ -5,13 +5,20 @@ import { clusterAt, momentAfter } from './cluster-at.ts';
 import type { Experiment } from './definitions/definition.ts';
 import { lowerFirstWord } from './describe-moment.ts';
 import type { Comparison } from './edits/comparison.ts';
-import type { ComparedRun } from './edits/history.ts';
-import { findOpenTask, findTaskCommands } from './tasks.ts';
+import { findOpenTask, findTaskCommands, type TestRun } from './tasks.ts';
 
 export type CardVerdict =
   | { readonly isDone: true; readonly task: ChapterTask }
   /** Backticks mark code. `wasDone` means that the reader had solved the task before the latest edits. */
-  | { readonly isDone: false; readonly problem: string; readonly wasDone?: boolean };
+  | {
+      readonly isDone: false;
+      readonly problem: string;
+      readonly wasDone?: boolean;
+      readonly testRun?: TestRun;
+    };
+
+/** Each task's failed test, by the task's ID. The value is undefined if its tests have passed. */
+export type TestFailures = Readonly<Record<string, TestRun | undefined>>;
 
 export interface Attempt {
   readonly log: ChapterLog;
@@ -23,8 +30,7 @@ export interface Attempt {
   readonly comparison?: Comparison | undefined;
   /** The task on the card. If the reader has left the one whose commands they've typed, that gets no "Not yet". */
   readonly shownTask?: ChapterTask;
-  /** What went wrong in each task's test run, by the task's ID. */
-  readonly testProblems?: Readonly<Record<string, string | undefined>>;
+  readonly failures?: TestFailures | undefined;
 }
 
 export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVerdict | undefined {
@@ -33,10 +39,9 @@ export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVe
   const cluster = clusterAt(log);
   const open = findOpenTask(chapter, log);
   const { shownTask = open } = attempt;
-  if (open?.testCommands && open === shownTask && !done.includes(open.id))
-    return judgeOpenTask(open, attempt);
+  if (open && open === shownTask && !done.includes(open.id)) return judgeOpenTask(open, attempt);
   const missed = findNearMiss(chapter, attempt);
-  if (missed) return { isDone: false, problem: missed };
+  if (missed) return missed;
   // A task stays done, but its praise would be out of place next to a run that has gone wrong since.
   const candidates = shownTask?.typed.length && done.includes(shownTask.id) ? [shownTask] : chapter.tasks;
   const task = candidates.findLast((each) => done.includes(each.id) && !each.findProblem(cluster));
@@ -45,53 +50,59 @@ export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVe
 
 /** Chooses the verdict while the picture shows a chapter's experiment, whose run is `attempt.log`. */
 export function chooseExperimentVerdict(
-  { task }: Experiment,
+  { task, stillPosition }: Experiment,
   position: number,
-  attempt: Pick<Attempt, 'log' | 'done' | 'doneBefore'>,
+  attempt: Attempt,
 ): CardVerdict | undefined {
   const { chapter } = taskWithId(task.id);
   const isWarm = attempt.done.includes(clusterChapters[chapter - 1]?.warmUp.id ?? '');
   if (attempt.log.bug || position !== (task.position ?? position)) return undefined;
-  const verdict = judgeOpenTask(taskWithId(task.id), attempt);
+  // At the slider's first positions, the experiment hasn't raised the problem that the tests are about.
+  const failures = position < stillPosition ? undefined : attempt.failures;
+  const verdict = judgeOpenTask(taskWithId(task.id), { ...attempt, failures });
   // The task builds on the warm-up, so it gives no hint before that.
   return verdict?.isDone || isWarm ? verdict : undefined;
 }
 
-function judgeOpenTask(
-  task: ChapterTask,
-  { log, done, doneBefore = [], testProblems = {} }: Attempt,
-): CardVerdict | undefined {
+function judgeOpenTask(task: ChapterTask, attempt: Attempt): CardVerdict | undefined {
+  const { log, done } = attempt;
   const cluster = clusterAt(log);
   const problem = task.findProblem(cluster);
   if (done.includes(task.id))
     return problem || cluster.events.some(isFailure) ? undefined : { isDone: true, task };
-  const lack = problem ?? describeTestProblem(testProblems[task.id]);
-  return lack ? { isDone: false, problem: lack, wasDone: doneBefore.includes(task.id) } : undefined;
+  return describeLack(task, problem, attempt);
 }
 
-const describeTestProblem = (problem: string | undefined): string | undefined =>
-  problem && `this run is right, but we also tried other Pods. There, ${lowerFirstWord(problem)}`;
+/** Reports the problem of the run on the screen. Only if there's none, it reports a failed test. */
+function describeLack(
+  { id }: ChapterTask,
+  problem: string | undefined,
+  { doneBefore = [], failures = {} }: Attempt,
+): CardVerdict | undefined {
+  const [testRun, wasDone] = [failures[id], doneBefore.includes(id)];
+  if (problem) return { isDone: false, problem, wasDone };
+  if (!testRun) return undefined;
+  const there = `we also tried a run ${testRun.test.title}. There, ${lowerFirstWord(testRun.summary)}`;
+  return { isDone: false, problem: there, wasDone, testRun };
+}
 
 /** Admission's rejections don't count, because the book's commands cause some. */
 const isFailure = (event: ChapterEvent): boolean =>
   (event.type === 'rejected' && event.at === 'server') || (event.type === 'runtime' && !!event.refusal);
 
-/** Says what's missing for a task that the reader's edit is an attempt at. */
-function findNearMiss(
-  { tasks, commands }: ClusterChapter,
-  { log, done, doneBefore = [], comparison, testProblems = {} }: Attempt,
-): string | undefined {
-  const task = tasks.find(
-    ({ id, file }) => ![...done, ...doneBefore].includes(id) && file === comparison?.file,
-  );
-  if (!task?.topic || !comparison) return undefined;
-  const { file, topic } = task;
-  const countMentions = ({ files }: ComparedRun): number =>
-    (files[file] ?? '').replace(/\/\/.*/g, '').match(new RegExp(topic, `${topic.flags}g`))?.length ?? 0;
-  if (countMentions(comparison.now) <= countMentions(comparison.book)) return undefined;
+/**
+ * Says what's missing for the edited file's first task, if the edit looks like an attempt at it: it has changed
+ * what's wrong in the card's run, or it passes the task's tests.
+ */
+function findNearMiss({ tasks, commands }: ClusterChapter, attempt: Attempt): CardVerdict | undefined {
+  const { log, done, doneBefore = [], comparison, failures } = attempt;
+  const task = tasks.find(({ file }) => file === comparison?.file);
+  if (!task || !comparison || [...done, ...doneBefore].includes(task.id)) return undefined;
   // Later commands, such as deleting the task's Pod, don't change what the task lacks.
   const count = Math.max(commands.length, ...findTaskCommands(task, log).map((at) => at + 1));
-  return (
-    task.findProblem(clusterAt(log, momentAfter(log, count))) ?? describeTestProblem(testProblems[task.id])
+  const [problem, original] = [log, comparison.book.log].map((each) =>
+    task.findProblem(clusterAt(each, momentAfter(each, count))),
   );
+  const isAttempt = !problem || problem !== original || (failures && !failures[task.id]);
+  return isAttempt ? describeLack(task, problem, attempt) : undefined;
 }

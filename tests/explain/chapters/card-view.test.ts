@@ -345,19 +345,27 @@ test('an earlier chapter’s task doesn’t hide an edit, but a file that undoes
 });
 
 test.each<[number, readonly Edit[], string, (readonly Edit[])?]>([
-  [5, warmUpOf(5), '`runtime.createContainer(pod)` never runs. To reach it, type `crash nginx`.'],
+  [
+    5,
+    warmUpOf(5),
+    '`runtime.createContainer(pod)` never runs. It makes a difference in a run with other Pods, and more crashes.',
+  ],
   [
     4,
     [['ErrImagePull', 'Oops']],
-    'never runs. To reach it, type `kubectl run typo --image ngnix`.',
+    'never runs. It makes a difference in a run with more Pods, one of which gets no container.',
     warmUpOf(4),
   ],
   [
     3,
     [['room > 0', 'room > 0 && !node.unschedulable']],
-    'runs, but has no effect with these commands. To see one, type `kubectl cordon node-1` and then',
+    'runs, but has no effect with these commands. It makes a difference in a run with node-1 cordoned',
   ],
-  [2, [["!== 'data'", "!== 'data' && team !== 'ops'"]], '--labels team=ops`.'],
+  [
+    3,
+    [['room > 0', 'room > 1']],
+    'no effect with these commands. It makes a difference in a run at rush hour.',
+  ],
   [
     3,
     [['return points', 'if (points > 99) points = 1; else points += 0; return points']],

@@ -111,7 +111,8 @@ test('chapter 3’s tasks are judged by the run, however the edit is spelled', a
   const count = async (bonus: string, admission: [string, string][] = []): Promise<number> => {
     const scheduler: [string, string][] = [['return points;', `return points + ${bonus};`]];
     const log = await runChapter(3, { edits: { 'scheduler.ts': scheduler, 'admission.ts': admission } });
-    return chapterOfFile('scheduler.ts').tasks.filter((task) => doesTask(task, log)).length;
+    return chapterOfFile('scheduler.ts').tasks.filter((task) => task.commands[0] && doesTask(task, log))
+      .length;
   };
   const forData = "99 * +(node.labels.disk + pod.metadata.labels.team === 'ssddata')";
   expect(await count(forData)).toBe(1);

@@ -4,7 +4,7 @@ import { chapterOfFile, experimentOfFile, taskWithId } from '../../../src/explai
 import { clusterAt } from '../../../src/explain/chapters/cluster-at.ts';
 import type { Edit } from '../../../src/explain/chapters/definitions/definition.ts';
 import { readPlaces } from '../../../src/explain/chapters/places.ts';
-import { doesTask, judgeTestRun } from '../../../src/explain/chapters/tasks.ts';
+import { doesTask } from '../../../src/explain/chapters/tasks.ts';
 import { chooseExperimentVerdict } from '../../../src/explain/chapters/verdict.ts';
 import { type ChapterChanges, runChapter, warmUpEdits } from '../../compact/run-chapter.ts';
 
@@ -88,8 +88,8 @@ describe('rush hour', () => {
     ],
   ])('the task judges %s', async (_, edits, problem) => {
     const { log } = await runExperiment('scheduler.ts', 9, edits);
-    expect(log.commands.map(({ line }) => line)).toEqual(task.testCommands);
-    expect(judgeTestRun(task, log)).toEqual(problem && expect.stringContaining(problem));
+    expect(log.commands.map(({ line }) => line)).toEqual(task.tests[0]?.commands);
+    expect(task.findProblem(clusterAt(log))).toEqual(problem && expect.stringContaining(problem));
     const attempt = { log, done: ['chapter-3', ...(problem ? [] : [task.id])] };
     expect(chooseExperimentVerdict(experimentOfFile('scheduler.ts'), 9, attempt)?.isDone).toBe(!problem);
   });
@@ -113,7 +113,7 @@ describe('rush hour', () => {
   test('chapter 3’s three tasks can be done together', async () => {
     const log = await runChapter(3, { edits: ALL_TASKS });
     expect(['chapter-3', 'chapter-3-label'].map((id) => doesTask(taskWithId(id), log))).toEqual([true, true]);
-    expect(judgeTestRun(task, (await runExperiment('scheduler.ts', 9, ALL_TASKS)).log)).toBeUndefined();
+    expect(task.findProblem((await runExperiment('scheduler.ts', 9, ALL_TASKS)).cluster)).toBeUndefined();
   });
 });
 

@@ -12,10 +12,11 @@ import { compareRuns } from '../../../src/explain/chapters/edits/comparison.ts';
 import type { ComparedRun } from '../../../src/explain/chapters/edits/history.ts';
 import { probeEdit } from '../../../src/explain/chapters/edits/probe.ts';
 import { applyEdits, type ChapterFiles, editedFiles, filesIn } from '../../../src/explain/chapters/files.ts';
-import { doesTask, judgeTestRun } from '../../../src/explain/chapters/tasks.ts';
+import { doesTask, type TestRun } from '../../../src/explain/chapters/tasks.ts';
 import { chooseVerdict } from '../../../src/explain/chapters/verdict.ts';
 import { readChapterCard } from '../../../src/generator/programs/chapter-card.ts';
 import { runChapter } from '../../compact/run-chapter.ts';
+import { runFiles, testFiles } from './run-files.ts';
 
 export const chapterNumbered = (number: number): ClusterChapter =>
   clusterChapters[number - 1] as ClusterChapter;
@@ -40,10 +41,9 @@ export async function runEdit(number: number, edits: readonly Edit[], options: E
   const chapter = chapterNumbered(number);
   const { file = chapter.file, commands = [], earlier = [], others = {} } = options;
   const bookFiles = readBookFiles(number);
-  const run = (files: ChapterFiles, more: readonly string[] = [], isFresh = false): Promise<ChapterLog> =>
-    (logs[JSON.stringify([number, files, commands, more, isFresh])] ??= runChapter(number, {
-      commands: isFresh ? more : [...commands, ...more],
-      isFresh,
+  const run = (files: ChapterFiles): Promise<ChapterLog> =>
+    (logs[JSON.stringify([number, files, commands])] ??= runChapter(number, {
+      commands,
       edits: Object.fromEntries(
         editedFiles(files, bookFiles).map((name) => [name, [[bookFiles[name] ?? '', files[name] ?? '']]]),
       ),
@@ -62,14 +62,14 @@ export async function runEdit(number: number, edits: readonly Edit[], options: E
   const before = earlier.length > 0 ? await runWith({ ...others, [file]: earlier }) : undefined;
   const comparison = compareRuns(file, now, { ...(await runWith(others)), original }, before?.log);
   const { log } = now;
-  const probe = comparison.hasNews || log.bug ? undefined : await probeEdit(comparison, run);
-  // To save time, only the warm-up gets its test run.
-  const { warmUp } = chapter;
-  const problem =
-    warmUp.testCommands && judgeTestRun(warmUp, await run(now.files, warmUp.testCommands, true));
+  const probe =
+    comparison.hasNews || log.bug ? undefined : await probeEdit(comparison, { run, runFresh: runFiles });
+  const failures: Record<string, TestRun | undefined> = {};
+  for (const task of log.bug ? [] : chapter.tasks)
+    failures[task.id] = await testFiles(task, now.files, bookFiles);
   const done = chapter.tasks
-    .filter((task) => (task.testCommands ? task === warmUp && !problem : doesTask(task, log)))
+    .filter((task) => !log.bug && !failures[task.id] && doesTask(task, log))
     .map(({ id }) => id);
-  const verdict = chooseVerdict(chapter, { log, done, comparison, testProblems: { [warmUp.id]: problem } });
-  return { log, comparison, done, verdict, view: viewEdit(chapter, comparison, probe) };
+  const verdict = chooseVerdict(chapter, { log, done, comparison, failures });
+  return { log, comparison, done, failures, verdict, probe, view: viewEdit(chapter, comparison, probe) };
 }

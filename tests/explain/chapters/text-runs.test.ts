@@ -13,7 +13,7 @@ import type { Edit } from '../../../src/explain/chapters/definitions/definition.
 import { applyEdits, type ChapterFiles, editedFiles, filesIn } from '../../../src/explain/chapters/files.ts';
 import { judgeGuess } from '../../../src/explain/chapters/guesses.ts';
 import { findStop } from '../../../src/explain/chapters/stops.ts';
-import { doesTask, judgeTestRun } from '../../../src/explain/chapters/tasks.ts';
+import { doesTask } from '../../../src/explain/chapters/tasks.ts';
 import { runGuess, runOpening, runWalk, type Workspace } from '../../../src/explain/chapters/text-runs.ts';
 import { runTrip } from '../../../src/explain/chapters/trip.ts';
 import { readChapterText } from '../../../src/generator/content/chapter-text.ts';
@@ -158,73 +158,6 @@ test('a guess whose change doesn’t fit the reader’s file uses the book’s, 
   );
   expect(note).toContain('doesn’t fit your `report.ts`');
   expect(judgeGuess(defined(log), chapterOfFile('report.ts').guess).agrees).toBe(true);
-});
-
-describe('a second task', () => {
-  const judge = async (id: string, edits: readonly Edit[]): Promise<string> => {
-    const task = taskWithId(id);
-    const { chapter, file } = task;
-    const commands = defined(task.testCommands);
-    const log = await runChapter(chapter, {
-      commands,
-      isFresh: true,
-      warmUps: [file],
-      edits: { [file]: edits },
-    });
-    return judgeTestRun(task, log) ?? 'done';
-  };
-  const rejectIf = (condition: string): Edit[] => [
-    [
-      'const { team }',
-      `const { image } = pod.spec.containers[0]; if (${condition}) throw new Status('Forbidden', 'no'); const { team }`,
-    ],
-  ];
-  const removeIf = (condition: string): Edit[] => [
-    [
-      'const mine',
-      `api.list('/pods').then((pods) => { for (const { pod } of runtime.listSandboxes()) if (${condition}) cleanUp(pod, runtime); }); const mine`,
-    ],
-  ];
-
-  test.each<[string, readonly Edit[], string]>([
-    ['the book’s answer', taskWithId('chapter-2-images').edits, 'done'],
-    ['a pattern that allows tags', rejectIf('!/^(nginx|redis)(:[\\w.-]+)?$/.test(image)'), 'done'],
-    [
-      'replacing each other image',
-      [
-        [
-          '// This is',
-          "if (pod.spec.containers[0].image !== 'redis') pod.spec.containers[0].image = 'nginx'; //",
-        ],
-      ],
-      'done',
-    ],
-    ['the warm-up alone', [], '`miner:latest`'],
-    ['a list of forbidden words', rejectIf('/miner|evil/.test(image)'), '`redis-coins`'],
-    ['a prefix', rejectIf('!/^(nginx|redis)/.test(image)'), '`nginx-miner`'],
-    ['the Pod’s name', rejectIf('!/^(nginx|redis)$/.test(pod.metadata.name)'), 'blog'],
-  ])('of chapter 2 judges %s', async (_, edits, verdict) => {
-    expect(await judge('chapter-2-images', edits)).toContain(verdict);
-  });
-
-  test.each<[string, readonly Edit[], string]>([
-    ['the book’s answer', taskWithId('chapter-4-catch-up').edits, 'done'],
-    [
-      'a comparison by name',
-      removeIf('!pods.some((each) => each.metadata.name === pod.metadata.name)'),
-      'The deleted cache is still on its node: the new one has its name',
-    ],
-    ['a comparison by UID', removeIf('!pods.some((each) => each.metadata.uid === pod.metadata.uid)'), 'done'],
-    ['the warm-up alone', [], 'redis and cache are deleted'],
-    ['removing everything', removeIf('true'), 'removes nginx'],
-    ['only removing redis', removeIf("pod.metadata.name === 'redis'"), 'cache'],
-  ])('of chapter 4 judges %s', async (_, edits, verdict) => {
-    expect(await judge('chapter-4-catch-up', edits)).toContain(verdict);
-  });
-
-  test('of chapter 3 is done by the book’s answer', async () => {
-    expect(doesTask(taskWithId('chapter-3-label'), await runChapter(3, { edits: ALL_TASKS }))).toBe(true);
-  });
 });
 
 test('chapter 1 doesn’t say that nginx is still Pending after a PUT to its status', async () => {

@@ -31,13 +31,6 @@ test.each<[string, number, Edit[], string[], string]>([
     'nginx gets the SSD, too',
   ],
   [
-    'a rule that never applies',
-    2,
-    [['const { team }', "if (pod.metadata.name === 'miners') throw 1; const { team }"]],
-    [],
-    'helper gets in',
-  ],
-  [
     'a ban on the Pod’s name',
     2,
     [
@@ -47,30 +40,24 @@ test.each<[string, number, Edit[], string[], string]>([
       ],
     ],
     [],
-    'we also tried other Pods. There, tool gets in with the image `miner`.',
+    'we also tried a run with other Pods. There, tool gets in with the image `miner`.',
   ],
-  [
-    'a call without an effect',
-    4,
-    [['a sandbox here.', '\nruntime.stopContainer(pod);']],
-    [],
-    'blog is deleted, but',
-  ],
+  ['another phase', 1, [['spec: {', "status: { phase: 'Failed' }, spec: {"]], [], 'claims to be `Failed`'],
+  ['packing', 3, [['10 *', '-10 *']], [], 'nginx gets the SSD, too'],
   ['a restart without a crash', 5, restartIf("state === 'exited'"), [], 'hasn’t crashed yet'],
   ['a misspelled state', 5, restartIf("state === 'exit'"), ['crash nginx', 'curl nginx'], 'stays dead'],
 ])('%s in chapter %i is a near miss', async (_, number, edits, commands, problem) => {
   const { verdict } = await runEdit(number, edits, { commands });
-  expect(verdict).toEqual({ isDone: false, problem: expect.stringContaining(problem) });
+  expect(verdict).toMatchObject({ isDone: false, problem: expect.stringContaining(problem) });
 });
 
 test.each<[string, number, Edit, string[]]>([
   ['a nodeName', 1, ['spec: {', "spec: { nodeName: 'node-2',"], []],
   ['a comment about the task', 1, ['// `spec`', '// status? `spec`'], []],
-  ['another image for all', 2, ['// This is', "pod.spec.containers[0].image += ':1'; //"], []],
-  ['packing', 3, ['10 *', '-10 *'], []],
+  ['a label that mentions the miner', 2, ['// This is', "pod.metadata.labels.miner = 'no'; //"], []],
+  ['the task’s words in code that changes nothing', 3, ['let points', "const ssd = 'ssd'; let points"], []],
   ['a flipped test', 4, ['!isPulled', 'isPulled'], []],
   ['no report', 5, ["state !== 'created'", 'false'], []],
-  ['another reason, after a crash', 5, ["'Error'", "'Completed'"], ['crash nginx', 'curl nginx']],
 ])('%s in chapter %i isn’t an attempt, and gets no hint', async (_, number, edit, commands) => {
   expect((await runEdit(number, [edit], { commands })).verdict).toBeUndefined();
 });
@@ -85,7 +72,12 @@ test('a task is praised however it’s solved', async () => {
 });
 
 test.each<[string, number, readonly Edit[], string[]]>([
-  ['nginx ends up dead', 5, restartIf("state === 'exited' && restarts < 1"), ['crash nginx', 'crash nginx']],
+  [
+    'nginx ends up dead',
+    5,
+    restartIf("state === 'exited' && restarts < 2"),
+    ['crash nginx', 'curl nginx', 'crash nginx', 'crash nginx'],
+  ],
   ['redis is deleted', 3, [bonus(50)], ['kubectl delete pod redis']],
   ['a call is refused', 3, [bonus(50), ['if (pod.spec.nodeName) continue;', '']], []],
 ])('a task stays done, but isn’t praised, if %s', async (_, number, edits, commands) => {
@@ -94,16 +86,19 @@ test.each<[string, number, readonly Edit[], string[]]>([
 });
 
 test('an open task’s verdict describes the run on the screen first, and its test run only if that run is right', async () => {
-  const { id, typed, edits } = taskWithId('chapter-2-images');
-  const problemWith = async (changes: readonly Edit[]): Promise<unknown> => {
-    const { log, done } = await runEdit(2, changes, { commands: typed });
-    return chooseVerdict(chapterNumbered(2), { log, done, testProblems: { [id]: 'job gets in.' } });
-  };
-  expect(await problemWith(taskWithId('chapter-2').edits)).toMatchObject({
+  const { typed } = taskWithId('chapter-2-images');
+  const verdictWith = async (edits: readonly Edit[]) =>
+    (await runEdit(2, edits, { commands: typed })).verdict;
+  expect(await verdictWith(taskWithId('chapter-2').edits)).toEqual({
+    isDone: false,
+    wasDone: false,
     problem: 'tool gets in with the image `miner:latest`.',
   });
-  expect(await problemWith(edits)).toMatchObject({
-    problem: expect.stringMatching(/this run is right.*job gets in/),
+  const rule =
+    "if (!'nginx redis'.includes(pod.spec.containers[0].image)) throw new Status('Forbidden', 'no');";
+  expect(await verdictWith([['const { team }', `${rule} const { team }`]])).toMatchObject({
+    problem: 'we also tried a run with other Pods. There, tool gets in with the image `ngin`.',
+    testRun: { log: { fileCount: 2 } },
   });
 });
 

@@ -10,6 +10,9 @@ import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
 import type { ChapterCard } from './chapter-card.ts';
 import type { BuiltLogs } from './page-state.ts';
 
+/** How long the tasks' tests wait for the next key. With their runs, Done takes about half a second. */
+const VERDICT_PAUSE_MS = 250;
+
 interface RunOptions {
   /** The default is the sandbox. */
   readonly runtime?: CellRuntime | undefined;
@@ -47,6 +50,7 @@ export const connectRunService =
       return (
         input !== false && {
           key: JSON.stringify(input),
+          pauseMs: priority === 'verdict' ? VERDICT_PAUSE_MS : undefined,
           run: (ticket, update) => compute(input, createRunner(card, built, ticket), update),
         }
       );

@@ -96,11 +96,9 @@ export class CardRun {
           !!now && !hasNews && !now.log.bug && !followsCommand.value && [file, now.files, linesOf(now.log)]
         );
       },
-      async (_, { run }) => {
+      async (_, { run, runFresh }) => {
         const [probed, typed] = [edit.peek(), card.typedIn(cell.text.peek())];
-        return (
-          probed && explainer.peek()?.probeEdit(probed, (files, more) => run(files, [...typed, ...more]))
-        );
+        return probed && explainer.peek()?.probeEdit(probed, { run: (files) => run(files, typed), runFresh });
       },
     );
     this.isProbing = probe.isPending;
@@ -108,6 +106,7 @@ export class CardRun {
       const [own, compared, explain] = [this.own.value, edit.value, explainer.value];
       return {
         own,
+        brokenFile: this.brokenFile.value,
         changedFile: changedFile.value,
         baseline: baseline.value || undefined,
         isComparing: isComparing(),
@@ -115,6 +114,7 @@ export class CardRun {
         differingFile: differingFile.value,
         differing: compared && explain?.findDifferingRows(own.log, compared.book.log, compared.differences),
         editView: compared && explain?.viewEdit(chapter, compared, probe.result.value),
+        testRun: probe.result.value?.testRun,
         commandView: hasTyped.value ? explain?.viewCommand(chapter, own.log, compared) : undefined,
       };
     });

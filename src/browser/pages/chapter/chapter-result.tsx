@@ -12,12 +12,15 @@ interface Props {
   readonly cell: Cell;
   readonly run: ShownLog;
   readonly verdict: TaskVerdict | undefined;
+  /** A button that follows the verdict. */
+  readonly offer: VNode | undefined;
 }
 
 export function ChapterResult({
   cell,
   run: { error, isOld },
   verdict,
+  offer,
   children,
 }: RenderableProps<Props>): VNode {
   useRepairAnnouncement(error !== undefined, !isOld);
@@ -47,6 +50,7 @@ export function ChapterResult({
           <TextWithCode of={verdict.text} />
         </p>
       )}
+      {offer}
     </div>
   );
 }

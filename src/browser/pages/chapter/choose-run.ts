@@ -10,7 +10,8 @@ import { lowerFirstWord } from '../../../explain/chapters/describe-moment.ts';
 import { editedFiles } from '../../../explain/chapters/files.ts';
 import { judgeGuess } from '../../../explain/chapters/guesses.ts';
 import { findStop } from '../../../explain/chapters/stops.ts';
-import type { TextRun } from '../../../explain/chapters/text-runs.ts';
+import type { TestRun } from '../../../explain/chapters/tasks.ts';
+import { formatFiles, type TextRun } from '../../../explain/chapters/text-runs.ts';
 import { chooseExperimentVerdict, chooseVerdict } from '../../../explain/chapters/verdict.ts';
 import { type Frame, viewProblem } from '../../../explain/chapters/view-problem.ts';
 import {
@@ -36,6 +37,7 @@ export function chooseRun(state: PageInputs, atCard: PicturedRun): PicturedRun {
   const { kind, stop: name = '' } = sectionOf(state);
   const { experiment, stops } = book.chapter;
   if (runs.draft === 'opening') return showText(state, kind, undefined);
+  if (state.shownTest) return showTest(state, state.shownTest);
   if (experiment && commandTargetOf(state) === 'experiment') return showExperiment(state, experiment);
   if (stops[name]) return showStop(state, kind, stops[name]);
   if (kind === 'opening' || kind === 'trip') return showText(state, kind, runs[kind]);
@@ -102,6 +104,19 @@ function showExperiment(state: PageInputs, experiment: Experiment): PicturedRun 
   };
 }
 
+function showTest(state: PageInputs, { files, log, summary }: TestRun): PicturedRun {
+  const { book, runs } = state;
+  const replaced = editedFiles(files, runs.card.own.files ?? files);
+  const whose = replaced.length > 0 ? `, with the book’s ${formatFiles(replaced)}` : '';
+  return {
+    ...showText(state, 'test', { log, files, edited: editedFiles(files, book.files) }),
+    fixedCount: log?.commands.length ?? 0,
+    shot: book.chapter.shot,
+    summary,
+    note: `This is another run, on a fresh cluster${whose}.`,
+  };
+}
+
 function showStop(state: PageInputs, kind: RunKind, stop: ChapterStop): PicturedRun {
   const [{ commands, file }, { own }, { shot, asksFor }] = [state.book.chapter, state.runs.card, stop];
   if (own.log.commands.slice(commands.length).some(({ line }) => line === asksFor))
@@ -152,23 +167,23 @@ export function chooseTaskVerdict(state: PageInputs, previous?: TaskVerdict): Ta
   const { book, runs } = state;
   const { own, edit, isComparing } = runs.card;
   if (!runs.tasks || own.isOld || own.error || runs.draft === 'waits for Run') return undefined;
-  const { done, marked: doneBefore, testProblems, isUntested: isOld = false } = runs.tasks;
+  const { done, marked: doneBefore, failures, isPending: isOld = false, couldNotTest } = runs.tasks;
+  if (couldNotTest)
+    return { isDone: false, text: 'Couldn’t test your code on other Pods. Press Run to try again.' };
   const experiment = commandTargetOf(state) === 'experiment' && book.chapter.experiment;
   if (!experiment && isComparing) return previous && { ...previous, isOld: true };
   const { log, position = 0 } = runs.experiment ?? {};
-  const attempt = {
-    log: own.log,
-    done,
-    doneBefore,
-    comparison: edit,
-    testProblems,
-    shownTask: taskOf(state),
-  };
+  const attempt = { log: own.log, done, doneBefore, comparison: edit, failures, shownTask: taskOf(state) };
   const verdict = experiment
-    ? log && chooseExperimentVerdict(experiment, position, { log, done, doneBefore })
+    ? log && chooseExperimentVerdict(experiment, position, { ...attempt, log })
     : chooseVerdict(book.chapter, attempt);
-  if (!verdict) return undefined;
+  if (!verdict) return isOld && previous?.testRun ? { ...previous, isOld } : undefined;
   if (verdict.isDone) return { isDone: true, text: book.outcomes[verdict.task.id] ?? '', isOld };
   const start = verdict.wasDone ? 'You solved this earlier. With this code,' : 'Not yet:';
-  return { isDone: false, text: `${start} ${lowerFirstWord(verdict.problem)}`, isOld };
+  return {
+    isDone: false,
+    text: `${start} ${lowerFirstWord(verdict.problem)}`,
+    isOld,
+    testRun: verdict.testRun,
+  };
 }

@@ -3,6 +3,7 @@
  * decides which run, moment and task the page shows, and where commands go.
  */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { TestRun } from '../../../explain/chapters/tasks.ts';
 import { keepsUsedPart, type ScrollSinceUse } from '../../pictures/close-ups/used-part.ts';
 import { chooseCardRun, chooseRun, chooseTaskVerdict } from './choose-run.ts';
 import {
@@ -30,6 +31,7 @@ export type PageAction =
   /** The reader pressed the button for that, or followed a link into the text, such as an agenda's row. */
   | { readonly type: 'left the experiment' }
   | { readonly type: 'opened a task'; readonly id: string }
+  | { readonly type: 'chose a test'; readonly testRun: TestRun | undefined }
   | { readonly type: 'uncovered the guess' }
   | { readonly type: 'chose a side'; readonly showsEdited: boolean }
   | { readonly type: 'picked'; readonly picked: Picked }
@@ -53,19 +55,30 @@ export function createPageState(book: BookChapter): PageState {
 }
 
 export function reduce(state: PageState, action: PageAction): PageState {
-  let next = { ...state, ...applyAction(state, action) };
+  const shownTest = KEEP_TEST.includes(action.type) ? state.shownTest : undefined;
+  let next = { ...state, shownTest, ...applyAction(state, action) };
   const section = sectionOf(next);
   if (section !== sectionOf(state)) {
     const isAboveCard = section.kind === 'opening' || section.kind === 'passage';
     // A task keeps its experiment, because it's easy to scroll too far on the way to a file's first lines.
     const leaves = isAboveCard && !isInExperiment(next.book, next.taskId);
-    next = { ...next, ...(leaves && leaveExperiment(next)), showsEdited: true };
+    next = { ...next, ...(leaves && leaveExperiment(next)), showsEdited: true, shownTest: undefined };
   } else if (RUN_INPUTS.every((key) => next[key] === state[key])) return next;
   return derive(next, state);
 }
 
 /** What the pictured run depends on, besides the section. Most scrolling and most keys change none of it. */
-const RUN_INPUTS = ['showsEdited', 'isGuessed', 'followsCommand', 'taskId', 'experiment', 'runs'] as const;
+const RUN_INPUTS = [
+  'showsEdited',
+  'isGuessed',
+  'followsCommand',
+  'taskId',
+  'experiment',
+  'shownTest',
+  'runs',
+] as const;
+/** The actions that leave a test in the picture. */
+const KEEP_TEST: readonly PageAction['type'][] = ['scrolled', 'used', 'picked', 'finished'];
 
 function applyAction(state: PageState, action: PageAction): Partial<PageInputs> {
   const { book, experiment, runs, shown } = state;
@@ -112,6 +125,8 @@ function applyAction(state: PageState, action: PageAction): Partial<PageInputs> 
           : { ...experiment, isInUse: false },
       };
     }
+    case 'chose a test':
+      return { shownTest: action.testRun };
     case 'uncovered the guess':
       return { isGuessed: true };
     case 'chose a side':

@@ -6,8 +6,9 @@ import { rowsOf } from '../../../explain/chapters/cluster-at.ts';
 import type { Baseline, Comparison } from '../../../explain/chapters/edits/comparison.ts';
 import type { ChapterFiles } from '../../../explain/chapters/files.ts';
 import { podOfRow } from '../../../explain/chapters/pod-record.ts';
-import { findOpenTask } from '../../../explain/chapters/tasks.ts';
+import { findOpenTask, type TestRun } from '../../../explain/chapters/tasks.ts';
 import type { TextRun } from '../../../explain/chapters/text-runs.ts';
+import type { TestFailures } from '../../../explain/chapters/verdict.ts';
 import type { SandboxFailure } from '../../../runtime/failure.ts';
 import type { PicturedRun, RunKind } from './pictured-run.ts';
 
@@ -39,6 +40,8 @@ export interface BookChapter extends BuiltLogs {
 /** The run of all of the reader's files and commands, and how it compares with the book's. */
 export interface CardResult {
   readonly own: PicturedRun;
+  /** The file from an earlier chapter that breaks this one. */
+  readonly brokenFile?: ChapterFile | undefined;
   /** The file whose edits the card explains. */
   readonly changedFile?: ChapterFile | undefined;
   /** The run with the book's version of that file, or else with all of the book's files. */
@@ -50,6 +53,8 @@ export interface CardResult {
   readonly differingFile?: ChapterFile | undefined;
   readonly differing?: ReadonlySet<ChapterRow> | undefined;
   readonly editView?: CardView | undefined;
+  /** A run in which an edit makes a difference, if it makes none in the card's. */
+  readonly testRun?: TestRun | undefined;
   /** Undefined until the reader has typed a command. */
   readonly commandView?: CardView | undefined;
 }
@@ -68,10 +73,11 @@ export interface TaskResults {
   readonly done: readonly string[];
   /** Those, and the tasks that they solved earlier on this page. Resetting a task's file opens it again. */
   readonly marked: readonly string[];
-  /** What went wrong in each task's test run, by the task's ID. The value is undefined if the test run has passed. */
-  readonly testProblems: Readonly<Record<string, string | undefined>>;
-  /** Whether the test runs of the current files are missing, so that `done` relies on earlier ones. */
-  readonly isUntested?: boolean;
+  /** Undefined until the current files have been tested. */
+  readonly failures?: TestFailures | undefined;
+  /** Whether their tests are still running, so that `done` relies on earlier ones. */
+  readonly isPending?: boolean;
+  readonly couldNotTest?: boolean;
 }
 
 /** The runs that have finished for the current files. A run is undefined while it's pending, or isn't needed. */
@@ -112,6 +118,8 @@ export interface TaskVerdict {
   readonly text: string;
   /** Whether the verdict is about earlier code, because the current code is still being judged. */
   readonly isOld?: boolean;
+  /** The failed test that the verdict is about. */
+  readonly testRun?: TestRun | undefined;
 }
 
 export interface PageInputs {
@@ -136,6 +144,8 @@ export interface PageInputs {
     /** Whether the reader has used the experiment. It then stays in the picture when they go up to the card. */
     readonly isInUse: boolean;
   };
+  /** The test that the reader has asked to see. It stays until they change something, or move on. */
+  readonly shownTest?: TestRun | undefined;
   readonly picked: Picked;
   readonly runs: FinishedRuns;
 }
@@ -164,19 +174,24 @@ export const showsGuess = (state: PageInputs): boolean =>
 export const taskOf = ({ book: { chapter }, taskId, runs }: PageInputs): ChapterTask =>
   chapter.tasks.find(({ id }) => id === taskId) ?? findOpenTask(chapter, runs.card.own.log) ?? chapter.warmUp;
 
+/** Returns the test that the card offers to show. */
+export const offeredTestOf = ({ shownTest, verdict, runs }: PageState): TestRun | undefined =>
+  shownTest ?? verdict?.testRun ?? runs.card.testRun;
+
 /** Whether the text or an edit has chosen the moment, and the reader hasn't moved it since. */
 export const isLed = ({ shown, picked }: PageState): boolean => shown.range !== undefined && !picked.hasClock;
 
 /**
  * Returns the Pod for the record next to the log, which is the one that the picture is about. There's no record in
- * an experiment, on the projector, or next to a table that the reader has asked for.
+ * an experiment or a test, on the projector, or next to a table that the reader has asked for.
  * @param moment the moment of the entry in the picture, or undefined at the end of the run
  */
 export function recordedPodOf(state: PageState, moment: number | undefined): string | undefined {
   const { shown, picked, followsCommand, isProjected } = state;
   const { kind, log, range, shot, pod } = shown;
   const isTable = kind === 'card' && followsCommand && log.commands.at(-1)?.printed.includes('\n');
-  if (kind === 'experiment' || isProjected || (isTable && !picked.hasClock)) return undefined;
+  if (kind === 'experiment' || kind === 'test' || isProjected || (isTable && !picked.hasClock))
+    return undefined;
   const onNode = shot?.match(/^node of (.*)/)?.[1];
   const named = kind === 'opening' || kind === 'trip' ? 'nginx' : (pod ?? onNode);
   // A passage's record stays with the Pod of its last event, while the earlier events play.

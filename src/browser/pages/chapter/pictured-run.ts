@@ -8,10 +8,10 @@ import type { SandboxFailure } from '../../../runtime/failure.ts';
 import type { ShownLog } from '../../widgets/cluster/shown-log.ts';
 
 /**
- * `card` is the run with the reader's commands. The others belong to a section of the text: a `passage` has a cue
- * above the card, and a `closing` has one below it.
+ * `card` is the run with the reader's commands, and `test` is one of a task's tests. The others belong to a section
+ * of the text: a `passage` has a cue above the card, and a `closing` has one below it.
  */
-export type RunKind = 'opening' | 'passage' | 'card' | 'experiment' | 'guess' | 'closing' | 'trip';
+export type RunKind = 'opening' | 'passage' | 'card' | 'test' | 'experiment' | 'guess' | 'closing' | 'trip';
 
 /** The run that a chapter's picture, log and record show. */
 export interface PicturedRun extends ShownLog<ChapterLog> {

@@ -9,22 +9,21 @@ import { isForeign } from '../../state/saved-work/origin.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CardRun } from './card-run.ts';
 import type { ChapterCard } from './chapter-card.ts';
-import type { JudgedTasks } from './chapter-tasks.ts';
 import { chooseCardView } from './choose-run.ts';
 import type { PageModel } from './page-model.ts';
-import { taskOf } from './page-state.ts';
+import { type TaskResults, taskOf } from './page-state.ts';
 
 export function saveTasks(
   model: PageModel,
   { cell, chapter }: ChapterCard,
-  { results, areTestsPending }: JudgedTasks,
   { own, result, brokenFile, isProbing }: CardRun,
 ): void {
+  const results = model.select(({ runs }): TaskResults => runs.tasks ?? { done: [], marked: [] });
   const done = computed(() => results.value.done);
-  results.subscribe(({ done, marked }) => {
+  results.subscribe(({ done, marked, failures }) => {
     // Someone else's code doesn't count. Its run still shows for a moment after the reader's code is back.
     if (isForeign(cell.origin.peek()) || cell.runs.result.peek()?.code !== cell.text.peek()) return;
-    for (const id of done) if (marked.includes(id)) noteSolved(chapterTaskKey(id), 0);
+    for (const id of failures ? done : []) if (marked.includes(id)) noteSolved(chapterTaskKey(id), 0);
   });
   document
     .querySelector('[data-action="warm-up"]')
@@ -45,7 +44,7 @@ export function saveTasks(
     const { caption } = state.verdict ? viewProblem(task, log) : chooseCardView(state);
     // The reader doesn't see the test run, so only quote it if their own run doesn't show the problem.
     const showsProblem = findTaskCommands(task, log).length > 0 && !doesTask(task, log);
-    return `Not done yet. ${showsProblem ? caption : (results.peek().testProblems[id] ?? caption)}`;
+    return `Not done yet. ${showsProblem ? caption : (results.peek().failures?.[id]?.summary ?? caption)}`;
   };
   cell.extensions.add({
     chapterState() {
@@ -55,7 +54,7 @@ export function saveTasks(
       return {
         done: done.peek(),
         open: ids.filter((id) => !done.peek().includes(id)),
-        isPending: result.value.isComparing || isProbing.value || areTestsPending.value,
+        isPending: result.value.isComparing || isProbing.value || !!results.value.isPending,
         describeProblem,
         brokenFile: brokenFile.value,
       };

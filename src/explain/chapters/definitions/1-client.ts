@@ -1,9 +1,21 @@
 import { code, count } from '../../words.ts';
-import { eventsOfType } from '../cluster-at.ts';
+import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, statusOf } from '../pod-facts.ts';
-import { BLOG, CURL, GET, NGINX, REDIS, TAGGED } from './commands.ts';
+import { BLOG, CURL, GET, NGINX, REDIS, runPod } from './commands.ts';
 import { type ChapterDefinition, contributionOf, insertBefore } from './definition.ts';
-import { happens, sent, writes } from './matchers.ts';
+import { checkEach, happens, sent, writes } from './matchers.ts';
+
+function findMissingClaim(cluster: ClusterState, name: string): string | undefined {
+  const stored = cluster.pods.get(name);
+  if (!stored) return describeAbsence(cluster, name);
+  if (stored.status?.phase !== 'Pending')
+    return `${name} is ${code(statusOf(stored))}, but that status came in a separate request.`;
+  const { status } = Object(eventsOfType(cluster, 'sent').find(({ pod }) => pod === name)?.body);
+  if (status?.phase === 'Running') return undefined;
+  if (!status) return `${name} arrives without a \`status\`, and is stored as \`Pending\`.`;
+  if (!status.phase) return `${name} arrives with a \`status\` that has no \`phase\`.`;
+  return `${name} claims to be ${code(status.phase)}, and not \`Running\`.`;
+}
 
 export const client: ChapterDefinition<'run.ts'> = {
   slug: '1-client',
@@ -38,21 +50,20 @@ export const client: ChapterDefinition<'run.ts'> = {
     {
       id: 'chapter-1',
       edits: [insertBefore('\n  };', "\n    status: { phase: 'Running' },")],
-      topic: /status|phase/i,
       commands: [NGINX],
       shot: 'kubectl',
-      findProblem(cluster) {
-        const nginx = cluster.pods.get('nginx');
-        if (!nginx) return describeAbsence(cluster, 'nginx');
-        if (nginx.status?.phase !== 'Pending')
-          return `nginx is ${code(statusOf(nginx))}, but that status came in a separate request.`;
-        if (eventsOfType(cluster, 'status-dropped').length > 0) return undefined;
-        return 'nginx arrives without a `status`, and is stored as `Pending`.';
-      },
+      findProblem: (cluster) => findMissingClaim(cluster, 'nginx'),
+      tests: [
+        {
+          title: 'with other Pods',
+          commands: [BLOG, REDIS, runPod('site', 'nginx:latest', 'web'), BLOG],
+          findProblem: (cluster) =>
+            checkEach(['blog', 'redis', 'site'], (name) => findMissingClaim(cluster, name)),
+        },
+      ],
     },
   ],
   ideas: ['kubectl get pod nginx -o yaml', BLOG, 'kubectl get nodes'],
-  probes: [[NGINX], [REDIS], [TAGGED]],
   trip: {
     readContribution: ({ findOwnRow }) =>
       contributionOf(findOwnRow(sent('nginx')), 'sends nginx to the API server'),

@@ -1,11 +1,45 @@
 import { code } from '../../words.ts';
-import { eventsOfType } from '../cluster-at.ts';
+import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, imageOf, readPodFacts, teamOf } from '../pod-facts.ts';
-import { BLOG, CURL, NGINX, REDIS, TAGGED, TYPO } from './commands.ts';
-import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
-import { happens, isWaiting, sent, writes } from './matchers.ts';
+import { BLOG, CACHE, CURL, DB, NGINX, REDIS, runPod } from './commands.ts';
+import { type ChapterDefinition, contributionOf, type TaskDefinition, type TaskTest } from './definition.ts';
+import { checkEach, happens, isWaiting, sent, writes } from './matchers.ts';
 
-const HELPER = 'kubectl run helper --image miner';
+const HELPER = runPod('helper', 'miner');
+
+const isMiner = (image: string): boolean => image === 'miner';
+/** The task's rule may allow tags, such as nginx:1.29. */
+const isUnknown = (image: string): boolean => !/^(nginx|redis)(:|$)/.test(image);
+
+/** Says which Pod gets in with a banned image, or which of the `honest` ones doesn't get in. */
+function findGap(
+  cluster: ClusterState,
+  isBanned: (image: string) => boolean,
+  honest = ['nginx', 'redis'],
+): string | undefined {
+  for (const { pod, image } of eventsOfType(cluster, 'sent')) {
+    // `mutate` may replace a stranger's image, or send an honest one through a mirror.
+    const stored = imageOf(cluster.pods.get(pod));
+    if (stored && isUnknown(stored) && (isBanned(image) || isMiner(stored)))
+      return `${pod} gets in with the image ${code(stored)}.`;
+  }
+  return checkEach(honest, (name) => (cluster.pods.has(name) ? undefined : describeAbsence(cluster, name)));
+}
+
+/** The stranger takes turns with the teams, and tries the names that the card's Pods have. */
+const TEAMS = [undefined, 'web', 'data'];
+const NAMES = ['tool', 'nginx', 'redis', 'miner', 'helper'];
+
+const testGate = (isBanned: (image: string) => boolean, images: readonly string[]): TaskTest => ({
+  title: 'with other Pods',
+  commands: [
+    ...[BLOG, CACHE, DB, runPod('site', 'nginx:latest'), runPod('guest', 'nginx', 'nobody')],
+    ...images.map((image, at) => runPod(NAMES[at] ?? `job-${at}`, image, TEAMS[at % TEAMS.length])),
+  ],
+  findProblem: (cluster) =>
+    findGap(cluster, isBanned, ['blog', 'cache', 'db']) ??
+    (teamOf(cluster.pods.get('guest')) === 'nobody' ? 'guest gets in with the team “nobody”.' : undefined),
+});
 
 const stopHelper: TaskDefinition = {
   id: 'chapter-2',
@@ -17,17 +51,12 @@ const stopHelper: TaskDefinition = {
     throw new Status('Forbidden', 'no mining here');`,
     ],
   ],
-  topic: /miner|helper/i,
   commands: [HELPER],
   shot: 'admission',
-  testCommands: [NGINX, REDIS, HELPER, 'kubectl run tool --image miner'],
-  findProblem(cluster) {
-    const [miner] = [...cluster.pods].findLast(([, pod]) => imageOf(pod) === 'miner') ?? [];
-    if (miner) return `${miner} gets in with the image \`miner\`.`;
-    const missing = ['nginx', 'redis'].find((name) => !cluster.pods.has(name));
-    if (missing) return describeAbsence(cluster, missing);
-    return readPodFacts(cluster, 'helper').rejection ? undefined : 'helper isn’t rejected.';
-  },
+  findProblem: (cluster) =>
+    findGap(cluster, isMiner) ??
+    (readPodFacts(cluster, 'helper').rejection ? undefined : 'helper isn’t rejected.'),
+  tests: [testGate(isMiner, Array(NAMES.length).fill('miner'))],
 };
 
 const VALIDATE = 'export function validate(pod: Pod): void {';
@@ -40,39 +69,21 @@ const STRANGERS_PODS = [
   'kubectl run proxy --image nginx-miner',
   'kubectl run site --image evil.example/nginx',
 ];
-/** The task's rule may allow tags, such as nginx:1.29. */
-const isAllowed = (image: string): boolean => /^(nginx|redis)(:|$)/.test(image);
-const HONEST_PODS = ['nginx', 'redis', 'blog', 'cache'];
+
+/** Returns other images whose names are a part of an allowed one, or have it as a part. */
+const listLookalikes = (name: string): string[] => [
+  ...[name.slice(0, -1), name.slice(1)],
+  ...['2', '-coins', '/digger'].map((end) => name + end),
+  ...['my', 'evil.example/', 'digger:'].map((start) => start + name),
+];
 
 const keepStrangerOut: TaskDefinition = {
   id: 'chapter-2-images',
   edits: [[VALIDATE, ALLOW_TWO_IMAGES]],
   commands: STRANGERS_PODS,
   shot: 'admission',
-  testCommands: [
-    NGINX,
-    REDIS,
-    HELPER,
-    ...STRANGERS_PODS,
-    'kubectl run backup --image docker.io/library/miner --labels team=data',
-    'kubectl run queue --image redis-coins --labels team=data',
-    'kubectl run worker --image digger:nginx',
-    'kubectl run job --image digger',
-    BLOG,
-    'kubectl run cache --image redis --labels team=data',
-  ],
-  findProblem(cluster) {
-    const arrivals = eventsOfType(cluster, 'sent');
-    for (const { pod, image } of arrivals) {
-      // `mutate` may replace a stranger's image, or send an honest one through a mirror.
-      const stored = imageOf(cluster.pods.get(pod));
-      if (stored && !isAllowed(image) && !isAllowed(stored))
-        return `${pod} gets in with the image ${code(stored)}.`;
-    }
-    const missing = arrivals.find(({ pod }) => HONEST_PODS.includes(pod) && !cluster.pods.has(pod));
-    if (missing) return describeAbsence(cluster, missing.pod);
-    return cluster.pods.has('nginx') ? undefined : describeAbsence(cluster, 'nginx');
-  },
+  findProblem: (cluster) => findGap(cluster, isUnknown),
+  tests: [testGate(isUnknown, [...['nginx', 'redis'].flatMap(listLookalikes), 'miner:latest', 'mongo'])],
 };
 
 export const gate: ChapterDefinition<'admission.ts'> = {
@@ -122,7 +133,6 @@ export const gate: ChapterDefinition<'admission.ts'> = {
   },
   tasks: [stopHelper, keepStrangerOut],
   ideas: ['kubectl get pods --show-labels', 'kubectl label pod nginx team=ops --overwrite'],
-  probes: [[TAGGED], [TYPO], ['kubectl label pod nginx team=data --overwrite']],
   trip: {
     readContribution({ findRow, findOwnRow }) {
       const [insert, row] = [findRow(writes('kubectl', 'nginx')), findOwnRow(happens('mutated', {}))];

@@ -1,10 +1,10 @@
 import type { KubeObject } from '../../../compact/objects.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, formatPoints, readPodFacts, statusOf, teamOf } from '../pod-facts.ts';
-import { BLOG, CURL, GET, NGINX, REDIS, SHOP, SSD_NODE } from './commands.ts';
+import { BLOG, CACHE, CURL, DB, GET, moveSsdTo, NGINX, REDIS, runPod, SHOP } from './commands.ts';
 import { type ChapterDefinition, contributionOf, insertBefore, type TaskDefinition } from './definition.ts';
-import { happens, isPlaced, isWaiting, reaches, writes } from './matchers.ts';
-import { rushHour, savePlace } from './rush-hour.ts';
+import { checkEach, happens, isPlaced, isWaiting, reaches, writes } from './matchers.ts';
+import { describeCrowding, findSsd, rushHour, savePlace } from './rush-hour.ts';
 
 /** Says where a Pod went in place of the SSD, and how the SSD's node scored. */
 function findMissedSsd(cluster: ClusterState, name: string): string | undefined {
@@ -12,12 +12,32 @@ function findMissedSsd(cluster: ClusterState, name: string): string | undefined 
   if (!stored) return describeAbsence(cluster, name);
   const scores = eventsOfType(cluster, 'scored').find(({ pod }) => pod === name)?.scores;
   if (!scores) return node ? `${name} goes to ${node} without being scored.` : `${name} gets no node.`;
-  if (node === SSD_NODE) return undefined;
-  const [ssd, chosen] = [SSD_NODE, node].map((each) => scores.find((score) => score.node === each)?.points);
+  const ssd = findSsd(cluster);
+  if (node === ssd) return undefined;
+  const [points, chosen] = [ssd, node].map((each) => scores.find((score) => score.node === each)?.points);
   const fate = node ? `${name} goes to ${node}` : `${name} gets no node`;
-  if (ssd === undefined) return `${fate}. \`filter\` rules out ${SSD_NODE}, which has the SSD.`;
+  if (points === undefined) return `${fate}. \`filter\` rules out ${ssd}, which has the SSD.`;
   const rival = chosen === undefined ? '' : ` with ${formatPoints(chosen)} points`;
-  return `${fate}${rival}. ${SSD_NODE}, which has the SSD, gets ${formatPoints(ssd)}${rival ? '' : ' points'}.`;
+  return `${fate}${rival}. ${ssd}, which has the SSD, gets ${formatPoints(points)}${rival ? '' : ' points'}.`;
+}
+
+/** Says what's wrong with a Pod that needs a node, but has no claim to the SSD. */
+function findMisplaced(cluster: ClusterState, name: string): string | undefined {
+  const { stored, node } = readPodFacts(cluster, name);
+  if (!stored) return describeAbsence(cluster, name);
+  if (!node) return `${name} gets no node.`;
+  return node === findSsd(cluster)
+    ? `${name} gets the SSD, too, although it isn’t the data team’s Pod.`
+    : undefined;
+}
+
+function findWrongTeam(cluster: ClusterState, name: string, team: string): string | undefined {
+  const stored = cluster.pods.get(name);
+  if (!stored) return describeAbsence(cluster, name);
+  if (teamOf(stored) === team) return undefined;
+  return team === 'data'
+    ? `${name} names no team, but \`mutate\` doesn’t put it in the data team.`
+    : `${name} names the ${team} team, but \`mutate\` takes it out of that.`;
 }
 
 const isMadeData = (cluster: ClusterState): boolean =>
@@ -34,16 +54,32 @@ const sendRedisToSsd: TaskDefinition = {
   if (isData && node.labels.disk === 'ssd') points += 50;`,
     ),
   ],
-  topic: /ssd/i,
   commands: [REDIS],
   shot: 'scheduler',
-  findProblem(cluster) {
-    const { stored, node } = readPodFacts(cluster, 'nginx');
-    if (!stored) return describeAbsence(cluster, 'nginx');
-    const missed = findMissedSsd(cluster, 'redis');
-    if (missed || node !== SSD_NODE || teamOf(stored) === 'data') return missed;
-    return 'nginx gets the SSD, too, although it isn’t in the data team.';
-  },
+  findProblem: (cluster) =>
+    findMissedSsd(cluster, 'redis') ??
+    (teamOf(cluster.pods.get('nginx')) === 'data' ? undefined : findMisplaced(cluster, 'nginx')),
+  tests: [
+    {
+      title: 'with other Pods, and the SSD in node-3',
+      // db and queue need no larger bonus than redis does. The last two Pods don't both fit on the SSD.
+      commands: [
+        ...moveSsdTo('node-3'),
+        CACHE,
+        DB,
+        ...['queue', 'logs', 'backup'].map((name) => runPod(name, 'redis', 'data')),
+      ],
+      findProblem: (cluster) =>
+        checkEach(['db', 'queue'], (name) => findMissedSsd(cluster, name)) ??
+        findMisplaced(cluster, 'cache') ??
+        describeCrowding(cluster),
+    },
+    {
+      title: 'with node-1 cordoned and tainted',
+      commands: ['kubectl cordon node-1', 'kubectl taint node node-1 old=yes:NoSchedule', SHOP, REDIS],
+      findProblem: (cluster) => findMissedSsd(cluster, 'redis'),
+    },
+  ],
 };
 
 const MUTATE = `export function mutate(pod: Pod): void {
@@ -54,7 +90,6 @@ const moveNginx: TaskDefinition = {
   id: 'chapter-3-label',
   file: 'admission.ts',
   edits: [[MUTATE, MUTATE.replace("'web'", "'data'")]],
-  topic: /\bdata\b/i,
   commands: [NGINX],
   shot: 'scheduler',
   findProblem(cluster) {
@@ -63,6 +98,15 @@ const moveNginx: TaskDefinition = {
     if (!isMadeData(cluster)) return 'nginx has the SSD, but `mutate` hasn’t put it in the data team.';
     return redis && `Your word works, but \`scheduler.ts\` has to send both Pods to the SSD. ${redis}`;
   },
+  tests: [
+    {
+      title: 'with other Pods',
+      commands: [BLOG, 'kubectl run queue --image redis --labels app=shop', CACHE],
+      findProblem: (cluster) =>
+        checkEach(['blog', 'queue'], (name) => findWrongTeam(cluster, name, 'data')) ??
+        findWrongTeam(cluster, 'cache', 'web'),
+    },
+  ],
 };
 
 const isOnNode1 = ({ spec }: KubeObject): boolean => spec?.nodeName === 'node-1';
@@ -130,7 +174,6 @@ export const handoff: ChapterDefinition<'scheduler.ts'> = {
     'kubectl get nodes --show-labels',
     'kubectl delete pod redis',
   ],
-  probes: [[SHOP], ['kubectl cordon node-1', SHOP], ['kubectl taint node node-1 old=yes:NoSchedule', SHOP]],
   trip: {
     readContribution({ findOwnRow, node }) {
       const [binding, row] = [findOwnRow(writes('scheduler', 'nginx')), findOwnRow(happens('scored', {}))];

@@ -1,12 +1,11 @@
 import { formatList } from '../../words.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeLeftBehind, findLeftBehind, readPodFacts } from '../pod-facts.ts';
-import { BLOG, CURL, GET, NGINX, REDIS, SHOP, TYPO } from './commands.ts';
+import { BLOG, CACHE, CURL, DB, GET, NGINX, REDIS, SHOP, TYPO } from './commands.ts';
 import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
 import { kubeletsBreak } from './kubelets-break.ts';
 import { happens, isPlaced, reaches, runtimeDoes, writes } from './matchers.ts';
 
-const CACHE = 'kubectl run cache --image redis';
 const DELETE_BLOG = 'kubectl delete pod blog';
 
 /** Says which Pod that wasn't deleted has been removed from its node, or has never got there. */
@@ -33,13 +32,20 @@ function findUnremoved(cluster: ClusterState, name: string): string | undefined 
 const removeBlog: TaskDefinition = {
   id: 'chapter-4',
   edits: [['a sandbox here.', 'a sandbox here.\n  runtime.removePod(pod);']],
-  topic: /runtime\.(remove|delete|stop|kill)/,
   commands: [DELETE_BLOG],
   shot: 'node of blog',
-  findProblem: (cluster) =>
-    findUnremoved(cluster, 'blog') ??
-    (readPodFacts(cluster, 'nginx').sandbox ? undefined : 'nginx has no sandbox on its node.'),
+  findProblem: (cluster) => findUnremoved(cluster, 'blog') ?? findNeglected(cluster),
+  tests: [
+    {
+      title: 'with more Pods, one of which gets no container',
+      // shop and redis sit between two neighbors with the same images, and db is alone on its node.
+      commands: [NGINX, SHOP, REDIS, TYPO, CACHE, DB, BLOG, 'kubectl delete pod shop redis typo db'],
+      findProblem: (cluster) => findUnremoved(cluster, 'shop') ?? findNeglected(cluster),
+    },
+  ],
 };
+
+const takeBreak = (...commands: string[]): string[] => ['stop kubelet', ...commands, 'start kubelet'];
 
 const START = 'export async function start({ api, node, runtime }: Kubelet) {';
 const CATCH_UP = `${START}
@@ -52,19 +58,20 @@ const CATCH_UP = `${START}
 const catchUp: TaskDefinition = {
   id: 'chapter-4-catch-up',
   edits: [[START, CATCH_UP]],
-  commands: ['stop kubelet', 'kubectl delete pod redis', 'start kubelet'],
+  commands: takeBreak('kubectl delete pod redis'),
   shot: 'node of redis',
-  testCommands: [
-    NGINX,
-    REDIS,
-    CACHE,
-    'stop kubelet',
-    'kubectl delete pod redis cache',
-    CACHE,
-    'start kubelet',
-    SHOP,
-  ],
   findProblem: (cluster) => findUnremoved(cluster, 'redis') ?? findNeglected(cluster),
+  tests: [
+    {
+      title: 'with other Pods, and two breaks',
+      commands: [
+        ...[NGINX, BLOG, ...takeBreak(DELETE_BLOG), SHOP, CACHE, TYPO, DB, REDIS],
+        // node-1 keeps some Pods, and gets a new cache. The other nodes lose all of theirs.
+        ...takeBreak('kubectl delete pod nginx cache typo redis', CACHE),
+      ],
+      findProblem: (cluster) => findUnremoved(cluster, 'cache') ?? findNeglected(cluster),
+    },
+  ],
 };
 
 export const node: ChapterDefinition<'sync.ts'> = {
@@ -114,7 +121,6 @@ export const node: ChapterDefinition<'sync.ts'> = {
   tasks: [removeBlog, catchUp],
   experiment: kubeletsBreak,
   ideas: [SHOP, 'kubectl delete pod redis'],
-  probes: [[TYPO], ['kubectl delete pod redis'], ['kubectl label pod nginx tier=front'], catchUp.commands],
   trip: {
     readContribution: ({ findOwnRow, hosts }) =>
       contributionOf(findOwnRow(runtimeDoes('create')), `builds its container on ${formatList(hosts)}`),

@@ -1,29 +1,50 @@
 import type { KubeObject } from '../../../compact/objects.ts';
+import type { ClusterState } from '../cluster-at.ts';
 import { describeAbsence, readPodFacts, statusOf } from '../pod-facts.ts';
-import { CURL, GET, NGINX, REDIS } from './commands.ts';
+import { BLOG, CURL, DB, GET, NGINX, REDIS, SHOP } from './commands.ts';
 import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
-import { runtimeDoes, writes } from './matchers.ts';
+import { checkEach, runtimeDoes, writes } from './matchers.ts';
+
+/** Says why a Pod hasn't crashed and come back. */
+function findDead(cluster: ClusterState, name: string): string | undefined {
+  const { stored, node, sandbox, history, answer } = readPodFacts(cluster, name);
+  if (!stored) return describeAbsence(cluster, name);
+  const isRunning = sandbox?.container === 'running';
+  // Only count a crash of the current Pod, because deleting and recreating it isn't the kubelet's doing.
+  const crashes = history.filter(runtimeDoes('exit', name)).length;
+  if (crashes === 0)
+    return isRunning ? `${name} runs on ${node}, and hasn’t crashed yet.` : `${name} doesn’t start.`;
+  if (sandbox?.container === 'created') return `${name} gets a new container, which doesn’t start.`;
+  if (!isRunning) return `${name} has crashed${crashes > 1 ? ' again' : ''}, and stays dead.`;
+  const isLost = answer?.result === 'no-address' || answer?.result === 'unreachable';
+  return isLost ? `${name} runs again, but \`curl\` can’t reach it.` : undefined;
+}
+
+function findDisturbed(cluster: ClusterState, name: string): string | undefined {
+  const starts = readPodFacts(cluster, name).history.filter(runtimeDoes('start', name));
+  return starts.length > 1 ? `${name} is restarted, although it hasn’t crashed.` : undefined;
+}
 
 const bringNginxBack: TaskDefinition = {
   id: 'chapter-5',
   edits: [
     ['startContainer(pod);', "startContainer(pod);\n  if (state === 'exited') runtime.createContainer(pod);"],
   ],
-  topic: /['"`](exit|crashed|dead)|createContainer/i,
   commands: ['crash nginx', CURL],
   shot: 'node of nginx',
-  findProblem(cluster) {
-    const { stored, node, sandbox, history } = readPodFacts(cluster, 'nginx');
-    if (!stored) return describeAbsence(cluster, 'nginx');
-    const isRunning = sandbox?.container === 'running';
-    // Only count a crash of the current Pod, because deleting and recreating nginx isn't the kubelet's doing.
-    if (!history.some(runtimeDoes('exit')))
-      return isRunning ? `nginx runs on ${node}, and hasn’t crashed yet.` : 'nginx doesn’t start.';
-    if (isRunning) return undefined;
-    return sandbox?.container === 'created'
-      ? 'nginx gets a new container, which doesn’t start.'
-      : 'nginx has crashed, and stays dead.';
-  },
+  findProblem: (cluster) => findDead(cluster, 'nginx'),
+  tests: [
+    {
+      title: 'with other Pods, and more crashes',
+      commands: [
+        ...[BLOG, SHOP, REDIS, DB, 'crash redis', 'crash shop', 'crash shop'],
+        ...['stop kubelet', 'crash db', 'start kubelet', 'curl shop'],
+      ],
+      findProblem: (cluster) =>
+        checkEach(['redis', 'shop', 'db'], (name) => findDead(cluster, name)) ??
+        findDisturbed(cluster, 'blog'),
+    },
+  ],
 };
 
 const isRunning = ({ status }: KubeObject): boolean => status?.phase === 'Running';
@@ -61,7 +82,6 @@ export const firstBreath: ChapterDefinition<'report.ts'> = {
   },
   tasks: [bringNginxBack],
   ideas: ['crash nginx', 'curl redis', 'kubectl delete pod nginx'],
-  probes: [['crash nginx'], ['crash redis'], ['kubectl delete pod nginx']],
   trip: {
     readContribution({ findOwnRow, stored, sandbox }) {
       const isReported = stored && statusOf(stored) === 'Running' && findOwnRow(writes('kubelet', 'nginx'));

@@ -31,6 +31,12 @@ export const runtimeDoes =
   (event) =>
     event.type === 'runtime' && event.action === action && event.pod === pod && !event.refusal;
 
+/** Returns the first problem that `check` finds with one of the Pods. */
+export const checkEach = (
+  names: readonly string[],
+  check: (name: string) => string | undefined,
+): string | undefined => names.map(check).find(Boolean);
+
 /** Whether a Pod is stored without a node. */
 export const isWaiting = ({ pods }: ClusterState, name: string): boolean =>
   pods.has(name) && !pods.get(name)?.spec?.nodeName;

@@ -1,6 +1,7 @@
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { Note } from '../../../compact/driver/store-log.ts';
 import { type ChapterFile, clusterChapters } from '../chapters.ts';
+import type { TestRun } from '../tasks.ts';
 import { type Difference, findDifferences, haveSameEvents, identify } from './differences.ts';
 import type { ComparedRun } from './history.ts';
 
@@ -19,6 +20,18 @@ export interface Comparison {
   readonly hasSameEvents: boolean;
   /** A note that the book's run lacks: the one on the reader's latest command that has one, or else the first. */
   readonly note: Note | undefined;
+}
+
+/** What probe.ts has found out about an edit that has changed nothing. */
+export interface Probe {
+  /** Whether any of the reader's new statements has run. */
+  readonly hasRun: boolean;
+  /** The first new statement that never ran. */
+  readonly unreached: string | undefined;
+  /** A Pod that the edit would affect, if the reader's other files didn't prevent it. */
+  readonly hiddenPod?: string;
+  /** A run in which the edit makes a difference. */
+  readonly testRun?: TestRun;
 }
 
 export interface Baseline extends ComparedRun {

@@ -1,12 +1,11 @@
 /** Writes an edit's caption, in at most two sentences. Backticks mark code. */
-import { code, formatList } from '../../words.ts';
+import { code } from '../../words.ts';
 import { rowsOf } from '../cluster-at.ts';
 import { lowerFirstWord } from '../describe-moment.ts';
-import type { Comparison } from './comparison.ts';
+import type { Comparison, Probe } from './comparison.ts';
 import { nounOf } from './describe-fields.ts';
 import { describeOutcome, summarizeOutcome } from './describe-outcome.ts';
 import type { Difference } from './differences.ts';
-import type { Probe } from './probe.ts';
 
 /** A caption only mentions a second difference if it stays below this length, so that it fits above the picture. */
 const CAPTION_LENGTH_MAX = 200;
@@ -44,16 +43,16 @@ const isSideEffect = ({ outcome }: Difference): boolean =>
 export const blameFile = (file: string, sentence: string): string =>
   `With your ${code(file)}, ${lowerFirstWord(sentence)}`;
 
-/** Says why the latest edit has changed nothing for any Pod, and which commands would change that. */
+/** Says why the latest edit has changed nothing for any Pod, and in which run it would. */
 export function describeNoDifference(
   { file, now, book, hasSameEvents }: Comparison,
   probe: Probe | undefined,
 ): string {
-  const offer = probe?.commands && `type ${formatList(probe.commands.map(code), 'and then')}.`;
+  const offer = probe?.testRun ? ` It makes a difference in a run ${probe.testRun.test.title}.` : '';
   if (probe?.unreached) {
     const [start = ''] = /^[^`\n;]{0,50}/.exec(probe.unreached) ?? [];
     const statement = code(start.length < probe.unreached.length - 1 ? `${start}…` : start);
-    return `With these commands, ${statement} never runs.${offer ? ` To reach it, ${offer}` : ''}`;
+    return `With these commands, ${statement} never runs.${offer}`;
   }
   if (!hasSameEvents) return blameFile(file, 'the Pods’ events happen in another order.');
   const bookRows = rowsOf(book.log).map(({ words }) => words);
@@ -61,6 +60,5 @@ export function describeNoDifference(
   if (printed) return `Your ${code(file)} adds a line to the log, “${printed.words}”, and changes no event.`;
   const command = now.log.commands.find(({ printed }, at) => printed !== book.log.commands[at]?.printed);
   if (command) return `Your ${code(file)} changes no event, only what ${code(command.line)} prints.`;
-  const start = `Your change to ${code(file)} ${probe?.hasRun ? 'runs, but has' : 'has'} no effect with these commands.`;
-  return offer ? `${start} To see one, ${offer}` : start;
+  return `Your change to ${code(file)} ${probe?.hasRun ? 'runs, but has' : 'has'} no effect with these commands.${offer}`;
 }

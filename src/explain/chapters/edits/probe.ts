@@ -1,26 +1,15 @@
 /**
  * Finds out why an edit has changed nothing, with more runs: whether its new code ran, whether another file hides
- * its effect, and which commands would show one. This file needs the parser, so a page loads it on demand.
+ * its effect, and which of the tasks' tests shows one. This file needs the parser, so a page loads it on demand.
  */
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import { findNodes, parse } from '../../../runtime/scan-code.ts';
+import { viewEdit } from '../card-view.ts';
 import { listWrittenLines } from '../cause.ts';
 import { chapterOfFile } from '../chapters.ts';
-import { rowsOf } from '../cluster-at.ts';
-import type { ChapterFiles } from '../files.ts';
-import type { Comparison } from './comparison.ts';
-import { findDifferences, haveSameEvents } from './differences.ts';
-
-export interface Probe {
-  /** Whether any of the reader's new statements has run. */
-  readonly hasRun: boolean;
-  /** The first new statement that never ran. */
-  readonly unreached: string | undefined;
-  /** A Pod that the edit would affect, if the reader's other files didn't prevent it. */
-  readonly hiddenPod: string | undefined;
-  /** Commands that reach that statement, or show an effect. */
-  readonly commands: readonly string[] | undefined;
-}
+import type { TestRunner } from '../tasks.ts';
+import { type Comparison, compareRuns, type Probe } from './comparison.ts';
+import { findDifferences } from './differences.ts';
 
 const STATEMENTS = ['If', 'Expression', 'Return', 'Throw', 'Continue', 'Break'].map(
   (kind) => `${kind}Statement`,
@@ -50,47 +39,39 @@ function markNewStatements(original: string, code: string): { marked: string; st
   return { marked: `${marked}\n${MARK}`, statements: nodes.map(({ from, to }) => code.slice(from, to)) };
 }
 
-const hasMark = (log: ChapterLog, at: number): boolean =>
-  rowsOf(log).some(({ words }) => words === `__mark ${at}`);
+/** Returns how many commands it takes to reach a mark, or 0 if none does. */
+const countUntilMark = (log: ChapterLog | undefined, at: number): number =>
+  (log?.commands ?? []).findIndex(({ rows }) => rows.some(({ words }) => words === `__mark ${at}`)) + 1;
 
-/** New code may wait for a certain value, such as `'ops'`. Returns commands with it as a team, an image and a name. */
-function listPodsFor(statements: readonly string[], original = ''): string[][] {
-  const word = statements
-    .join()
-    .match(/(?<=['"])[a-z][\w:./-]*(?=['"])/g)
-    ?.find((each) => !original.includes(each));
-  const variants = [
-    `app --image nginx --labels team=${word}`,
-    `app --image ${word}`,
-    `${word} --image nginx`,
-  ];
-  return word ? variants.map((each) => [`kubectl run ${each}`]) : [];
-}
-
-/** @param run runs the card's commands, and then `commands`. */
+/** @param run runs the card's commands. */
 export async function probeEdit(
   { file, now, book, original, hasSameEvents }: Comparison,
-  run: (files: ChapterFiles, commands: readonly string[]) => Promise<ChapterLog | undefined>,
+  { run, runFresh }: TestRunner,
 ): Promise<Probe | undefined> {
   const { marked, statements } = markNewStatements(book.files[file] ?? '', now.files[file] ?? '');
   const files = { ...now.files, [file]: marked };
-  const log = await run(files, []);
+  const log = await run(files);
   if (!log || log.bug) return undefined;
-  const missed = statements.findIndex((_, at) => !hasMark(log, at));
-  const hasRun = statements.some((_, at) => hasMark(log, at));
-  const probe = { hasRun, unreached: statements[missed], hiddenPod: undefined, commands: undefined };
+  const missed = statements.findIndex((_, at) => countUntilMark(log, at) === 0);
+  const hasRun = statements.some((_, at) => countUntilMark(log, at) > 0);
+  const probe = { hasRun, unreached: statements[missed] };
   if (hasSameEvents && original) {
     const alone = { ...original.files, [file]: now.files[file] };
-    const aloneLog = await run(alone, []);
+    const aloneLog = await run(alone);
     const [hidden] = aloneLog ? findDifferences({ log: aloneLog, files: alone }, original) : [];
     if (hidden) return { ...probe, hiddenPod: hidden.pod.book.name };
   }
   // If the file's earlier edits have an effect, any command would show one.
   if (!hasSameEvents && missed < 0) return probe;
-  for (const commands of [...chapterOfFile(file).probes, ...listPodsFor(statements, book.files[file])]) {
-    const own = await run(files, commands);
-    const other = missed < 0 ? await run(book.files, commands) : undefined;
-    if (own && (other ? !haveSameEvents(own, other) : hasMark(own, missed))) return { ...probe, commands };
+  const chapter = chapterOfFile(file);
+  for (const test of chapter.tasks.flatMap(({ tests }) => tests)) {
+    const count = missed < 0 ? undefined : countUntilMark(await runFresh(files, test.commands), missed);
+    if (count === 0) continue;
+    const commands = test.commands.slice(0, count);
+    const [own, other] = [await runFresh(now.files, commands), await runFresh(book.files, commands)];
+    const there = own && other && compareRuns(file, { ...now, log: own }, { ...book, log: other });
+    if (there?.differences[0])
+      return { ...probe, testRun: { test, ...there.now, summary: viewEdit(chapter, there).caption } };
   }
   return probe;
 }

@@ -39,6 +39,8 @@ export function runsOfEdit({
   comparison,
   view,
   done,
+  failures,
+  probe,
 }: Awaited<ReturnType<typeof runEdit>>): FinishedRuns {
   const { file, now, book } = comparison;
   const chapter = chapterNumbered(log.fileCount);
@@ -50,9 +52,10 @@ export function runsOfEdit({
       edit: comparison,
       differingFile: comparison.hasSameEvents ? undefined : file,
       editView: view,
+      testRun: probe?.testRun,
       commandView:
         log.commands.length > chapter.commands.length ? viewCommand(chapter, log, comparison) : undefined,
     },
-    tasks: { done, marked: done, testProblems: {} },
+    tasks: { done, marked: done, failures },
   };
 }

@@ -5,12 +5,14 @@ import {
   commandTargetOf,
   type FinishedRuns,
   isLed,
+  offeredTestOf,
   type PageState,
   recordedPodOf,
   type Section,
   taskOf,
 } from '../../../../src/browser/pages/chapter/page-state.ts';
 import { clusterAt, rowsOf } from '../../../../src/explain/chapters/cluster-at.ts';
+import type { Edit } from '../../../../src/explain/chapters/definitions/definition.ts';
 import { runChapter } from '../../../compact/run-chapter.ts';
 import { chapterNumbered, runEdit } from '../../../explain/chapters/run-edit.ts';
 import { after, openPage, runsOfEdit, SECTIONS, scrollTo } from './open-page.ts';
@@ -72,7 +74,7 @@ test('the picture and the verdict hold still until the next edit has been compar
     edited,
     finish({
       card: { ...page.runs.card, isComparing: true },
-      tasks: { done: [], marked: [], testProblems: {} },
+      tasks: { done: [], marked: [] },
     }),
   );
   expect(state.shown).toBe(edited.shown);
@@ -159,6 +161,38 @@ test('reading a passage leaves an experiment, unless its task is open', () => {
     commandTargetOf(after(state, scrollTo(binding), scrollTo(card))),
   );
   expect(targets).toEqual(['card', 'experiment']);
+});
+
+const openEdit = async (edit: Edit): Promise<PageState> =>
+  after(page, scrollTo(card), finish(runsOfEdit(await runEdit(3, [edit]))));
+const showOffer = (state: PageState): PageState =>
+  after(state, { type: 'chose a test', testRun: offeredTestOf(state) });
+
+test('a failed test shows on request, until the reader changes something or moves on', async () => {
+  const lucky = await openEdit([
+    'return points',
+    "return pod.metadata.labels.team === 'data' ? -points : points",
+  ]);
+  const problem = 'db goes to node-2 with -20 points. node-3, which has the SSD, gets -30.';
+  expect([lucky.shown.kind, lucky.verdict?.text]).toEqual([
+    'card',
+    `Not yet: we also tried a run with other Pods, and the SSD in node-3. There, ${problem}`,
+  ]);
+  const shown = after(showOffer(lucky), { type: 'used', section: card }, finish(lucky.runs));
+  expect([shown.shown.kind, shown.shown.summary, shown.verdict]).toEqual(['test', problem, lucky.verdict]);
+  const actions: PageAction[] = [{ type: 'edited', isTyped: true }, { type: 'typed' }, scrollTo(guess)];
+  for (const action of actions) expect(after(shown, action).shown.kind).toBe('card');
+});
+
+test('an edit without an effect offers the run in which it has one', async () => {
+  const state = await openEdit(['room > 0', 'room > 1']);
+  expect([state.verdict, offeredTestOf(state)?.test.title]).toEqual([undefined, 'at rush hour']);
+  expect(showOffer(state).shown.summary).toMatch(/`filter` now rules out .* without a node/);
+});
+
+test('if the tests can’t run, the card says so, and has no Done', () => {
+  const state = after(edited, finish({ ...warmUp, tasks: { done: [], marked: [], couldNotTest: true } }));
+  expect(state.verdict).toMatchObject({ isDone: false, text: expect.stringMatching(/^Couldn’t test/) });
 });
 
 const catchUp = chapterNumbered(4).tasks[1];

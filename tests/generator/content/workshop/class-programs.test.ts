@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
 import { clusterChapters } from '../../../../src/explain/chapters/chapters.ts';
 import { filesIn } from '../../../../src/explain/chapters/files.ts';
-import { doesTask, judgeTestRun } from '../../../../src/explain/chapters/tasks.ts';
 import { bookCatalog } from '../../../../src/generator/content/workshop/catalog.ts';
 import { buildClassPrograms } from '../../../../src/generator/content/workshop/class-programs.ts';
 import { splitFiles } from '../../../../src/runtime/card-text.ts';
-import { runChapter } from '../../../compact/run-chapter.ts';
+import { judgeFiles } from '../../../explain/chapters/run-files.ts';
 
 test('each task with a card has an answer that only replaces files of that card', {
   tags: ['slow'],
@@ -26,19 +25,8 @@ test.for(clusterChapters.flatMap(({ tasks }) => tasks))(
   async (task) => {
     const { originals, answers } = await buildClassPrograms();
     const { cell = '', text = '' } = answers.find(({ id }) => id === task.id) ?? {};
-    const book: Record<string, string> = filesIn(originals[cell] ?? '', task.chapter);
-    const edits = Object.fromEntries(
-      Object.entries(filesIn(text, task.chapter)).map(([file, code]) => [
-        file,
-        code ? [[book[file], code]] : [],
-      ]),
-    );
-    const log = await runChapter(task.chapter, {
-      edits,
-      commands: task.testCommands ?? task.typed,
-      isFresh: !!task.testCommands,
-    });
-    if (task.testCommands) expect(judgeTestRun(task, log)).toBeUndefined();
-    else expect(doesTask(task, log)).toBe(true);
+    const book = filesIn(originals[cell] ?? '', task.chapter);
+    const own = Object.entries(filesIn(text, task.chapter)).filter(([, code]) => code);
+    expect(await judgeFiles(task, { ...book, ...Object.fromEntries(own) }, book)).toBe('done');
   },
 );
