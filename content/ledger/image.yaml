@@ -16,4 +16,4 @@ claims:
   denied:
     - { source: core/remotes/docker/resolver.go, function: dockerResolver.Resolve, project: containerd }
 waived:
-  direction: [It's three o'clock, The registry wants a password, To see which one works, Priya's Pod named, Add this to]
+  direction: [It's three o'clock, The registry wants a password, To see which one works, Of the other Secrets, Add this to]

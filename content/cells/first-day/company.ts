@@ -107,29 +107,30 @@ spec:
     expression: |-
       dyn(object.spec.containers) +
       object.spec.?initContainers.orValue([])
+  - name: users
+    expression: |-
+      // Each container's runAsUser. Without one, it's 0,
+      // or is left out if runAsNonRoot is set.
+      variables.containers.map(c,
+        c.?securityContext.?runAsUser
+          .or(object.spec.?securityContext.?runAsUser)
+          .orValue(c.?securityContext.?runAsNonRoot
+            .or(object.spec.?securityContext.?runAsNonRoot)
+            .orValue(false) ? -1 : 0)
+      ).filter(user, user >= 0)
   - name: labels
     expression: namespaceObject.metadata.labels
   validations:
   - message: This Pod breaks rule 1
     expression: |-
-      // No container may run as root, which is user 0.
-      variables.containers.all(c,
-        c.?securityContext.?runAsUser
-          .or(object.spec.?securityContext.?runAsUser)
-          .optMap(user, user != 0)
-          .or(c.?securityContext.?runAsNonRoot)
-          .or(object.spec.?securityContext.?runAsNonRoot)
-          .orValue(false))
+      // No container may run as root.
+      !variables.users.exists(user, user == 0)
   - message: This Pod breaks rule 2
     expression: |-
       // Each namespace has its own range of users.
-      variables.containers.all(c,
-        c.?securityContext.?runAsUser
-          .or(object.spec.?securityContext.?runAsUser)
-          .optMap(user,
-            user >= int(variables.labels['min-user']) &&
-            user <= int(variables.labels['max-user']))
-          .orValue(true))
+      !variables.users.exists(user,
+        user < int(variables.labels['min-user']) ||
+        user > int(variables.labels['max-user']))
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -132,7 +132,7 @@ class FileEditor {
       file: editedPath(cell.source).replace(/[^/]*$/, fileNameOf(cell.tabs.file)),
       // Start with the text at the time of the click, so that anything typed while loading can be undone.
       value: cell.editors.opening?.text ?? cell.tabs.openText.peek(),
-      beside: cell.source.driver ? cell.source.beside : undefined,
+      beside: cell.source.beside,
       label: `Editor for ${cell.tabs.file}`,
       // Defer the update. It may change folds or highlights, and an editor can't be modified inside its own
       // change event.
