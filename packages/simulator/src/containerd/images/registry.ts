@@ -231,7 +231,10 @@ function build(name: string, reference: ImageReference): BuiltImage {
     blobs.set(digest, text);
     return { mediaType: `application/vnd.oci.image.${type}`, digest, size };
   };
-  const known = catalog[repositoryOf(originalOf(reference))];
+  const original = originalOf(reference);
+  const known = catalog[repositoryOf(original)];
+  // A mirror's copy has the original's content, and so its digests. A renamed image is another build.
+  const source = reference.repository.endsWith(original.repository) ? formatReference(original) : name;
   const { layers: sizes, onlyWaits, ...rest } = known ?? unknownImage(reference);
   const version = rest.cmd?.[0] === 'nginx' ? [`NGINX_VERSION=${nginxVersion(reference.tag)}`] : [];
   const settings = { ...rest, env: [PATH, ...version] };
@@ -239,7 +242,7 @@ function build(name: string, reference: ImageReference): BuiltImage {
   // nginx's `stable` is built on the same base as `latest`.
   const base = version[0] && reference.tag === 'stable' ? 'latest' : reference.tag;
   const layers = sizes.map((size, at) =>
-    store('layer.v1.tar+gzip', size, [known && !at ? base : name, size]),
+    store('layer.v1.tar+gzip', size, [known && !at ? base : source, size]),
   );
   const configBytes = CONFIG_BYTES + CONFIG_LAYER_BYTES * layers.length;
   const config = store('config.v1+json', configBytes, { config: settings, rootfs: layers });
