@@ -29,6 +29,8 @@ claims:
     - { cell: steps/pleg.ts, whatIf: Probe the hanging nginx, holds: Last exit code }
     - { source: pkg/kubelet/prober/worker.go, function: worker.doProbe }
     - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go, function: kubeGenericRuntimeManager.computePodActions }
+  probe-back-off:
+    - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go, function: kubeGenericRuntimeManager.SyncPod and doBackOff }
   readiness:
     - { cell: evidence/probed.ts, holds: [1/1, 0/1] }
     - { ledger: c44 }

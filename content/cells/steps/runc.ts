@@ -4,7 +4,6 @@ const cluster = new Cluster();
 await cluster.kubectl('apply -f pod.yaml');
 await cluster.until({ pod: 'nginx', settled: true });
 await cluster.sleep('1500ms'); // A crash shows up by now.
-display(await cluster.kubectl('get pods'));
 
 // One process has two IDs. pgrep -o finds the oldest nginx.
 const name = await readInside('/proc/1/comm');
@@ -21,7 +20,9 @@ if (name) {
 }
 
 // If the container has ended, its log usually says why.
-if (!name) display(await cluster.kubectl('logs nginx'));
+if (!name)
+  display(await cluster.kubectl('logs nginx --tail 1'));
+display(await cluster.kubectl('get pods'));
 
 async function readInside(file: string): Promise<string> {
   const command = `exec nginx -- cat ${file}`;

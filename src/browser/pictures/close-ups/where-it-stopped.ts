@@ -12,7 +12,8 @@ const LOG_LINES = /^[EWI]\d{4} .*\n(?=.)/gm;
 export function describeWherePodStopped(run: Run, subject: string): string {
   const pods = podsOf(run);
   const pod = pods.includes(subject) ? subject : pods.length === 1 ? pods[0] : undefined;
-  const failed = ofKind(run.events, 'command.finished').findLast(({ data }) => data.exitCode !== 0);
+  // Later failures, such as "not found", usually follow from the first.
+  const failed = ofKind(run.events, 'command.finished').find(({ data }) => data.exitCode !== 0);
   const lacking = ofKind(run.events, 'credentials.missing').at(-1)?.data;
   // kubectl's own error is only "EOF", from its prompt for a username.
   if (lacking && pod === undefined)

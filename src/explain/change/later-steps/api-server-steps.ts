@@ -25,7 +25,7 @@ export function describeRejection(
     return undefined;
   return {
     title,
-    summary: `The API server rejects ${name} in this step.`,
+    summary: `The API server rejects ${name}, so it never reaches a node.`,
     isFailure: true,
     outlined: ['error', 'decision'],
     position: response.id,

@@ -99,7 +99,11 @@ export const solutions: Readonly<Record<string, readonly Solution[]>> = {
     { victim: 'pause', hostNetwork: true },
     codeSolution({}, ['image: nginx', 'image: nginx\n    - name: redis\n      image: redis']),
   ],
-  'cni-add': [{ image: 'nginx:typo' }, { image: 'nginx:typo', tool: 'ping -c 1' }],
+  'cni-add': [
+    { image: 'nginx:typo' },
+    { image: 'nginx:typo', tool: 'ping -c 1' },
+    codeSolution({}, ['  curl', '  ip route del 10.244.1.2\n  curl']),
+  ],
   'image-pull': [{ image: 'example.com/library/nginx' }, { image: 'nginx:stable', onNode: ['nginx:stable'] }],
   'create-container': [
     { command: ['echo'], args: ['hello'] },

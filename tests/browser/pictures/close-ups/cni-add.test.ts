@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/cni-add.tsx';
+import { codeSolution } from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
 test('by default, the Pod gets 10.244.1.2 on eth0, and nginx answers on port 80', async () => {
@@ -76,4 +77,16 @@ test.each([
 test('the last caption says why a request was refused', async () => {
   expect((await play(closeUp, { image: 'nginx:typo' })).caption).toContain('address without a container');
   expect((await play(closeUp, { image: 'redis' })).caption).toContain('nothing listens on port 80');
+});
+
+test.each([
+  ['ip route del 10.244.1.2/32', true, undefined],
+  ['ip route delete 10.244.1.2 dev $cable', true, undefined],
+  ['ip link set $cable down', false, 'That breaks the cable.'],
+  ['ip link del $cable', false, 'That breaks the cable.'],
+])('whether `%s` meets the third goal is %s', async (command, isMet, hint) => {
+  const played = await play(closeUp, codeSolution({}, ['  curl', `  ${command}\n  curl`]), 2);
+  expect(played.isGoalMet).toBe(isMet);
+  if (hint) expect(played.hint).toContain(hint);
+  else expect(played.caption).toContain('no route into the Pod’s cable');
 });

@@ -63,7 +63,14 @@ test.each([
   ['team/nginx', 'still asks docker.io'],
   ['example.com', 'still asks docker.io'],
   ['example.com/redis', 'but not nginx'],
+  ['example.com/nginx', 'Which folder'],
   ['example.com/nginx:typo', 'but the pull fails'],
 ])('the image %s gets a hint for the first goal', async (image, hint) => {
   expect((await play(closeUp, { image })).hint).toContain(hint);
+});
+
+test.each(['nginx', 'redis:7'])('another registry’s copy of %s has the same digest', async (image) => {
+  const { digest } = (await play(closeUp, { image })).facts;
+  expect(digest).toMatch(/^sha256:/);
+  expect((await play(closeUp, { image: `example.com/library/${image}` })).facts.digest).toBe(digest);
 });

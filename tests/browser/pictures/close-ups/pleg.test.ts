@@ -127,8 +127,15 @@ test('with args, no script is selected, and choosing “runs” removes them', a
 
 test('the last caption blames a wrong probe for replacing an nginx that answers', async () => {
   expect((await play(closeUp, codeSolution({ probe: true }, ['port: 80', 'port: 81']))).caption).toBe(
-    'nginx answers requests, but its liveness probe fails, so the kubelet replaces it.',
+    'nginx answers requests, but its liveness probe fails. The 10 s wait passed while it ran.',
   );
+});
+
+test('a probe that fails within 10 seconds shows the first back-off', async () => {
+  const quick = codeSolution({ probe: true }, ['port: 80', 'port: 81'], ['Seconds: 5', 'Seconds: 1']);
+  const { facts, caption } = await play(closeUp, quick);
+  expect(facts.lives.find(({ wait }) => wait)?.wait?.seconds).toBe(10);
+  expect(caption).toContain('so the kubelet replaces it.');
 });
 
 test.each([

@@ -45,8 +45,9 @@ test('the $PATH search finds nginx in /usr/sbin', async () => {
 });
 
 test('with a typo inside `sh -c`, runc succeeds, and the shell exits with 127', async () => {
-  const { facts } = await play(closeUp, { command: ['sh', '-c', 'ngnix'] });
+  const { caption, facts } = await play(closeUp, { command: ['sh', '-c', 'ngnix'] });
   expect([facts.failure, facts.exitCode]).toEqual([undefined, 127]);
+  expect(caption).toContain('127, for “not found”');
 });
 
 test('by default, the waiting runc process becomes nginx (PID 1) at the end of the animation', async () => {
@@ -65,7 +66,7 @@ test('if nginx crashes on startup, the output shows the Error status and its cau
   const { shown } = await runProgram(
     programOf(closeUp).replace('image: nginx', 'image: nginx\n      securityContext: { runAsUser: 1000 }'),
   );
-  expect(shown.join('\n')).toMatch(/0\/1 +Error.*Permission denied/s);
+  expect(shown.join('\n')).toMatch(/^[^\n]*Permission denied.*0\/1 +Error/s);
 });
 
 test('a container that outgrows its memory limit is drawn as OOMKilled, but another exit with 137 isn’t', async () => {

@@ -65,3 +65,15 @@ test.each([
 ])('a near miss of the third goal gets the hint “%s”', async (hint, change) => {
   expect((await play(closeUp, change, 2)).hint).toContain(hint);
 });
+
+const withCommand = (command: string) => (program: string) =>
+  program.replace('image: nginx', `image: nginx\n      command: ${command}`);
+
+test('if the API server refuses the Pod, the picture names the refusal, and not a later failure', async () => {
+  const { scene } = await play(closeUp, withCommand('[sleep, 3600]'));
+  expect(scene.stopped).toContain('cannot unmarshal number');
+});
+
+test('a process that never answers is named after its program', async () => {
+  expect((await play(closeUp, withCommand('[sleep, 1h]'))).text).toContain('sleep silent');
+});

@@ -22,7 +22,7 @@ test('the default program’s startup phases take as long as those of `kubectl r
 test('the picture ends with only the volume done, and shows how long each CRI request will take', async () => {
   const { stops, text, html } = await play(closeUp);
   expect(stops).toEqual(['Watch', 'Pod', 'Volumes', 'Requests']);
-  expect(text).toMatch(/RunPodSandbox \+229 ms .* StartContainer \+90 ms 341 ms on the node/);
+  expect(text).toMatch(/RunPodSandbox \+229 ms .* StartContainer \+90 ms 341 ms of 992 ms/);
   expect(/<svg viewBox="0 0 540 .*?<\/svg>/s.exec(html)?.[0].match(/data-tone="good"/g)).toHaveLength(1);
 });
 

@@ -45,7 +45,10 @@ export type Places = Readonly<Record<string, Place>>;
 /** The value of a place where the reader has written something that no control can show. */
 export const CUSTOM = 'custom';
 
-/** Turns off a place's highlight in the editor. Use it for a setting that has no control. */
+/**
+ * Turns off a place's highlight in the editor, which readers take to mean "edit here". Use it for a setting
+ * that has no control, or that the card's first task isn't about.
+ */
 export const unmarked = (place: Place): Place => ({
   ...place,
   find(text) {

@@ -59,6 +59,20 @@ export const closeUp: CloseUp<Facts> = {
           : undefined;
       },
     },
+    {
+      text: 'Keep the request from reaching your Pod, but leave its cable plugged in.',
+      idea: 'What else does a packet need? In the script, `ip` can delete things, as in `ip link del $cable`.',
+      needsCode: true,
+      isMet: ({ packet }) => packet?.outcome === 'lost' && packet.isPluggedIn && packet.missing !== 'cable',
+      finding: 'A cable isn’t enough, and kubectl doesn’t notice what’s missing.',
+      hint({ packet, cable }) {
+        if (!packet) return cable && 'Keep calling the Pod’s own address.';
+        if (packet.outcome === 'refused') return 'It was refused, so it still got there.';
+        return packet.outcome === 'lost'
+          ? 'That breaks the cable. How does the node know which cable to use?'
+          : undefined;
+      },
+    },
   ],
 };
 

@@ -19,8 +19,10 @@ const cachedImages: readonly ControlOption[] = [
   [['nginx:stable'], 'nginx:stable'],
 ];
 
-const isNginx = (name: Facts['name']): boolean =>
+const isNamedNginx = ({ name }: Facts): boolean =>
   name.some(({ role, text }) => role === 'name' && text === 'nginx');
+
+const isNginx = (facts: Facts): boolean => isNamedNginx(facts) && !facts.isMadeUp;
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/image-pull.ts',
@@ -55,15 +57,17 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Make the node download nginx from a registry other than Docker Hub.',
       idea: 'The server `example.com` has a copy, in the same folder.',
       needsCode: true,
-      isMet: ({ name, server, requests, error }) =>
-        isNginx(name) && !/(^|\.)docker\.io$/.test(server) && requests > 0 && !error,
+      isMet: (facts) =>
+        isNginx(facts) && !/(^|\.)docker\.io$/.test(facts.server) && facts.requests > 0 && !facts.error,
       finding: 'The name’s first part picks the server.',
-      hint({ name, server, error }) {
+      hint(facts) {
+        const { name, server, error } = facts;
+        if (server !== 'docker.io' && error) return 'That’s another registry, but the pull fails.';
         if (server !== 'docker.io')
-          return error
-            ? 'That’s another registry, but the pull fails.'
+          return isNamedNginx(facts)
+            ? 'That’s another registry, but not the copy. Which folder does nginx’s full name have?'
             : 'That’s another registry, but not nginx.';
-        return name.some(({ role, author }) => role !== 'name' && author === 'you') || !isNginx(name)
+        return name.some(({ role, author }) => role !== 'name' && author === 'you') || !isNginx(facts)
           ? 'containerd still asks docker.io. Which part of the full name says so?'
           : undefined;
       },
@@ -72,7 +76,7 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Start nginx without the node sending a single request to a registry.',
       idea: 'The default pull policy depends on the tag.',
       needsWorkingPods: true,
-      isMet: ({ name, requests, error }) => isNginx(name) && requests === 0 && !error,
+      isMet: (facts) => isNginx(facts) && facts.requests === 0 && !facts.error,
       finding: ({ policy }) => `With ${policy}, the node’s copy is enough.`,
       hint({ requests, policy, error }) {
         if (error) return undefined;

@@ -5,6 +5,6 @@ import { type Places, unmarked } from '../../places/place.ts';
 
 export const settings: Places = {
   image: unmarked(flag('run nginx', '--image')),
-  link: between('ip link set $cable ', '\n'),
+  link: unmarked(between('ip link set $cable ', '\n')),
   tool: unmarked(oneOf({ 'curl -sSI': 'curl -sSI', 'ping -c 1': 'ping -c 1' })),
 };

@@ -1,9 +1,9 @@
 /** Where step 19's controls write their values. */
 import { flag } from '../../places/command.ts';
 import { property } from '../../places/literal.ts';
-import type { Places } from '../../places/place.ts';
+import { type Places, unmarked } from '../../places/place.ts';
 
 export const settings: Places = {
   image: flag('run nginx', '--image'),
-  onNode: property('images: {', 'node-1'),
+  onNode: unmarked(property('images: {', 'node-1')),
 };

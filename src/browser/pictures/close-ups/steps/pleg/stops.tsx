@@ -126,11 +126,14 @@ function describeOutcome({
   const { exit, answers = [], probes = [] } = lives.at(-1) ?? {};
   const failedProbe = lives[0]?.exit?.failedProbe;
   const hasHung = lives[0]?.answers.slice(1).at(-1)?.works === false;
+  // The kubelet stops and replaces a container in one sync, so it times the back-off from the exit before.
+  const firstWait = lives.find(({ wait }) => wait)?.wait?.seconds ?? 0;
+  const skippedWait = firstWait > 10 && '. The 10 s wait passed while it ran.';
   if (failedProbe && isReplacedWhileAnswering({ lives }))
     return (
       <>
-        {container} answers requests, but its <Name tone="bad">{failedProbe} probe</Name> fails, so the
-        kubelet replaces it.
+        {container} answers requests, but its <Name tone="bad">{failedProbe} probe</Name> fails
+        {skippedWait || ', so the kubelet replaces it.'}
       </>
     );
   if (failedProbe && lives[1]?.exit && hasHung)
@@ -142,7 +145,7 @@ function describeOutcome({
   if (failedProbe && lives[1]?.exit)
     return (
       <>
-        The <Name tone="bad">{failedProbe} probe</Name> ends every container.
+        The <Name tone="bad">{failedProbe} probe</Name> ends every container{skippedWait || '.'}
       </>
     );
   if (lives.some(({ wait }) => wait)) {

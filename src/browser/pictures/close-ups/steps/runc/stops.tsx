@@ -64,7 +64,9 @@ export function stops(facts: Facts): Stop[] {
         <>
           runc create found {name}
           {facts.foundIn && ` in ${facts.foundIn}`}, so it starts.{' '}
-          {facts.isKilled ? 'Then the kubelet kills it.' : `It exits with ${exitCode}.`}
+          {facts.isKilled
+            ? 'Then the kubelet kills it.'
+            : `It exits with ${exitCode}${exitCode === NOT_FOUND ? ', for “not found”' : ''}.`}
         </>
       ),
       exitCode,

@@ -157,7 +157,7 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
         <Ball
           tone={hasEnded ? 'bad' : works ? 'good' : 'runtime'}
           radius={radius}
-          name={facts.pod}
+          name={facts.answers.some((answer) => answer.works) ? facts.pod : facts.program}
           note={hasEnded ? 'exited' : works ? undefined : 'silent'}
         />
       </At>

@@ -7,6 +7,7 @@ import { aboutPod, isCreation, nameOf, ofKind, type Run } from '../../../../../e
 import { podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { toneOfRole } from '../../../shapes/tone.ts';
+import { shortImageName } from '../node/image-name.ts';
 import {
   type Attempt,
   findAnswerChanges,
@@ -39,6 +40,8 @@ export interface Visit extends Attempt {
 
 export interface Facts {
   readonly pod: string;
+  /** The name of the program that the first container starts with. */
+  readonly program: string;
   /** The condition type of one of the Pod's `readinessGates`, preferring one that isn't met. */
   readonly gate: string | undefined;
   readonly versions: readonly PodStatusVersion[];
@@ -97,8 +100,11 @@ export function read(run: Run, key: string): Facts | undefined {
   const visits = readProxyRequests(truncateAtDeletion(run, key), key);
   const gates = (pod.spec.readinessGates ?? []).map(({ conditionType }) => conditionType);
   const gate = gates.find((type) => !versions.at(-1)?.conditions[type]) ?? gates[0];
+  const { command = [], args = [], image = '' } = pod.spec.containers[0] ?? {};
+  const [word] = [...command, ...args];
   return {
     pod: nameOf(key),
+    program: word && !word.startsWith('-') ? word.replace(/.*\//, '') : shortImageName(image),
     gate,
     versions: versions.filter(
       (_, index) => index < MAX_VERSIONS / 2 || index >= versions.length - MAX_VERSIONS / 2,

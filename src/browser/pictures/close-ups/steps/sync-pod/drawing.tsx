@@ -24,6 +24,7 @@ import { Checklist, LIST_HEIGHT, LIST_WIDTH } from './checklist.tsx';
 import { type Facts, firstIncompletePhase, hasLargeImage, isToken, needsOf } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
 import { descriptionAt, differingImageNameOf, formatOverflowNote, Parts } from './parts.tsx';
+import { totalMillis } from './phases.ts';
 import { formatMillis, stopNames } from './stops.tsx';
 
 interface Layout {
@@ -93,6 +94,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const current = needs.findLast(({ called }) => called > 0);
   const main = previewProgress > 0.5 && hasLargeImage(facts) ? 'image' : current?.name;
   const elapsed = needs.reduce((sum, { millis }) => sum + millis, 0);
+  const total = previewProgress > 0 ? `of ${formatMillis(totalMillis(facts.phases))}` : 'on the node';
   const isOver = current?.name === (firstIncompletePhase(facts) ?? 'process') && current.answered > 0;
   const isRejected = facts.rejection !== undefined && progress('Pod') > 0.7;
   const isFailed = isRejected || current?.isFailed === true;
@@ -191,7 +193,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
             color="var(--ink)"
             size={15}
             isBold
-          >{`${formatMillis(Math.round(elapsed))} on the node`}</Text>
+          >{`${formatMillis(Math.round(elapsed))} ${total}`}</Text>
         </At>
       )}
       {error && (
