@@ -106,10 +106,10 @@ test.for(mistakes)(
 );
 
 test.for([
-  ['score', 'export const plugin', 'const plugin', 5, /doesn't export `plugin`.*write `export`/s],
+  ['score', 'export const plugin', 'const plugin', 6, /doesn't export `plugin`.*write `export`/s],
   ['review', 'const webhook', 'const mine', 3, /doesn't export `webhook`/],
   ['filter', ', Status }', ' }', 10, /Status isn't imported/],
-  ['score', /'none'([\s\S]*)= 3/, "'a'$1= '3'", 14, /weight/],
+  ['score', /'none'([\s\S]*)= 3/, "'a'$1= '3'", 4, /weight/],
   ['score', 'weight = 3', 'weight = 0', undefined, /weight of 0.*uses 1/],
 ] as const)(
   '%s: replacing %s with %s is explained',

@@ -94,7 +94,7 @@ test('Monaco shows completions and errors across step 14’s tabs, and exposes t
     await run(card);
     await expect(statusOf(card)).toContainText('error');
     await expect(card.locator('.result')).toContainText('nginx stays Pending');
-    await outputOf(card).getByRole('button', { name: 'plugin.ts, line 9' }).click();
+    await outputOf(card).getByRole('button', { name: 'plugin.ts, line 10' }).click();
     await expect(card.getByRole('textbox', { name: 'Editor for plugin.ts' })).toBeFocused();
     await clickTool(card, 'Changes');
     await expect(card.locator('.panel')).toContainText(/plugin\.ts.*2000/s);

@@ -84,7 +84,7 @@ test('at 1024 px, the Score workbench shows a custom metric, and explains a plug
     await expect(headline).toHaveText('Your plugin failed on day 1.');
     await expect(problems).toContainText('NaN');
     await expect(problems).toContainText('requested.milliCpu');
-    await expect(problems).toContainText("plugin.ts, line 10 Property 'cpu' does not exist");
+    await expect(problems).toContainText("plugin.ts, line 11 Property 'cpu' does not exist");
     expect((await editorOf(card).boundingBox())?.y).toBe(before?.y);
   });
 

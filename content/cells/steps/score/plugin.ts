@@ -1,6 +1,7 @@
 import type { AnyPlugin } from '#engine';
 
 const favorite = 'none';
+export const weight = 3;
 
 export const plugin: AnyPlugin = {
   name: 'Yours',
@@ -10,5 +11,3 @@ export const plugin: AnyPlugin = {
     return node.name === favorite ? 100 : 0;
   },
 };
-
-export const weight = 3;

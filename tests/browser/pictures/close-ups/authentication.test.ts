@@ -62,7 +62,7 @@ test.each([
 
 test.each([
   [{ user: 'both' }, 'You still send a valid certificate'],
-  [{ user: 'guest' }, 'Anonymous isn’t logged in'],
+  [{ user: 'guest' }, 'as anonymous, without logging in'],
   [{ issuer: 'me' }, 'That didn’t get you a name'],
 ])('with %j, the first task’s hint says “%s”', async (settings, hint) => {
   expect((await play(closeUp, settings)).hint).toContain(hint);

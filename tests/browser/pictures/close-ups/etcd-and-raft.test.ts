@@ -153,3 +153,9 @@ test('restarting etcd-2 doesn’t count as the setting that restarts etcd-3', ()
   const delayIn = (text: string) => readSettings(text, closeUp.settings)['backAfter'];
   expect([delayIn(program), delayIn(program.replace("start('etcd-3')", "start('etcd-2')"))]).toEqual([3, 0]);
 });
+
+test('the timer shows kubectl’s short wait, although a member catches up seconds later', async () => {
+  const { caption, text } = await around("await cluster.stop('etcd-2');", restart('3s'));
+  expect(caption).toMatch(/etcd-2 is back.* kubectl didn’t wait for that\.$/);
+  expect(text).toMatch(/are enough [\d.]+\s(?:ms|µs)/);
+});

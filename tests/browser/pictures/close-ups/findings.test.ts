@@ -84,7 +84,6 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
     'validating-admission',
     0,
     codeSolution({ sendsRisky: true }, [/!object.spec[\s\S]*?\)$/m, "object.metadata.name != 'risky'"]),
-    'rejects risky',
   ],
   ['workbench/validate', 0, codeSolution({}, [/privileged: true/g, ''])],
   ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }],

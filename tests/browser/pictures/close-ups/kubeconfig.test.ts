@@ -67,7 +67,7 @@ test.each([
 ])('any way of calling staging meets the first task (%#)', async (solution) => {
   const { isGoalMet, caption } = await play(closeUp, solution, 2);
   expect(isGoalMet).toBe(true);
-  expect(caption).toContain('kubectl calls staging');
+  expect(caption).toContain('kubectl calls staging, which isn’t simulated.');
 });
 
 test.each([

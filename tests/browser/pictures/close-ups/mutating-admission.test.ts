@@ -228,8 +228,27 @@ test.each([
   ['spec.tolerations[0].tolerationSeconds = 30;', /wait 300 seconds.*unreachable/],
   ['spec.tolerations[1].tolerationSeconds = 60;', /wait 60 seconds/],
   ['spec.tolerations = [];', /wait 300 seconds/],
+  ['spec.tolerationSeconds = 30;', /no field spec.tolerationSeconds. Each toleration/],
+  ['spec.tolerations[1].seconds = 30;', /no field spec.tolerations\[1\].seconds/],
   [`spec.tolerations.push(${shortWait});`, /only the first one counts/],
   ['delete spec.tolerations[1].tolerationSeconds;', /forever/],
 ])('“%s” misses the shorter wait, and gets a hint', async (line, expected) => {
   expect(await waitingWith(line)).toMatchObject({ isGoalMet: false, hint: expect.stringMatching(expected) });
+});
+
+test.each(['spec.tolerationSeconds', 'spec.containers[0].limits', 'metadata.label'])(
+  'the caption says that the unknown field %s was dropped',
+  async (field) => {
+    const { caption } = await adding(`${field} = 30;`);
+    expect(caption).toBe(`A Pod has no field ${field}, so the API server dropped it.`);
+  },
+);
+
+test.each([
+  'spec.hostNetwork = false;',
+  'spec.initContainers = [];',
+  "metadata.labels['example.com/team'] = 'web';",
+  "spec.containers.push({ name: 'cache', image: 'redis' });",
+])('“%s” isn’t reported as an unknown field', async (line) => {
+  expect((await adding(line)).caption).not.toContain('no field');
 });

@@ -126,9 +126,14 @@ test('a plugin that scores every node 0 gets a caption, but no block in the char
 test.each([
   ['throws', "score: () => { throw new Error('oops'); }"],
   ['throws before scoring', "preScore: () => { throw new Error('oops'); }, score: () => 1"],
-  ['gives too many points', 'score: () => 101'],
 ])('a Score plugin that %s fails the scheduling cycle, so the Pod stays Pending', async (_what, plugin) => {
   expect((await withPlugin(plugin)).caption).toBe('Mine failed, so nginx stays Pending until a retry works.');
+});
+
+test.each([101, -1])('the caption explains why the score %d fails the scheduling cycle', async (points) => {
+  expect((await withPlugin(`score: () => ${points}`)).caption).toBe(
+    'Mine gave a score outside 0 to 100, so nginx stays Pending until a retry works.',
+  );
 });
 
 test('a single node isn’t scored', async () => {

@@ -51,7 +51,7 @@ test.each([
 ])('any way of skipping the checks meets the first task (%#)', async (solution) => {
   expect(await play(closeUp, solution, 1)).toMatchObject({
     isGoalMet: true,
-    caption: 'No. kubectl skipped its checks, so an impostor has read your Pod.',
+    caption: 'kubectl skipped its checks, so an impostor has read your Pod.',
   });
 });
 

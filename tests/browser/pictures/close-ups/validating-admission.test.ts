@@ -226,13 +226,20 @@ test('a rule for init containers gets a reminder to send risky', async () => {
   expect((await withRule('!has(object.spec.initContainers)', false)).hint).toContain('“send risky”');
 });
 
-test('a policy that swaps one list for the other is told about its new gap', async () => {
-  const { finding } = await play(
+test('a policy that swaps one list for the other misses the goal, and is told about its new gap', async () => {
+  const { isGoalMet, hint } = await play(
     closeUp,
     codeSolution({ sendsRisky: true }, [
       '!object.spec.containers',
       '!has(object.spec.initContainers) || !object.spec.initContainers',
     ]),
   );
-  expect(finding).toContain('a new gap');
+  expect([isGoalMet, hint]).toEqual([false, expect.stringContaining('a new gap')]);
+});
+
+test.each([
+  ['object.spec.initContainers.size() == 0', 'Pod nginx has no initContainers'],
+  ['has(object.spec.initContainers)', 'Your rule rejects Pod nginx'],
+])('before risky is sent, the hint for %s is about nginx’s rejection', async (expression, hint) => {
+  expect((await withRule(expression, false)).hint).toContain(hint);
 });

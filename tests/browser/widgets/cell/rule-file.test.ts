@@ -34,7 +34,7 @@ test('the weight slider adds `export const weight` to a plugin that has none', (
   const text = score.original.replace('export const weight = 3;', '');
   expect(readSettings(text, settings)).toMatchObject({ yourWeight: 3 });
   expect(withSettings(text, { yourWeight: 4 }, settings)).toBe(
-    score.original.replace('const weight = 3', 'const weight = 4'),
+    text.replace('  },\n};', '$&\n\nexport const weight = 4;'),
   );
 });
 

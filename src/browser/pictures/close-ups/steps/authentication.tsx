@@ -39,7 +39,7 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice
         setting="name"
-        label="Name"
+        label="Name in me.crt"
         options={[
           ['kubernetes-admin', 'admin'],
           ['sam', 'sam'],
@@ -69,7 +69,7 @@ export const closeUp: CloseUp<Facts> = {
         if (token === 'not checked') return 'You still send a valid certificate, and it’s checked first.';
         if (certificate?.verdict === 'valid') return undefined;
         return user
-          ? 'Anonymous isn’t logged in. What else does the API server accept?'
+          ? 'You got through as anonymous, without logging in. What else does the API server accept?'
           : 'That didn’t get you a name. What else could you send?';
       },
     },

@@ -51,7 +51,7 @@ const onePod: CloseUp<Facts> = {
   isWarmUpDone: ({ ruledOut }) => ruledOut?.join() === 'node-3',
   goals: [
     {
-      text: 'Rule out every node but node-3. The Pod itself may not ask for a disk.',
+      text: 'Rule out every node but node-3, without a nodeSelector for a disk.',
       idea: 'Your plugin can read `node.name` and `node.labels`.',
       isMet: (facts) => !facts.day && isOnlyNode3(facts) && !asksForDisk(facts),
       finding: 'Only node-3 passes every filter, so it gets nginx without any scoring.',

@@ -3,13 +3,10 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice } from '../kit/controls.tsx';
 import { Drawing } from './kubeconfig/drawing.tsx';
-import { type Facts, read, subjects } from './kubeconfig/facts.ts';
+import { type Facts, PROD, read, STAGING, subjects } from './kubeconfig/facts.ts';
 import { settings } from './kubeconfig/settings.ts';
 import { findStopEvents } from './kubeconfig/stop-events.ts';
 import { stops } from './kubeconfig/stops.tsx';
-
-const PROD = '10.0.9.5';
-const STAGING = '10.0.7.2';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/kubeconfig.ts',
@@ -91,7 +88,7 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Make kubectl call the cluster in staging.yaml.',
       needsCode: true,
       isMet: ({ host, lacksCredentials }) => host === STAGING && !lacksCredentials,
-      finding: 'You chose the cluster. The call only times out because staging isn’t simulated.',
+      finding: 'You chose the cluster. kubectl’s errors only mean that staging isn’t simulated.',
       hint({ host, context, files, lacksCredentials, hasContextFlag }) {
         if (host === STAGING && lacksCredentials)
           return 'That’s staging, but which file has your credentials?';

@@ -71,7 +71,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     },
     {
       text: 'Make your Pod wait only half a minute for a node that stops answering.',
-      idea: 'If a list might be missing, write `?? []` after it.',
+      idea: '`spec.tolerations ?? []` is the Pod’s list, or an empty one.',
       // The workbench's goal has the number 2.
       number: 3,
       needsCode: true,
@@ -94,7 +94,9 @@ function webhookHint(facts: Facts): string | undefined {
 }
 
 function waitHint(facts: Facts): string | undefined {
-  const { waits, lines } = facts;
+  const { waits, lines, unknownField = '' } = facts;
+  if (/toleration|seconds/i.test(unknownField))
+    return `A Pod has no field ${unknownField}. Each toleration in the list has its own tolerationSeconds.`;
   const isTrying = lines.some(
     ({ text, tone, removed }) => /toleration/.test(text) && (tone === 'reader' || removed !== undefined),
   );

@@ -19,7 +19,8 @@ const taintedWins = ({ nodes, winner }: Facts): boolean =>
 
 /** Says why node-3 lost. A higher weight only helps if the reader's plugin prefers it to every other node. */
 function describeLoss({ plugins, nodes, winner, effect, failure }: Facts): string | undefined {
-  if (failure?.message.includes('invalid score')) return 'A plugin can only give a node 0 to 100 points.';
+  if (failure?.message.includes('invalid score'))
+    return 'The scheduler’s error means that a plugin can only give a node 0 to 100 points.';
   const target = nodes.find(({ name }) => name === 'node-3');
   if (!effect || !target || winner === target.name) return undefined;
   const yours = ({ points }: ScoredNode): number => sumOf(points.filter((_, at) => plugins[at]?.isReaders));

@@ -51,7 +51,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Let an impostor read your Pod, without the Pod being created.',
-      idea: "Above the command, `await cluster.proxy({ certificate: 'impostor.crt' });` sends one in.",
+      idea: "`await cluster.proxy({ certificate: 'impostor.crt' });` sends one in.",
       needsCode: true,
       isMet: ({ peer, hasPod, failed, status = 0 }) =>
         peer !== 'server' && hasPod && !failed && status >= 400,

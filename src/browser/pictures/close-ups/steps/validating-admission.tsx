@@ -52,14 +52,11 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     !facts.rejection?.includes('No privileged containers'),
   goals: [
     {
-      text: 'Make your policy reject risky, and still allow nginx.',
+      text: 'Make your policy reject risky, too, and still allow nginx.',
       idea: 'To send that Pod, use the switch “send risky”.',
       needsCode: true,
       isMet: ({ judgments }) => judgments['twoPods']?.isMet === true,
-      finding: ({ judgments }) =>
-        judgments['readsContainers']?.isMet
-          ? 'Your policy rejects risky, and nginx still gets in.'
-          : 'Your policy rejects risky. But it no longer reads the ordinary containers, which is a new gap.',
+      finding: 'Your policy rejects risky, and nginx still gets in.',
       hint: ({ judgments }) => judgments['twoPods']?.hint,
     },
   ],

@@ -33,7 +33,7 @@ export function CertificateCard({ facts: { certificate }, width, checked }: Prop
           stroke="var(--solid)"
           isDashed
         />
-        <Text>no certificate</Text>
+        <Text>no certificate sent</Text>
       </At>
     );
   const { commonName, organizations, verdict } = certificate;

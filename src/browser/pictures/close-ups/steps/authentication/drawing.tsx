@@ -38,6 +38,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           arrived={eased(progress('Signature'), 0, 0.4)}
           judged={progress('Answer')}
           isRefused={!user}
+          isUnchecked={user?.name === 'system:anonymous'}
         >
           {hasPod ? <Document bars={NEW_POD} /> : <Envelope tone="kubectl" />}
         </GateRoad>

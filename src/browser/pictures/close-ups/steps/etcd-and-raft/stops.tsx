@@ -36,13 +36,14 @@ export function stops(facts: Facts): TimedStop[] {
   const late = members.find(
     (member) => savingStopOf(member, facts) === 'Back' && member.savedAt !== undefined,
   );
+  const isAnswered = answer && !answer.error && answer.at < (late?.backAt ?? 0);
   const isLost = members.some(({ hasLostIt }) => hasLostIt);
 
   const later: (TimedStop | false | undefined)[] = [
     late && {
       name: 'Back',
       at: late.savedAt ?? 0,
-      caption: `After ${formatCaptionTime(late.savedAt ?? 0)}, ${late.name} is back, and gets its copy.`,
+      caption: `After ${formatCaptionTime(late.savedAt ?? 0)}, ${late.name} is back, and gets its copy.${isAnswered ? ' kubectl didn’t wait for that.' : ''}`,
       shows: late.savedAt,
       seconds: 3,
     },

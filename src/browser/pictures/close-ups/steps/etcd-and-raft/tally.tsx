@@ -28,7 +28,11 @@ export const elapsedAt = (facts: Facts, time: number): number =>
 /** Draws the disk count and the timer, centered on the origin. */
 export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { majority, answer } = facts;
-  const now = elapsedAt(facts, time);
+  // The timer stops when the request succeeds, even if a member catches up later.
+  const now = Math.min(
+    elapsedAt(facts, time),
+    answer && !answer.error ? answer.at : Number.POSITIVE_INFINITY,
+  );
   const longest = Math.max(...stopTimesOf(facts));
   const turns = now / (DIAL_MICROS.find((each) => each >= longest) ?? longest);
   const saved = votersWithCopy(facts).filter(

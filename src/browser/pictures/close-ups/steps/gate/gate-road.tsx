@@ -32,11 +32,20 @@ interface Props {
   /** The progress of the decision, from 0 to 1. At 1, the request has passed the gate or been refused. */
   readonly judged: number;
   readonly isRefused: boolean;
+  /** Whether the request passes with nothing to check, so that it gets no tick. */
+  readonly isUnchecked?: boolean;
   /** The Pod or the envelope that travels. */
   readonly children: ComponentChildren;
 }
 
-export function GateRoad({ gate, arrived, judged, isRefused, children }: Props): ComponentChildren {
+export function GateRoad({
+  gate,
+  arrived,
+  judged,
+  isRefused,
+  isUnchecked,
+  children,
+}: Props): ComponentChildren {
   const passed = isRefused ? 0 : judged;
   const u = mix(mix(START, WAITING, arrived), THROUGH, eased(passed, 0.5, 1));
   const request = <g transform={facing([u, 0, 0])}>{children}</g>;
@@ -73,7 +82,7 @@ export function GateRoad({ gate, arrived, judged, isRefused, children }: Props):
       </g>
       <g transform={facing([6, HALF_WIDTH + 6, GATE_HEIGHT + 16], 1.2)}>
         <Part name="decision">
-          <PassOrFail isGood={!isRefused} shown={between(judged, 0.1, 0.4)} />
+          <PassOrFail isGood={!isRefused} shown={isUnchecked ? 0 : between(judged, 0.1, 0.4)} />
         </Part>
       </g>
     </g>

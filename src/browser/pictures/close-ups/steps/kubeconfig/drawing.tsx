@@ -13,7 +13,13 @@ import { ApiServer } from '../../kit/components.tsx';
 import { At, pointAlong, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
-import { type Facts, type KubeconfigEntry, type KubeconfigFileFacts, serverNameOf } from './facts.ts';
+import {
+  type Facts,
+  isUnsimulated,
+  type KubeconfigEntry,
+  type KubeconfigFileFacts,
+  serverNameOf,
+} from './facts.ts';
 
 const SHEET = { top: 50, height: 208 };
 const ROWS = { title: 65, current: 98, context: 158, cluster: 226, server: 306 };
@@ -193,7 +199,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           </Text>
         </At>
       )}
-      {(hasFailed || (hasConnected && !isMisled)) && (
+      {(hasFailed ? !isUnsimulated(facts) : hasConnected && !isMisled) && (
         <At spot={[clusterX - 56, ROWS.server - 10]}>
           <PassOrFail isGood={hasConnected && !facts.isRejected} shown={eased(progress('Call'), 0.8, 1)} />
         </At>

@@ -49,6 +49,10 @@ export interface Facts {
 
 const FILES_MAX = 3;
 
+/** The addresses in prod.yaml and staging.yaml. The simulator has no cluster at either. */
+export const [PROD, STAGING] = ['10.0.9.5', '10.0.7.2'];
+export const isUnsimulated = ({ host }: Facts): boolean => host === PROD || host === STAGING;
+
 /**
  * Returns the label for a file's server. Clusters often share a name, so it prefers the context's name,
  * unless that has the form `user@cluster`.

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, serverNameOf } from './facts.ts';
+import { type Facts, isUnsimulated, serverNameOf } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { files, fileCount, context, hasContextFlag, cluster, host } = facts;
@@ -82,8 +82,8 @@ function describeCall(facts: Facts): ComponentChildren {
     );
   return hasFailed ? (
     <>
-      {source ? `The context ${context} leads to ${host}. kubectl calls` : 'kubectl calls'} {server}, but
-      can’t connect.
+      {source ? `The context ${context} leads to ${host}. kubectl calls` : 'kubectl calls'} {server},{' '}
+      {isUnsimulated(facts) ? 'which isn’t simulated' : 'but can’t connect'}.
     </>
   ) : (
     <>kubectl would call {server}.</>

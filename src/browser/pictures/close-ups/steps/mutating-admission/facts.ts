@@ -52,6 +52,8 @@ export interface Facts {
   readonly limitMillis: Readonly<Record<string, number>>;
   /** The `tolerationSeconds` of each toleration for an unreachable node, or null for forever. Only the first counts. */
   readonly waits: readonly (number | null)[];
+  /** A field that a webhook set, and that the API server dropped because a Pod has no such field. */
+  readonly unknownField?: string | undefined;
   /** The error message, if mutating admission rejected the Pod. */
   readonly rejection?: string;
   /** Why validation rejected the Pod after this step, such as for two containers with one name. */
@@ -64,6 +66,7 @@ export interface Facts {
  */
 export const FIRST_MUTATOR_STOP = 2;
 
+const EMPTY_JSON = /^(?:null|false|0|""|\[\]|\{\})$/;
 const UNREACHABLE = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' } as const;
 
 const kinds = [
@@ -158,9 +161,22 @@ export function read(run: Run, pod: string): Facts | undefined {
     waits: (tolerations ?? [])
       .filter((each) => each && tolerates(each, UNREACHABLE))
       .map(({ tolerationSeconds }) => tolerationSeconds ?? null),
+    unknownField: ofKind(calls, 'admission.mutated').flatMap(findUnknownFields)[0],
     ...(isRejected && { rejection: message }),
     ...(ofKind(request, 'object.validated')[0]?.data.causes[0] && { invalid: message }),
   };
+}
+
+/** Returns the fields that a patch adds, but that its result lacks. Known fields are dropped too if empty. */
+function findUnknownFields({ data }: TraceEvent<'admission.mutated'>): string[] {
+  return (data.returned ?? []).flatMap((operation) => {
+    if (operation.op !== 'add' || EMPTY_JSON.test(JSON.stringify(operation.value))) return [];
+    const keys = operation.path.split('/').slice(1);
+    const stored = keys.reduce<unknown>((parent, key) => Object(parent)[key], data.object);
+    // In a path, `-` is the end of a list, and `~` escapes a character in a label's name.
+    if (stored !== undefined || /\/-|~/.test(operation.path)) return [];
+    return keys.join('.').replace(/\.(\d+)/g, '[$1]');
+  });
 }
 
 export const hasNoToken = ({ containers, rejection, invalid }: Facts): boolean =>

@@ -118,6 +118,8 @@ function describeResult(facts: Facts, last: number): ComponentChildren {
         {who} {effect}. The Pod is invalid.
       </>
     );
+  if (facts.unknownField)
+    return `A Pod has no field ${truncateToWidth(facts.unknownField, 340)}, so the API server dropped it.`;
   const isBack =
     facts.lines.some(({ tokenOf, removed }) => tokenOf && removed) &&
     facts.containers.every(({ hasToken }) => hasToken);

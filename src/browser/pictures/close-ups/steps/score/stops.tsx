@@ -107,8 +107,9 @@ function describeWinner(facts: Facts): ComponentChildren {
   if (failure?.plugin)
     return (
       <>
-        <Name tone="bad">{longNameOf(failure.plugin)}</Name> failed, so {pod} stays Pending until a retry
-        works.
+        <Name tone="bad">{longNameOf(failure.plugin)}</Name>{' '}
+        {failure.message.includes('invalid score') ? 'gave a score outside 0 to 100' : 'failed'}, so {pod}{' '}
+        stays Pending until a retry works.
       </>
     );
   const lead = leadOf(facts);

@@ -37,7 +37,7 @@ export function stops({ peer, failed, deadEnd, isUnchecked, hasPod, status }: Fa
   const cargo = hasPod ? 'Pod' : 'request';
   const answer = isUnchecked
     ? 'It’s the real API server, but kubectl didn’t make sure.'
-    : `Yes: your CA signed its certificate, and it has the matching key. Your ${cargo} can go.`;
+    : `It’s your API server: your CA signed its certificate, and it has the matching key.`;
   const last = checks.indexOf(failed ?? 'signature');
   const checked = checks.map((check, index) => ({
     name: stopNames[check],
@@ -50,10 +50,10 @@ export function stops({ peer, failed, deadEnd, isUnchecked, hasPod, status }: Fa
     name: 'Relay',
     caption:
       status === undefined
-        ? 'No, it’s an impostor, and no answer comes back.'
+        ? 'kubectl has reached an impostor, and no answer comes back.'
         : peer === 'thief'
-          ? `No, it’s an impostor. It passes your ${cargo} on, and signs as you.`
-          : `No. kubectl skipped its checks, so an impostor has read your ${cargo}.`,
+          ? `The impostor passes your ${cargo} on, and signs as you.`
+          : `kubectl skipped its checks, so an impostor has read your ${cargo}.`,
     shows: status,
     seconds: 1.4,
   };

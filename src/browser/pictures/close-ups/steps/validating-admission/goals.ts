@@ -18,24 +18,25 @@ export const day: BookObjects = {
 
 const UNWANTED = ['Pod risky', 'Pod two-containers', 'Pod init-container', 'Deployment agent'];
 
-export function judge(
-  requests: AdmissionsByTitle,
-  { events }: Run,
-): Record<'twoPods' | 'day' | 'readsContainers', Judgment> {
+export function judge(requests: AdmissionsByTitle, { events }: Run): Record<'twoPods' | 'day', Judgment> {
   const policyMentions = (pattern: RegExp): boolean =>
     ofKind(events, 'manifest.sent').some(
       ({ data }) => data.purpose === 'policy' && pattern.test(JSON.stringify(data.object)),
     );
   const isTrying = policyMentions(/\.\??(?:privileged|initContainers)/);
-  const lacksRisky = !requests.has('Pod risky') && policyMentions(/initContainers/);
   const reads = ofKind(events, 'policy.evaluated').flatMap(({ data }) => data.reads ?? []);
-  return {
-    twoPods: lacksRisky
-      ? { isMet: false, hint: 'To test your rule, switch on “send risky”.' }
-      : judgeGoal(requests, twoPods, isTrying, describeMistake),
-    day: judgeGoal(requests, day, isTrying, describeMistake),
-    readsContainers: { isMet: reads.some(({ path }) => path.includes('containers')) },
+  const judgeTwoPods = (): Judgment => {
+    if (!requests.has('Pod risky') && policyMentions(/initContainers/)) {
+      const nginx = requests.get('Pod nginx');
+      const mistake = nginx && describeMistake(nginx, 'Pod nginx');
+      return { isMet: false, hint: mistake ?? 'To test your rule, switch on “send risky”.' };
+    }
+    const judgment = judgeGoal(requests, twoPods, isTrying, describeMistake);
+    return judgment.isMet && !reads.some(({ path }) => path.includes('containers'))
+      ? { isMet: false, hint: 'risky is out, but you’ve opened a new gap: no rule reads spec.containers.' }
+      : judgment;
   };
+  return { twoPods: judgeTwoPods(), day: judgeGoal(requests, day, isTrying, describeMistake) };
 }
 
 function describeMistake(admission: Admission, title: string): string | undefined {
