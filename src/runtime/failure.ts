@@ -16,14 +16,14 @@ export function failureMessage(failure: SandboxFailure): string {
   switch (failure.reason) {
     case 'download':
       return failure.status
-        ? `Couldn’t load ${failure.path}: the server answered with ${failure.status}. Reload the page and try again.`
-        : `Couldn’t load ${failure.path}: the network isn’t available. Check your connection and try again.`;
+        ? `Couldn’t load a part of this page: the server answered with ${failure.status}. Reload the page and try again.`
+        : 'Couldn’t load a part of this page. Check your connection and try again.';
     case 'policy':
       return `Programs can't run here. The server sends a Content-Security-Policy, and its \`${failure.directive}\` blocks them. Remove that header: each page has its own policy.`;
     case 'worker-refused':
       return 'Your browser refused to start the worker that programs run in. Try another browser.';
     case 'timeout':
-      return 'The program couldn’t start in time. Your computer may be busy, so run it again.';
+      return 'The program couldn’t start in time. Your computer may be busy, so try again.';
     case 'frame-replaced':
       return 'Another program on this page got stuck, and this one stopped with it. Run it again.';
     case 'unexpected':

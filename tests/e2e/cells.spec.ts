@@ -3,6 +3,7 @@ import { cell, outputOf, pageOf, retype, revealCard, rewrite, run, runBy, status
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
 import { expect, firstVisit, layoutShift, setRunLimit, test } from './fixtures.ts';
 import { answerOf, goToEvent, mapButton, openMap, quietNodes, resultOf, scorePage } from './run-column.ts';
+import { kubectl } from './terminal.ts';
 
 test.use(firstVisit);
 
@@ -127,5 +128,24 @@ test('a card shows an error if the script that renders its output fails to load'
   await revealCard(card);
   await card.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(card).toContainText("Couldn't load the output.");
+
+  await test.step('the output appears by itself once the network is back', async () => {
+    await page.unrouteAll();
+    await expect(outputOf(card)).toContainText('team');
+    await expect(card).not.toContainText("Couldn't load");
+  });
+
+  await test.step('so do the picture, the terminal and the run, after a visit without their code', async () => {
+    await page.route(/\/runtime\/|_astro\/(connect-close-up|terminal-view)\./, (route) => route.abort());
+    await page.reload();
+    const stepCard = cell(page, 'steps/mutating-admission.ts');
+    await stepCard.getByRole('button', { name: 'Run', exact: true }).click();
+    await expect(outputOf(stepCard).getByRole('button', { name: 'Try again' })).toBeVisible();
+    await expect(page.locator('.lesson')).toHaveAttribute('data-failed');
+    await page.unrouteAll();
+    await expect(outputOf(stepCard)).toContainText('pod/nginx created');
+    await expect(page.locator('one-pod-close-up')).toHaveAttribute('data-ready');
+    await expect(await kubectl(page, 'get nodes')).toContainText('node-1');
+  });
   consoleErrors.length = 0;
 });

@@ -155,15 +155,13 @@ test.describe('sandbox', () => {
     expect(logs(result)).toEqual(['loaded on demand, shared by engine and chunk']);
   });
 
-  test('a failed boot names the file that didn’t load, and can be retried', async ({ page }) => {
+  test('a failed boot says so, and can be retried', async ({ page }) => {
     await site.open(page, site.plain);
     await page.route('**/first-run.json', (route) => route.abort());
     const failed = await page.evaluate(() =>
       runtimePage.boot('sandbox').catch((error: Error) => error.message),
     );
-    expect(failed).toBe(
-      'Couldn’t load /first-run.json: the network isn’t available. Check your connection and try again.',
-    );
+    expect(failed).toBe('Couldn’t load a part of this page. Check your connection and try again.');
     await page.unroute('**/first-run.json');
     await page.evaluate(() => runtimePage.boot('sandbox'));
     expect(logs(await run(page, alive))).toEqual(['alive']);

@@ -84,17 +84,18 @@ test('each engine chunk is fetched separately if on-demand.js is unavailable', a
   for (const [name, text] of Object.entries(texts)) expect(await load(name)).toBe(text);
 });
 
-test('a network error names the engine chunk that couldn’t be loaded', async () => {
+test('a network error keeps the chunk’s path out of its message', async () => {
   const load = loadFrom({ 'first-run.json': '{}' });
-  await expect(load('past.js')).rejects.toThrow(
-    'Couldn’t load /runtime/past.js: the network isn’t available',
-  );
+  await expect(load('past.js')).rejects.toMatchObject({
+    message: 'Couldn’t load a part of this page. Check your connection and try again.',
+    failure: { path: '/runtime/past.js' },
+  });
 });
 
 test('a file that the server no longer has makes the page check its release', async () => {
   const events: string[] = [];
   vi.stubGlobal('dispatchEvent', ({ type }: Event) => events.push(type));
-  await expect(loadFrom({})('frame.js')).rejects.toThrow('the network isn’t available');
+  await expect(loadFrom({})('frame.js')).rejects.toThrow('Check your connection');
   expect(events).toEqual([]);
   vi.stubGlobal('fetch', async () => new Response(null, { status: 404 }));
   const load = createAssetLoader(new URL('https://example.org/runtime/0f3a9c21/'));

@@ -21,7 +21,7 @@ export interface ClusterAnswer {
 const EXCUSES = {
   waiting: 'Your files have code from a link, a handout or a file, so they wait until you press Run.',
   isolated: 'In a book that’s opened from a file, this browser can’t read your files on this page.',
-  failed: 'Couldn’t run your files. Check your connection and reload.',
+  failed: 'Couldn’t run your files. Check your connection and try again.',
 };
 export type Excuse = keyof typeof EXCUSES;
 

@@ -1,5 +1,6 @@
 /** Runs the reader's admission.ts and scheduler.ts on the compact cluster and on the detailed engine. */
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
+import { SandboxError } from '../../runtime/failure.ts';
 import type { Output, Program } from '../../runtime/protocol.ts';
 import { CHAPTER_FILES } from '../chapters/chapters.ts';
 import { type ChapterFiles, editedFiles } from '../chapters/files.ts';
@@ -93,7 +94,7 @@ function findProblem({ outputs }: ProgramRun): string | undefined {
   const error = outputs.find((output) => output.kind === 'error')?.error;
   if (!error) return undefined;
   const { name, message, failure, longerMs, expected } = error;
-  if (failure) throw new Error(message);
+  if (failure) throw new SandboxError(failure);
   if (longerMs) return 'It didn’t finish. Does it have an endless loop?';
   // The engine's message asks for 0 to 100 points, but the wrapper takes any number.
   if (expected) return 'Its score didn’t return a number.';

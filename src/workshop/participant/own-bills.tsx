@@ -7,6 +7,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useAnnouncement } from '../../browser/base/dom/announce.ts';
 import { classTask } from '../../browser/pages/workbench/class-task.ts';
+import { wasNotRun } from '../../browser/state/run/outcome.ts';
 import { firstError, type PageRun } from '../../browser/state/run/run.ts';
 import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
@@ -43,7 +44,7 @@ export function showPracticeBills(
       runContestProgram(sandbox, text, { seed: PRACTICE_SEED, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop }),
   });
   ownRun.subscribe((run) => {
-    if (!run?.cell) return;
+    if (!run?.cell || wasNotRun(run)) return;
     const error = firstError(run)?.message;
     void practice.update(run.cell.code, error ? { error } : (readComparison(run) ?? NO_BUSY_DAY));
   });

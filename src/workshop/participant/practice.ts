@@ -4,7 +4,9 @@
  */
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
+import { RunService, type Ticket } from '../../browser/state/run/run-service.ts';
 import { fileIn } from '../../runtime/card-text.ts';
+import { SandboxError } from '../../runtime/failure.ts';
 import { type Bill, computeMeanBill, describeFines } from '../protocol/bill.ts';
 import {
   buildContestProgram,
@@ -37,8 +39,7 @@ export class Practice {
   /** Whether the card's last run failed, so that the missing bills won't be computed. */
   readonly hasFailed: Signal<boolean> = signal(false);
   readonly #options: PracticeOptions;
-  #stop = new AbortController();
-  #updating = Promise.resolve();
+  readonly #slot = new RunService().createSlot<void>('picture');
 
   constructor(options: PracticeOptions) {
     this.#options = options;
@@ -52,8 +53,6 @@ export class Practice {
     const { original, otherClusters, run } = this.#options;
     const [text, viewed] = [withClusterInView(cardText, 0), clusterInView(cardText)];
     const clusters = [contestCluster(text, original), ...otherClusters];
-    this.#stop.abort();
-    const { signal: stop } = (this.#stop = new AbortController());
     // Only reuse the card's result if it ran on the contest's cluster and seed. The reader can change both.
     const isContestCluster = fileIn(cardText, contestClusters[viewed]?.file) === clusters[viewed];
     if (cardResult && isContestCluster && ('error' in cardResult || cardResult.seed === PRACTICE_SEED))
@@ -63,18 +62,19 @@ export class Practice {
     this.hasFailed.value = Boolean(cardResult && findFailure(cardResult));
     if (this.hasFailed.peek()) {
       this.bills.value = this.bills.peek().map((bill) => (bill?.text === text ? bill : undefined));
-      return this.#updating;
+      this.#slot.clear();
+      return Promise.resolve();
     }
-    const runOthers = async (): Promise<void> => {
+    const runOthers = async ({ signal: stop }: Ticket): Promise<void> => {
       for (const [index, cluster] of clusters.entries()) {
         if (stop.aborted || this.bills.peek()[index]?.text === text) continue;
         const result = await run(buildContestProgram(text, cluster), stop);
         if (stop.aborted) return;
+        if ('error' in result && result.failure) throw new SandboxError(result.failure);
         this.#set(index, text, result);
       }
     };
-    // Wait for the canceled update, because stopping a run can shut down the sandbox that the next run needs.
-    return (this.#updating = this.#updating.then(runOthers));
+    return this.#slot.request({ graceMs: 0, run: runOthers });
   }
 
   /** Whether a card's text has a bill on every cluster, as a plugin needs for a place in the ranking. */
@@ -88,7 +88,8 @@ export class Practice {
    * Resolves to undefined if a cluster has no result for this text.
    */
   async describeVerdict(cardText: string): Promise<string | undefined> {
-    for (let seen: unknown; seen !== this.#updating; ) await (seen = this.#updating);
+    this.#slot.retry();
+    await this.#slot.settled();
     const text = withClusterInView(cardText, 0);
     const bills: Bill[] = [];
     for (const [index, { file }] of contestClusters.entries()) {

@@ -1,5 +1,6 @@
 /** Tells the server that a participant is online, and whether they're trying the current task or have an error in it. */
 import type { ReadonlySignal } from '@preact/signals';
+import { outcomeOf } from '../../browser/state/run/outcome.ts';
 import { unfinishedSeeds } from '../../browser/state/saved-work/mystery-attempts.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { tabsOf } from '../../browser/widgets/cell/source.ts';
@@ -37,7 +38,7 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
     const isEdited = text !== (cell.extensions.get('resetText')?.peek() ?? cell.source.original);
     texts.set(cell, text);
     if (result && !sentTexts.has(cell)) noteSentText(cell, text);
-    const hasError = isEdited && result?.outputs.some(({ kind }) => kind === 'error');
+    const hasError = isEdited && result && outcomeOf(result).kind === 'failed';
     const isStuck = isSettled && (hasError || cell.extensions.get('chapterState')?.().brokenFile);
     // An error in an earlier chapter also breaks the task's, but other work there isn't a start on the task.
     const [open, assigned] = [chapterOfCard(classKeyOf(cell.source)), chapterOfCard(program)];

@@ -3,11 +3,14 @@ import type { Comparison, TraceEvent } from '#engine';
 import { readComparison } from '../../explain/questions/comparison.ts';
 import { programOfText } from '../../runtime/card-text.ts';
 import { FROZEN_HINT, isFrozenWrite } from '../../runtime/errors/frozen-write.ts';
+import type { SandboxFailure } from '../../runtime/failure.ts';
 import { type CellError, type CellRuntime, exitCodes } from '../../runtime/protocol.ts';
 import { withSeed } from '../../runtime/replay/seed.ts';
 
 export interface EntryFailure {
   readonly error: string;
+  /** Set if we couldn't run the program, which says nothing about the plugin. */
+  readonly failure?: SandboxFailure;
 }
 
 /**
@@ -80,6 +83,7 @@ export async function runContestProgram(
   run.kill();
   if (exitCode === exitCodes.timedOut || exitCode === exitCodes.killed)
     return { error: 'It took too long, so it may have an endless loop.' };
+  if (error?.failure) return { error: error.message, failure: error.failure };
   if (error) {
     const place = error.line ? `${error.file ?? 'score.ts'}, line ${error.line}: ` : '';
     // For a write to a frozen object, show only our hint. The ranking has no room for the browser's message

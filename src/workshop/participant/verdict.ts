@@ -6,6 +6,7 @@ import { effect, type ReadonlySignal } from '@preact/signals';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../browser/pictures/close-ups/load-close-up.ts';
 import { buildScene, meetsGoal } from '../../browser/pictures/close-ups/scene.ts';
+import { throwIfNotRun, wasNotRun } from '../../browser/state/run/outcome.ts';
 import { firstError, type PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { ChapterState } from '../../browser/widgets/cell/extensions.ts';
@@ -81,7 +82,7 @@ export interface VerdictFocus {
 
 /**
  * Computes the verdict for a card's `text`, and runs the card first if needed. If the result's `task` is
- * empty, the server fills in the card's default task.
+ * empty, the server fills in the card's default task. Rejects if we couldn't run the program.
  */
 export async function computeVerdict(
   cell: Cell,
@@ -95,10 +96,12 @@ export async function computeVerdict(
   const matchingRun = (): PageRun | undefined =>
     ownRun.peek()?.cell?.code === text ? ownRun.peek() : undefined;
   await waitUntilIdle(cell);
-  if (!matchingRun() && !cell.origin.peek().waitsForRun && !needsNode(cell.program.files))
+  const needsRun = !matchingRun() || wasNotRun(matchingRun());
+  if (needsRun && !cell.origin.peek().waitsForRun && !needsNode(cell.program.files))
     await cell.run({ trigger: 'typing' });
   await waitUntilIdle(cell);
   const run = matchingRun();
+  if (run) throwIfNotRun(run);
   const chapterState = cell.extensions.get('chapterState')?.();
   if (chapterState && (run || chapterState.brokenFile))
     return computeChapterVerdict(chapterState, focus, run);

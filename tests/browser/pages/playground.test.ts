@@ -1,6 +1,6 @@
 // @module-tag slow
 /** Tests what the Playground's experiment buttons do to a simulated cluster, and what the map animates. */
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import type { Experiment } from '../../../src/browser/pages/playground/experiments.ts';
 import { emptyRun, playgroundRun } from '../../../src/browser/pages/playground/first-run.ts';
 import { firstManifest } from '../../../src/browser/pages/playground/manifest.ts';
@@ -121,4 +121,13 @@ test('kubectl lists the Pods in kube-system, but the map only shows the readerâ€
   expect(new Set(stops.at(-1)?.census.pods.map(({ id }) => id.slice(0, 14)))).toEqual(
     new Set(['default/sample']),
   );
+});
+
+test('an experiment that throws says so, and the next one still runs', async () => {
+  const playground = createPlayground();
+  vi.spyOn(console, 'warn').mockImplementationOnce(() => {});
+  vi.spyOn(terminal.store, 'open').mockRejectedValueOnce(new Error('offline'));
+  await playground.queueExperiment('scale');
+  expect(playground.problem.value).toMatch(/^Couldnâ€™t run that experiment/);
+  expect(await runExperiment(playground, 'scale')).toContain('kubectl scales the Deployment to 6');
 });

@@ -303,5 +303,7 @@ test('a sandbox that doesn’t start isn’t blamed on a file', async () => {
     untraced: [],
     outputs: [{ kind: 'error', error }],
   });
-  await expect(compareClusters(scoring('1'), chapters, fail)).rejects.toThrow('No sandbox');
+  await expect(compareClusters(scoring('1'), chapters, fail)).rejects.toMatchObject({
+    failure: error.failure,
+  });
 });

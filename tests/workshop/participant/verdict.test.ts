@@ -98,7 +98,7 @@ test.for([
       () => isNewest,
     );
     await vi.advanceTimersByTimeAsync(seconds * 1000);
-    ownRun.value = { status: 'done', cell: { code: 'code' } } as PageRun;
+    ownRun.value = { status: 'done', outputs: [], cell: { code: 'code' } } as unknown as PageRun;
     await vi.advanceTimersByTimeAsync(1);
     [checks.value, running.value] = [[{ passed: true }], false];
     await vi.advanceTimersByTimeAsync(1);

@@ -72,7 +72,7 @@ export class ChapterCard {
     const { cell } = this;
     if (!this.hasSavedDraft) return;
     this.isOpening.value = true;
-    const opened = cell.loadSavedDraft().finally(() => (this.isOpening.value = false));
+    const opened = cell.waitForSavedDraft().finally(() => (this.isOpening.value = false));
     void whileOpening(opened.then(() => cell.runs.settled()));
   }
 

@@ -26,12 +26,12 @@ export function ChapterResult({
   useRepairAnnouncement(error !== undefined, !isOld);
   const actions = {
     goToLine: (line: number, column: number, file?: string) => void cell.editors.open(line, column, file),
-    run: (timeoutMs?: number) => void cell.run({ timeoutMs }),
+    run: (timeoutMs?: number) => cell.runs.repeat(timeoutMs),
   };
   const start = (): void => {
     // The pressed button is about to disappear, so move the focus to Run.
     document.querySelector<HTMLElement>('.chapter-result ~ * .run')?.focus({ preventScroll: true });
-    actions.run();
+    void cell.run();
   };
   return (
     <div class="chapter-result" ref={keepCursorInView}>

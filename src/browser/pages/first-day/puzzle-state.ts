@@ -3,6 +3,7 @@ import { computed, effect, signal } from '@preact/signals';
 import { type Progress, readProgress } from '../../../explain/first-day/progress.ts';
 import { type Puzzle, puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { BookRunCache } from '../../state/run/book-run.ts';
+import { wasNotRun } from '../../state/run/outcome.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
@@ -43,7 +44,8 @@ export class PuzzleState {
     const { cell, index } = this;
     // A half-typed file's run is only in `latest`.
     const run = [cell.store.latest.peek(), cell.store.run.peek()].find((each) => each && each.id === id);
-    const progress = run?.status === 'done' || run?.status === 'failed' ? readProgress(run) : undefined;
+    const hasEnded = run?.status === 'done' || run?.status === 'failed';
+    const progress = hasEnded && !wasNotRun(run) ? readProgress(run) : undefined;
     this.progress.value = progress;
     if (!progress || !run?.cell) return;
     const { passed, nearMiss, mistake } = progress;
@@ -82,8 +84,9 @@ export class PuzzleState {
       const known = text === before && cell.runs.result.peek()?.code === text && this.progress.peek();
       if (known) return known;
       const run = await runs.getOrRun(buildCardProgram(cell.source, text), cell.store.runtimes.sandbox, true);
-      run?.realm.kill();
-      return readProgress(run ?? { events: [] });
+      if (!run) throw new Error('Couldn’t run the files.');
+      run.realm.kill();
+      return readProgress(run);
     };
     const repaired = await cell.load('the repairs', async () => {
       if (before === original) return this.start.peek();

@@ -58,19 +58,20 @@ export class PlaygroundController {
    * Queues an experiment. They run one at a time, because each one's commands depend on the cluster's state.
    */
   queueExperiment(experiment: Experiment): Promise<void> {
-    return (this.#experimentQueue = this.#experimentQueue.then(() => this.#runExperiment(experiment)));
+    this.#experimentQueue = this.#experimentQueue
+      .then(() => this.#runExperiment(experiment))
+      .catch((error: unknown) => {
+        console.warn(error);
+        this.problem.value = 'Couldn’t run that experiment. Check your connection and try again.';
+      });
+    return this.#experimentQueue;
   }
 
   async #runExperiment(experiment: Experiment): Promise<void> {
     const { store, login } = this.#terminal;
     this.problem.value = '';
     if (login.value) await this.#terminal.submit('exit');
-    const experiments = await import('./experiments.ts').catch(console.warn);
-    if (!experiments) {
-      this.problem.value = "Couldn't load the experiments. Check your connection and reload.";
-      return;
-    }
-    const { commandsFor, findNewestDeployment, readShownCluster } = experiments;
+    const { commandsFor, findNewestDeployment, readShownCluster } = await import('./experiments.ts');
     await store.open();
     if (this.text.value !== this.#applied || !findNewestDeployment(readShownCluster(store).objects)) {
       await this.apply();

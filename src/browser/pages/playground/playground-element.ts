@@ -42,7 +42,6 @@ export class PlaygroundElement extends HTMLElement {
       import('./playground-controller.ts'),
       import('./manifest-editor.ts'),
     ]);
-    if (!terminal) throw new Error("The terminal didn't load");
     const controller = new PlaygroundController(terminal, brought ?? undefined);
     this.#part('#yaml .label code').textContent = controller.name;
     showManifestEditor(controller, this.#part('.manifest'));

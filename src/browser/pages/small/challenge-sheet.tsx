@@ -30,10 +30,19 @@ interface Props extends ComponentProps<typeof Ending> {
   readonly onLine: ClusterActions['goToLine'];
   /** The card's classroom buttons. They're repeated here because, on a phone, the card is on another tab. */
   readonly classButtons: ComponentChildren;
+  onCheck(challenge: Challenge): void;
   onClose(): void;
 }
 
-export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onDownload }: Props): VNode {
+export function ChallengeSheet({
+  sheet,
+  cell,
+  onLine,
+  classButtons,
+  onCheck,
+  onClose,
+  onDownload,
+}: Props): VNode {
   const { challenge } = sheet;
   const outcome = sheet.kind === 'check' ? sheet.outcome : undefined;
   const verdict = outcome && readChallengeVerdict(outcome);
@@ -48,6 +57,7 @@ export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onD
       : 'Your code stays as it is.';
   if (isStale) footer = 'This is from before your last edit. Check again.';
   if (verdict) headline = verdict.isSolved ? verdict.words : 'Not solved yet.';
+  if (outcome?.error?.failure) headline = 'Couldn’t run the check.';
   return (
     <>
       <header>
@@ -87,6 +97,11 @@ export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onD
         <button type="button" class="main-button" onClick={onClose}>
           Back to your commands
         </button>
+        {outcome?.error?.failure && (
+          <button type="button" class="plain-button" onClick={() => onCheck(challenge)}>
+            Try again
+          </button>
+        )}
         {!sheet.Ending && footer}
       </footer>
     </>

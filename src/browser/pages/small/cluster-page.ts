@@ -158,10 +158,12 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
       programs.buildChallengeProgram(text, challenge.id),
     );
     const { isSolved, words } = readChallengeVerdict({ log, error });
-    this.#card.checked.value = { text, task, verdict: words };
-    this.failing.value = challenges.filter((each) =>
-      each === challenge ? !isSolved : this.failing.peek().includes(each),
-    );
+    if (!error?.failure) {
+      this.#card.checked.value = { text, task, verdict: words };
+      this.failing.value = challenges.filter((each) =>
+        each === challenge ? !isSolved : this.failing.peek().includes(each),
+      );
+    }
     const wasAllSolved = this.#isAllSolved;
     if (isSolved && !isForeign(origin)) noteSolved(task, 0);
     const Ending = this.#isAllSolved && !wasAllSolved ? await this.#loadEnding() : undefined;

@@ -47,6 +47,7 @@ export function connectViews(card: ClusterCard, built: StoreLog, openDownload: (
           onDownload={openDownload}
           onLine={page.goToLine}
           classButtons={cell.extensions.get('classButtons')}
+          onCheck={(challenge) => page.check(challenge)}
           onClose={close}
         />
       ),

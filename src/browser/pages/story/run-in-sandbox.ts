@@ -74,14 +74,14 @@ function readStoryOutput(outputs: readonly Output[]): StoryResult | undefined {
 }
 
 function toProgramError(
-  { file, message, hint, line, column, readerCode, longerMs }: CellError,
+  { file, message, hint, line, column, readerCode, longerMs, failure }: CellError,
   { programs }: Premise,
 ): ProgramError {
   const isAbout = (name: SwitchName): boolean =>
     file === `${name}.ts` ||
     message.includes(`./${name}.ts`) ||
     (readerCode !== undefined && (programs[name]?.includes(readerCode) ?? false));
-  const program = switchNames.find(isAbout);
+  const program = failure ? undefined : switchNames.find(isAbout);
   const place = file === `${program}.ts` && { line, column };
   const summary = longerMs ? 'took too long' : 'has an error';
   return { program, summary, message: hint ? `${message} ${hint}` : message, ...place };

@@ -60,6 +60,7 @@ export function showFindings(
   const reached = saveGoals(workbench.step, state, cell.origin);
   const canAddFigure = computed(() => withExampleMetric(cell.runs.result.value?.code ?? '') !== undefined);
   const startups = checkStartups(
+    store.service,
     computed(() => workbenchFactsOf(playback.scene.value).table),
     computed(() => !state.isPending.value && state.program.value === cell.text.value),
     createSandboxPodChecker(store.runtimes.load),

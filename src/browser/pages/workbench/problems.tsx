@@ -57,7 +57,7 @@ export function renderProblems(
         outputs={errors}
         namesFiles={cell.tabs.namesFiles}
         onLine={onLine}
-        onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
+        onRerun={(timeoutMs) => cell.runs.repeat(timeoutMs)}
       />
       {clues && (
         <p>

@@ -11,15 +11,9 @@ import type { CheckPods } from './startup-check.ts';
 
 const MAIN = `const { showStartups } = await ${CHUNK_LOADER}('${STARTUP}');\nawait showStartups('pods.yaml');`;
 
-/**
- * The delay before a check, which lets the table render first and leaves the CPU free while the reader types.
- */
-const PAUSE_MS = 200;
-
 export function createSandboxPodChecker(load: LoadAsset): CheckPods {
   const sandbox = createSandbox({ load });
   return async (question, signal) => {
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     await Promise.all([load(STARTUP), prefetchEngine(load)]);
     signal.throwIfAborted();
     const program: Program = {

@@ -31,6 +31,8 @@ export interface StepProgram {
    * edit it, but don't run it.
    */
   readonly waitingText?: ReadonlySignal<string | undefined>;
+  /** Whether a run is under way, which may still be loading its code, and so not be in the store yet. */
+  readonly isRunning?: ReadonlySignal<boolean>;
   /**
    * Applies an edit to the program's text.
    * @param shown the text that the controls showed before this change
@@ -167,6 +169,7 @@ export class CloseUpState {
   readonly isPending: ReadonlySignal<boolean> = computed(
     () =>
       this.#openChanges.value > 0 ||
+      (!this.#run.value && this.#program.isRunning?.value === true) ||
       (this.#store.isPending.value && this.#isRunOfProgram(this.#store.latest.value)),
   );
 

@@ -13,17 +13,17 @@ export interface ErrorActions {
   readonly namesFiles?: boolean | undefined;
   /** Called when the reader clicks the error's line number. */
   readonly onLine?: ((line: number, column: number, file?: string) => void) | undefined;
-  /** Called when the reader asks to rerun a program with a longer time limit. */
-  readonly onLonger?: ((limitMs: number) => void) | undefined;
+  /** Called when the reader asks to rerun a program, after our own failure or with a longer time limit. */
+  readonly onRerun?: ((limitMs?: number) => void) | undefined;
 }
 
 export function ProgramError({
   error,
   namesFiles,
   onLine,
-  onLonger,
+  onRerun,
 }: ErrorActions & { readonly error: CellError }): VNode {
-  const { name, message, file, line, column = 1, hint, longerMs, chain } = error;
+  const { name, message, file, line, column = 1, hint, longerMs, chain, failure } = error;
   const fileName = file?.split('/').at(-1);
   const isNamed = file && (namesFiles || isYaml(file));
   const kind = errorKind(error);
@@ -39,16 +39,16 @@ export function ProgramError({
             </button>{' '}
           </>
         )}
-        <b>{name}</b> <span class="message">{message}</span>
+        {!failure && <b>{name}</b>} <span class="message">{message}</span>
       </p>
       {hint && (
         <p class="hint">
           <TextWithCode of={hint} />
         </p>
       )}
-      {longerMs !== undefined && onLonger && (
-        <button type="button" class="plain-button" onClick={() => onLonger(longerMs)}>
-          Run it for up to {longerMs / 1000} s
+      {(longerMs || failure) && onRerun && (
+        <button type="button" class="plain-button" onClick={() => onRerun(longerMs)}>
+          {longerMs ? `Run it for up to ${longerMs / 1000} s` : 'Try again'}
         </button>
       )}
       {chain && (

@@ -8,6 +8,7 @@ import {
   type Program,
   type RunningProgram,
 } from '../../../runtime/protocol.ts';
+import { wasNotRun } from './outcome.ts';
 
 export interface BookRun {
   readonly outputs: readonly Output[];
@@ -23,7 +24,7 @@ export class BookRunCache {
     | { readonly key: string; readonly realm: RunningProgram; readonly run: Promise<BookRun | undefined> }
     | undefined;
 
-  /** Runs the program, or returns the cached run. Resolves to undefined if no trace came back. */
+  /** Runs the program, or returns the cached run. Resolves to undefined if we couldn't run it, or no trace came back. */
   getOrRun(original: Program, runtime: CellRuntime, reusesWorker = false): Promise<BookRun | undefined> {
     const key = JSON.stringify([runtime.kind, original]);
     if (this.#last?.key === key) return this.#last.run;
@@ -37,7 +38,9 @@ export class BookRunCache {
       onMessage: (message) => message.type === 'output' && outputs.push(message.output),
     });
     const run = realm.ask({ from: 0, to: Number.MAX_SAFE_INTEGER, untraced: true }).then((trace) => {
-      if (trace) return { events: trace.events, untraced: trace.untraced ?? [], outputs, realm };
+      if (trace && !wasNotRun({ outputs }))
+        return { events: trace.events, untraced: trace.untraced ?? [], outputs, realm };
+      realm.kill();
       // Don't cache a failure, so that the next comparison tries again.
       if (this.#last?.realm === realm) this.#last = undefined;
       return undefined;

@@ -19,6 +19,9 @@ export function outcomeOf({ outputs }: HasOutputs): Outcome {
   return errors[0] ? { kind: 'failed', error: errors[0] } : { kind: 'finished' };
 }
 
+export const wasNotRun = (run: HasOutputs | undefined): boolean =>
+  run !== undefined && outcomeOf(run).kind === 'not run';
+
 /** Ends a job of the run service if we couldn't run its program, so that nothing draws a conclusion from that run. */
 export function throwIfNotRun(run: HasOutputs): void {
   const outcome = outcomeOf(run);

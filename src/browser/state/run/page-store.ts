@@ -4,6 +4,7 @@
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Completions, Micros } from '#engine';
+import { failureMessage, failureOf } from '../../../runtime/failure.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
   type CommandResult,
@@ -13,6 +14,7 @@ import {
 } from '../../../runtime/protocol.ts';
 import { type BookRun, BookRunCache } from './book-run.ts';
 import type { RunCommand } from './live-run.ts';
+import { wasNotRun } from './outcome.ts';
 import { PastClusters, type PastMoment } from './past-clusters.ts';
 import { firstError, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
 import { RunStore } from './run-store.ts';
@@ -58,6 +60,8 @@ export class PageStore extends RunStore {
   readonly #answer = signal<CommandResult | undefined>(undefined);
   #source = EMPTY_CLUSTER;
   #opening: Promise<void> | undefined;
+  /** How many runs have started that the terminal didn't ask for. */
+  #restarts = 0;
 
   /** The result of the last terminal command. */
   readonly answer: ReadonlySignal<CommandResult | undefined> = this.#answer;
@@ -102,6 +106,7 @@ export class PageStore extends RunStore {
   }
 
   override start(request: RunRequest): Promise<PageRun> {
+    this.#restarts++;
     this.#forgetCluster();
     this.#hasMovedPicture.value = false;
     return super.start(request);
@@ -123,7 +128,7 @@ export class PageStore extends RunStore {
     await this.waitForRun();
     const shown = this.shownLive.peek();
     if (shown && !this.moment.peek() && this.#source.isOutdated?.(shown.state.peek())) this.#forgetCluster();
-    else if (shown?.isKilled === false) return;
+    else if (shown?.isKilled === false && !wasNotRun(shown.state.peek())) return;
     this.#opening ??= this.#openFirstRun().finally(() => {
       this.#opening = undefined;
     });
@@ -169,14 +174,14 @@ export class PageStore extends RunStore {
     if (saved && this.#source.canRestore && !(await this.#source.canRestore(saved))) this.#forgetCluster();
     else if (saved && started === this.runsStarted) {
       const { stretches, clusters, programEvents, leftAt, ...request } = saved;
-      const { id, status } = await this.launch(
+      const run = await this.launch(
         { ...request, trigger: 'terminal' },
         { stretches, clusters, programEvents },
       );
       const live = this.latestLive.peek();
-      if (live?.state.peek().id !== id) return;
+      if (live?.state.peek().id !== run.id) return;
       live.caughtUpAt = leftAt;
-      if (status === 'done') return;
+      if (run.status === 'done' || wasNotRun(run)) return;
       this.#forgetCluster();
       this.hasLostCluster.value = true;
       started = this.runsStarted;
@@ -193,9 +198,23 @@ export class PageStore extends RunStore {
     await this.waitForRun();
     const start = this.terminalStart.peek();
     const picture = start.at === 'picture' ? start.picture : undefined;
-    const result = await (picture?.section === 'lesson'
-      ? this.#commandAtPicture(picture, request, pace)
-      : this.#commandInRun(request, pace, picture));
+    const restarts = this.#restarts;
+    let hasBegun = false;
+    const notingPace: Pace | undefined =
+      pace &&
+      ((progress) => {
+        hasBegun = true;
+        return pace(progress);
+      });
+    let result = await (picture?.section === 'lesson'
+      ? this.#commandAtPicture(picture, request, notingPace)
+      : this.#commandInRun(request, notingPace, picture)
+    ).catch((error: unknown) => refusal(failureMessage(failureOf(error))));
+    if (restarts !== this.#restarts && result.startedAt === undefined && result.exitCode !== exitCodes.ok) {
+      // A repeat would mix its output, or its editor, with that of the first try.
+      if (!hasBegun) return this.command(typed, pace);
+      result = refusal(REPLACED);
+    }
     if (result.env && (env || picture || this.moment.peek())) this.#pastVariables = { ...env, ...result.env };
     this.#answer.value = result;
     return result;
@@ -308,7 +327,7 @@ export class PageStore extends RunStore {
 
   async #commandNow(request: RunCommand, pace?: Pace): Promise<CommandResult> {
     const live = this.shownLive.peek();
-    if (!live)
+    if (!live || wasNotRun(live.state.peek()))
       return refusal(firstError(this.latest.peek())?.message ?? "The program didn't create a cluster.");
     batch(() => {
       this.side.value = 'yours';
@@ -354,6 +373,7 @@ export class PageStore extends RunStore {
   }
 }
 
+const REPLACED = 'A new run has replaced this command’s cluster. Repeat the command to use the new one.';
 const CANT_GO_BACK = "This run can't go back to that moment. Run its program again.";
 
 const refusal = (message: string): CommandResult => ({

@@ -4,6 +4,7 @@
  */
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import { failureOf, type SandboxFailure } from '../../../runtime/failure.ts';
+import { downloadError } from './outcome.ts';
 
 /** The picture's jobs start at once. The others wait for all higher priorities, and take turns. */
 const PRIORITIES = ['picture', 'verdict', 'extra'] as const;
@@ -260,6 +261,19 @@ export class RunService {
       untracked(() => void slot.request(job));
     });
     return slot;
+  }
+
+  /** Loads a part of the page, such as a module. If that fails, it's tried like a job, until it works. */
+  download<Part>(load: () => Promise<Part>): Promise<Part> {
+    const fail = (): never => {
+      throw downloadError('a module');
+    };
+    return load().catch(
+      () =>
+        new Promise((resolve) =>
+          this.createSlot('picture').request({ run: () => load().then(resolve, fail) }),
+        ),
+    );
   }
 
   /** Tries all jobs again that we couldn't run. */

@@ -219,8 +219,18 @@ export class Cell {
           : 'Check your connection and reload.';
       const words = `Couldn't load ${what}. ${advice}`;
       this.notices.show('load', { tone: 'warning', message: words });
-      this.showStatusText("Couldn't load", 'failed');
+      if (this.#status.peek()?.tone === 'running') this.showStatusText("Couldn't load", 'failed');
       return undefined;
     }
+  }
+
+  /** Like `load`, for a part that the reader hasn't asked for, and so can't ask for again. Waits until it loads. */
+  loadWhenOnline<Part>(what: string, load: () => Promise<Part>): Promise<Part> {
+    return this.store.service.download(async () => (await this.load(what, load)) ?? Promise.reject());
+  }
+
+  /** Like `loadSavedDraft`, but waits until the draft loads. */
+  waitForSavedDraft(): Promise<PageWork> {
+    return this.store.service.download(async () => (await this.loadSavedDraft()) ?? Promise.reject());
   }
 }

@@ -12,6 +12,7 @@ import { hasBrokenYaml, hasErrors } from '../../../explain/questions/half-typed.
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml, namesFile } from '../../../runtime/card-text.ts';
+import { downloadError, outcomeOf, wasNotRun } from '../../state/run/outcome.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
@@ -33,9 +34,15 @@ export const editedResult = signal<EditedResult | undefined>(undefined);
 export const loadEditedResult = async (): Promise<EditedResult> =>
   (editedResult.value ??= await import('./edited-result.ts'));
 
-/** Loads what `showResult` needs for this run. */
+/** Loads what `showResult` needs to explain this run. If that fails, the explanation follows once it has loaded. */
 export async function prepareResult(cell: Cell, run: PageRun): Promise<void> {
-  if (run.cell?.original || firstError(run)) await cell.load('the output', loadEditedResult);
+  if (wasNotRun(run) || !(run.cell?.original || firstError(run))) return;
+  if (await cell.load('the output', loadEditedResult)) return;
+  void cell.loadWhenOnline('the output', loadEditedResult).then(() => {
+    if (cell.runs.result.peek()?.run !== run.id) return;
+    showResult(cell, run, run.trigger === 'button');
+    compareWithBook(cell, run);
+  });
 }
 
 export const loadComparison = () => import('../../../explain/change/change-summary.ts');
@@ -54,7 +61,7 @@ export function statusOf(run: PageRun, byReader: boolean): CardStatus {
   const { status, cell, from, outputs } = run;
   if (status === 'stopped')
     return { text: byReader ? 'Stopped' : 'Stopped because you ran another program', tone: 'failed' };
-  if (firstError(run)?.failure) return { text: 'Didn’t run', tone: 'failed' };
+  if (wasNotRun(run)) return { text: 'Didn’t run', tone: 'failed' };
   if (status === 'failed')
     return { text: longerMsOf(run) ? 'Took too long' : 'Stopped with an error', tone: 'failed' };
   if (cell?.original && (outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events)))
@@ -66,6 +73,10 @@ export function statusOf(run: PageRun, byReader: boolean): CardStatus {
 export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
   const { id, exitCode = 0, swapped } = run;
   const code = run.cell?.code ?? '';
+  if (wasNotRun(run)) {
+    const outputs = run.outputs.filter((output) => output.kind === 'error' && output.error.failure);
+    return cell.runs.showResult({ code, outputs: outputs.slice(0, 1), run: id, wasAskedFor });
+  }
   const edited = editedResult.peek();
   const { outputs = run.outputs, ...mistakes } =
     edited?.explainMistakes(cell.source, code, run, cell.places) ?? {};
@@ -120,7 +131,8 @@ function firstErrorAndLogs(outputs: CardResultData['outputs']): CardResultData['
 }
 
 export async function revealFailedCall(cell: Cell, run: PageRun): Promise<void> {
-  if (run.clusters > 0 && firstError(run)) await editedResult.peek()?.showFailedCall(cell, run);
+  if (run.clusters > 0 && outcomeOf(run).kind === 'failed')
+    await editedResult.peek()?.showFailedCall(cell, run);
 }
 
 function describeSwapped(names: readonly string[]): string | undefined {
@@ -193,32 +205,28 @@ async function fetchAllEvents({ store }: Cell, { events, kept }: PageRun): Promi
   return events.concat(rest?.events ?? []);
 }
 
-/** Runs the book's program too, and says what the reader's change did. */
-export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
-  if (!isComparable(run, cell) || cell.store.run.peek()?.id !== run.id) return;
-  try {
-    const [originalRun, { compareRuns }] = await Promise.all([cell.store.compare(), loadComparison()]);
-    const showsMarks = cell.runs.result.peek()?.lines !== undefined;
-    cell.runs.addFacts(run.id, { comparison: originalRun && compareRuns(originalRun, run, showsMarks) });
-  } catch (error) {
-    console.warn(error);
-    cell.runs.addFacts(run.id, { comparison: 'failed' });
-  }
-}
-
-/**
- * Compares a step's run with the original program, as pressing Run would. The original's run is cached.
- */
-export async function summarizeTypedEdit(cell: Cell, run: PageRun): Promise<void> {
+/** Runs the book's program too, and says what the reader's change did. After typing, only a step's card does. */
+export function compareWithBook(cell: Cell, run: PageRun): void {
+  const { runs, store } = cell;
+  const wasAskedFor = run.trigger === 'button';
+  const showsMarks = (): boolean => runs.result.peek()?.lines !== undefined;
   const isWanted = (): boolean => {
-    const result = cell.runs.result.peek();
-    const isCurrent = cell.store.run.peek()?.id === run.id && cell.text.peek() === run.cell?.code;
-    return isCurrent && result?.lines !== undefined && !result.authored && run.kept === 0;
+    if (!isComparable(run, cell) || store.run.peek()?.id !== run.id) return false;
+    const isCurrent = run.trigger === 'typing' && cell.text.peek() === run.cell?.code;
+    return wasAskedFor || (isCurrent && showsMarks() && !runs.result.peek()?.authored && run.kept === 0);
   };
-  if (!isWanted()) return;
-  const [originalRun, { summarizeChange }] = await Promise.all([cell.store.compare(), loadComparison()]);
-  if (originalRun && isWanted())
-    cell.runs.addFacts(run.id, {
-      comparison: { sentence: summarizeChange(originalRun, run, 'With', true).parts },
-    });
+  async function compare(): Promise<void> {
+    if (!isWanted()) return;
+    const [original, summaries] = await Promise.all([store.compare(), loadComparison().catch(console.warn)]);
+    if (!isWanted()) return;
+    if (!original || !summaries) {
+      if (wasAskedFor) runs.addFacts(run.id, { comparison: 'failed' });
+      throw downloadError('the comparison');
+    }
+    const comparison = wasAskedFor
+      ? summaries.compareRuns(original, run, showsMarks())
+      : { sentence: summaries.summarizeChange(original, run, 'With', true).parts };
+    runs.addFacts(run.id, { comparison });
+  }
+  if (isWanted()) void runs.comparison.request({ pauseMs: wasAskedFor ? 0 : undefined, run: compare });
 }

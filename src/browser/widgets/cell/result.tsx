@@ -10,6 +10,7 @@ import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
+import { outcomeOf } from '../../state/run/outcome.ts';
 import type { Cell } from './cell.ts';
 import { cursorIn } from './cursor.ts';
 import { editedResult } from './explain.ts';
@@ -65,7 +66,7 @@ export function ResultView({
   const log = useLazyModule(cell, 'the picture', loadLog, hasLog);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   useRepairAnnouncement(
-    result.outputs.some(({ kind }) => kind === 'error') || !!result.problems?.length,
+    outcomeOf(result).kind === 'failed' || !!result.problems?.length,
     isFinal && cell.status.value?.tone !== 'failed',
   );
   const advice = !showsOriginal && (
@@ -115,7 +116,7 @@ export function ResultView({
           drawCustomView={log?.drawStoreLog}
           onLine={(line, column, file = cell.source.key) => void cell.editors.open(line, column, file)}
           namesFiles={cell.tabs.namesFiles}
-          onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
+          onRerun={(timeoutMs) => cell.runs.repeat(timeoutMs)}
         />
       ),
     [outputs, lines, log],
@@ -140,8 +141,7 @@ export function ResultView({
         {!isOld &&
           !outdated &&
           result.run === undefined &&
-          !cell.runs.running.value &&
-          `From your last visit.${cell.source.driver || cell.store.run.value?.cell?.code === result.code ? '' : ' Run it again to see it in the picture.'}`}
+          `From your last visit.${cell.source.driver || cell.runs.running.value || cell.store.run.value?.cell?.code === result.code ? '' : ' Run it again to see it in the picture.'}`}
       </p>
       <p class="sentence" data-done={(task?.isDone && !showsOriginal) || undefined}>
         {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}

@@ -31,7 +31,10 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
     await runCell(cell, {}, running);
     return cell.showStatusText(`${refusal.error.message} It ran from the beginning instead.`, 'failed');
   }
-  if (!explain || !scanner.peek()) throw downloadError('the output');
+  if (!explain || !scanner.peek()) {
+    cell.runs.noteStart(false);
+    throw downloadError('the output');
+  }
   // Our own failure only shows if the second try has it, too.
   if (run && !running.isRetry) throwIfNotRun(run);
   if (run) {
@@ -50,9 +53,7 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
     void explain.markFileProblems(cell, run).catch(console.warn);
     await explain.checkExercise(cell, run);
     await explain.revealFailedCall(cell, run);
-    if (wasAskedFor) void explain.compareWithBook(cell, run);
-    else if (run.trigger === 'typing')
-      void cell.runs.comparison.request({ run: () => explain.summarizeTypedEdit(cell, run) });
+    explain.compareWithBook(cell, run);
   }
   if (run) throwIfNotRun(run);
   // Preload the rest of the engine when idle, in case the reader goes offline before the next run.

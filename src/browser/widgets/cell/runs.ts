@@ -156,6 +156,11 @@ export class Runs {
     if (!ticket.signal.aborted && !hasError) this.#lastRunMs = performance.now() - startedAt;
   }
 
+  /** Like Run, but never approves outside code. */
+  repeat(timeoutMs?: number): void {
+    if (!this.#draft.origin.peek().waitsForRun) void this.start({ timeoutMs });
+  }
+
   rerunAfterPause(): void {
     this.#wasUsedByReader = true;
     const usualMs = this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS;

@@ -12,7 +12,7 @@ export function useLazyModule<Part>(
 ): Part | undefined {
   const [part, setPart] = useState<Part>();
   useEffect(() => {
-    if (isNeeded && !part) void cell.load(what, load).then(setPart);
+    if (isNeeded && !part) void cell.loadWhenOnline(what, load).then(setPart);
   }, [isNeeded]);
   return part;
 }

@@ -12,6 +12,7 @@ export function createStepProgram(cell: Cell, engineWarmedUp: Promise<void>): St
   return {
     original: cell.source.original,
     waitingText: computed(() => (cell.origin.value.waitsForRun ? cell.text.value : undefined)),
+    isRunning: computed(() => cell.runs.running.value !== undefined),
     async change(change, reason) {
       await cell.loadSavedDraft();
       const text = change(cell.text.peek());

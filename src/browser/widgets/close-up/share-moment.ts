@@ -1,7 +1,8 @@
 /** Tells the store which moment a step's picture shows, so that the terminal can follow it. */
-import { computed, effect, signal } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
-import { type Scene, sourceOf, stopAt } from '../../pictures/close-ups/scene.ts';
+import { sourceOf, stopAt } from '../../pictures/close-ups/scene.ts';
+import { downloadError } from '../../state/run/outcome.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { PodMoment } from '../../state/run/run.ts';
 import type { StepRuns } from './step-runs.ts';
@@ -9,12 +10,28 @@ import type { StepRuns } from './step-runs.ts';
 export function shareMoment(store: PageStore, runs: StepRuns, playback: Playback): void {
   const { clock } = playback;
   const scene = computed(() => runs.laterPicture.value?.scene ?? playback.scene.value);
-  const shown = signal<{ readonly scene: Scene; readonly moments: readonly PodMoment[] } | undefined>(
-    undefined,
+  const { lastResult: reader, isPending } = store.service.want(
+    'picture',
+    () =>
+      !scene.value.moments &&
+      sourceOf(scene.value)?.closeUp.findStopEvents && {
+        key: 'module',
+        run: () =>
+          import('../../pictures/close-ups/pod-moments.ts').catch(() =>
+            Promise.reject(downloadError('the moments')),
+          ),
+      },
   );
-  scene.subscribe(async (next) => {
-    const moments = next.moments ?? (await loadMoments(next));
-    if (next === scene.peek()) shown.value = { scene: next, moments };
+  const sceneMoments = computed((): readonly PodMoment[] => {
+    const source = sourceOf(scene.value);
+    if (scene.value.moments || !source?.closeUp.findStopEvents) return scene.value.moments ?? [];
+    try {
+      return reader.value?.readPodMoments(source.closeUp, scene.value, source.run) ?? [];
+    } catch (error) {
+      // A reader's program can put anything into its trace.
+      console.warn(error);
+      return [];
+    }
   });
 
   // While the picture moves to a paragraph's stop (keyframe), report that stop instead of the ones in
@@ -24,8 +41,8 @@ export function shareMoment(store: PageStore, runs: StepRuns, playback: Playback
   );
   effect(() => {
     // Keep the old moment while a new scene's moments load, so that the terminal's note doesn't flicker.
-    if (shown.value?.scene !== scene.value) return;
-    const { moments } = shown.value;
+    if (isPending.value) return;
+    const moments = sceneMoments.value;
     // Another step's picture always shows its last stop.
     const later = runs.laterPicture.value;
     const moment = (later ? undefined : moments[stop.value]) ?? moments.at(-1);
@@ -43,17 +60,4 @@ function readVerdictMinutes(runs: StepRuns, previous: number | undefined): numbe
   const showsCardsRun = runs.part.value === 'card' && !runs.laterPicture.value?.isChosen;
   const life = showsCardsRun ? runs.judgedLife.value : undefined;
   return life === 'checking' ? previous : life?.run.outcome.minutes;
-}
-
-async function loadMoments(scene: Scene): Promise<PodMoment[]> {
-  const source = sourceOf(scene);
-  if (!source?.closeUp.findStopEvents) return [];
-  try {
-    const { readPodMoments } = await import('../../pictures/close-ups/pod-moments.ts');
-    return readPodMoments(source.closeUp, scene, source.run);
-  } catch (error) {
-    // The reader may be offline, and their program can put anything into its trace.
-    console.warn(error);
-    return [];
-  }
 }

@@ -1,9 +1,11 @@
 /** Tests when the Mutate workbench starts and cancels its check of whether the changed Pods still run. */
+import { once } from 'node:events';
 import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
 import { describePodProblems } from '../../../../src/browser/pages/workbench/describe-pods.ts';
 import { type CheckPods, checkStartups } from '../../../../src/browser/pages/workbench/startup-check.ts';
 import type { TrialTable } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import { RunService } from '../../../../src/browser/state/run/run-service.ts';
 
 const tableWith = (length: number, image = 'nginx'): TrialTable =>
   ({
@@ -17,7 +19,7 @@ function open(pods: number) {
   const check = vi.fn<CheckPods>(async ({ pods }) =>
     pods.map(() => ({ kind: 'fails', reason: 'Error', message: '' })),
   );
-  const startups = checkStartups(table, isCurrent, check);
+  const startups = checkStartups(new RunService(), table, isCurrent, check);
   return {
     table,
     isCurrent,
@@ -37,6 +39,11 @@ test('the first ten Pods are checked automatically, and the rest on request', as
 
 test('an edit cancels the check, and its late result is ignored', async () => {
   const { check, isCurrent, startups } = open(2);
+  check.mockImplementationOnce(async (_, signal) => {
+    await once(signal, 'abort');
+    return [{ kind: 'fails', reason: 'Error', message: '' }];
+  });
+  await vi.waitUntil(() => check.mock.lastCall);
   isCurrent.value = false;
   expect(check.mock.lastCall?.[1].aborted).toBe(true);
   await check.mock.results[0]?.value;
@@ -54,7 +61,7 @@ test('the results are cleared only when the Pods change', async () => {
 
 test('a check that fails can be tried again', async () => {
   const { table, check, startups, headline } = open(0);
-  check.mockRejectedValueOnce(new Error('offline'));
+  check.mockRejectedValueOnce(new Error('offline')).mockRejectedValueOnce(new Error('offline'));
   table.value = tableWith(1);
   await expect.poll(() => startups.value.status).toBe('failed');
   startups.value.checkAll?.();

@@ -1,10 +1,11 @@
 import { effect } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
+import type { CommandProgress } from '#engine';
 import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
 import { createClusterStorage, type SavedCluster } from '../../../../src/browser/state/run/saved-cluster.ts';
 import { failureMessage, SandboxError } from '../../../../src/runtime/failure.ts';
-import { BOOK_RUN_TIMEOUT_MS } from '../../../../src/runtime/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS, type RunningProgram } from '../../../../src/runtime/protocol.ts';
 import { createSandbox } from '../../../../src/runtime/sandbox/sandbox.ts';
 import { nodeStore } from './node-sandbox.ts';
 
@@ -142,4 +143,32 @@ test('if the sandbox can’t start, a command says why', async () => {
   const runtime = createSandbox({ load: () => Promise.reject(new SandboxError(failure)) });
   store.setClusterSource({ firstRun: () => ({ ...request(creating('ann')), runtime }) });
   expect((await kubectl(store, 'get pods')).stderr).toBe(`${failureMessage(failure)}\n`);
+});
+
+test('a command that a new run interrupts is repeated on that run', async () => {
+  const { store } = nodeStore();
+  await store.start(request(creating('ann')));
+  const realm = store.realmOf(store.run.value?.id) as RunningProgram;
+  const { command } = realm;
+  vi.spyOn(realm, 'command').mockImplementation((...args) => {
+    store.end();
+    void store.start(request(creating('cem')));
+    return command(...args);
+  });
+  expect(await pods(store)).toBe('pod/cem\n');
+});
+
+test('if a new run interrupts a watch, the terminal asks to repeat only the command', async () => {
+  const { store } = nodeStore();
+  const { id } = await store.start(request(creating('ann')));
+  const realm = store.realmOf(id) as RunningProgram;
+  const { command } = realm;
+  vi.spyOn(realm, 'command').mockImplementation(async (typed, pace) => {
+    await pace?.({ now: 0, stdout: 'ann', stderr: '', streams: true } as CommandProgress);
+    store.end();
+    void store.start(request(creating('bea')));
+    return command(typed);
+  });
+  const { stderr } = await store.command({ kind: 'kubectl', line: 'get pods -w' }, async () => 'go on');
+  expect(stderr).toMatch(/Repeat the command/);
 });

@@ -70,6 +70,7 @@ const actions: Record<string, (who: string) => unknown> = {
   back: () => cell.draft.showSaved(),
   run: () => cell.run(),
   longer: () => cell.run({ timeoutMs: 30_000 }),
+  again: () => cell.runs.repeat(),
   agree: () => cell.draft.allowNetwork(),
   reload: () => openPage(),
   'old-own': (who) => store(who, {}),
@@ -80,6 +81,7 @@ const actions: Record<string, (who: string) => unknown> = {
 test.each([
   ['type me, reload', 'webcontainer'],
   ['link a, longer', 'nowhere'],
+  ['link a, again', 'nowhere'],
   ['link a, space, reload, space', 'nowhere'],
   ['link a, space, run, reload', 'sandbox'],
   ['link a, space, reload, run, reload', 'sandbox'],

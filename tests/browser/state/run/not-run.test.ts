@@ -1,0 +1,77 @@
+/** Tests that a run which we couldn't start says nothing about the reader's code. */
+
+import { computed } from '@preact/signals';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { PuzzleState } from '../../../../src/browser/pages/first-day/puzzle-state.ts';
+import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { runCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
+import { reportActivity } from '../../../../src/workshop/participant/report-activity.ts';
+import { computeVerdict } from '../../../../src/workshop/participant/verdict.ts';
+import type { Seat } from '../../../../src/workshop/protocol/room.ts';
+import { editCard, inWebhook, replays } from '../../../explain/change/follow-edit.ts';
+import { BadDay } from './bad-day.ts';
+
+const { findCard, sendClassRequest } = vi.hoisted(() => ({ findCard: vi.fn(), sendClassRequest: vi.fn() }));
+vi.mock('../../../../src/workshop/participant/card-run.ts', () => ({ findCard }));
+vi.mock('../../../../src/workshop/client/class-api.ts', () => ({ sendClassRequest }));
+
+const KEY = 'steps/mutating-admission.ts';
+const EDITED = editCard(7, inWebhook("nginx.image = 'redis';"));
+
+async function editOffline() {
+  const day = Object.assign(new BadDay(1, replays), { isBusy: false, isOffline: true });
+  const cell = new Cell({ key: KEY, original: editCard(7) }, day.store, runCell);
+  const saveRun = vi.spyOn(await cell.waitForSavedDraft(), 'saveRun');
+  const wait = (ms = 1_000): Promise<void> => day.pass(ms, () => {});
+  await cell.write(EDITED, 'typed');
+  await wait();
+  return { day, cell, wait, saveRun };
+}
+
+test('our failure shows without advice, and isn’t saved as the card’s output', async () => {
+  const { cell, saveRun } = await editOffline();
+  const outputs = [{ kind: 'error', error: expect.objectContaining({ failure: expect.anything() }) }];
+  expect(cell.runs.result.value).toEqual({ code: EDITED, outputs, run: 2, wasAskedFor: false });
+  expect(saveRun).not.toHaveBeenCalled();
+});
+
+test('a class gets neither a verdict nor “has an error” from our failure', async () => {
+  const { day, cell, wait } = await editOffline();
+  const judged = expect(computeVerdict(cell, EDITED, day.store.latest)).rejects.toThrow('Couldn’t load');
+  await wait();
+  await judged;
+
+  const setInterval = vi.spyOn(globalThis, 'setInterval');
+  onTestFinished(() => setInterval.mockRestore());
+  findCard.mockReturnValue(cell);
+  const seat = { moment: { kind: 'task', id: 'task' }, link: { cell: KEY } } as Seat;
+  reportActivity(
+    'token',
+    computed(() => seat),
+  )();
+  for (let checks = 0; checks < 2; checks++) setInterval.mock.lastCall?.[0]();
+  expect(sendClassRequest.mock.lastCall?.[3]).toMatchObject({ activity: 'trying' });
+});
+
+test('a puzzle neither judges nor repairs files that we couldn’t run', async () => {
+  const { cell, wait } = await editOffline();
+  vi.spyOn(console, 'warn').mockImplementation(() => {});
+  const state = new PuzzleState(cell, 3, cell.source.original);
+  expect([state.progress.value, state.arrival.value]).toEqual([undefined, undefined]);
+  void state.catchUp();
+  await wait();
+  expect([cell.text.value, state.isRepairing.value]).toEqual([EDITED, false]);
+  expect(cell.notices.byName.value['load']?.message).toMatch(/^Couldn't load the repairs/);
+});
+
+test('a part that didn’t load arrives once the network is back, and its notice goes', async () => {
+  const { day, cell, wait } = await editOffline();
+  vi.spyOn(console, 'warn').mockImplementation(() => {});
+  const show = vi.fn();
+  void cell.loadWhenOnline('the calls', async () => (day.isOffline ? Promise.reject() : 'calls')).then(show);
+  await wait(12_000);
+  expect(cell.notices.byName.value['load']?.message).toMatch(/^Couldn't load the calls/);
+  day.isOffline = false;
+  await wait(6_000);
+  expect([show.mock.calls, cell.notices.byName.value['load']]).toEqual([[['calls']], undefined]);
+});
