@@ -5,16 +5,16 @@ import { chapterOfFile } from '../../../explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../../explain/chapters/key.ts';
 import { stepPaths } from '../../../explain/why/steps.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
+import type { CardAction } from '../../widgets/cell/notices.tsx';
 
 interface AnswerViewProps {
   readonly answer: ClusterAnswer;
   /** The address of the title page. */
   readonly root: string;
-  /** Shows a Run button, for files that wait for the reader's consent. */
-  readonly run?: (() => void) | undefined;
+  readonly action?: CardAction | undefined;
 }
 
-export function AnswerView({ answer, root, run }: AnswerViewProps): VNode {
+export function AnswerView({ answer, root, action }: AnswerViewProps): VNode {
   const renderLink = ({ step, file }: AnswerSentence): VNode | undefined => {
     if (step) return <a href={root + stepPaths[step]}>See step {step}.</a>;
     const chapter = file && chapterOfFile(file);
@@ -33,9 +33,9 @@ export function AnswerView({ answer, root, run }: AnswerViewProps): VNode {
           {sentence.quote && <samp>“{sentence.quote}”</samp>}
         </p>
       ))}
-      {run && (
-        <button type="button" class="plain-button" onClick={run}>
-          Run
+      {action && (
+        <button type="button" class="plain-button" onClick={action.press}>
+          {action.label}
         </button>
       )}
     </div>

@@ -1,6 +1,7 @@
 /** Plays the page's run on the map. The terminal uses the same store, so it always has the map's cluster. */
 import { render, type VNode } from 'preact';
 import { browserDisplay } from '../../pictures/clock/clock.ts';
+import { throwIfNotRun } from '../../state/run/outcome.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import { PlayerPlayback } from '../../widgets/player/playback.ts';
@@ -16,13 +17,20 @@ export function connectMap(
   store: PageStore,
   root: string,
   readRequest: () => RunRequest,
-): (shouldRestart: boolean) => Promise<void> {
+): (shouldRestart: boolean) => void {
   const playback = new PlayerPlayback(store);
   const { clock, film } = playback;
-  const play = async (shouldRestart: boolean): Promise<void> => {
-    await (shouldRestart ? store.start(readRequest()) : store.open());
-    if (store.run.peek()?.trigger === 'page' && !browserDisplay.prefersReducedMotion()) playback.playAll();
-  };
+  const slot = store.createSlot();
+  const play = (shouldRestart: boolean): Promise<void> =>
+    slot.request({
+      graceMs: 0,
+      async run() {
+        await (shouldRestart ? store.start(readRequest()) : store.open());
+        throwIfNotRun(store.latest.peek() ?? { outputs: [] });
+        if (store.run.peek()?.trigger === 'page' && !browserDisplay.prefersReducedMotion())
+          playback.playAll();
+      },
+    });
   const LiveMap = (): VNode => (
     <>
       {(store.run.value?.cell || store.isClusterChanged.value) && (
