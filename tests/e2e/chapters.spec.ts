@@ -142,6 +142,14 @@ test('the text leads the picture, which shows the reader’s own code or says th
   const drawing = page.locator('#picture .chapter-stage');
   const firstBox = await drawing.boundingBox();
 
+  await test.step('a command that only reads answers at the picture’s moment', async () => {
+    await press(page, 'get pods');
+    await expect(log.locator('.command').last()).toContainText(/NAME.*nginx/s);
+    await expect(log.locator('.command').last()).toBeInViewport({ ratio: 1 });
+    await expect(log).not.toContainText('helper');
+    await expect(log.locator('[aria-current]')).toContainText('rejects miner');
+  });
+
   await test.step('the last passage keeps the picture while it’s high on the screen', async () => {
     await readAt('But helper got in');
     await expect(recordOf(page).getByRole('combobox')).toHaveValue('helper');
@@ -217,6 +225,7 @@ test('the text leads the picture, which shows the reader’s own code or says th
 
 test('in rush hour, edits and commands go to the cluster on the screen, and all three tasks stay done', async ({
   page,
+  consoleErrors,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const [card, caption, log] = [cardOf(page), captionOf(page), page.locator('#log')];
@@ -269,6 +278,18 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
   await page.reload();
   await expect(page.locator('.chapter-task[data-done]')).toHaveCount(2);
   await expect(card.locator('[data-action="warm-up"]')).toHaveText('✓ Done');
+
+  await test.step('without a network, nothing blames the files, and all of it recovers by itself', async () => {
+    await page.route(/\/runtime\/|_astro\/(open-draft|explain-edits)\./, (route) => route.abort());
+    await page.reload({ waitUntil: 'load' });
+    await page.getByRole('slider', { name: 'Web Pods that arrive first' }).first().press('End');
+    await expect(caption).toContainText('Couldn’t load');
+    await expect(page.locator('#picture').getByRole('button', { name: 'Try again' })).toBeVisible();
+    await page.unrouteAll();
+    await expect(caption).toContainText('After 10 web Pods');
+    await expect(card).not.toContainText(/Couldn.t load/);
+    consoleErrors.length = 0;
+  });
 });
 
 test.describe('in Monaco', () => {

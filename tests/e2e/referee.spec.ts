@@ -39,7 +39,7 @@ test('a chapter shows a run while the referee loads, and adds its note later', a
   await test.step('a failed download isn’t taken for a refusal', async () => {
     await page.route(part, (route) => route.abort());
     await page.reload();
-    await type('kubectl get pods');
+    await type('kubectl label node node-1 rack=a');
     await expect(log).toContainText('Couldn’t check whether Kubernetes accepts this Pod');
     await page.goto('about:blank');
     await page.unroute(part);

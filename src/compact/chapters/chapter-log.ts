@@ -1,5 +1,5 @@
 /** What a chapter's run outputs. The page draws it. */
-import type { RuntimeAction } from '../cluster/runtime.ts';
+import type { PodSandbox, RuntimeAction } from '../cluster/runtime.ts';
 import type { Command, Row, StoreLog } from '../driver/store-log.ts';
 import type { KubeObject } from '../objects.ts';
 import type { FieldChange } from './field-changes.ts';
@@ -86,6 +86,14 @@ export interface ChapterRow extends Row {
 
 export interface ChapterCommand extends Command {
   rows: ChapterRow[];
+}
+
+/** A command that only reads, and the cluster that it reads. */
+export interface Question {
+  line: string;
+  /** The stored Pods and Nodes. */
+  objects: KubeObject[];
+  sandboxes: (PodSandbox & { node: string })[];
 }
 
 export interface ChapterLog extends StoreLog {

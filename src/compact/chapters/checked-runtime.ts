@@ -1,7 +1,7 @@
 /** Adds the driver's checks, limits and log to a node's runtime. */
 import { shortNameOf } from '../cluster/images.ts';
 import { imageOf, type Pod } from '../cluster/objects.ts';
-import { type Container, Runtime, type RuntimeAction } from '../cluster/runtime.ts';
+import { type Container, type PodSandbox, Runtime, type RuntimeAction } from '../cluster/runtime.ts';
 import { CutOff } from '../driver/bugs.ts';
 import { causeIn, eventsOf, type Journal } from './journal.ts';
 import { noteFilledInFields } from './notes/filled-in.ts';
@@ -50,6 +50,11 @@ export class CheckedRuntime extends Runtime {
       };
     };
     return new Proxy(this, { get });
+  }
+
+  /** Adds a sandbox of another run, without an event. */
+  restore(sandbox: PodSandbox): void {
+    this.sandboxes.set(sandbox.address, sandbox);
   }
 
   override listContainers(): Container[] {

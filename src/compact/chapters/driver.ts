@@ -5,7 +5,8 @@ import { parseCommands } from '../driver/command-file.ts';
 import { CHARS_MAX, nodesOf } from '../driver/log-of.ts';
 import { joinNotes, noteOn } from '../driver/notes.ts';
 import { textOf } from '../driver/store-log.ts';
-import type { ChapterCommand, ChapterLog } from './chapter-log.ts';
+import type { KubeObject } from '../objects.ts';
+import type { ChapterCommand, ChapterLog, Question } from './chapter-log.ts';
 import { hintAtMethods } from './checked-runtime.ts';
 import { CompactCluster } from './cluster.ts';
 import { runChapterLine } from './commands.ts';
@@ -68,6 +69,21 @@ export async function runCluster(files: ReaderFiles, lines: string[], chapter = 
   const shown = withoutRepeatedNotes(log);
   host.output(shown as never, formatLog(shown));
   await askReferee(log, terminal.typed);
+}
+
+/** Answers each command on a copy of its cluster. None of the reader's files run. */
+export async function answerQuestions(questions: Question[]): Promise<void> {
+  const commands: ChapterCommand[] = [];
+  for (const { line, objects, sandboxes } of questions) {
+    const { terminal, runtimes } = new CompactCluster({}, runChapterLine);
+    const keyOf = ({ kind, metadata }: KubeObject): string => `${kind.toLowerCase()}s/${metadata.name}`;
+    for (const each of terminal.store.list()) terminal.store.delete(keyOf(each));
+    // Keep each object's `resourceVersion`, which the store replaces.
+    for (const each of objects) terminal.store.put(keyOf(each), each).metadata = each.metadata;
+    for (const each of sandboxes) runtimes.get(each.node)?.restore(each);
+    commands.push({ ...buildChapterCommand(await terminal.type(line)), rows: [] });
+  }
+  host.output({ kind: 'store-log', columns: [], commands, folded: 0, nodes: [] } as never, '');
 }
 
 async function runCommand(line: string, cluster: CompactCluster): Promise<ChapterCommand> {

@@ -1,7 +1,8 @@
 /** Asks the run service for a chapter's runs on other files or commands than its card's. These runs save nothing. */
-import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
+import type { ChapterLog, Question } from '../../../compact/chapters/chapter-log.ts';
 import { type ChapterFiles, editedFiles, withFiles } from '../../../explain/chapters/files.ts';
 import { FRESH_ENTRY, withoutChapterFile } from '../../../explain/chapters/program.ts';
+import { withQuestions } from '../../../explain/chapters/questions.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
 import { throwIfNotRun } from '../../state/run/outcome.ts';
 import type { Priority, RunSlot, Ticket } from '../../state/run/run-service.ts';
@@ -27,6 +28,8 @@ export interface Runner {
     commands?: readonly string[],
     options?: RunOptions,
   ): Promise<ChapterLog | undefined>;
+  /** Returns a log with the answers. */
+  ask(questions: readonly Question[]): Promise<ChapterLog | undefined>;
   /** Runs `commands` without the book's. */
   runFresh(files: ChapterFiles, commands: readonly string[]): Promise<ChapterLog | undefined>;
 }
@@ -76,6 +79,7 @@ function createRunner(card: ChapterCard, built: BuiltLogs, ticket: Ticket): Runn
       const whole = buildProgram(files, commands);
       return runProgram(isWhole ? whole : withoutChapterFile(whole, chapter), options);
     },
+    ask: (questions) => runProgram(withQuestions(buildProgram(bookFiles, []), questions)),
     runFresh: (files, commands) => runProgram({ ...buildProgram(files, commands), entry: FRESH_ENTRY }),
   };
 }

@@ -2,6 +2,7 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
+import { announce } from '../../base/dom/announce.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
@@ -14,6 +15,7 @@ import { readGuessResult } from './choose-run.ts';
 import type { PageModel } from './page-model.ts';
 import { recordedPodOf } from './page-state.ts';
 import type { PicturedRun } from './pictured-run.ts';
+import type { TextCommands } from './text-commands.ts';
 
 const SLOW_RUN_MS = 400;
 
@@ -22,13 +24,23 @@ interface Actions {
   changeCommands(change: (typed: string[]) => string[]): void;
 }
 
-export function drawChapter(model: PageModel, cell: Cell, playback: ChapterPlayback, actions: Actions): void {
+export function drawChapter(
+  model: PageModel,
+  cell: Cell,
+  playback: ChapterPlayback,
+  inText: TextCommands,
+  actions: Actions,
+): void {
   const { chapter } = model.book;
   const isNarrow = signal(narrow.matches);
   narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));
+  const { answers } = inText;
   const recordedPod = computed(() =>
-    isNarrow.value ? undefined : recordedPodOf(model.state.value, playback.current.value),
+    isNarrow.value || answers.value.at(-1)?.printed.includes('\n')
+      ? undefined
+      : recordedPodOf(model.state.value, playback.current.value),
   );
+  computed(() => answers.value.at(-1)?.printed).subscribe((output) => output && announce(output));
   const [hasClock, showsEdited, finished, cardLog] = [
     model.select((state) => state.picked.hasClock),
     model.select((state) => state.showsEdited),
@@ -73,6 +85,8 @@ export function drawChapter(model: PageModel, cell: Cell, playback: ChapterPlayb
         {...{ chapter, playback }}
         run={useRunOrPlaceholder(cell, model.shown)}
         cardLog={model.commandTarget.value === 'card' ? cardLog.value : model.shown.value.log}
+        answers={answers.value}
+        onRead={(lines) => inText.type(lines, playback.isLed.peek() ? undefined : playback.current.peek())}
         hasClock={hasClock.value}
         recordedPod={recordedPod.value}
         onChoosePod={(pod) => model.dispatch({ type: 'picked', picked: { pod } })}

@@ -14,6 +14,8 @@ import type { TestRun } from '../../../explain/chapters/tasks.ts';
 import { formatFiles, type TextRun } from '../../../explain/chapters/text-runs.ts';
 import { chooseExperimentVerdict, chooseVerdict } from '../../../explain/chapters/verdict.ts';
 import { type Frame, viewProblem } from '../../../explain/chapters/view-problem.ts';
+import type { CellError } from '../../../runtime/protocol.ts';
+import { withPendingCommands } from '../../widgets/cluster/shown-log.ts';
 import {
   type BookChapter,
   commandTargetOf,
@@ -38,7 +40,8 @@ export function chooseRun(state: PageInputs, atCard: PicturedRun): PicturedRun {
   const { experiment, stops } = book.chapter;
   if (runs.draft === 'opening') return showText(state, kind, undefined);
   if (state.shownTest) return showTest(state, state.shownTest);
-  if (experiment && commandTargetOf(state) === 'experiment') return showExperiment(state, experiment);
+  if (experiment && commandTargetOf(state) === 'experiment')
+    return withTyped(showExperiment(state, experiment), state.experiment.typed, runs.card.own.error);
   if (stops[name]) return showStop(state, kind, stops[name]);
   if (kind === 'opening' || kind === 'trip') return showText(state, kind, runs[kind]);
   return showsGuess(state) ? showGuess(state) : atCard;
@@ -55,7 +58,10 @@ export function chooseCardView({ book, runs, followsCommand }: PageInputs): Card
 export function chooseCardRun(state: PageInputs, previous?: PicturedRun): PicturedRun {
   const { book, runs, showsEdited } = state;
   const { own, baseline, edit, editView, differing, differingFile, isComparing } = runs.card;
-  if (runs.draft === 'not run') return showText(state, 'card', hasFailed(own) ? FAILED_RUN : undefined);
+  if (runs.draft === 'not run') {
+    const typed = own.log.commands.slice(book.chapter.commands.length).map(({ line }) => line);
+    return withTyped(showText(state, 'card', hasFailed(own) ? FAILED_RUN : undefined), typed, own.error);
+  }
   const view = chooseCardView(state);
   if (baseline && differingFile && !showsEdited) {
     const { moment, shot, original } = view;
@@ -74,6 +80,14 @@ export function chooseCardRun(state: PageInputs, previous?: PicturedRun): Pictur
     each.note === edit.note ? { ...each, note: undefined } : each,
   );
   return { ...shown, log: { ...own.log, commands }, differing, bookLog: edit.book.log };
+}
+
+/** Lists the reader's commands that `error` has kept from running, so that they get an answer. */
+function withTyped(run: PicturedRun, typed: readonly string[], error: CellError | undefined): PicturedRun {
+  const { log, fixedCount = 0, isOld } = run;
+  if (!error || (!isOld && log.commands.length > 0)) return run;
+  const fixed = log.commands.slice(0, fixedCount).map(({ line }) => line);
+  return { ...run, fixedCount, log: withPendingCommands(log, [...fixed, ...typed], error) };
 }
 
 const showFrame = (

@@ -3,11 +3,12 @@
  * half-typed code usually has some.
  */
 import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
-import type { StoreLog } from '../../../compact/driver/store-log.ts';
+import type { Command, StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import type { Cell } from '../cell/cell.ts';
 import { TYPING_PAUSE_MS } from '../cell/extensions.ts';
 import type { CardResultData } from '../cell/runs.ts';
+import { fileNameOf } from '../cell/source.ts';
 import { readLogOrError } from './run-in-background.ts';
 
 export interface ShownLog<Log extends StoreLog = StoreLog> {
@@ -23,11 +24,22 @@ export interface ShownLog<Log extends StoreLog = StoreLog> {
   readonly isStarting?: boolean;
 }
 
+/** Returns a command that hasn't run. If an error is the reason, its output says so. */
+export function buildUnrunCommand(line: string, error?: CellError): Command {
+  if (!error) return { line, printed: '', rows: [], more: 0 };
+  const blame = `This command didn’t run, because ${error.file ? fileNameOf(error.file) : 'your code'} has an error.`;
+  return { line, printed: error.failure ? error.message : blame, failed: true, rows: [], more: 0 };
+}
+
 /** Replaces the log's commands with `lines`. The first changed command and all later ones get no results. */
-function withPendingCommands<Log extends StoreLog>(log: Log, lines: readonly string[]): Log {
+export function withPendingCommands<Log extends StoreLog>(
+  log: Log,
+  lines: readonly string[],
+  error?: CellError,
+): Log {
   const differs = lines.findIndex((line, at) => line !== log.commands[at]?.line);
   const unchanged = log.commands.slice(0, differs < 0 ? lines.length : differs);
-  const rest = lines.slice(unchanged.length).map((line) => ({ line, printed: '', rows: [], more: 0 }));
+  const rest = lines.slice(unchanged.length).map((line) => buildUnrunCommand(line, error));
   return { ...log, commands: [...unchanged, ...rest], folded: Math.min(log.folded, unchanged.length) };
 }
 
@@ -79,7 +91,7 @@ export function followLog<Log extends StoreLog>(
             error: error && { ...error, message: log.bug?.message ?? error.message },
             before: error ? undefined : baseline,
           }
-        : { code, log: withPendingCommands(last.log, commandsIn(code)), error, isOld: true };
+        : { code, log: withPendingCommands(last.log, commandsIn(code), error), error, isOld: true };
     };
     if (!error || error.failure || wasAskedFor || !isEdit) return draw();
     const timer = setTimeout(draw, TYPING_PAUSE_MS);

@@ -2,8 +2,11 @@
 import { expect, test, vi } from 'vitest';
 import { ChapterCard } from '../../../../src/browser/pages/chapter/chapter-card.ts';
 import { describeRun } from '../../../../src/browser/pages/chapter/chapter-picture.tsx';
+import { ChapterPlayback } from '../../../../src/browser/pages/chapter/chapter-playback.ts';
 import { startRuns } from '../../../../src/browser/pages/chapter/chapter-runs.ts';
+import { cutToPicture } from '../../../../src/browser/pages/chapter/chapter-terminal.tsx';
 import { PageModel } from '../../../../src/browser/pages/chapter/page-model.ts';
+import { TextCommands } from '../../../../src/browser/pages/chapter/text-commands.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { runCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
 import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
@@ -134,3 +137,87 @@ test.each(SEEDS)(
     expect(model.state.value.verdict).toMatchObject({ text: 'Solved', isOld: false });
   },
 );
+
+async function openChapter(number: number) {
+  const [chapter, files] = [chapterNumbered(number), readBookFiles(number)];
+  const { source, log, without } = await prerenderChapter(chapter);
+  const day = Object.assign(new BadDay(1, sandbox), { isBusy: false });
+  const card = new ChapterCard(new Cell(source, day.store, runCell), chapter);
+  const model = new PageModel({
+    chapter,
+    files,
+    log,
+    without,
+    outcomes: {},
+    sections: Object.values(SECTIONS),
+  });
+  startRuns(model, card);
+  await card.cell.loadSavedDraft();
+  const wait = (ms = 2_000): Promise<void> => day.pass(ms, () => {});
+  const type = (line: string): Promise<void> => {
+    model.dispatch({ type: 'typed' });
+    void card.changeCommands((typed) => [...typed, line]);
+    return wait();
+  };
+  return { day, card, model, wait, type };
+}
+
+test('in the text, a command that only reads answers at the picture’s moment, and isn’t saved', async () => {
+  const { day, card, model, wait } = await openChapter(4);
+  const inText = new TextCommands(model, card);
+  const ask = async (line: string, moment?: number): Promise<string | undefined> => {
+    expect(inText.type([line], moment)).toBe(true);
+    await wait(300);
+    return inText.answers.value.at(-1)?.printed;
+  };
+  model.dispatch(scrollTo({ kind: 'passage', stop: 'The image' }));
+  await wait();
+  const { sceneKey } = model.state.value;
+  expect(await ask('kubectl get nodes')).toMatch(/node-1.*\n.*node-2.*\n.*node-3/);
+  expect(await ask('k -n default get pods')).toMatch(/^NAME.*\nnginx +Pending +0 +node-1$/);
+  expect(await ask('curl nginx')).toBe('nginx has no address.');
+  expect(await ask('get pods', 0)).toMatch(/^No resources/);
+  expect(await ask('curl nginx', Number.POSITIVE_INFINITY)).toBe('10.244.1.2: connection refused');
+  day.isOffline = true;
+  expect(await ask('help')).toMatch(/^Couldn’t load/);
+  day.isOffline = false;
+  await wait(6_000);
+  expect(inText.answers.value.at(-1)?.printed).toMatch(/^kubectl run NAME/);
+  expect([model.state.value.sceneKey, card.cell.text.value]).toEqual([sceneKey, card.cell.source.original]);
+
+  for (const line of ['kubectl run get --image nginx', 'kubectl delete pod logs', 'crash nginx', 'clear'])
+    expect(inText.type([line], undefined), line).toBe(false);
+  model.dispatch(scrollTo(SECTIONS.card));
+  expect([inText.answers.value, inText.type(['kubectl get pods'], undefined)]).toEqual([[], false]);
+});
+
+test('while a command plays, the log only has what the picture has reached', async () => {
+  const { model, type } = await openChapter(3);
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+  const playback = new ChapterPlayback(model);
+  await type('kubectl run web --image nginx');
+  const { log } = model.shown.value;
+  const lastAt = (time: number) => {
+    playback.clock.seek(time);
+    return cutToPicture(model.shown.value, playback).commands.at(-1);
+  };
+  const start = log.commands.slice(0, -1).flatMap(({ rows }) => rows).length;
+  expect(lastAt(start + 0.1)).toMatchObject({ line: 'kubectl run web --image nginx', printed: '', rows: [] });
+  expect(lastAt(Number.POSITIVE_INFINITY)?.printed).toBe('pod/web created');
+});
+
+test('while a file has a syntax error, a command says why it didn’t run', async () => {
+  const { card, model, wait, type } = await openChapter(3);
+  const answer = {
+    failed: true,
+    printed: expect.stringMatching(/^This command didn’t run, because .* has an error/),
+  };
+  await card.cell.write(withFiles(card.cell.text.value, { 'scheduler.ts': HALF_TYPED }), 'typed');
+  await wait();
+  await type('kubectl get pods');
+  expect(model.shown.value.log.commands.at(-1)).toMatchObject({ line: 'kubectl get pods', ...answer });
+  model.dispatch(scrollTo(SECTIONS.experiment));
+  model.dispatch({ type: 'typed in the experiment', commands: ['kubectl get nodes'] });
+  expect(model.shown.value.log.commands.at(-1)).toMatchObject({ line: 'kubectl get nodes', ...answer });
+});
