@@ -13,9 +13,10 @@ import { sectionsOf } from '../../src/generator/content/sections.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { runAtBuild } from '../../src/generator/programs/prerender.ts';
 import { readProgramFile } from '../../src/generator/programs/program-file.ts';
-import { readPartVariant, smallFiles } from '../../src/generator/programs/small.ts';
+import { readPartVariant } from '../../src/generator/programs/small.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { expectSentence } from './sentences.ts';
+import { smallFiles } from './small-files.ts';
 
 const course = sectionsOf({ slug: COURSE, title: '', steps: [] })
   .map(({ text }) => text)

@@ -3,10 +3,10 @@
  * "part"), and a driver runs them all. An exercise's module holds its solution. Unless noted, paths are those
  * in a program, such as `content/cells/small/store.ts` (see src/explain/course-folder.ts).
  */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { courseExercises, LOOP_EXERCISE } from '../../explain/course.ts';
-import { COMPACT_FOLDER, COURSE_FOLDER } from '../../explain/course-folder.ts';
+import { COURSE_FOLDER } from '../../explain/course-folder.ts';
 import type { Files } from '../../runtime/card-text.ts';
 import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
 import { readProgramFile } from './program-file.ts';
@@ -35,15 +35,6 @@ export const smallStarter = (part: string): string =>
   existsSync(part.replace(/\.ts$/, '/starter.ts'))
     ? readPartVariant(part, 'starter')
     : readProgramFile(part).trimEnd();
-
-/** Reads the control plane's top-level TypeScript files, keyed by file name. */
-export const smallFiles = (): Files =>
-  Object.fromEntries(
-    readdirSync(COMPACT_FOLDER)
-      .filter((name) => name.endsWith('.ts'))
-      .sort()
-      .map((name) => [name, readProgramFile(`${COURSE_FOLDER}/${name}`).trimEnd()]),
-  );
 
 /** Reads a part's driver and everything that it imports, except the part itself, keyed by path. */
 export function readSupportingFiles(part: string, driver = driverOf(part)): Files {

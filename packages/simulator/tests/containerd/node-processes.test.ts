@@ -1,7 +1,7 @@
 /** Tests the processes that `ps` shows on a node, and what happens when they're killed. */
 import { expect, test } from 'vitest';
-import { leftovers } from '../../src/containerd/tasks/container-faults.ts';
 import { runtimeOf } from '../kubelet/pods.ts';
+import { leftovers } from './leftovers.ts';
 import { Pods } from './pods.ts';
 
 async function snapshotProcesses(pods: Pods) {

@@ -1,15 +1,25 @@
 /** Tests that a node recovers and leaks no state after random creations, crashes, outages and deletions. */
 import { expect, test } from 'vitest';
-import { killProcess, leftovers } from '../../src/containerd/tasks/container-faults.ts';
+import { runningOn } from '../../src/containerd/node/kernel.ts';
+import { processesOf } from '../../src/containerd/tasks/container-processes.ts';
+import type { Node } from '../../src/containerd/tasks/task.ts';
 import { Cluster } from '../../src/index.ts';
 import type { Kubelet } from '../../src/kubelet/kubelet.ts';
 import type { Directory } from '../../src/linux/files.ts';
 import { find } from '../../src/linux/files.ts';
 import { diskOf } from '../../src/linux/machine.ts';
+import { SIGKILL } from '../../src/linux/signals.ts';
 import { RandomStream } from '../../src/sim/random.ts';
+import { leftovers } from '../containerd/leftovers.ts';
 import { privateField } from '../private-field.ts';
 import { fewThenSlow, scaleForSoak } from '../soak.ts';
 import { createPod, output, runtimeOf } from './pods.ts';
+
+/** Sends SIGKILL to the first process of a container or a sandbox, like `kill -9` on the node. */
+function killProcess(node: Node, id: string): void {
+  const owner = runningOn(node).find((each) => each.id === id);
+  if (owner) processesOf(node, owner).main?.signal(SIGKILL);
+}
 
 const busybox = (...command: readonly string[]): object => ({ name: 'a', image: 'busybox', command });
 const data = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };

@@ -4,7 +4,7 @@
  * or lacks the expected text.
  */
 
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
@@ -91,9 +91,6 @@ export interface ResolvedEvidence {
 }
 
 const folder = 'content/ledger';
-
-export const ledgerFiles = (): string[] =>
-  readdirSync(folder).flatMap((name) => (name.endsWith('.yaml') ? [join(folder, name)] : []));
 
 /**
  * Reads the ledger of a section, such as `post`. Returns an empty one if there's no file, and throws if it's

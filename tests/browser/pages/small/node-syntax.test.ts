@@ -1,7 +1,7 @@
 import { stripTypeScriptTypes } from 'node:module';
 import { expect, test } from 'vitest';
 import { describeUnsupportedSyntax } from '../../../../src/browser/pages/small/node-syntax.ts';
-import { smallFiles } from '../../../../src/generator/programs/small.ts';
+import { smallFiles } from '../../../content/small-files.ts';
 
 test.each([
   "enum Phase { Running = 'Running' }",

@@ -1,5 +1,5 @@
 /** Tests the automatic prose checks, and runs them on the book's text. */
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { clusterChapters } from '../../../../src/explain/chapters/chapters.ts';
 import { claimsIn, sentencesIn } from '../../../../src/generator/content/checks/prose.ts';
@@ -8,7 +8,6 @@ import {
   claimsWithoutEvidence,
   proseFiles,
 } from '../../../../src/generator/content/checks/prose-mistakes.ts';
-import { ledgerFiles } from '../../../../src/generator/content/evidence/claims.ts';
 import { recordedLedger } from '../../../../src/generator/content/evidence/ledger.ts';
 import { countWords } from '../../../../src/generator/content/reading-time.ts';
 
@@ -64,7 +63,7 @@ test('every claim in the recorded ledger is cited in the book', () => {
   const book = proseFiles()
     .map((file) => readFileSync(file, 'utf8'))
     .join('\n');
-  const ledgers = ledgerFiles()
+  const ledgers = globSync('content/ledger/*.yaml')
     .map((file) => readFileSync(file, 'utf8'))
     .join('\n');
   const { claims, leftOut } = recordedLedger();

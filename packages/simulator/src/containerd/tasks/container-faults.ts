@@ -1,20 +1,10 @@
-/**
- * Simulates failures that hit a node's containers, such as `kill -9`, a power loss or a containerd restart.
- */
+/** Simulates failures that hit a node's containers, such as a power loss or a containerd restart. */
 
-import { networkOf } from '../../cni/node-network.ts';
-import { SIGKILL } from '../../linux/signals.ts';
 import { ensureRemoved, ps, remove } from '../../runc/rare-commands.ts';
-import { kernelOf, runningOn, sandboxOf } from '../node/kernel.ts';
+import { runningOn, sandboxOf } from '../node/kernel.ts';
 import { recordExit, recordSandboxExit, UNKNOWN_EXIT_CODE } from './container-exit.ts';
 import { processesOf, runPrograms } from './container-processes.ts';
-import { type Node, podKey } from './task.ts';
-
-/** Sends SIGKILL to the first process of a container or a sandbox, like `kill -9` on the node. */
-export function killProcess(node: Node, id: string): void {
-  const owner = runningOn(node).find((each) => each.id === id);
-  if (owner) processesOf(node, owner).main?.signal(SIGKILL);
-}
+import type { Node } from './task.ts';
 
 /** Kills all of a Pod's processes, as the kubelet does before it removes the Pod's cgroup. */
 export function destroyCgroup(node: Node, uid: string): void {
@@ -62,32 +52,4 @@ export async function recoverContainerd(node: Node): Promise<void> {
     await remove(node.runc, owner.id);
     await ensureRemoved(node.runc, owner.id);
   }
-}
-
-/**
- * Lists the resources that the node holds for Pods, to detect leaks. It should be empty once all Pods are
- * gone.
- */
-export function leftovers(node: Node): string[] {
-  const { sandboxes, tasks, runc, cni, images } = node;
-  const { pids, daemons } = kernelOf(node);
-  const { host, pods } = networkOf(cni);
-  return [
-    ...[...sandboxes.values()].map(({ config }) => `sandbox of ${podKey(config)}`),
-    ...[...tasks.values()].map(({ id, config }) => `container ${config.metadata.name} ${id}`),
-    ...[...cni.leases.keys()].filter((name) => /^\d/.test(name)).map((address) => `address ${address}`),
-    ...[...pods.values()].map(({ name }) => `network namespace ${name}`),
-    ...[...host.links.values()].filter(({ peer }) => peer).map(({ name }) => `veth pair ${name}`),
-    ...[...cni.portMaps.keys()].map((id) => `port mappings of ${id}`),
-    ...[...images.snapshots.keys()]
-      .filter((key) => !key.startsWith('sha256:'))
-      .map((id) => `snapshot of ${id}`),
-    ...[...pids.processes]
-      .filter(([, process]) => ![...daemons.values()].includes(process))
-      .map(([pid, { command }]) => `process ${pid} (${command})`),
-    ...[...runc.containers.values()].flatMap(({ bundle, spec }) => [
-      `mount ${bundle}/rootfs`,
-      `cgroup ${spec.linux.cgroupsPath}`,
-    ]),
-  ];
 }
