@@ -4,6 +4,7 @@
  */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { groupBy } from '../../../explain/group-by.ts';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import { tickedRulesOf } from '../../../explain/step-rules.ts';
 import { ruleFileOf } from '../../../runtime/parse-card.ts';
@@ -14,14 +15,8 @@ import { isStepProgram } from './source.ts';
 const SHOWN_AT_FIRST = 6;
 
 /** Groups calls with the same input and result, so that they're listed once. */
-function groupIdenticalCalls(calls: readonly ReaderCall[]): ReaderCall[][] {
-  const groups = new Map<string, ReaderCall[]>();
-  for (const call of calls) {
-    const key = JSON.stringify([call.callee, call.object, call.input, call.result, call.detail]);
-    groups.set(key, [...(groups.get(key) ?? []), call]);
-  }
-  return [...groups.values()];
-}
+const groupIdenticalCalls = (calls: readonly ReaderCall[]): ReaderCall[][] =>
+  groupBy(calls, ({ callee, object, input, result, detail }) => [callee, object, input, result, detail]);
 
 /**
  * Picks the calls to list before the reader clicks "more". For a scheduler plugin, these are one Pod's calls:

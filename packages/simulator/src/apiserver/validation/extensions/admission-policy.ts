@@ -64,8 +64,8 @@ const validateParamKind: Check<ParamKind> = ({ apiVersion = '', kind = '' }, at,
     errors.invalid(`${at}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`);
   else {
     const [version = '', group = ''] = parts.toReversed();
-    const reportJoined = (field: string, value: string, messages: readonly string[], before = ''): void => {
-      if (messages.length > 0) errors.invalid(field, value, before + messages.join(','));
+    const reportJoined = (field: string, value: string, messages: readonly string[]): void => {
+      if (messages.length > 0) errors.invalid(field, value, messages.join(','));
     };
     if (group) reportJoined(`${at}.apiVersion`, group, dnsSubdomainErrors(group));
     if (version === '') errors.invalid(`${at}.apiVersion`, apiVersion, 'version must be specified');

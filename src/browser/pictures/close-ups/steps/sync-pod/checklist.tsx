@@ -9,7 +9,7 @@ import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { At, slot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { EDGE, Plate } from '../node/labels.tsx';
-import { type Facts, needsOf, volumeWaitOf } from './facts.ts';
+import { type Facts, mountMillisOf, needsOf } from './facts.ts';
 import type { Need } from './needs.ts';
 import { formatMillis } from './stops.tsx';
 
@@ -71,7 +71,7 @@ export function Checklist({ facts, needs, width, height }: ChecklistProps): Comp
             need={need}
             isColumn={isColumn}
             fullMillis={fullMillis}
-            busyMillis={(row === 0 && volumeWaitOf(facts)?.mounted) || fullMillis}
+            busyMillis={(row === 0 && mountMillisOf(facts)) || fullMillis}
           />
         </At>
       ))}

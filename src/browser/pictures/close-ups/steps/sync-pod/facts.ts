@@ -147,14 +147,11 @@ export const isStuck = ({ mountError, initContainers, phases }: Facts): boolean 
 export const millisIn = ({ phases }: Facts, name: StartupPhase['name']): number =>
   phases.find((phase) => phase.name === name)?.millis ?? 0;
 
-/** When the volumes were mounted, and when the kubelet noticed. Undefined if it didn't wait, or had to retry. */
-export function volumeWaitOf({
-  phases: [wait],
-  mountedAfter,
-}: Facts): { mounted: number; noticed: number } | undefined {
+/** How long the volumes took to mount. Undefined if the kubelet didn't wait for them, or had to retry. */
+export function mountMillisOf({ phases: [wait], mountedAfter }: Facts): number | undefined {
   if (!wait || wait.isOpen || mountedAfter === undefined) return undefined;
   const isPlain = mountedAfter <= wait.millis && wait.millis <= PLAIN_WAIT_MILLIS;
-  return isPlain ? { mounted: mountedAfter, noticed: wait.millis } : undefined;
+  return isPlain ? mountedAfter : undefined;
 }
 
 interface KubeletEvent extends KubeObject {

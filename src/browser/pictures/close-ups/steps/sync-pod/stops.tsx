@@ -14,8 +14,8 @@ import {
   isLacking,
   isToken,
   millisIn,
+  mountMillisOf,
   needsOf,
-  volumeWaitOf,
 } from './facts.ts';
 import { type StartupPhase, totalMillis } from './phases.ts';
 
@@ -92,9 +92,9 @@ const volumesLabel = ({ volumes }: Facts): string =>
   volumes.every(isToken) ? 'the token’s volume' : 'the volumes';
 
 function volumesCaption(facts: Facts, time: string): string {
-  const wait = volumeWaitOf(facts);
-  if (wait)
-    return `The ${facts.volumes.length > 1 ? 'volumes are' : 'volume is'} ready at ${formatMillis(wait.mounted)}, but the kubelet doesn’t check again until ${time}.`;
+  const mountMillis = mountMillisOf(facts);
+  if (mountMillis !== undefined)
+    return `The ${facts.volumes.length > 1 ? 'volumes are' : 'volume is'} ready at ${formatMillis(mountMillis)}, but the kubelet doesn’t check again until ${time}.`;
   return facts.volumes.some(({ state }) => state === 'there')
     ? `First, it waits ${time} for ${volumesLabel(facts)}.`
     : 'With no volume, there’s nothing to wait for.';
