@@ -26,7 +26,7 @@ const inFolder = (folder: string, ...names: string[]): string[] =>
 
 const programSweeps = inFolder('tests/content', 'cells', 'exercises', 'errors', 'starters', 'yaml-exercises');
 const textSweeps = [PROSE, ...programSweeps];
-const closeUpSweeps = inFolder(CLOSE_UPS, 'every-close-up', 'findings', 'answer', 'edited-files');
+const closeUpSweeps = inFolder(CLOSE_UPS, 'every-close-up', 'findings', 'edited-caption', 'edited-files');
 const compactTests = ['tests/compact/', 'tests/content/small', 'tests/content/chapter-cells'];
 
 /** Maps content to its tests where their names differ. Keys and values are path prefixes. */

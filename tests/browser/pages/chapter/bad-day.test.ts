@@ -21,6 +21,9 @@ import { chapterNumbered, readBookFiles } from '../../../explain/chapters/run-ed
 import { BadDay, SEEDS } from '../../state/run/bad-day.ts';
 import { SECTIONS, scrollTo } from './open-page.ts';
 
+// `BadDay` waits for all imports, so forget any that an earlier file has left unfinished.
+vi.hoisted(() => vi.resetModules());
+
 const [chapter, book] = [chapterNumbered(3), readBookFiles(3)];
 const scheduler = book['scheduler.ts'] ?? '';
 const [SOLVED, HALF_TYPED] = [applyEdits(scheduler, chapter.warmUp.edits), `${scheduler}\nconst = ;`];

@@ -11,6 +11,9 @@ import type { Seat } from '../../../../src/workshop/protocol/room.ts';
 import { editCard, inWebhook, replays } from '../../../explain/change/follow-edit.ts';
 import { BadDay } from './bad-day.ts';
 
+// `BadDay` waits for all imports, so forget any that an earlier file has left unfinished.
+vi.hoisted(() => vi.resetModules());
+
 const { findCard, sendClassRequest } = vi.hoisted(() => ({ findCard: vi.fn(), sendClassRequest: vi.fn() }));
 vi.mock('../../../../src/workshop/participant/card-run.ts', () => ({ findCard }));
 vi.mock('../../../../src/workshop/client/class-api.ts', () => ({ sendClassRequest }));

@@ -1,5 +1,5 @@
 /** Mixes edits, controls, commands, scrolling, slow runs and failed downloads in step 7, and checks each state of the page. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { buildScene } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { readSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
@@ -10,6 +10,9 @@ import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { editCard, inWebhook, replays } from '../../../explain/change/follow-edit.ts';
 import { runText } from '../../pictures/close-ups/play.ts';
 import { BadDay, SEEDS } from '../../state/run/bad-day.ts';
+
+// `BadDay` waits for all imports, so forget any that an earlier file has left unfinished.
+vi.hoisted(() => vi.resetModules());
 
 const BOOK = editCard(7);
 const [REDIS, TOO_LARGE, HALF_TYPED] = [
