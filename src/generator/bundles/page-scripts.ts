@@ -33,6 +33,9 @@ export const otherPages: EntryPatterns = {
     /\/(?:your-cluster|rehearsal)\.astro|\/playground\.astro|\/manifest-editor\.ts$|\/terminal(?:\.ts|-view\.tsx)$/,
 };
 
+/** The title page and the chapters draw the same world. What both import from each of these folders is one chunk. */
+const WORLD_FOLDER = /\/pictures\/(shapes|world)\//;
+
 /** Returns the name of a module's chunk, or null to leave the choice to the bundler. */
 export function chooseChunk(id: string, graph: ChunkingContext): string | null {
   // A page runs all modules of a chunk, so leave out those that are only imported for their side effects.
@@ -41,12 +44,14 @@ export function chooseChunk(id: string, graph: ChunkingContext): string | null {
   for (const each of importers)
     for (const importer of graph.getModuleInfo(each)?.importers ?? []) importers.add(importer);
   const paths = [...importers].map((path) => path.replaceAll('\\', '/'));
-  const findFirstImporter = (patterns: EntryPatterns): string | undefined =>
-    Object.entries(patterns).find(([, pattern]) => paths.some((path) => pattern.test(path)))?.[0];
-  const stage = findFirstImporter(stages);
-  if (!stage) return null;
-  const page = stage !== 'base' && findFirstImporter(otherPages);
-  return page ? `${stage}-for-${page}` : stage;
+  const findImporters = (patterns: EntryPatterns): string[] =>
+    Object.entries(patterns).flatMap(([name, pattern]) =>
+      paths.some((path) => pattern.test(path)) ? name : [],
+    );
+  const [[stage], pages] = [findImporters(stages), findImporters(otherPages)];
+  if (stage) return stage !== 'base' && pages[0] ? `${stage}-for-${pages[0]}` : stage;
+  const isInBoth = pages.includes('title') && pages.includes('chapter');
+  return (isInBoth && paths[0]?.match(WORLD_FOLDER)?.[1]) || null;
 }
 
 /** This is a plugin because Astro ignores `preserveEntrySignatures` in its own configuration. */

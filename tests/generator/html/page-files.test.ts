@@ -84,3 +84,11 @@ test.each([
     expect(chooseChunk('/shared.ts', { getModuleInfo })).toBe(chunk);
   },
 );
+
+test.each([
+  { importers: ['/Story.astro', '/ChapterCard.astro'], chunk: 'world' },
+  { importers: ['/Story.astro'], chunk: null },
+])('chooseChunk returns $chunk for a part of the world that $importers import', ({ importers, chunk }) => {
+  const getModuleInfo = () => ({ exports: ['a'], importers }) as ModuleInfo;
+  expect(chooseChunk('/pictures/world/node.tsx', { getModuleInfo })).toBe(chunk);
+});
