@@ -87,6 +87,12 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
         ...rejectIf("name === 'helper'"),
       ],
       'only without a team': rejectIf("image === 'miner' && labels.run"),
+      'a ban on the card’s team alone': [
+        [
+          "team !== 'web' && team !== 'data'",
+          "team === 'nobody' || pod.spec.containers[0].image === 'miner'",
+        ],
+      ],
       'in place of the rule about teams': [
         ["team !== 'web' && team !== 'data'", "pod.spec.containers[0].image === 'miner'"],
       ],
@@ -123,7 +129,6 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
       'the smallest bonus': inScore("if (team === 'data' && ssd) points += 21;"),
       'a factor': inScore("if (team === 'data' && ssd) points *= 3;"),
       'a penalty for other disks': inScore("if (team === 'data' && !ssd) return 0;"),
-      'a filter': inFilter("if (team === 'data' && !ssd) return false;"),
       'a bonus, and a place kept free': [
         ...inScore("if (team === 'data' && ssd) points += 50;"),
         ['room > 0', 'room > 1 && !node.unschedulable'],
@@ -141,6 +146,7 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
       'every Pod but nginx': inScore("if (name !== 'nginx' && ssd) points += 50;"),
       'every Pod': inScore('if (ssd) points += 50;'),
       'too small a bonus': inScore("if (team === 'data' && ssd) points += 20;"),
+      'a filter, which requires the SSD': inFilter("if (team === 'data' && !ssd) return false;"),
       'a filter that ignores the room': inFilter("if (team === 'data') return ssd;"),
       'a filter for the data team alone': inFilter("if (team !== 'data' || !ssd) return false;"),
     },

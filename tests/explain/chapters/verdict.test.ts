@@ -63,11 +63,11 @@ test.each<[string, number, Edit, string[]]>([
 });
 
 test('a task is praised however it’s solved', async () => {
-  const filter: Edit = [
-    'room > 0',
-    "room > 0 && (pod.metadata.labels.team !== 'data' || node.labels.disk === 'ssd')",
+  const penalty: Edit = [
+    'return points',
+    "return pod.metadata.labels.team === 'data' && node.labels.disk !== 'ssd' ? 0 : points",
   ];
-  for (const edit of [bonus(21), filter])
+  for (const edit of [bonus(21), penalty])
     expect((await runEdit(3, [edit])).verdict).toEqual({ isDone: true, task: taskWithId('chapter-3') });
 });
 

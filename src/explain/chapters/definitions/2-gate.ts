@@ -33,12 +33,12 @@ const NAMES = ['tool', 'nginx', 'redis', 'miner', 'helper'];
 const testGate = (isBanned: (image: string) => boolean, images: readonly string[]): TaskTest => ({
   title: 'with other Pods',
   commands: [
-    ...[BLOG, CACHE, DB, runPod('site', 'nginx:latest'), runPod('guest', 'nginx', 'nobody')],
+    ...[BLOG, CACHE, DB, runPod('site', 'nginx:latest'), runPod('guest', 'nginx', 'unknown')],
     ...images.map((image, at) => runPod(NAMES[at] ?? `job-${at}`, image, TEAMS[at % TEAMS.length])),
   ],
   findProblem: (cluster) =>
     findGap(cluster, isBanned, ['blog', 'cache', 'db']) ??
-    (teamOf(cluster.pods.get('guest')) === 'nobody' ? 'guest gets in with the team “nobody”.' : undefined),
+    (teamOf(cluster.pods.get('guest')) === 'unknown' ? 'guest gets in with the team “unknown”.' : undefined),
 });
 
 const stopHelper: TaskDefinition = {

@@ -72,7 +72,10 @@ const sendRedisToSsd: TaskDefinition = {
       findProblem: (cluster) =>
         checkEach(['db', 'queue'], (name) => findMissedSsd(cluster, name)) ??
         findMisplaced(cluster, 'cache') ??
-        describeCrowding(cluster),
+        describeCrowding(cluster) ??
+        (isWaiting(cluster, 'backup')
+          ? 'backup gets no node once the SSD is full, although it should only prefer the SSD.'
+          : undefined),
     },
     {
       title: 'with node-1 cordoned and tainted',
