@@ -95,17 +95,13 @@ export class TimedStep {
     return this.move();
   }
 
-  /** Opens the editor, with the cursor after the value of the first setting that's one digit. */
+  /** Opens the editor of a score plugin, with the cursor after its weight. */
   async openEditor(): Promise<void> {
     const card = this.page.locator('one-pod-cell:is([data-file^="steps/"], [data-file^="workbench/"])');
-    // Select the first tab, because a control may have opened another file. Older builds have no tabs.
+    // Select the first tab, because a control may have opened another file.
     if (await card.getByRole('tab').count()) await card.getByRole('tab').first().click();
-    await openEditor(card);
-    // Wait for Monaco's type checker, which occupies a core while it starts, and redraws the lines.
-    await this.page.waitForTimeout(2 * LOOKING_MS);
-    await card.locator('.setting', { hasText: /^\d$/ }).first().click({ force: true });
-    for (const key of ['End', ...Array<string>(await this.#afterDigit(card)).fill('ArrowLeft')])
-      await this.page.keyboard.press(key);
+    await this.openEditorAt('export const weight', card);
+    await this.page.keyboard.press('ArrowLeft');
   }
 
   /** Opens the editor, with the cursor at the end of the line that contains `text`. */
@@ -113,12 +109,8 @@ export class TimedStep {
     await openEditor(card);
     await this.page.locator('.view-line', { hasText: text }).click();
     await this.page.keyboard.press('End');
+    // Wait for Monaco's type checker, which occupies a core while it starts.
     await this.page.waitForTimeout(2 * LOOKING_MS);
-  }
-
-  /** Counts the characters after the setting's digit on its line. This differs between builds. */
-  async #afterDigit(card: Locator): Promise<number> {
-    return /weight:\s\d\s\};/.test(`${await card.textContent()}`) ? ' };'.length : ';'.length;
   }
 
   /**

@@ -77,7 +77,7 @@ test.describe('with warm workers', () => {
           await page.keyboard.insertText('nod + ');
           await expect(picture).toContainText('This is the last run that worked.');
           await editorOf(card).locator(':focus').blur();
-          await expect(picture).toContainText('nginx gets no node: the plugin Yours failed');
+          await expect(picture).toContainText('Your plugin failed, so nginx stays Pending');
           await expect(outputOf(card).getByRole('button', { name: /line \d+/i })).toBeVisible();
         });
       },

@@ -33,7 +33,7 @@ test('a step’s call panel shows the arguments, updates after an edit, and show
 
   await rewrite(card, (text) => text.replace(RETURN, 'console.log(pod); return 1.5;'));
   await run(card);
-  await expect(page.locator('#picture').getByText('the plugin Yours failed')).toBeVisible();
+  await expect(page.locator('#picture')).toContainText('Your plugin failed');
   await card.getByRole('button', { name: '→ failed' }).click();
   await expect(call.getByRole('alert')).toContainText('whole number');
   await expect(page.getByText('has to be a whole number').filter({ visible: true })).toHaveCount(1);

@@ -38,7 +38,7 @@ test('the rehearsal’s npx command and the chapters’ downloads install the pa
   const saved = page.waitForEvent('download');
   await clickTool(card, 'Download');
   const files = unzipSync(readFileSync(await (await saved).path()));
-  await page.goto('3-handoff/score/');
+  await page.goto('2-gate/mutating-admission/');
   await page.getByRole('link', { name: 'file on a real cluster' }).click();
   const passage = page.locator('.take-along');
   const savedForCluster = page.waitForEvent('download');

@@ -33,7 +33,7 @@ const expectedFaultText: Readonly<Record<string, RegExp>> = {
   'bad-address': /CoreDNS finds no address/,
   'lost-files': /No container mounts the volume data/,
   'never-placed': /The scheduler hasn’t looked at|kube-scheduler:v1.63.4: not found/,
-  'never-up': /The liveness probe ends every container/,
+  'never-up': /The liveness probe ends every container|answers requests, but its liveness probe fails/,
   'no-color': /(couldn't find key|not found).*can’t prepare the container/,
   'no-image': /the pull fails|pull policy of Never/,
   'no-last-words': /exits with 137|LimitRanger request/,
