@@ -6,6 +6,6 @@ export const openProjectorLink: ViewOpener = async (hash) => {
   if (!hash.startsWith('#submission/')) return undefined;
   const closeOrError = await (await import('./submission.ts')).projectSubmission(hash);
   if (typeof closeOrError !== 'string') return closeOrError;
-  (await import('../../browser/pages/links/open-link.tsx')).showError(closeOrError);
+  (await import('../../browser/pages/links/open-link.ts')).showError(closeOrError);
   return undefined;
 };

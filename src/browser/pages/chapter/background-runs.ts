@@ -11,7 +11,7 @@ import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
 import type { ChapterCard } from './chapter-card.ts';
 import type { BuiltLogs } from './page-state.ts';
 
-/** How long the tasks' tests wait for the next key. With their runs, Done takes about half a second. */
+/** How long the tasks' tests wait for the next key. */
 const VERDICT_PAUSE_MS = 250;
 
 interface RunOptions {

@@ -2,7 +2,7 @@
 import { reveal } from '../../base/dom/reveal.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import { reachCard } from '../../widgets/cell/reach-card.ts';
-import { clearHashOnChange, showError } from './open-link.tsx';
+import { clearHashOnChange, showError } from './open-link.ts';
 
 /** @param hash `#version/TIME/KEY`, where TIME is when the revision began */
 export async function openVersion(hash: string): Promise<void> {

@@ -13,7 +13,7 @@ export function watchLinks(openView: ViewOpener): void {
     closeView?.();
     // Wait until the cards are initialized, because links open in them.
     if (document.querySelector('one-pod-cell')) await customElements.whenDefined('one-pod-cell');
-    if (/^#v\d+\./.test(hash)) await (await import('./open-link.tsx')).openLink(hash);
+    if (/^#v\d+\./.test(hash)) await (await import('./open-link.ts')).openLink(hash);
     if (hash.startsWith('#version/')) await (await import('./open-version.ts')).openVersion(hash);
     if (hash.startsWith('#from-lesson')) await (await import('./from-lesson.ts')).importFromLesson(hash);
     closeView = (await openView(hash)) ?? closeView;

@@ -7,7 +7,6 @@ import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { effect } from '@preact/signals';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
-import { mount } from '../../base/dom/mount.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { convertText } from '../../state/saved-work/migration/convert.ts';
 import { FROM_LINK, isForeign } from '../../state/saved-work/origin.ts';
@@ -168,12 +167,9 @@ function goToAfterRun(cell: Cell, place: TraceBookmark): void {
 }
 
 export function showError(text: string): void {
-  document.querySelector('.link-error')?.parentElement?.remove();
-  const message = (
-    <p class="link-error" role="alert">
-      {text}
-    </p>
-  );
-  mount(message, (host) => document.querySelector('main')?.prepend(host));
-  document.querySelector('.link-error')?.scrollIntoView({ block: 'center' });
+  const message = document.createElement('p');
+  Object.assign(message, { className: 'link-error', role: 'alert', textContent: text });
+  document.querySelector('p.link-error')?.remove();
+  document.querySelector('main')?.prepend(message);
+  message.scrollIntoView({ block: 'center' });
 }
