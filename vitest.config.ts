@@ -18,6 +18,8 @@ export default defineConfig({
     include: ['tests/**/*.test.ts', 'packages/*/tests/**/*.test.ts'],
     // Vitest would load a slow file, and run its top-level code, only to skip all of its tests.
     exclude: ['tests/e2e/**', 'tests/bench/**', ...(isQuickRun ? testFiles().filter(isAllSlow) : [])],
+    // Node.js warns whenever code reads its own `localStorage`, which has no file. The tests bring a fake one.
+    execArgv: [...(simulator.test?.execArgv ?? []), '--no-experimental-webstorage'],
     // The poster reads its colors from style sheets, and Vitest empties those by default.
     css: { include: [/\.css\?raw$/] },
     sequence: { setupFiles: 'list', ...(!isShuffled && { sequencer: ResetsLastSequencer }) },

@@ -4,12 +4,6 @@
  * Adds missing platform packages. A native package has one optional dependency per platform, but a registry
  * mirror may only carry its own platform's. npm then omits the others, and `npm ci` rejects the lock file.
  *
- * Removes `engines`. npm warns about each package whose `engines` exclude the system's Node.js, although our
- * tools can run on the `node` package instead.
- *
- * Sets `engines` on the optional `node` package, so that npm only downloads it if the system's Node.js is too
- * old to build the book.
- *
  * Removes download URLs, which depend on the registry.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -23,19 +17,12 @@ interface LockedPackage {
   os?: string[];
   cpu?: string[];
   libc?: string[];
-  engines?: Record<string, string> | string[];
   optionalDependencies?: Record<string, string>;
 }
 
 export interface Lock {
   packages: Record<string, LockedPackage>;
 }
-
-/**
- * The versions of Node.js that need the `node` package. Our scripts use `import.meta.main`, which Node.js 23 to 24.1
- * lack, and the `sitemap` package asks for 22.22.1.
- */
-const TOO_OLD_TO_BUILD = '<22.22.1 || >=23 <24.2';
 
 const platform =
   /-(?<os>android|darwin|freebsd|linux|openbsd|win32)-(?<cpu>arm64|arm|ia32|x64)(?:-(?<libc>gnu|musl|msvc))?$/;
@@ -74,12 +61,11 @@ export function completeLock(lock: Lock): Lock {
   const { '': project = {}, ...others } = { ...lock.packages, ...missingPlatforms(lock) };
   const packages = Object.entries(others)
     .sort(([a], [b]) => a.localeCompare(b, 'en'))
-    .map(([path, { engines: _, resolved, ...locked }]): [string, LockedPackage] => [
+    .map(([path, { resolved, ...locked }]): [string, LockedPackage] => [
       path,
       {
         ...locked,
         ...(resolved && !/^https?:/.test(resolved) && { resolved }),
-        ...(path === 'node_modules/node' && { engines: { node: TOO_OLD_TO_BUILD } }),
       },
     ]);
   return { ...lock, packages: { '': project, ...Object.fromEntries(packages) } };

@@ -44,7 +44,7 @@ jobs:
       - uses: actions/setup-node@v5
         timeout-minutes: 5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
         timeout-minutes: 15

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /** The `one-pod` command. It loads a subcommand and runs it, and prints the user's mistakes without a stack trace. */
 import manifest from '../../package.json' with { type: 'json' };
-import { findRequiredUpgrade } from '../runtime/node-version.ts';
+import { checkNodeVersion } from '../runtime/node-version.ts';
 import { UsageError, UserError } from './user-error.ts';
 
 interface Command {
@@ -70,9 +70,9 @@ async function main([name = '--help', ...args]: readonly string[]): Promise<numb
     console.error(`one-pod: There's no command "${name}".\n\n${help}`);
     return 2;
   }
-  const upgrade = findRequiredUpgrade(process.versions.node);
-  if (upgrade) {
-    console.error(`one-pod needs Node.js ${upgrade} or later, but this is ${process.versions.node}.`);
+  const tooOld = checkNodeVersion('one-pod', process.versions.node);
+  if (tooOld) {
+    console.error(tooOld);
     return 1;
   }
   try {

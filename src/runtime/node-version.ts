@@ -1,9 +1,8 @@
-/** The oldest Node.js that runs TypeScript without a flag. `engines` in package.json starts there too. */
-export const MIN_NODE_VERSION = '22.18';
+/** The oldest Node.js that the `one-pod` command, a class's server and the downloads support, as in package.json. */
+export const MIN_NODE_VERSION = 26;
 
-/** Returns the next Node.js version that runs TypeScript without a flag, or undefined if `version` does. */
-export function findRequiredUpgrade(version: string): string | undefined {
-  // The feature came with 23.6, and was then backported to Node.js 22.
-  const minimum = version.startsWith('23.') ? '23.6' : MIN_NODE_VERSION;
-  return version.localeCompare(minimum, 'en', { numeric: true }) < 0 ? minimum : undefined;
-}
+/** Returns a message if `version` is too old for `what`, which starts the sentence. */
+export const checkNodeVersion = (what: string, version: string): string | undefined =>
+  Number.parseInt(version, 10) < MIN_NODE_VERSION
+    ? `${what} needs Node.js ${MIN_NODE_VERSION} or later, but this is ${version}.`
+    : undefined;

@@ -64,9 +64,7 @@ export type CommandResult = Pick<PromptAnswer, 'stdout' | 'stderr' | 'exitCode'>
 
 /** A request from the terminal or the map. `pace` answers the `command-progress` message with the same id. */
 export type CommandRequest =
-  | PromptRequest
-  | { kind: 'pace'; verdict: PaceAnswer }
-  | ({ kind: 'trace' } & TraceQuestion);
+  PromptRequest | { kind: 'pace'; verdict: PaceAnswer } | ({ kind: 'trace' } & TraceQuestion);
 
 /** The terminal's answer to a running command: continue, interrupt, the text of an edited file, or a line of input. */
 export type PaceAnswer = 'go on' | 'interrupt' | { readonly saved: string } | { readonly typed: string };

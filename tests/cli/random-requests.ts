@@ -1,7 +1,7 @@
 /** Sends a webhook or an extender random requests. Most are a real request with one part replaced. */
 
 import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json, RunningService } from './running-service.ts';
 
 const COUNT = scaleForSoak(500);
@@ -49,7 +49,7 @@ export async function sendRandomRequests(
   );
   const statuses = new Set<number>();
   for (let seed = 0; seed < COUNT / AT_ONCE; seed++) {
-    const sent = fc.sample(request, { seed, numRuns: AT_ONCE }).map((each) => service.send(...each));
+    const sent = (await fc.sample(request, { seed, numRuns: AT_ONCE })).map((each) => service.send(...each));
     for (const { status } of await Promise.all(sent)) statuses.add(status);
   }
   return [...statuses].sort();

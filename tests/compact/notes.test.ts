@@ -1,5 +1,5 @@
 /** Tests that the compact cluster says so when it differs from Kubernetes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { NO_EVENTS } from '../../src/compact/chapters/notes/left-out.ts';
@@ -93,13 +93,15 @@ describe('the referee', () => {
     const scalar = fc.oneof(text, text, fc.constantFrom(null, true, 0, 80));
     const record = fc.dictionary(text, scalar, { maxKeys: 1 });
     const value = fc.oneof(scalar, scalar, record, fc.array(fc.oneof(scalar, record), { maxLength: 1 }));
-    const pods = fc.sample(fc.tuple(place, value), 380).map(([{ part, key }, changed], at) => {
-      const container = { name: 'web', image: 'nginx' };
-      const parts = { metadata: { name: `web-${at}` }, spec: { containers: [container] }, status: {} };
-      const pod = { apiVersion: 'v1', kind: 'Pod', ...parts };
-      Reflect.get({ '': pod, ...parts, container }, part)[key] = changed;
-      return JSON.stringify(pod);
-    });
+    const pods = (await fc.sample(fc.tuple(place, value), { numRuns: 380 })).map(
+      ([{ part, key }, changed], at) => {
+        const container = { name: 'web', image: 'nginx' };
+        const parts = { metadata: { name: `web-${at}` }, spec: { containers: [container] }, status: {} };
+        const pod = { apiVersion: 'v1', kind: 'Pod', ...parts };
+        Reflect.get({ '': pod, ...parts, container }, part)[key] = changed;
+        return JSON.stringify(pod);
+      },
+    );
     const request = {
       method: 'POST',
       path: '/api/v1/namespaces/default/pods',

@@ -132,7 +132,7 @@ test('the download’s tests ask for a newer Node.js if it can’t run TypeScrip
   const args = ['--no-experimental-strip-types', '--test'];
   expect(await runToEnd(process.execPath, args, { cwd: unzipDownload() })).toMatchObject({
     exitCode: 1,
-    stdout: expect.stringContaining('Install Node.js 22.18'),
+    stdout: expect.stringContaining('Install Node.js 26'),
   });
 });
 

@@ -73,7 +73,7 @@ const savedState = (): Promise<ShowState> =>
 
 /** Presses Page Down until the Next button shows `label`, and then goes there. Ends tasks early. */
 async function pageDownTo(label: string): Promise<void> {
-  for (let hasArrived = false; !hasArrived; ) {
+  for (let hasArrived = false; !hasArrived;) {
     hasArrived = (await next().textContent())?.includes(label) ?? false;
     await presenter.keyboard.press('PageDown');
     if ((await savedState()).firstNextAt) await presenter.keyboard.press('PageDown');

@@ -33,7 +33,7 @@ const isUncovered = (part: Locator): Promise<boolean> =>
 /** Resolves when the page hasn't scrolled for 20 frames. */
 const waitForScrollEnd = (page: Page): Promise<void> =>
   page.evaluate(async () => {
-    for (let stillFrames = 0; stillFrames < 20; ) {
+    for (let stillFrames = 0; stillFrames < 20;) {
       const before = scrollY;
       await new Promise(requestAnimationFrame);
       stillFrames = scrollY === before ? stillFrames + 1 : 0;

@@ -1,6 +1,6 @@
 import { readYaml } from '@one-pod/simulator/api/go-yaml/read-yaml.ts';
 import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { toYaml } from '../../src/explain/object-text.ts';
@@ -27,7 +27,7 @@ test.each([
   expectToReadBack({ [text]: text, list: [text, { text }] }),
 );
 
-test('toYaml prints random objects so that kubectl and the yaml package read them back the same', () => {
+test('toYaml prints random objects so that kubectl and the yaml package read them back the same', async () => {
   const pieces = [
     ...' \n\t\r.:#-_/"\'\\|>&*!%@[{,~05enxy\0\x7f\x85\xa0\u2028\ufeffé😀',
     'null',
@@ -46,7 +46,7 @@ test('toYaml prints random objects so that kubectl and the yaml package read the
       tie('object'),
     ),
   }));
-  fc.assert(fc.property(object, expectToReadBack), { seed: 1, numRuns: scaleForSoak(1_000) });
+  await fc.assert(fc.property(object, expectToReadBack), { seed: 1, numRuns: scaleForSoak(1_000) });
 });
 
 test('toYaml keeps the order of keys, prints a script as a block, and doesn’t fold a long line', () => {

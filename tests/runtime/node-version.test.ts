@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { findRequiredUpgrade } from '../../src/runtime/node-version.ts';
+import manifest from '../../package.json' with { type: 'json' };
+import { checkNodeVersion, MIN_NODE_VERSION } from '../../src/runtime/node-version.ts';
 
 test.each([
-  ['20.19.0', '22.18'],
-  ['22.9.0', '22.18'],
-  ['22.18.0', undefined],
-  ['23.0.0', '23.6'],
-  ['23.5.0', '23.6'],
-  ['23.6.0', undefined],
-  ['23.11.1', undefined],
-  ['24.0.0', undefined],
-])('findRequiredUpgrade(%s) returns %s', (version, upgrade) => {
-  expect(findRequiredUpgrade(version)).toBe(upgrade);
+  ['24.18.1', 'one-pod needs Node.js 26 or later, but this is 24.18.1.'],
+  ['26.0.0', undefined],
+  ['100.1.0', undefined],
+])('checkNodeVersion with %s returns %s', (version, message) => {
+  expect(checkNodeVersion('one-pod', version)).toBe(message);
+});
+
+test('package.json asks for the same Node.js', () => {
+  expect(manifest.engines.node).toBe(`>=${MIN_NODE_VERSION}`);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { validateRunMessage } from '../../src/runtime/run/received-message.ts';
 
@@ -48,8 +48,8 @@ test.each([
   expect(validateRunMessage(message)).toBeUndefined();
 });
 
-test('validateRunMessage never throws on arbitrary input', () => {
-  fc.assert(
+test('validateRunMessage never throws on arbitrary input', async () => {
+  await fc.assert(
     fc.property(
       fc.anything({ withBigInt: true, withNullPrototype: true, withSparseArray: true }),
       (value) => {

@@ -1,4 +1,4 @@
 /** Runs before each Vitest file, and sets fast-check's default seed, so that random tests are repeatable. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 fc.configureGlobal({ seed: 36 });

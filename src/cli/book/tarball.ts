@@ -17,7 +17,7 @@ const PACKED_AT = new Date('1985-10-26T08:15:00Z');
 
 /** Builds the tarball from package.json and LICENSE in `root`, and the bundled code in `lib`. */
 export async function buildTarball(root: string, lib = join(root, 'lib')): Promise<Buffer> {
-  const { scripts, allowScripts, devDependencies, imports, ...published } = JSON.parse(
+  const { scripts, devDependencies, imports, ...published } = JSON.parse(
     await readFile(join(root, 'package.json'), 'utf8'),
   );
   const paths = (await readdir(lib, { recursive: true, withFileTypes: true }))

@@ -21,12 +21,7 @@ export interface PodSandbox {
 }
 
 export type RuntimeAction =
-  | 'sandbox'
-  | 'pull'
-  | 'create'
-  | 'start'
-  | 'exit'
-  | 'remove';
+  'sandbox' | 'pull' | 'create' | 'start' | 'exit' | 'remove';
 
 export abstract class Runtime {
   /** By the Pod's UID, so a recreated Pod gets its own. */

@@ -19,7 +19,7 @@ const WORDS = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
 export function splitStatements(program: string): Statement[] {
   const code = searchCode(program);
   const statements: Statement[] = [];
-  for (let first = 0, from = 0; first < code.tokens.length; ) {
+  for (let first = 0, from = 0; first < code.tokens.length;) {
     let [, last] = code.statementAround(first);
     while (continuesAfter(code, last)) [, last] = code.statementAround(last + 1);
     const end = code.rangeOf(first, last)[1];

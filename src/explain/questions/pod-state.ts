@@ -10,14 +10,7 @@ import type { Run } from './run.ts';
 import { writesOf } from './versions.ts';
 
 export type PodState =
-  | 'pending'
-  | 'unschedulable'
-  | 'starting'
-  | 'not ready'
-  | 'ready'
-  | 'failing'
-  | 'stopping'
-  | 'finished';
+  'pending' | 'unschedulable' | 'starting' | 'not ready' | 'ready' | 'failing' | 'stopping' | 'finished';
 
 /** The waiting reasons of a container that's starting normally. Any other reason is an error. */
 const startingReasons = ['ContainerCreating', 'PodInitializing'];

@@ -24,7 +24,7 @@ export const ofRequest = ({ events }: Run, request: number): TraceEvent[] =>
 /** The event's cause, that event's cause, and so on. */
 export function* causesOf({ events }: Run, event: TraceEvent): Generator<TraceEvent> {
   // An event's id is its position, and a cause always comes before its effect.
-  for (let id = event.id, cause = event.cause; cause !== undefined && cause < id; ) {
+  for (let id = event.id, cause = event.cause; cause !== undefined && cause < id;) {
     const earlier = events[cause - 1];
     if (!earlier) return;
     yield earlier;

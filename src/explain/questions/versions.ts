@@ -10,13 +10,7 @@ import { isCreation, ofKind, ofRequest, PODS, type Run } from './run.ts';
  * The kind of author that changed an object. `reader` is a webhook, a policy or a plugin that isn't built in.
  */
 export type AuthorRole =
-  | 'kubectl'
-  | 'defaults'
-  | 'server'
-  | 'reader'
-  | 'controller'
-  | 'scheduler'
-  | 'kubelet';
+  'kubectl' | 'defaults' | 'server' | 'reader' | 'controller' | 'scheduler' | 'kubelet';
 
 export interface Author {
   readonly name: string;

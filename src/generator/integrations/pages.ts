@@ -5,7 +5,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { AstroIntegration, PathWithRoute, RouteData } from 'astro';
+import type { AstroIntegration, PathWithRoute, PrerenderResult, RouteData, StaticPathsResult } from 'astro';
 import { projectUrls } from '../../cli/project-urls.ts';
 import type { BuildMessage } from '../../cli/site/build-message.ts';
 import { clusterChapters } from '../../explain/chapters/chapters.ts';
@@ -89,13 +89,13 @@ export function pages(): AstroIntegration {
               makeStylesRelative(folder, base);
               const fileOfPath = ({ pathname, route }: PathWithRoute): string =>
                 outputFileOf(pathname, route);
-              const paths = sortByRenderOrder(await standard.getStaticPaths(), fileOfPath);
+              const all = (await standard.getStaticPaths()) as StaticPathsResult;
+              const paths = sortByRenderOrder(all.paths, fileOfPath);
               notifyParent({ type: 'rendering' });
-              return paths.filter((path) => shouldBuild(fileOfPath(path)));
+              return { ...all, paths: paths.filter((path) => shouldBuild(fileOfPath(path))) };
             },
             async render(request, options) {
-              const result = await standard.render(request, options);
-              const response = result instanceof Response ? result : result.response;
+              const { response, ...rest } = (await standard.render(request, options)) as PrerenderResult;
               const file = outputFileOf(
                 new URL(request.url).pathname.slice(base.length - 1),
                 options.routeData,
@@ -104,7 +104,7 @@ export function pages(): AstroIntegration {
               // here, and return an empty response, for which Astro writes nothing.
               if (options.routeData.type === 'page') await writePage(file, await response.text());
               else writeAndReport(folder, file, await response.bytes());
-              return new Response();
+              return { ...rest, response: new Response() };
             },
             async teardown() {
               styles.deleteParts();

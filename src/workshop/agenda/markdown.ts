@@ -1,5 +1,5 @@
 /** Parses the Markdown of an agenda's slides and handout into tokens. It never produces HTML. */
-import { decodeHTMLStrict } from 'entities/lib/decode.js';
+import { decodeHTMLStrict } from 'entities/decode';
 import { Marked, type MarkedToken, type Token, type TokenizerExtension } from 'marked';
 
 /** A line that only has images. Above the first heading, it's a logo. */

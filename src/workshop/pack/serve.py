@@ -374,7 +374,7 @@ def main():
     if not os.path.isfile(os.path.join(ROOT, "index.html")):
         sys.exit("The book isn’t in this folder. Unpack the whole zip file, and start the server there.")
     if options.offers_class:
-        print("The class view needs Node 22.18 or later: node serve.mjs --class. The book is served without it.\n")
+        print("The class view needs Node 26 or later: node serve.mjs --class. The book is served without it.\n")
     for folder in glob.glob(os.path.join(glob.escape(ROOT), "runtime", "*")):
         unpack_parts(folder)
     server = listen(re.sub(r"^\[(.+)\]$", r"\1", options.host), options.port)

@@ -16,8 +16,7 @@ export interface CodeMessage {
 
 /** What the page tells the slide: that it has switched to the projector view, or that a key was pressed. */
 export type FrameMessage =
-  | { readonly type: 'ready' }
-  | { readonly type: 'key'; readonly key: string; readonly isInEditor: boolean };
+  { readonly type: 'ready' } | { readonly type: 'key'; readonly key: string; readonly isInEditor: boolean };
 
 /** What the slide tells a chapter's page. It's a message, because a new URL would reset the edits. */
 export interface SlideMessage {

@@ -7,12 +7,11 @@ import { join } from 'node:path';
 import type { BookFiles } from '../../cli/site/book-files.ts';
 import { serverAddressesOf } from '../../cli/site/lan-addresses.ts';
 import type { RunningServer } from '../../cli/site/site-server.ts';
-import { MIN_NODE_VERSION } from '../../runtime/node-version.ts';
+import { checkNodeVersion } from '../../runtime/node-version.ts';
 import type { Catalog } from '../agenda/catalog.ts';
 import type { ClassContents } from '../protocol/contents.ts';
 import { ClassRequests } from './class-requests.ts';
 import { ClassStore } from './class-store.ts';
-import { loadSqlite } from './load-sqlite.ts';
 import { MysteryFolder } from './mystery-folder.ts';
 import { ServerLock } from './server-lock.ts';
 import { describeStoreError, retryWhileLocked } from './store-errors.ts';
@@ -37,11 +36,10 @@ interface NotOpened {
 
 /** Opens the class whose class.sqlite and `mysteries/` are in `folder`. */
 export async function openClassInFolder(folder: string, book: BookFiles): Promise<OpenedClass | NotOpened> {
-  const sqlite = await loadSqlite();
-  if (!sqlite)
-    return {
-      error: `The class view needs Node ${MIN_NODE_VERSION} or later, and this is ${process.versions.node}.`,
-    };
+  const error = checkNodeVersion('The class view', process.versions.node);
+  if (error) return { error };
+  // Import it late, because the pack's server also serves the book on a Node.js without this module.
+  const sqlite = await import('node:sqlite');
   const file = join(folder, 'class.sqlite');
   try {
     const contents = JSON.parse(String(await book.read('class/contents.json'))) as ClassContents;

@@ -5,7 +5,7 @@ import { findMoreKind } from '@one-pod/simulator/internal/apiserver/resources/mo
 import { findKind } from '@one-pod/simulator/internal/apiserver/resources/registry.ts';
 import { anyMessage } from '@one-pod/simulator/internal/tests/api/protobuf/any-message.ts';
 import { smallObjects } from '@one-pod/simulator/internal/tests/apiserver/small-objects.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ApiRequest } from '#engine';
 
 const values = {

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { anyRequest } from '@one-pod/simulator/internal/tests/apiserver/any-request.ts';
 import type { Client } from '@one-pod/simulator/internal/tests/interop/client.ts';
 import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '#engine';
 import { almostValidRequest } from './almost-valid-requests.ts';
@@ -89,7 +89,7 @@ test(`the server answers ${REQUESTS} random requests without a panic`, { timeout
   const faults: string[] = [];
   for (let seed = 0; seed < REQUESTS / AT_ONCE; seed++) {
     await admin.send('POST', PODS, nginx);
-    const requests = fc.sample(fc.oneof(anyRequest, almostValidRequest).filter(keepsRoles), {
+    const requests = await fc.sample(fc.oneof(anyRequest, almostValidRequest).filter(keepsRoles), {
       seed,
       numRuns: AT_ONCE,
     });
@@ -119,7 +119,7 @@ test('the server survives random bytes, also on upgraded connections', async () 
     fc.constantFrom('', '8003000100000010', '82900000000000'),
     fc.uint8Array({ minLength: 15, maxLength: 200 }),
   );
-  for (const [action, upgrade, beginning, bytes] of fc.sample(inputs, {
+  for (const [action, upgrade, beginning, bytes] of await fc.sample(inputs, {
     seed: 1,
     numRuns: Math.max(30, REQUESTS / 100),
   })) {

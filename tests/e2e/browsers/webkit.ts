@@ -116,7 +116,7 @@ async function sendCommand<Value>(url: string, body: unknown): Promise<Value> {
 }
 
 async function retry<Value>(work: () => Promise<Value>): Promise<Value> {
-  for (const end = Date.now() + START_TIMEOUT_MS; ; ) {
+  for (const end = Date.now() + START_TIMEOUT_MS; ;) {
     try {
       return await work();
     } catch (error) {

@@ -2,7 +2,7 @@
 
 import { type FieldGroup, specFields } from '@one-pod/simulator/internal/cluster/simulated/fields.ts';
 import { fewThenSlow } from '@one-pod/simulator/internal/tests/soak.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { Cluster, type Pod } from '#engine';
@@ -63,7 +63,7 @@ async function runPod(sample: string, seed: number, metadata: object = {}): Prom
 }
 
 // Each Pod has a seed of its own, so that its generated names, IDs and times differ from the original's.
-const seeds = fc.sample(fc.integer({ min: 400, max: 999 }), specSamples.length);
+const seeds = await fc.sample(fc.integer({ min: 400, max: 999 }), { numRuns: specSamples.length });
 let plainPod: Promise<InspectedPod> | undefined;
 const runPlainPod = (): Promise<InspectedPod> => (plainPod ??= runPod('', 1));
 

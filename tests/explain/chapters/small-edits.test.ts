@@ -4,7 +4,7 @@
  */
 
 import { fewThenSlow, scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type PageState, recordedPodOf } from '../../../src/browser/pages/chapter/page-state.ts';
 import type { ChapterLog } from '../../../src/compact/chapters/chapter-log.ts';
@@ -28,25 +28,23 @@ const CHANGES = {
 };
 
 /** Each chapter's file, with its warm-up or without, and with one change to a line in a function. */
-const cases = fc.sample(
-  fc
-    .record({ chapter: fc.constantFrom(...clusterChapters), isWarm: fc.boolean() })
-    .chain(({ chapter: { number, file, warmUp }, isWarm }) => {
-      const book = readBookFiles(number)[file] ?? '';
-      const lines = applyEdits(book, isWarm ? warmUp.edits : []).split('\n');
-      const line = fc.constantFrom(...lines.flatMap((text, at) => (/^ +\w.*[;,)]$/.test(text) ? at : [])));
-      return fc
-        .tuple(fc.constantFrom(...Object.entries(CHANGES)), line, line)
-        .map(([[name, change], at, other]) => ({
-          title: `${name} “${lines[at]?.trim()}” in ${file}`,
-          number,
-          book,
-          code: change(lines, at, other).join('\n'),
-          commands: warmUp.typed,
-        }));
-    }),
-  { seed: 1, numRuns: scaleForSoak(240), unbiased: true },
-);
+const anyCase = fc
+  .record({ chapter: fc.constantFrom(...clusterChapters), isWarm: fc.boolean() })
+  .chain(({ chapter: { number, file, warmUp }, isWarm }) => {
+    const book = readBookFiles(number)[file] ?? '';
+    const lines = applyEdits(book, isWarm ? warmUp.edits : []).split('\n');
+    const line = fc.constantFrom(...lines.flatMap((text, at) => (/^ +\w.*[;,)]$/.test(text) ? at : [])));
+    return fc
+      .tuple(fc.constantFrom(...Object.entries(CHANGES)), line, line)
+      .map(([[name, change], at, other]) => ({
+        title: `${name} “${lines[at]?.trim()}” in ${file}`,
+        number,
+        book,
+        code: change(lines, at, other).join('\n'),
+        commands: warmUp.typed,
+      }));
+  });
+const cases = await fc.sample(fc.noBias(anyCase), { seed: 1, numRuns: scaleForSoak(240) });
 
 const containerOf = ({ sandbox }: PodFacts): string | undefined => sandbox?.container;
 const NAMES = String.raw`((?:[\w-]+(?:, | and ))*[\w-]+)`;

@@ -3,7 +3,7 @@ import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { exportKinds } from '@one-pod/simulator/workbench/export/fields.ts';
 import { isDash, readKubectlYaml } from '@one-pod/simulator/workbench/export/kubectl-yaml.ts';
 import { pickFields } from '@one-pod/simulator/workbench/export/shape.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { ClusterExport } from '../../../src/explain/why/cluster-export.ts';
@@ -81,7 +81,7 @@ describe("the fast parser for kubectl's YAML", () => {
       for (const object of [recorded.pod, ...recorded.objects]) expectSame(object);
   });
 
-  test('round-trips random strings', () => {
+  test('round-trips random strings', async () => {
     const unit = fc.constantFrom(
       ...' \n\t#:-\'"\\é{1|',
       'yes',
@@ -92,7 +92,7 @@ describe("the fast parser for kubectl's YAML", () => {
       expectSame(
         withSchedulerMessage(pod('web', {}, '1', { labels: { text }, annotations: { text } }), text),
       );
-    fc.assert(fc.property(fc.string({ unit, maxLength: 14 }), check), random);
+    await fc.assert(fc.property(fc.string({ unit, maxLength: 14 }), check), random);
   });
 });
 

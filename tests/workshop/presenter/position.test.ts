@@ -5,7 +5,7 @@
  */
 
 import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Slideshow } from '../../../src/workshop/presenter/show.ts';
 import { momentOf } from '../../../src/workshop/presenter/slide-info.ts';
@@ -170,5 +170,5 @@ afterEach(() => {
 
 test('participants’ devices follow the instructor’s agenda row, and never show an answer early', async () => {
   const sequences = fc.array(actionArbitrary, { maxLength: 50, size: 'max' });
-  await fc.assert(fc.asyncProperty(sequences, checkSequence), { numRuns: scaleForSoak(25) });
+  await fc.assert(fc.property(sequences, checkSequence), { numRuns: scaleForSoak(25) });
 });

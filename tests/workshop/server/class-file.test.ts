@@ -16,7 +16,6 @@ import { filesIn } from '../../../src/cli/site/book-files.ts';
 import { serve } from '../../../src/cli/site/site-server.ts';
 import { ClassRequests } from '../../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../../src/workshop/server/class-store.ts';
-import { loadSqlite } from '../../../src/workshop/server/load-sqlite.ts';
 import { openClassInFolder } from '../../../src/workshop/server/open-class.ts';
 import { smallBook, withExercises } from './small-book.ts';
 import { newFolder, spawnClass, startClass } from './started-class.ts';
@@ -180,20 +179,4 @@ test('a backup is intact if it’s restored after a crash as the docs say', asyn
   expect(restored(/To restore one.*? delete `(.*?)`/.exec(readFileSync('docs/class.md', 'utf8'))?.[1])).toBe(
     'Ada',
   );
-});
-
-test('Node 22’s warning about SQLite is dropped, and other warnings aren’t', async () => {
-  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warned.mockRestore());
-  const sqlite = await loadSqlite(() => {
-    process.emitWarning(
-      'SQLite is an experimental feature and might change at any time',
-      'ExperimentalWarning',
-    );
-    process.emitWarning('Something else');
-    return import('node:sqlite');
-  });
-  expect(sqlite?.DatabaseSync).toBe(DatabaseSync);
-  expect(warned.mock.calls).toEqual([['Something else']]);
-  expect(process.emitWarning).toBe(warned);
 });

@@ -1,5 +1,5 @@
 /** Tests the CSV of a class's results: its `stuck` column, and its escaping of spreadsheet formulas. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CONTEST_CELL } from '../../../src/workshop/protocol/contest-entries.ts';
 import { NO_RANKINGS } from '../../../src/workshop/protocol/saved-ranking.ts';
@@ -43,7 +43,7 @@ test('the CSV’s `stuck` column is filled for each unsolved task with a submiss
 
 test.each([',', ';', '\t', ' ', '|', ':'])(
   'no cell starts a formula if lines are split at %j',
-  (separator) => {
+  async (separator) => {
     const names = fc.string({ unit: fc.constantFrom(...'a1=+-@,;\t |:"\'') });
     const property = fc.property(names, (name) => {
       const cells = lineOf(name).split(separator);
@@ -51,7 +51,7 @@ test.each([',', ';', '\t', ' ', '|', ':'])(
       for (const cell of separator === ' ' ? cells.filter(({ length }) => length > 1) : cells)
         expect(cell).not.toMatch(/^["\s]*[=+\-@]/);
     });
-    fc.assert(property, { seed: 1, numRuns: 2_000 });
+    await fc.assert(property, { seed: 1, numRuns: 2_000 });
   },
 );
 

@@ -4,5 +4,5 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 test('this Node.js runs TypeScript', () => {
-  assert.ok(process.features.typescript, 'Install Node.js 22.18 or newer, from nodejs.org.');
+  assert.ok(process.features.typescript, 'Install Node.js 26 or newer, from nodejs.org.');
 });

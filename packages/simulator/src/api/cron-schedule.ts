@@ -132,7 +132,7 @@ function integer(text: string): number {
 export function nextTime(schedule: CronSchedule, seconds: number): number | undefined {
   const { everySeconds, zone = utc } = schedule;
   if (everySeconds !== undefined) return Math.floor(seconds) + everySeconds;
-  for (let after = Math.floor(seconds); after < seconds + SEARCH_DAYS_MAX * 86_400; ) {
+  for (let after = Math.floor(seconds); after < seconds + SEARCH_DAYS_MAX * 86_400;) {
     const { offset, until } = zone(after + 1);
     const local = nextLocalTime(schedule, after + offset);
     if (local === undefined) break;

@@ -181,7 +181,7 @@ function walk(
 ): ResolvedPath | Errno['code'] {
   let found: ResolvedPath = { path: '/', node: root };
   const rest = absolutePath(path).split('/').filter(Boolean);
-  for (let links = 0; rest.length > 0; ) {
+  for (let links = 0; rest.length > 0;) {
     const name = rest.shift() as string;
     if (found.node.kind !== 'directory') return 'ENOTDIR';
     const node = found.node.entries.get(name);

@@ -1,28 +1,6 @@
 /** The number of a textbook step, from 1 to 23. The steps' titles are in trace/steps.ts. */
 export type Step =
-  | 1
-  | 2
-  | 3
-  | 4
-  | 5
-  | 6
-  | 7
-  | 8
-  | 9
-  | 10
-  | 11
-  | 12
-  | 13
-  | 14
-  | 15
-  | 16
-  | 17
-  | 18
-  | 19
-  | 20
-  | 21
-  | 22
-  | 23;
+  1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17 | 18 | 19 | 20 | 21 | 22 | 23;
 
 /** The textbook's steps by name. After `sim.step = STEP.runc`, a process's trace events belong to step 21. */
 export const STEP = {

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { base64, base64Url } from '../../src/api/encoding/base64.ts';
 import { fromBase64, textOrBytes } from '../../src/api/encoding/base64-text.ts';
 import { utf8 } from '../../src/api/encoding/utf8.ts';
 import { firstBytes } from '../../src/api/encoding/utf8-length.ts';
 
-test('base64 and base64url round-trip any text, with its byte order mark', () => {
-  fc.assert(
+test('base64 and base64url round-trip any text, with its byte order mark', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (rest) => {
       const text = `\ufeff${rest}`;
       expect(base64(text)).toBe(Buffer.from(text).toString('base64'));
@@ -16,9 +16,9 @@ test('base64 and base64url round-trip any text, with its byte order mark', () =>
   );
 });
 
-test('fromBase64 skips what it can’t decode, and never throws', () => {
+test('fromBase64 skips what it can’t decode, and never throws', async () => {
   expect(['YW\nJj', 'YWJjZ', 'YQ=', 'é'].map(fromBase64)).toEqual(['abc', 'abc', 'a', '']);
-  fc.assert(fc.property(fc.string(), (text) => void fromBase64(text)));
+  await fc.assert(fc.property(fc.string(), (text) => void fromBase64(text)));
 });
 
 test('firstBytes never splits a character', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { goType } from '../../src/api/go-types/go-types.ts';
 import { deepEqual } from '../../src/api/object.ts';
@@ -190,8 +190,8 @@ function mergeDiff(from: unknown, to: unknown): unknown {
   return patch;
 }
 
-test('applying the diff from A to B turns A into B, as a merge patch and as a strategic merge patch', () => {
-  fc.assert(
+test('applying the diff from A to B turns A into B, as a merge patch and as a strategic merge patch', async () => {
+  await fc.assert(
     fc.property(json.object, json.object, (from, to) => {
       const patch = mergeDiff(from, to);
       expect(applyMergePatch(from, patch)).toEqual(to);
@@ -274,8 +274,8 @@ const pods = fc.record(
   { requiredKeys: [] },
 );
 
-test('applying the strategic merge patch from Pod A to Pod B turns A into B', () => {
-  fc.assert(
+test('applying the strategic merge patch from Pod A to Pod B turns A into B', async () => {
+  await fc.assert(
     fc.property(pods, pods, (from, to) => {
       expect(applyStrategicMergePatch(from, strategicDiff(from, to, pod), pod)).toEqual(to);
     }),
@@ -301,8 +301,8 @@ function jsonDiff(from: unknown, to: unknown, path = ''): PatchOperation[] {
   ];
 }
 
-test('applying the JSON patch from A to B turns A into B, and a test operation for A fails on B', () => {
-  fc.assert(
+test('applying the JSON patch from A to B turns A into B, and a test operation for A fails on B', async () => {
+  await fc.assert(
     fc.property(json.object, json.object, (from, to) => {
       const patch = jsonDiff(from, to);
       expect(applyJsonPatch(from, patch)).toEqual(to);

@@ -1,5 +1,5 @@
 /** Tests parsing, canonicalizing and comparing resource quantities, such as `500m` and `2Gi`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalQuantity } from '../../src/api/canonical-quantities.ts';
 import { compareQuantities, quantityMillis, quantityValue } from '../../src/api/quantities.ts';
@@ -13,8 +13,8 @@ const quantity = fc
   )
   .map(([number, fraction, suffix]) => `${number}${fraction}${suffix}`);
 
-test('canonicalQuantity preserves the value and is stable, and compareQuantities orders by value', () => {
-  fc.assert(
+test('canonicalQuantity preserves the value and is stable, and compareQuantities orders by value', async () => {
+  await fc.assert(
     fc.property(quantity, quantity, (a, b) => {
       const stored = canonicalQuantity(a);
       expect(quantityMillis(stored)).toBe(quantityMillis(a));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { unifiedDiff } from '../../src/api/encoding/unified-diff.ts';
 
@@ -23,11 +23,11 @@ test('distant changes get separate hunks', () => {
   ]);
 });
 
-test('the two sides of a hunk match the old and the new text', () => {
+test('the two sides of a hunk match the old and the new text', async () => {
   const text = fc
     .array(fc.constantFrom('a', 'b', 'c'), { maxLength: 12 })
     .map((all) => ['first', ...all].join('\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const diff = unifiedDiff(before, after);
       const side = (sign: string): string[] =>

@@ -1,7 +1,7 @@
 /**
  * Fuzzes the API server. Every request must get a result or an error Status, and never cause an exception.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '../../src/api/client/client.ts';
 import { scaleForSoak } from '../soak.ts';
@@ -16,7 +16,7 @@ test('every random request gets a response, and every JSON error is a Status', {
   tags: ['slow'],
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(anyRequest, { minLength: REQUESTS, maxLength: REQUESTS }), async (requests) => {
+    fc.property(fc.array(anyRequest, { minLength: REQUESTS, maxLength: REQUESTS }), async (requests) => {
       const { sim, server, send } = testServer();
       await sim.call('test', async () => {
         await send('POST', '/api/v1/namespaces/default/pods', pod('nginx'));

@@ -1,5 +1,5 @@
 /** Generates random API requests. Most are nearly valid, so that they get past the first checks. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ApiRequest } from '../../src/api/client/client.ts';
 import { encodeObject } from '../../src/api/protobuf/envelope.ts';
 import { packageOfGroup } from '../../src/api/protobuf/messages.ts';

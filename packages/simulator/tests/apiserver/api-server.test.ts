@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeList, KubeObject } from '../../src/api/object.ts';
 import { scaleForSoak } from '../soak.ts';
@@ -157,7 +157,7 @@ test('a list plus a watch from its resourceVersion always matches the stored sta
     pause: fc.constantFrom('0us', '1ms', '10ms'),
   });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { maxLength: 12 }),
       fc.array(step, { maxLength: 12 }),
       async (before, after) => {

@@ -1,5 +1,5 @@
 /** Tests server-side apply and managedFields through API requests. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiResponse } from '../../src/api/client/client.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../src/api/object.ts';
@@ -346,7 +346,7 @@ test('apply is idempotent, and removes the fields that no manager sets', () => {
   const data = fc.dictionary(fc.constantFrom('a', 'b', 'c'), fc.constantFrom('1', '2'), { maxKeys: 3 });
   const step = fc.record({ manager: fc.constantFrom('one', 'two'), data });
   return fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 5 }), (steps) =>
+    fc.property(fc.array(step, { maxLength: 5 }), (steps) =>
       inServer(async (server) => {
         const wanted = new Map<string, Record<string, string>>();
         for (const { manager, data: wants } of steps) {

@@ -1,5 +1,5 @@
 /** Checks that request bodies are decoded as in Go. The expected errors are from recordings/api/decoding.json. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeAs } from '../../src/api/go-json/go-decoder.ts';
 import { goTimeError, utcTime } from '../../src/api/go-json/go-time.ts';
@@ -28,9 +28,9 @@ test.each([
   expect(() => parseJson(text)).toThrow(error);
 });
 
-test('parseJson agrees with JSON.parse on valid JSON', () => {
+test('parseJson agrees with JSON.parse on valid JSON', async () => {
   const canonical = (value: unknown): boolean => !/e[+-]?\d/.test(JSON.stringify(value));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue().filter(canonical), (value) => {
       expect(parseJson(JSON.stringify(value))).toEqual(JSON.parse(JSON.stringify(value)));
     }),
@@ -87,7 +87,7 @@ test.each([
 test('a random body gets a Status or a Pod, and never a panic', async () => {
   const text = fc.oneof(fc.json(), fc.string(), fc.constant('{"spec":{"containers":[{}]}}'));
   await fc.assert(
-    fc.asyncProperty(text, fc.constantFrom('POST', 'PUT', 'PATCH', 'DELETE'), async (bodyText, method) => {
+    fc.property(text, fc.constantFrom('POST', 'PUT', 'PATCH', 'DELETE'), async (bodyText, method) => {
       const { sim, server } = testServer();
       const path = `/api/v1/namespaces/default/pods${method === 'POST' ? '' : '/nginx'}`;
       const certificate = { commonName: 'kubernetes-admin', organizations: ['system:masters'] };

@@ -2,7 +2,7 @@
  * Tests the field sets behind server-side apply, and how values are compared, merged and pruned. Upstream,
  * that's the packages `fieldpath` and `typed` of structured-merge-diff.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { kindType } from '../../src/api/go-types/go-types.ts';
 import { errorsOfConfiguration } from '../../src/apiserver/managed-fields/check-configuration.ts';
@@ -34,8 +34,8 @@ describe('sets', () => {
     .map((paths) => FieldSet.of(paths));
   const same = (one: FieldSet, other: FieldSet): void => expect(one.toFieldsV1()).toEqual(other.toFieldsV1());
 
-  test('union, intersection and difference obey the laws of sets', () => {
-    fc.assert(
+  test('union, intersection and difference obey the laws of sets', async () => {
+    await fc.assert(
       fc.property(set, set, set, (a, b, c) => {
         same(a.union(b), b.union(a));
         same(a.union(b.union(c)), a.union(b).union(c));
@@ -56,8 +56,8 @@ describe('sets', () => {
     );
   });
 
-  test('a set survives a round trip through fieldsV1', () => {
-    fc.assert(
+  test('a set survives a round trip through fieldsV1', async () => {
+    await fc.assert(
       fc.property(set, (a) => {
         same(FieldSet.fromFieldsV1(JSON.parse(JSON.stringify(a.toFieldsV1()))), a);
       }),
@@ -231,8 +231,8 @@ describe('merge', () => {
   });
 
   const names = fc.uniqueArray(fc.constantFrom<string[]>('a', 'b', 'c', 'd', 'e'), { maxLength: 5 });
-  test('merging lists keeps each item once, follows the applied order, and is idempotent', () => {
-    fc.assert(
+  test('merging lists keeps each item once, follows the applied order, and is idempotent', async () => {
+    await fc.assert(
       fc.property(names, names, (live, applied) => {
         const once = mergeValues(pod, list(...live), list(...applied));
         const order = (value: unknown): string[] =>
@@ -247,8 +247,8 @@ describe('merge', () => {
     );
   });
 
-  test('removeFields removes exactly the items in the set', () => {
-    fc.assert(
+  test('removeFields removes exactly the items in the set', async () => {
+    await fc.assert(
       fc.property(names, names, (live, gone) => {
         const value = spec({
           nodeName: 'n',

@@ -1,5 +1,5 @@
 /** Tests paginated lists (`limit` and `continue`). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeList } from '../../src/api/object.ts';
 import { scaleForSoak } from '../soak.ts';
@@ -9,7 +9,7 @@ const path = '/api/v1/namespaces/default/pods';
 
 test('pages of any size add up to the list at the first page’s revision, despite later writes', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.uniqueArray(fc.stringMatching(/^[a-z]{1,3}$/), { minLength: 1, maxLength: 8 }),
       fc.integer({ min: 1, max: 9 }),
       fc.boolean(),
@@ -22,7 +22,7 @@ test('pages of any size add up to the list at the first page’s revision, despi
           const whole = (await send('GET', path, undefined, { query: { ...selector } })).body as KubeList;
           const seen: unknown[] = [];
           let left: number | undefined;
-          for (let next: string | undefined = ''; next !== undefined; ) {
+          for (let next: string | undefined = ''; next !== undefined;) {
             const query = { limit: String(size), ...selector, ...(next && { continue: next }) };
             const { body } = await send('GET', path, undefined, { query });
             const { metadata, items } = body as KubeList & {

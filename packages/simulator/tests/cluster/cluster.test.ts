@@ -1,5 +1,5 @@
 /** Tests the Cluster class as a whole: determinism, the trace's invariants, options and waiting. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import {
   Cluster,
@@ -74,7 +74,7 @@ describe('determinism', () => {
 
   test('a random program gives the same trace on a second run', async () => {
     await fc.assert(
-      fc.asyncProperty(programs, fc.nat({ max: 1_000 }), async (program, seed) => {
+      fc.property(programs, fc.nat({ max: 1_000 }), async (program, seed) => {
         const [first, again] = [await traceOf(program, seed), await runProgram(program, { seed })];
         expect(String(again.trace)).toBe(String(first));
       }),
@@ -87,7 +87,7 @@ describe('the trace of any program', () => {
   const check = (name: string, holds: (events: readonly TraceEvent[]) => void): void =>
     test(name, async () => {
       await fc.assert(
-        fc.asyncProperty(programs, fc.nat({ max: 1_000 }), async (program, seed) =>
+        fc.property(programs, fc.nat({ max: 1_000 }), async (program, seed) =>
           holds((await traceOf(program, seed)).events),
         ),
         runs,

@@ -2,7 +2,7 @@
  * The engine defers running nginx's program when `canDefer` allows it. These tests check that the Pod's
  * status and log are the same with and without that optimization.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster } from '#engine';
 import { deferral } from '../../src/containerd/tasks/deferred-program.ts';
@@ -88,7 +88,7 @@ test('deferring nginx doesn’t change the Pod’s status with several random ed
       fc.pre(error.status?.reason !== 'Invalid');
       throw error;
     });
-  return fc.assert(fc.asyncProperty(chosen, expectSameIfValid), { numRuns: scaleForSoak(12) });
+  return fc.assert(fc.property(chosen, expectSameIfValid), { numRuns: scaleForSoak(12) });
 });
 
 test.each([

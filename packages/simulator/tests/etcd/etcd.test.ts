@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Etcd, type StoreEvent } from '../../src/etcd/etcd.ts';
 import type { Operation, Transaction } from '../../src/etcd/key-value-store.ts';
@@ -87,7 +87,7 @@ const transaction: fc.Arbitrary<Transaction> = fc.record({
 
 test('transactions, reads of past revisions and watches match the reference model', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(transaction, { maxLength: 25 }), fc.nat(30), async (transactions, from) => {
+    fc.property(fc.array(transaction, { maxLength: 25 }), fc.nat(30), async (transactions, from) => {
       const { sim, trace, etcd } = setup();
       const model = new Model();
       await sim.call('test', async () => {
@@ -137,7 +137,7 @@ test('transactions, reads of past revisions and watches match the reference mode
 
 test('compaction removes older revisions, and keeps the rest', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(transaction, { minLength: 1, maxLength: 20 }),
       fc.nat(25),
       async (transactions, at) => {

@@ -1,5 +1,5 @@
 /** Fuzzes kubectl with random command lines, and checks that its help matches its commands and flags. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { shellQuoted } from '../../src/kubectl/command-line/shell-words.ts';
@@ -106,7 +106,7 @@ async function clusterWithObjects(): Promise<Cluster> {
 }
 
 test(`${LINES} random command lines end with an exit code, and with a message if they fail`, async () => {
-  const lines = fc.sample(fc.oneof(...commands.map(linesOf)), { numRuns: LINES, seed: SEED });
+  const lines = await fc.sample(fc.oneof(...commands.map(linesOf)), { numRuns: LINES, seed: SEED });
   const errors: string[] = [];
   for (let first = 0; first < LINES; first += LINES_PER_CLUSTER) {
     const cluster = await clusterWithObjects();

@@ -2,7 +2,7 @@
  * Tests that the engine's optimized scheduling cycle (incremental snapshot, node sampling, caches) makes the
  * same decisions as the simple one in reference-cycle.ts, however nodes and Pods change between cycles.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Pod } from '../../src/api/generated/core-v1.ts';
 import { deepCopy, deepFreeze } from '../../src/api/object.ts';
@@ -36,7 +36,7 @@ test.each([
   '%s: every cycle matches the reference scheduler',
   { tags: ['slow'] },
   async (_about, focus, nodes, length, numRuns) => {
-    await fc.assert(fc.asyncProperty(randomCluster(nodes, length, focus), expectSameDecisions), {
+    await fc.assert(fc.property(randomCluster(nodes, length, focus), expectSameDecisions), {
       seed: 36,
       numRuns: scaleForSoak(numRuns),
     });

@@ -2,7 +2,7 @@
  * Tests opportunistic batching, which reuses one Pod's node ranking as a hint for the next identical Pod. See
  * pkg/scheduler/framework/runtime/batch.go in 1.36.4.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Node, Pod } from '../../src/api/generated/core-v1.ts';
 import { deepFreeze } from '../../src/api/object.ts';
@@ -54,7 +54,7 @@ test('batching places identical Pods on the same nodes as a full search', async 
   );
   let hints = 0;
   await fc.assert(
-    fc.asyncProperty(shapes, async (all) => {
+    fc.property(shapes, async (all) => {
       const nodes = all.map(({ cpu, gigas }, index): Node => {
         const base = node(`n${index}`, { cpu: String(cpu) });
         const allocatable = { ...base.status?.allocatable, memory: `${gigas}Gi` };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Status } from '../../src/plugin-api/scheduling/status.ts';
 import { PrioritySort } from '../../src/scheduler/plugins/priority-sort.ts';
@@ -28,8 +28,8 @@ function queueAt(
   });
 }
 
-test('the queue pops Pods by priority, and then in order of arrival', () => {
-  fc.assert(
+test('the queue pops Pods by priority, and then in order of arrival', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 30 }), (priorities) => {
       const clock = { now: 0 };
       const queue = queueAt(clock);

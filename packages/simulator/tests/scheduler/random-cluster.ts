@@ -2,7 +2,7 @@
  * fast-check generators for random nodes, Pods and changes to them. Values come from small sets, so that
  * selectors, taints and labels often match.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Node, Pod, Taint, Toleration } from '../../src/api/generated/core-v1.ts';
 import { deepFreeze, type KubeObject } from '../../src/api/object.ts';
 

@@ -19,7 +19,7 @@ export function referenceHeapRoot(totals: readonly number[]): number {
   const better = (a: number, b: number): boolean =>
     (totals[order[a] ?? 0] ?? 0) > (totals[order[b] ?? 0] ?? 0);
   for (let start = Math.floor(order.length / 2) - 1; start >= 0; start--) {
-    for (let parent = start; ; ) {
+    for (let parent = start; ;) {
       const [left, right] = [2 * parent + 1, 2 * parent + 2];
       if (left >= order.length) break;
       const child = right < order.length && better(right, left) ? right : left;

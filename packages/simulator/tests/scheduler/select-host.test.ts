@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { naturalLogarithm } from '../../src/plugin-api/scheduling/natural-logarithm.ts';
 import { heapInit, heapPop, heapPush } from '../../src/scheduler/queue/heap.ts';
@@ -7,8 +7,8 @@ import { referenceHeapRoot } from './reference-rules.ts';
 
 const totals = fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 40 });
 
-test('selectHost picks the highest total, and breaks ties as Go’s heap.Init does', () => {
-  fc.assert(
+test('selectHost picks the highest total, and breaks ties as Go’s heap.Init does', async () => {
+  await fc.assert(
     fc.property(totals, (scores) => {
       const winner = selectHost(scores);
       expect(scores[winner]).toBe(Math.max(...scores));
@@ -22,9 +22,9 @@ test('selectHost picks the first node if all tie, but may pick a later one in a 
   expect(selectHost([1, 1, 2, 2, 2])).toBe(3);
 });
 
-test('a heap pops in sorted order after heapInit and heapPush', () => {
+test('a heap pops in sorted order after heapInit and heapPush', async () => {
   const less = (a: number, b: number): boolean => a < b;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.integer()), fc.array(fc.integer()), (first, then) => {
       const heap = [...first];
       heapInit(heap, less);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { printDuration } from '../../src/scheduler/configuration/duration.ts';
 import {
@@ -43,8 +43,8 @@ describe('durations', () => {
     },
   );
 
-  it('round-trip through formatDuration and parseDuration', () => {
-    fc.assert(
+  it('round-trip through formatDuration and parseDuration', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -1e12, max: 1e12 }), (count) => {
         expect(parseDuration(formatDuration(micros(count)))).toBe(count);
       }),
@@ -59,8 +59,8 @@ describe('API timestamps', () => {
     expect(rfc3339Micro(micros(1_509_369))).toBe('2026-11-23T21:24:29.509369Z');
   });
 
-  it('match Date.toISOString over two centuries', () => {
-    fc.assert(
+  it('match Date.toISOString over two centuries', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -3_000_000_000, max: 3_000_000_000 }), (offset) => {
         const text = rfc3339(seconds(offset));
         expect(text).toBe(new Date((EPOCH_SECONDS + offset) * 1000).toISOString().replace('.000', ''));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { DecodeError } from '../../src/wire/http2/decode-error.ts';
@@ -50,7 +50,7 @@ test('padding, priority, CONTINUATION and unknown types are valid', () => {
   ]);
 });
 
-test('randomly corrupted frames either decode fully, or fail no earlier than the first corrupt one', () => {
+test('randomly corrupted frames either decode fully, or fail no earlier than the first corrupt one', async () => {
   const sent = wire.records.filter(({ from, type }) => from === 'client' && type === 'application_data');
   const intact = Buffer.concat(sent.map(({ content }) => content.bytes));
   const starts = [0];
@@ -68,5 +68,5 @@ test('randomly corrupted frames either decode fully, or fail no earlier than the
       return error.offset >= (starts.findLast((start) => start <= first) ?? 0) && error.offset < length;
     }
   });
-  fc.assert(property, { numRuns: scaleForSoak(500), seed: 1 });
+  await fc.assert(property, { numRuns: scaleForSoak(500), seed: 1 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Header } from '../../src/wire/http2/header-table.ts';
 import { BlockReader, HpackDecoder } from '../../src/wire/http2/hpack-decoder.ts';
@@ -134,12 +134,12 @@ test('every byte has a Huffman code', () => {
   expect(hex(huffmanEncode(Uint8Array.of(22)))).toBe('fffffffb');
 });
 
-test('arbitrary headers round-trip through HPACK, with any table size', () => {
+test('arbitrary headers round-trip through HPACK, with any table size', async () => {
   const word = fc.oneof(fc.constantFrom(':path', 'accept', 'a', ''), fc.string({ unit: 'binary' }));
   const property = fc.property(fc.nat(300), fc.array(fc.array(fc.tuple(word, word))), (size, lists) => {
     const [encoder, decoder] = [new HpackEncoder(), new HpackDecoder()];
     encoder.resize(size);
     for (const headers of lists) expect(decoder.decode(encoder.encode(headers)).headers).toEqual(headers);
   });
-  fc.assert(property, { numRuns: scaleForSoak(50), seed: 1 });
+  await fc.assert(property, { numRuns: scaleForSoak(50), seed: 1 });
 });

@@ -21,9 +21,9 @@ current-context: small`;
 const PACKAGE = {
   private: true,
   type: 'module',
-  engines: { node: `^${MIN_NODE_VERSION} || >=23.6` },
+  engines: { node: `>=${MIN_NODE_VERSION}` },
   scripts: { start: 'node serve.ts', test: 'node --test', check: 'tsc' },
-  devDependencies: { '@types/node': '^24', typescript: '^6' },
+  devDependencies: { '@types/node': `^${MIN_NODE_VERSION}`, typescript: '^7' },
 };
 
 /** The project's tsconfig.json. It only allows the TypeScript syntax that Node.js can run. */

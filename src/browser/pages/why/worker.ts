@@ -12,9 +12,7 @@ export interface WorkerCall {
  * calls.
  */
 export type WorkerReply =
-  | { readonly progress: number }
-  | { readonly result: unknown }
-  | { readonly error: string };
+  { readonly progress: number } | { readonly result: unknown } | { readonly error: string };
 
 const reply = (message: WorkerReply): void => postMessage(message);
 const session = new Session((progress) => reply({ progress }));

@@ -6,15 +6,7 @@ import type { AuthorRole } from '../../../explain/questions/versions.ts';
  * wrote or changed. `good` is allowed or healthy, and `bad` is rejected or broken.
  */
 export type Tone =
-  | 'kubectl'
-  | 'server'
-  | 'scheduler'
-  | 'kubelet'
-  | 'runtime'
-  | 'reader'
-  | 'good'
-  | 'bad'
-  | 'quiet';
+  'kubectl' | 'server' | 'scheduler' | 'kubelet' | 'runtime' | 'reader' | 'good' | 'bad' | 'quiet';
 
 /** Returns the color for the YAML lines that a component, such as the scheduler, added to an object. */
 export const toneOfRole = (role: AuthorRole): Tone =>

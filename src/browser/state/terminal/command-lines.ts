@@ -80,7 +80,7 @@ export function splitCommandLines(pasted: string): string[] | undefined {
 
 function splitLines(text: string): string[] | undefined {
   const lines: string[] = [];
-  for (let rest = text; rest.trim() !== ''; ) {
+  for (let rest = text; rest.trim() !== '';) {
     const read = readCommandLine(rest.replace(/^\s*(\$[ \t]+)?/, ''), 'bash');
     if (!read) return undefined;
     // Trim trailing whitespace, except for a space that's escaped with a backslash.

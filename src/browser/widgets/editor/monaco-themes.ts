@@ -4,8 +4,6 @@ import './monaco-tokens.ts';
 import { syntaxColors } from './syntax-kinds.ts';
 
 const themes = { light: 'one-pod-light', dark: 'one-pod-dark' } as const;
-/** Comments and line numbers have the color of `--code-comment`, which is dark enough for the card's gray. */
-const editorColors = { ...syntaxColors, comment: { ...syntaxColors.comment, light: '#5C6671' } };
 
 export function defineThemes(): void {
   define('light', 'vs');
@@ -13,12 +11,12 @@ export function defineThemes(): void {
 }
 
 function define(scheme: keyof typeof themes, base: 'vs' | 'vs-dark'): void {
-  const text = editorColors.text[scheme];
-  const comment = editorColors.comment[scheme];
+  const text = syntaxColors.text[scheme];
+  const comment = syntaxColors.comment[scheme];
   monaco.editor.defineTheme(themes[scheme], {
     base,
     inherit: true,
-    rules: Object.entries(editorColors).map(([kind, colors]) => ({
+    rules: Object.entries(syntaxColors).map(([kind, colors]) => ({
       token: kind === 'text' ? '' : kind,
       foreground: colors[scheme],
     })),

@@ -7,15 +7,15 @@ export type SyntaxKind = 'keyword' | 'string' | 'constant' | 'function' | 'varia
 /** Shiki's themes for the book. */
 export const themeNames = { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' } as const;
 
-/** Each token kind's color in Shiki's themes. `text` is the default color. */
+/** Each token kind's color, as in tokens.css. `text` is the default. The light ones must be those of Shiki's theme. */
 export const syntaxColors: Readonly<Record<SyntaxKind | 'text', { light: string; dark: string }>> = {
-  text: { light: '#0E1116', dark: '#F0F3F6' },
+  text: { light: '#010409', dark: '#F0F3F6' },
   keyword: { light: '#A0111F', dark: '#FF9492' },
   string: { light: '#032563', dark: '#ADDCFF' },
   constant: { light: '#023B95', dark: '#91CBFF' },
-  function: { light: '#622CBC', dark: '#DBB7FF' },
+  function: { light: '#512598', dark: '#DBB7FF' },
   variable: { light: '#702C00', dark: '#FFB757' },
-  comment: { light: '#66707B', dark: '#BDC4CC' },
+  comment: { light: '#59636E', dark: '#BDC4CC' },
   key: { light: '#024C1A', dark: '#72F088' },
 };
 

@@ -110,7 +110,7 @@ async function decodeText(
 async function inflate(bytes: Uint8Array<ArrayBuffer>, bytesMax: number): Promise<Uint8Array | undefined> {
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')).getReader();
   const whole = new Uint8Array(bytesMax);
-  for (let length = 0; ; ) {
+  for (let length = 0; ;) {
     const { done, value } = await reader.read();
     if (done) return whole.subarray(0, length);
     if (length + value.length > bytesMax) {

@@ -7,8 +7,7 @@ import { judgeStartup, type TimedOutcome, WATCH_MINUTES } from './outcome.ts';
 
 /** How long to continue: until it's clear whether a Pod such as `default/nginx` works, or a fixed time. */
 export type ContinueUntil =
-  | { readonly pod: string; readonly endsWithRequest?: boolean }
-  | { readonly minutes: number };
+  { readonly pod: string; readonly endsWithRequest?: boolean } | { readonly minutes: number };
 
 /** Continues a cluster, and displays the outcome for the page to read. */
 export async function showOutcome(

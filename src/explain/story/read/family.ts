@@ -18,7 +18,7 @@ export interface WorkloadFamily {
 export function readFamily(run: RunIndex, root: StoredObject<Workload> | undefined): WorkloadFamily {
   if (root?.last.kind === 'Pod') return { owners: [], pods: [root as StoredObject<Pod>] };
   const owners: StoredObject<Workload>[] = [];
-  for (let owner = root; owner; ) {
+  for (let owner = root; owner;) {
     owners.push(owner);
     const makes = ownerKinds[owner.last.kind]?.makes ?? '';
     if (makes === 'Pod')

@@ -107,7 +107,7 @@ export const playDrain: EventPlayer = async (stage, subjects, onEnding) => {
       const { exitCode } = await stage.cluster.kubectl(commands.empty(1));
       await block(({ kind }) => kind === 'Pod' && exitCode !== 0);
     }
-    for (let before = Number.POSITIVE_INFINITY; open.size > 0 && allLeft() < before; ) {
+    for (let before = Number.POSITIVE_INFINITY; open.size > 0 && allLeft() < before;) {
       before = allLeft();
       const { exitCode } = await stage.cluster.kubectl(`${commands.empty(stage.patience)} --force`);
       if (exitCode === 0 || allLeft() === 0) break;

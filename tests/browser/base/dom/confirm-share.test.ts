@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
 import { fewThenSlow, scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { clearShareChoices } from '../../../../src/browser/base/dom/share-choices.ts';
 import * as shareDialog from '../../../../src/browser/base/dom/share-dialog.tsx';
@@ -110,7 +110,7 @@ async function pasteInto(
   pasted = pastes,
 ): Promise<void> {
   const lines = before.split('\n');
-  const property = fc.asyncProperty(pasted, fc.option(fc.nat(lines.length)), async (paste, at) => {
+  const property = fc.property(pasted, fc.option(fc.nat(lines.length)), async (paste, at) => {
     resetDialog();
     expect(await share(at === null ? paste : lines.toSpliced(at, 0, paste).join('\n'))).toBeUndefined();
     expect(dialog).toHaveBeenCalledOnce();

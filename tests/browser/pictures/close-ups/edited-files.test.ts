@@ -3,7 +3,7 @@ import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { tokenizer } from 'acorn';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
@@ -114,7 +114,7 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
   const moves = movesIn(readSettings(book, places));
   const move = fc.constantFrom(...moves);
 
-  test('each control changes only its own value, or is disabled', { tags: ['slow'] }, () => {
+  test('each control changes only its own value, or is disabled', { tags: ['slow'] }, async () => {
     const property = fc.property(habits, move, move, (habits, earlier, [name, value]) => {
       const original = withSettings(book, Object.fromEntries([earlier]), places);
       const { first, others } = splitFiles(original);
@@ -146,6 +146,6 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
           );
         else expect(objectsIn(got.others[file])).toEqual(objectsIn(OWN_OBJECT + wanted.others[file]));
     });
-    fc.assert(property, { seed: 1, numRuns: scaleForSoak(25), endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: scaleForSoak(25), endOnFailure: true });
   });
 });

@@ -1,5 +1,5 @@
 /** Tests `Place`, which locates a control's value in the reader's YAML or code, and changes only that. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { between, flag, flagSwitch } from '../../../../src/browser/pictures/close-ups/places/command.ts';
@@ -58,7 +58,7 @@ describe('a YAML field that a control edits', () => {
     '\ufeff---\n---\nspec:\n    containers:\n        - command: [a]\n          image: "x"\n          name: web\n',
     '{"spec": {"containers": [{"name": "web", "image": "x"}]}}',
   ];
-  test.each(styles)('accepts any value in %j', (style) => {
+  test.each(styles)('accepts any value in %j', async (style) => {
     const values = fc.tuple(fc.nat(2), fc.array(awkward, { maxLength: 2 }), awkward);
     const property = fc.property(fc.array(values, { maxLength: 3 }), (moves) => {
       let text = style;
@@ -73,7 +73,7 @@ describe('a YAML field that a control edits', () => {
         ]).toEqual([seconds, words, name, 'web']);
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 30 });
+    await fc.assert(property, { seed: 1, numRuns: 30 });
   });
 
   test.each<[string, string, Setting, string]>([
@@ -151,21 +151,21 @@ describe('a value in a program that a control edits', () => {
     expect(literal('weight: ').find('{ weight: 3 * 2 }')).toBeUndefined();
   });
 
-  test.each(["'", '"', '`'])('any value is escaped correctly in a string quoted with %s', (quote) => {
+  test.each(["'", '"', '`'])('any value is escaped correctly in a string quoted with %s', async (quote) => {
     const property = fc.property(awkward, (value) => {
       expect(new Function(`return ${write(flag('run', '-l'), `${quote}run${quote}`, value)}`)()).toBe(
         `run -l ${value}`,
       );
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });
 
-test('joinFiles and splitFiles round-trip any files, even with lines that look like file markers', () => {
+test('joinFiles and splitFiles round-trip any files, even with lines that look like file markers', async () => {
   const text = fc.array(fc.constantFrom('\n', '/', '//# file=a.yaml', 'x')).map((parts) => parts.join(''));
   const property = fc.property(text, text, text, (first, a, b) => {
     const files = { first, others: { 'a.yaml': a, 'b.yaml': b } };
     expect(splitFiles(joinFiles(files))).toEqual(files);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

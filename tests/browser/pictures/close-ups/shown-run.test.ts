@@ -2,7 +2,7 @@
  * A model-based test of which run a step's picture shows. A simulated reader scrolls, presses what-if
  * buttons, edits and types commands at random, and each action checks what they'd expect to see.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   controlledPart,
@@ -113,9 +113,9 @@ const moves: Readonly<Record<string, (reader: Reader, pick: Pick) => void>> = {
   },
 };
 
-test('the picture shows the expected run after any sequence of actions', () => {
+test('the picture shows the expected run after any sequence of actions', async () => {
   const lists = fc.array(fc.constantFrom(...Object.keys(moves)), { maxLength: 40, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(lists, fc.gen(), (names, generate) => {
       const pick: Pick = (items) => generate(fc.constantFrom, ...items) as (typeof items)[number];
       const reader = new Reader();

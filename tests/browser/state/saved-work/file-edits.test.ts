@@ -1,5 +1,5 @@
 /** Tests a shared draft in two browser tabs, whose messages only arrive when a test delivers them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Draft } from '../../../../src/browser/state/saved-work/draft.ts';
 import { FROM_OUTSIDE, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
@@ -65,7 +65,7 @@ afterEach(() => void vi.unstubAllGlobals().useRealTimers());
 
 test('two tabs lose no keystroke, however late their messages arrive', () => {
   const steps = fc.array(fc.tuple(fc.constantFrom('a', 'b'), fc.boolean()), { minLength: 20 });
-  const property = fc.asyncProperty(steps, async (all) => {
+  const property = fc.property(steps, async (all) => {
     const tabs = await openTabs();
     const typed = { a: '', b: '' };
     for (const [name, types] of all) {

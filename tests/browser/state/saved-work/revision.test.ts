@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   compareRevisions,
@@ -62,8 +62,8 @@ const histories = revisions.map((list) => [
   ...new Map(list.map((one): [string, Revision] => [`${revisionKeyOf(one)}\n${one.at}`, one])).values(),
 ]);
 
-test('merging loses no revision, and neither order nor repetition matters', () => {
-  fc.assert(
+test('merging loses no revision, and neither order nor repetition matters', async () => {
+  await fc.assert(
     fc.property(histories, histories, (a, b) => {
       const known = new Set(a.map((one) => `${revisionKeyOf(one)}\n${one.at}`));
       const others = b.filter((one) => !known.has(`${revisionKeyOf(one)}\n${one.at}`));

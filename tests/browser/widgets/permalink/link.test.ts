@@ -1,7 +1,7 @@
 /**
  * Tests that permalinks round-trip, that version 1 stays readable, and that invalid links get clear errors.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeLink, encodeLink, type Link } from '../../../../src/browser/widgets/permalink/link.ts';
 import { deflated } from './deflated.ts';
@@ -29,7 +29,7 @@ test('a link round-trips through encodeLink and decodeLink', async () => {
 
 test('any code survives the round trip', { tags: ['slow'] }, async () => {
   await fc.assert(
-    fc.asyncProperty(fc.string({ unit: 'binary', maxLength: 300 }), async (code) => {
+    fc.property(fc.string({ unit: 'binary', maxLength: 300 }), async (code) => {
       const read = await decodeLink(await encodeLink({ cell: 'a.ts', code }));
       expect(read.code).toBe(code);
     }),

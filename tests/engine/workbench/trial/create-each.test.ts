@@ -3,7 +3,7 @@
  * Tests admission trials, which send a create request for each object in a file. Each object gets the
  * policy's verdict, or "not tested".
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   binding,
@@ -318,7 +318,7 @@ test('a deny-all policy denies every valid object in a random file', async () =>
     minLength: 4,
     maxLength: 10,
   });
-  const property = fc.asyncProperty(files, async (picks) => {
+  const property = fc.property(files, async (picks) => {
     const { admissions } = await runTrial(
       denyAll,
       picks.map(([[make], name]) => make(name)),

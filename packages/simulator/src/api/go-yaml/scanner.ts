@@ -8,14 +8,7 @@ import { skipBlockScalar, skipPlain, skipQuoted } from './scalar-extent.ts';
 type Indicator = '[' | ']' | '{' | '}' | ',' | '-' | '?' | ':';
 type Boundary = 'end' | 'directive' | '---' | '...';
 export type YamlToken =
-  | Indicator
-  | Boundary
-  | 'alias'
-  | 'anchor'
-  | 'tag'
-  | 'plain'
-  | 'quoted'
-  | 'block scalar';
+  Indicator | Boundary | 'alias' | 'anchor' | 'tag' | 'plain' | 'quoted' | 'block scalar';
 
 const byFirstCharacter: Readonly<Record<string, YamlToken>> = {
   '[': '[',

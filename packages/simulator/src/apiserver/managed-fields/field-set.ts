@@ -22,8 +22,7 @@ interface FieldNode {
 
 /** Keeps all paths except those under `exclude`, or only those under `include`. `*` matches any element. */
 export type FieldFilter =
-  | { readonly exclude: readonly FieldPath[] }
-  | { readonly include: readonly FieldPath[] };
+  { readonly exclude: readonly FieldPath[] } | { readonly include: readonly FieldPath[] };
 
 export class FieldSet {
   readonly #nodes = new Map<string, FieldNode>();

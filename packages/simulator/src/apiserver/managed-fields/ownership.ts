@@ -7,8 +7,7 @@ export type ManagedFields = readonly DeepReadonly<ManagedFieldsEntry>[];
 export type AfterWrite = (live: ManagedFields | undefined, write: Write) => ManagedFields;
 
 type State =
-  | { readonly known: ManagedFields }
-  | { readonly before: Ownership | undefined; readonly write: Write };
+  { readonly known: ManagedFields } | { readonly before: Ownership | undefined; readonly write: Write };
 
 /**
  * Tracks which manager, such as kubectl, owns each field of an object. It keeps a list of the writes, and
@@ -33,7 +32,7 @@ export class Ownership {
   entries(afterWrite: AfterWrite): ManagedFields {
     const pending: { readonly at: Ownership; readonly write: Write }[] = [];
     let entries: ManagedFields | undefined;
-    for (let at: Ownership | undefined = this; at; ) {
+    for (let at: Ownership | undefined = this; at;) {
       const state: State = at.#state;
       if ('known' in state) {
         entries = state.known;

@@ -31,7 +31,7 @@ export function parseIndexes(text: string | undefined, completions: number): Set
 export function formatIndexes(indexes: ReadonlySet<number>): string {
   const parts: string[] = [];
   const sorted = [...indexes].sort((a, b) => a - b);
-  for (let start = 0; start < sorted.length; ) {
+  for (let start = 0; start < sorted.length;) {
     let end = start;
     while (sorted[end + 1] === (sorted[end] as number) + 1) end++;
     parts.push(`${sorted[start]}${end === start ? '' : `${end === start + 1 ? ',' : '-'}${sorted[end]}`}`);

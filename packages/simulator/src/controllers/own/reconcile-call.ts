@@ -18,9 +18,7 @@ const WAITS_MAX = 10_000;
  * completes the sentence "Its reconcile of default/blog …".
  */
 export type ReconcileEnd =
-  | { readonly value: unknown }
-  | { readonly error: unknown }
-  | { readonly endless: string };
+  { readonly value: unknown } | { readonly error: unknown } | { readonly endless: string };
 
 export interface ReconcileCall {
   readonly sim: Simulation;

@@ -96,7 +96,7 @@ function dumpValue(type: GoType, value: unknown): string {
  */
 function dumpFields(struct: string, fields: readonly GoField[], value: object, depth: number): string {
   const parts: string[] = [];
-  for (let index = 0; index < fields.length; ) {
+  for (let index = 0; index < fields.length;) {
     const field = fields[index] as GoField;
     const inner = field.embedded[depth];
     if (inner !== undefined) {

@@ -67,7 +67,7 @@ function layOut(lines: readonly (readonly string[])[]): string {
   const widths: number[][] = lines.map(() => []);
   const blocks = [{ from: 0, to: lines.length, column: 0 }];
   for (const { from, to, column } of blocks) {
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       if ((lines[at]?.length ?? 0) - 1 <= column) {
         at++;
         continue;

@@ -19,7 +19,7 @@ export async function listAllPages(
 ): Promise<KubeList> {
   const limit = /cordon$/.test(session.command) ? CHUNK_SIZE : session.flags.int('chunk-size');
   const items: KubeList['items'][number][] = [];
-  for (let next = ''; ; ) {
+  for (let next = ''; ;) {
     const list = await session.request<KubeList>({
       method: 'GET',
       path,

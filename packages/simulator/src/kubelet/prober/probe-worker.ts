@@ -112,7 +112,7 @@ export class ProbeWorker {
     const period = seconds(this.#probe.periodSeconds ?? 10);
     // Add a random delay, so that a kubelet that has just restarted doesn't run all probes at once.
     if (sim.now - restartTimeOf(this.#context) < period) await sim.sleep(micros(random.below(period)));
-    for (let next = sim.now; await this.#check(); ) {
+    for (let next = sim.now; await this.#check();) {
       next = Math.max(next + period, sim.now) as typeof next;
       if (!this.#triggered && next > sim.now)
         await sim.block<void>('the next probe', (wake) => {

@@ -9,13 +9,7 @@
  * - `Error`: something went wrong, so the scheduler tries the Pod again later.
  */
 export type Code =
-  | 'Success'
-  | 'Error'
-  | 'Unschedulable'
-  | 'UnschedulableAndUnresolvable'
-  | 'Wait'
-  | 'Skip'
-  | 'Pending';
+  'Success' | 'Error' | 'Unschedulable' | 'UnschedulableAndUnresolvable' | 'Wait' | 'Skip' | 'Pending';
 
 /** A plugin's decision and the reasons for it, which appear in the `FailedScheduling` event. */
 export class Status {

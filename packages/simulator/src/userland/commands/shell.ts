@@ -57,7 +57,7 @@ function dialectOf(process: LinuxProcess, name: string): Dialect {
 
 /** Runs an interactive shell, which reads commands from standard input. Only shows a prompt on a terminal. */
 async function interact(process: LinuxProcess, runner: Shell, name: string): Promise<number> {
-  for (let script = ''; ; ) {
+  for (let script = ''; ;) {
     if (process.isTerminal(0)) await process.print(script ? '> ' : prompt(process, name));
     const line = await process.input.line(process.wait);
     if (line === undefined) {

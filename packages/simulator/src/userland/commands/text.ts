@@ -181,7 +181,7 @@ async function follow(
   const path = process.path(operand);
   const { node } = process.files.find(path);
   if (node.kind !== 'file') return process.waitForSignal();
-  for (let shown = start; ; ) {
+  for (let shown = start; ;) {
     // If the file has been overwritten, start again from its beginning.
     const text = node.text.slice(node.text.startsWith(shown) ? shown.length : 0);
     shown = node.text;

@@ -128,7 +128,7 @@ function tokenize(text: string): Token[] {
 
 function readBlock(tokens: Token[], path: string, inner: boolean): Directive[] {
   const directives: Directive[] = [];
-  for (let words: Token[] = []; ; ) {
+  for (let words: Token[] = []; ;) {
     const token = tokens.shift();
     if (!token) {
       if (inner || words.length > 0)

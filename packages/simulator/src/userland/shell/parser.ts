@@ -236,7 +236,7 @@ class Parser {
     const reader = this.#reader;
     this.#skipBlanks();
     const parts = [...reader.word()];
-    for (let depth = 0; /[(|]/.test(reader.next) || (depth > 0 && reader.next !== ''); ) {
+    for (let depth = 0; /[(|]/.test(reader.next) || (depth > 0 && reader.next !== '');) {
       depth += Number(reader.next === '(') - Number(reader.next === ')');
       parts.push({ kind: 'text', text: reader.match(/./sy), quoted: false }, ...reader.word());
     }
@@ -427,7 +427,7 @@ class Parser {
     let isClosed = true;
     for (const { end, tabs, literal, fill } of this.#documents.splice(0)) {
       const lines: string[] = [];
-      for (isClosed = false; !isClosed && this.#reader.at < this.#reader.text.length; ) {
+      for (isClosed = false; !isClosed && this.#reader.at < this.#reader.text.length;) {
         const read = this.#reader.match(/[^\n]*/y);
         const line = tabs ? read.replace(/^\t+/, '') : read;
         this.#reader.at++;

@@ -82,7 +82,7 @@ export class FrameDecoder {
       const labeled = field('preface', bytes.subarray(0, preface.length), 'PRI * HTTP/2.0');
       frames.push({ type: 'preface', flags: [], stream: 0, payload: labeled.bytes, ...labeled });
     }
-    for (let offset = frames[0]?.bytes.length ?? 0; offset < bytes.length; ) {
+    for (let offset = frames[0]?.bytes.length ?? 0; offset < bytes.length;) {
       const next = this.#frame(new FrameReader(bytes, offset));
       frames.push(next);
       offset += next.bytes.length;

@@ -32,7 +32,7 @@ export class RecordLayer {
 
   write(type: ContentType, write: Write): void {
     const sender = this.#senders[write.from];
-    for (let offset = 0; offset < write.content.bytes.length; ) {
+    for (let offset = 0; offset < write.content.bytes.length;) {
       const isGrowing = type === 'application_data' && sender.bytes < GROWING_UNTIL_BYTES;
       const limit = isGrowing ? FIRST_RECORD_BYTES * ++sender.dataRecords : Infinity;
       const size = Math.min(CONTENT_BYTES_MAX, limit);

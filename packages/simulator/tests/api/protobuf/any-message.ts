@@ -1,5 +1,5 @@
 /** Generates random API objects from the protobuf schema, for property-based tests. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isList, type MessageField, messageOf, type Scalar } from '../../../src/api/protobuf/messages.ts';
 
 /** The generators for leaf values, so that a test can choose strings and quantities that matter to it. */

@@ -4,7 +4,7 @@
  * to etcd (recordings/api, topic etcd).
  */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { encodeMessage } from '../../../src/api/protobuf/encode.ts';
 import { encodeObject, readObject } from '../../../src/api/protobuf/envelope.ts';
@@ -106,8 +106,8 @@ test.each([
   'apps.Deployment',
   'admissionregistration.ValidatingWebhookConfiguration',
   'meta.Status',
-])('a random %s encodes to the same bytes after a round trip', (name) => {
-  fc.assert(
+])('a random %s encodes to the same bytes after a round trip', async (name) => {
+  await fc.assert(
     fc.property(anyMessage(name, 3, leaves), (value) => {
       const bytes = encodeMessage(name, value);
       const read = jsonOf(name, readMessage(Uint8Array.from(bytes), messageOf(name) ?? []));
@@ -117,7 +117,7 @@ test.each([
   );
 });
 
-test('readObject either decodes random bytes or throws a ProtobufError', () => {
+test('readObject either decodes random bytes or throws a ProtobufError', async () => {
   const envelope = fromBase64(marshalled.find(({ object }) => object.kind === 'Pod')?.bytes ?? '');
   const changed = fc
     .array(fc.tuple(fc.nat(envelope.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 })
@@ -126,7 +126,7 @@ test('readObject either decodes random bytes or throws a ProtobufError', () => {
       for (const [at, byte] of changes) bytes[at] = byte;
       return bytes;
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array(), changed), (bytes) => {
       try {
         expect(readObject(bytes).object).toBeTypeOf('object');

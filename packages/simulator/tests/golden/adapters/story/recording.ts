@@ -65,7 +65,7 @@ export function withoutReadBackLimits(recording: Recording): Recording {
     if (resource === 'pods/status' && status && Object.keys(status).join() === 'resources')
       removedIds.add(id);
   }
-  for (let known = -1; known < removedIds.size; ) {
+  for (let known = -1; known < removedIds.size;) {
     known = removedIds.size;
     for (const { id, kind, cause, at } of recording.timeline) {
       const before =

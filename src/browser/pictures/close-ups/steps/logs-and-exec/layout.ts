@@ -10,15 +10,7 @@ export const GROUND = 250;
 export const RADIUS = 25;
 
 export type WireSegment =
-  | 'request'
-  | 'store'
-  | 'call'
-  | 'port'
-  | 'runtime'
-  | 'exec'
-  | 'output'
-  | 'write'
-  | 'read';
+  'request' | 'store' | 'call' | 'port' | 'runtime' | 'exec' | 'output' | 'write' | 'read';
 
 /** The x coordinate of each component, and the path of each wire. */
 export interface LogsAndExecLayout {
