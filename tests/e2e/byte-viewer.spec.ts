@@ -77,7 +77,7 @@ test('the byte viewer shows the step’s connection, and those of commands from 
     await podMessage(page).click();
     const connections = viewer.getByRole('combobox', { name: 'Connection' });
     await connections.selectOption({ label: 'WebSocket: kubectl exec -i nginx -- wc -c' });
-    await viewer.getByRole('option', { name: 'kubectl: stdin', exact: true }).click();
+    await viewer.getByRole('option', { name: /^kubectl: stdin \d+ B$/ }).click();
     await expect.poll(highlightedText(viewer)).toBe('hello·');
     await viewer.getByRole('button', { name: 'Decrypted' }).click();
     await expect(chosenField(viewer)).toContainText('masked payload');

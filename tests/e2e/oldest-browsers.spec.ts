@@ -34,6 +34,8 @@ const harmless: readonly { readonly where: RegExp; readonly names: readonly stri
   },
   // These only switch off what Safari doesn't do: forced colors and scroll anchoring.
   { where: /\.css$/, names: ['forced-color-adjust', 'overflow-anchor'] },
+  // This only keeps the cursor of Monaco's hidden input from blinking.
+  { where: /^_astro\/monaco-/, names: ['caret-animation'] },
   // CodeMirror and xterm.js only use these after they've found `requestIdleCallback`.
   { where: /^_astro\//, names: ['cancelIdleCallback', '.timeRemaining'] },
   // Preact falls back to `insertBefore`.

@@ -106,6 +106,7 @@ function MessageOption(props: {
 }): VNode {
   const { message, index, isSelected } = props;
   const record = message.layers.find(({ kind }) => kind === 'record');
+  const size = record ? `${record.hex.length / 2} B` : '';
   return (
     // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus, and names this as its active descendant
     <div
@@ -114,11 +115,11 @@ function MessageOption(props: {
       class={isEncrypted(message) ? 'encrypted' : undefined}
       data-index={index}
       data-from={message.from}
-      aria-label={labelOf(message)}
+      aria-label={`${labelOf(message)} ${size}`}
       aria-selected={isSelected}
     >
       <span>{message.name}</span>
-      <small>{record && `${record.hex.length / 2} B`}</small>
+      <small>{size}</small>
     </div>
   );
 }
