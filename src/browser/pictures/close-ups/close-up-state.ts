@@ -33,6 +33,8 @@ export interface StepProgram {
   readonly waitingText?: ReadonlySignal<string | undefined>;
   /** Whether a run is under way, which may still be loading its code, and so not be in the store yet. */
   readonly isRunning?: ReadonlySignal<boolean>;
+  /** The text whose error the card shows. That outlasts a run for the terminal, or for another section. */
+  readonly failedText?: ReadonlySignal<string | undefined>;
   /**
    * Applies an edit to the program's text.
    * @param shown the text that the controls showed before this change
@@ -208,7 +210,9 @@ export class CloseUpState {
       const action = { label: `Give it ${ms / 1000} s`, press: () => void this.#program.run(ms) };
       return { text, isElsewhere, action };
     }
-    if (isUndrawable) return { text: `Your program has an error. This is ${lastRun}.`, isElsewhere };
+    const failedText = isElsewhere || this.isPending.value ? undefined : this.#program.failedText?.value;
+    if (isUndrawable || (failedText !== undefined && failedText !== (run?.cell?.code ?? this.original)))
+      return { text: `Your program has an error. This is ${lastRun}.`, isElsewhere };
     if (this.#baselineRun.value) return { text: 'Showing the run without your change.', isElsewhere };
     const action = { label: 'Run again', press: () => void this.run() };
     return isElsewhere

@@ -13,6 +13,11 @@ export function createStepProgram(cell: Cell, engineWarmedUp: Promise<void>): St
     original: cell.source.original,
     waitingText: computed(() => (cell.origin.value.waitsForRun ? cell.text.value : undefined)),
     isRunning: computed(() => cell.runs.running.value !== undefined),
+    failedText: computed(() => {
+      const { code, outputs = [], run } = cell.runs.result.value ?? {};
+      const hasError = outputs.some((output) => output.kind === 'error' && !output.error.failure);
+      return hasError && run !== undefined && !cell.runs.running.value ? code : undefined;
+    }),
     async change(change, reason) {
       await cell.loadSavedDraft();
       const text = change(cell.text.peek());

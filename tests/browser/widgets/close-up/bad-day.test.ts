@@ -36,20 +36,17 @@ test.each(SEEDS)(
     const tracker = new EditTracker(cell, card, day.sandbox);
 
     function check(): void {
-      const [latest, label, result] = [
-        store.latest.value,
-        card.label.value?.text ?? '',
-        cell.runs.result.value,
-      ];
-      if (!latest?.cell?.code.includes('image = ;')) expect(label).not.toMatch(/^Your program/);
-      if (!result?.code.includes('image = ;'))
+      const [label, result] = [card.label.value?.text ?? '', cell.runs.result.value];
+      if (!result?.code.includes('image = ;')) {
+        expect(label).not.toMatch(/^Your program/);
         expect(cell.status.value?.text ?? '').not.toMatch(/error|too long/);
+      }
 
       // Without a label or a pending run, the picture is of the program that the output is from.
       const isMarked = card.isPending.value || label !== '' || cell.runs.running.value !== undefined;
-      const isResultOld = result?.code !== cell.text.value || cell.runs.didNotStart.value;
-      if (!isMarked && !isResultOld && latest?.cell?.key === cell.source.key)
-        expect(card.program.value).toBe(result?.code);
+      const isUnfinished = /^Didn’t run|another program$/.test(cell.status.value?.text ?? '');
+      const isResultOld = result?.code !== cell.text.value || isUnfinished;
+      if (!isMarked && !isResultOld) expect(card.program.value).toBe(result?.code);
       if (!card.isPending.value)
         expect(JSON.stringify(card.scene.value.facts).includes('redis')).toBe(
           card.program.value.includes("nginx.image = 'redis'"),
