@@ -22,7 +22,7 @@ jobs:
           cache: npm
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           # GitHub drops a cache that's unused for a week.
           cache: false
       - name: Allow the recorder to create its namespaces

@@ -10,7 +10,7 @@ import { cacheFolder, wantedVersion } from './cache.ts';
 import { ensureKubernetesSource } from './source.ts';
 
 const PROGRESS_MS = 20_000;
-const OLDEST_GO_MINOR = 26;
+const OLDEST_GO_MINOR = 27;
 
 /**
  * The Git commits to build into binaries, since a Go module doesn't include one. kubectl needs the release's
@@ -63,7 +63,8 @@ async function build(name: string, sources: readonly string[], path: string): Pr
   const flags = ['-v', '-trimpath', '-buildvcs=false', '-mod=readonly', '-gcflags=all=-dwarf=false'];
   const go = spawn('go', ['build', ...flags, `-ldflags=${linkerFlags(name)}`, '-o', partial, ...sources], {
     cwd,
-    env: { ...process.env, CGO_ENABLED: '0', GOWORK: join(cwd, 'go.work') },
+    // The release is built with Go 1.26, whose JSON parser words its errors differently.
+    env: { ...process.env, GOEXPERIMENT: 'nojsonv2', CGO_ENABLED: '0', GOWORK: join(cwd, 'go.work') },
     stdio: ['ignore', 'ignore', 'pipe'],
   });
   let [modules, packages, errors] = [0, 0, ''];
