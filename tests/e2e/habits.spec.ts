@@ -60,6 +60,8 @@ test('text selected before the editor has loaded stays selected', async ({ page 
     const { right, y } = await findWordPosition(card, 'image nginx');
     await mouse.click(right - 10, y);
     await expect(editorOf(card).locator(':focus')).toBeAttached();
+    // A new editor has the focus before it has drawn the line, and the second click has to land on that line.
+    await expect(card.locator('.view-line', { hasText: 'image nginx' })).toBeVisible();
     await mouse.down({ clickCount: 2 });
     // Imitate a new editor, which redraws its lines once syntax highlighting is ready.
     await card.locator('.view-line', { hasText: 'image nginx' }).evaluate((line) => {
