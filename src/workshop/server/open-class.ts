@@ -38,7 +38,7 @@ interface NotOpened {
 export async function openClassInFolder(folder: string, book: BookFiles): Promise<OpenedClass | NotOpened> {
   const error = checkNodeVersion('The class view', process.versions.node);
   if (error) return { error };
-  // Import it late, because the pack's server also serves the book on a Node.js without this module.
+  // A static import would crash the pack's server on Node.js 18, which has no `node:sqlite`.
   const sqlite = await import('node:sqlite');
   const file = join(folder, 'class.sqlite');
   try {

@@ -33,7 +33,7 @@ export interface StepProgram {
   readonly waitingText?: ReadonlySignal<string | undefined>;
   /** Whether a run is under way, which may still be loading its code, and so not be in the store yet. */
   readonly isRunning?: ReadonlySignal<boolean>;
-  /** The text whose error the card shows. That outlasts a run for the terminal, or for another section. */
+  /** The code of the card's last run, if it failed. It stays set while the page runs other programs. */
   readonly failedText?: ReadonlySignal<string | undefined>;
   /**
    * Applies an edit to the program's text.

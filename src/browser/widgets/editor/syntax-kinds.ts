@@ -7,7 +7,10 @@ export type SyntaxKind = 'keyword' | 'string' | 'constant' | 'function' | 'varia
 /** Shiki's themes for the book. */
 export const themeNames = { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' } as const;
 
-/** Each token kind's color, as in tokens.css. `text` is the default. The light ones must be those of Shiki's theme. */
+/**
+ * Each token kind's color, as in tokens.css. `text` is the default color. The light colors must match Shiki's
+ * theme, because `kindOfColor` recognizes a token by its color.
+ */
 export const syntaxColors: Readonly<Record<SyntaxKind | 'text', { light: string; dark: string }>> = {
   text: { light: '#010409', dark: '#F0F3F6' },
   keyword: { light: '#A0111F', dark: '#FF9492' },
