@@ -190,8 +190,11 @@ export class PageStore extends RunStore {
     if (started === this.runsStarted) await this.launch(request, {}, !this.shownLive.peek());
   }
 
-  /** Runs a command at the moment on the screen. A command that changes the past forks the run there first. */
-  async command(typed: RunCommand, pace?: Pace): Promise<CommandResult> {
+  /**
+   * Runs a command at the moment on the screen. A command that changes the past forks the run there first.
+   * @param abandoned once it's aborted, the command isn't repeated on a newer run, and doesn't set `answer`
+   */
+  async command(typed: RunCommand, pace?: Pace, abandoned?: AbortSignal): Promise<CommandResult> {
     const env = this.#pastVariables;
     const request = env && typed.kind === 'kubectl' ? { ...typed, env } : typed;
     // Wait for the run that a control has started, because it moves the picture's moment.
@@ -210,9 +213,10 @@ export class PageStore extends RunStore {
       ? this.#commandAtPicture(picture, request, notingPace)
       : this.#commandInRun(request, notingPace, picture)
     ).catch((error: unknown) => refusal(failureMessage(failureOf(error))));
+    if (abandoned?.aborted) return result;
     if (restarts !== this.#restarts && result.startedAt === undefined && result.exitCode !== exitCodes.ok) {
       // A repeat would mix its output, or its editor, with that of the first try.
-      if (!hasBegun) return this.command(typed, pace);
+      if (!hasBegun) return this.command(typed, pace, abandoned);
       result = refusal(REPLACED);
     }
     if (result.env && (env || picture || this.moment.peek())) this.#pastVariables = { ...env, ...result.env };

@@ -3,8 +3,9 @@
  * after the other on the store's cluster (running-command.ts). widgets/terminal draws the signals.
  */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { type CommandResult, exitCodes } from '../../../runtime/protocol.ts';
+import { type CommandResult, exitCodes, type Pace } from '../../../runtime/protocol.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
+import type { RunCommand } from '../run/live-run.ts';
 import type { PageStore } from '../run/page-store.ts';
 import {
   availableCommandsHint,
@@ -70,7 +71,7 @@ export class Terminal {
   /** Resolves when everything that was typed so far is done. */
   #queue: Promise<void> = Promise.resolve();
   #following: ReturnType<typeof setInterval> | undefined;
-  #isClosed = false;
+  readonly #closing = new AbortController();
 
   constructor(store: PageStore, { filesPrefix, followsCard = false }: TerminalSettings = {}) {
     this.store = store;
@@ -122,9 +123,14 @@ export class Terminal {
     this.line.history.add(text.trim());
     this.message.value = running ? `${running.entry.line} is still running. Your command comes next.` : '';
     this.#queue = this.#queue.then(async () => {
-      for (const line of lines) if (this.#isClosed || !(await this.#runLine(line))) break;
+      for (const line of lines) if (this.#closing.signal.aborted || !(await this.#runLine(line))) break;
     });
     await this.#queue;
+  }
+
+  /** Runs a command without logging it. After `close`, it can't reach the cluster that replaces this one. */
+  send(command: RunCommand, pace?: Pace): Promise<CommandResult> {
+    return this.store.command(command, pace, this.#closing.signal);
   }
 
   /** Completes the word before the caret. Resolves to false if there are no candidates. */
@@ -151,7 +157,7 @@ export class Terminal {
       (this.#hasOwnFiles || this.followsCard || name.startsWith('~/')) &&
       this.files.read(name) === undefined
     ) {
-      const { stdout, exitCode } = await this.store.command({ kind: 'kubectl', line: `cat ${name};` });
+      const { stdout, exitCode } = await this.send({ kind: 'kubectl', line: `cat ${name};` });
       if (exitCode === exitCodes.ok) this.files.addFromCommand(name, stdout);
     }
     const keep = (text: string): void => {
@@ -176,7 +182,7 @@ export class Terminal {
 
   /** Stops the running command, and drops those that wait. */
   close(): void {
-    this.#isClosed = true;
+    this.#closing.abort();
     clearInterval(this.#following);
     if (this.running.value) this.running.value.isInterrupted = true;
   }
@@ -222,7 +228,7 @@ export class Terminal {
     });
     this.running.value = running;
     const wasAtPicture = this.store.isAtPicture.value;
-    const result = await this.store.command(
+    const result = await this.send(
       typed.kind === 'sleep'
         ? typed
         : {
@@ -294,7 +300,7 @@ export class Terminal {
 
   #followRealTime(): void {
     clearInterval(this.#following);
-    if (this.#isClosed) return;
+    if (this.#closing.signal.aborted) return;
     const until = Date.now() + this.followedMs;
     this.#following = setInterval(() => {
       if (Date.now() > until) clearInterval(this.#following);

@@ -235,7 +235,7 @@ export class Game {
         : '✓ Solved.',
     );
     // The check let time pass on a copy, so advance the reader's cluster by the same amount.
-    if (seconds > 0 && isLatest) await this.store.command({ kind: 'sleep', span: `${seconds}s` });
+    if (seconds > 0 && isLatest) await this.terminal.value?.send({ kind: 'sleep', span: `${seconds}s` });
   }
 
   #save(change: Partial<MysteryAttempt>): void {
