@@ -41,6 +41,7 @@ test.each([
   [{ type: 'output', output: { kind: 'error', error: { name: 'E', message: 'x', line: '"><img>' } } }],
   [{ type: 'output', output: { kind: 'error', error: { name: 'E', message: 'x', chain: [null] } } }],
   [{ type: 'trace', events: [{ ...event, at: 'late' }] }],
+  [{ type: 'output', output: { kind: 'error', error: { name: 'E', message: 'x', failure: {} } } }],
   [{ type: 'trace', events: { length: 1 } }],
   [{ type: 'ended', exitCode: '0' }],
   [{ type: 'command-result', id: 1, result: null }],

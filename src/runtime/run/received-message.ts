@@ -103,7 +103,8 @@ const isTexts = (value: unknown): boolean =>
 
 function isOutput(value: unknown): value is Output {
   if (!isJsonObject(value)) return false;
-  if (value['kind'] === 'error') return isError(value['error']);
+  // Only the page sets `failure`, so that a program can't pass its own error off as the sandbox's.
+  if (value['kind'] === 'error') return isError(value['error']) && value['error'].failure === undefined;
   if (!hasFields(value, 'string', 'text')) return false;
   return value['kind'] === 'log'
     ? hasFields(value, 'string', 'level') && (value['call'] === undefined || isLoggingCall(value['call']))

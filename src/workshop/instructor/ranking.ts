@@ -6,6 +6,7 @@
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
 import { runLimitMs } from '../../browser/state/run/run-limit.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
 import { codeIn } from '../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../runtime/protocol.ts';
 import {
@@ -201,6 +202,7 @@ export class Ranking {
       const baseline = await begin(stop);
       if (!baseline) return;
       const queue = (this.entries ?? submissions).filter(({ id }) => !this.#shownRanking.results[id]?.bills);
+      const notRun = new Map<number, string>();
       const work = async (): Promise<void> => {
         for (let next = queue.shift(); next && !stop.aborted; next = queue.shift()) {
           const { id } = next;
@@ -210,12 +212,22 @@ export class Ranking {
             error: 'Its result can’t be read.',
           }));
           const ranked = this.#shownRanking;
-          if (!stop.aborted) this.#save({ ...ranked, results: { ...ranked.results, [id]: result } });
+          if ('failure' in result) {
+            // The sandbox's failure isn't the plugin's. Try once more at the end, and then leave it unranked.
+            if (!notRun.has(id)) queue.push(next);
+            notRun.set(id, result.error);
+          } else if (!stop.aborted) {
+            notRun.delete(id);
+            this.#save({ ...ranked, results: { ...ranked.results, [id]: result } });
+          }
           this.#runningIds.value = this.#runningIds.peek().filter((other) => other !== id);
         }
       };
       await Promise.all(Array.from({ length: this.#options.parallelism }, work));
       await this.#saving;
+      const [reason] = notRun.values();
+      if (reason && !stop.aborted)
+        this.error.value ||= `Couldn’t run ${formatCount(notRun.size, 'plugin')}. ${reason}`;
     } finally {
       this.running.value = undefined;
     }
@@ -291,7 +303,7 @@ export class Ranking {
     id: number,
     { clusters, seed, comparisons, tookMs }: Baseline,
     stop: AbortSignal,
-  ): Promise<EntryResult> {
+  ): Promise<EntryResult | Required<EntryFailure>> {
     const submission = await this.#fetchWithRetries(id, stop);
     if ('error' in submission) return submission;
     const texts = clusters.map((text) => buildContestProgram(submission.text, text));
@@ -303,13 +315,11 @@ export class Ranking {
     const bills: Bill[] = [];
     for (const [at, comparison] of comparisons.entries()) {
       const bill = computePluginBill(results[at] as Comparison | EntryFailure, comparison);
-      if ('error' in bill)
-        return {
-          error: `${at > 0 ? `On ${contestClusters[at]?.file}: ` : ''}${bill.error}`.slice(
-            0,
-            ERROR_CHARS_MAX,
-          ),
-        };
+      if ('error' in bill) {
+        if (bill.failure) return bill;
+        const place = at > 0 ? `On ${contestClusters[at]?.file}: ` : '';
+        return { error: (place + bill.error).slice(0, ERROR_CHARS_MAX) };
+      }
       bills.push(bill);
     }
     const isBooks = hasBooksBills(bills) || isBooksSolution(codeIn(submission.text), this.#options.solutions);

@@ -376,3 +376,25 @@ test('the leaderboard shows the top ten and the default scheduler, and doesn’t
   await small.start();
   expect(small.board()).toMatchObject({ isFinale: false, rest: '' });
 });
+
+const notStarted = { error: 'It couldn’t start in time.', failure: { reason: 'timeout' } } as const;
+
+test('a plugin whose sandbox fails once is ranked on the second try', async () => {
+  const { ranking, start, rows, run } = createContest({ a: [0], b: [2] });
+  const runWell = run.getMockImplementation() as RankingOptions['run'];
+  run.mockImplementationOnce(runWell).mockResolvedValueOnce([notStarted]);
+  await start();
+  expect([rows(), ranking.error.value]).toEqual([['1 a 2', 'default 5', '2 b 9'], '']);
+});
+
+test('a sandbox’s failure is never saved as a plugin’s error, and the finale can be finished', async () => {
+  const plugins: Record<string, unknown[]> = { a: [0, notStarted], b: [2] };
+  const { ranking, start, rows, save } = createContest(plugins);
+  await start(true);
+  expect(rows()).toEqual(['default 5', '1 b 9', 'a']);
+  expect(ranking.error.value).toBe('Couldn’t run 1 plugin. It couldn’t start in time.');
+  expect(Object.keys(save.mock.lastCall?.[0].results ?? {})).toEqual(['1']);
+  plugins['a'] = [0];
+  await ranking.finishFinale();
+  expect([rows(), ranking.error.value]).toEqual([['1 a 2', 'default 5', '2 b 9'], '']);
+});
