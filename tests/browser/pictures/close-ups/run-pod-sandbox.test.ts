@@ -104,3 +104,9 @@ test.each([
   if (!hint)
     expect(drawn.caption).toBe('2 containers join the same sandbox, so they share the address 10.244.1.2.');
 });
+
+test('an edit that adds no container and no Pod gets no hint about redis', async () => {
+  const edit = codeSolution({}, ['spec:\n', 'spec:\n  shareProcessNamespace: true\n']);
+  const drawn = await play(closeUp, edit, 2);
+  expect([drawn.isGoalMet, drawn.hint]).toEqual([false, undefined]);
+});

@@ -70,9 +70,10 @@ export const closeUp: CloseUp<Facts> = {
         const { sandbox, backdrop } = facts;
         if (!sandbox.isReady || facts.previous) return undefined;
         if (!runs('nginx', facts)) return 'nginx has to run, too.';
-        return backdrop.containers.length > 1
-          ? 'redis isn’t running. Check the new container’s image.'
-          : 'redis isn’t in nginx’s sandbox. What gets a sandbox of its own, and what doesn’t?';
+        if (backdrop.containers.length > 1) return 'redis isn’t running. Check the new container’s image.';
+        return facts.hasOtherPods
+          ? 'redis isn’t in nginx’s sandbox. What gets a sandbox of its own, and what doesn’t?'
+          : undefined;
       },
     },
   ],

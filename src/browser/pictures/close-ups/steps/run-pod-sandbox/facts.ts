@@ -12,7 +12,7 @@ import {
 import { wasDeleted } from '../../../../../explain/questions/deletion.ts';
 import { causeIn } from '../../../../../explain/questions/pod-state.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 import { type Pair, readPair } from './pair.ts';
@@ -51,6 +51,7 @@ export interface Facts {
   readonly sandbox: Sandbox;
   readonly previous?: Sandbox;
   readonly isDeleted: boolean;
+  readonly hasOtherPods: boolean;
   /** The Pod and a copy of it on the same node. If it's set, the picture compares their networks instead. */
   readonly pair?: Pair;
   /** The end of containerd's error message, if it never managed to create a sandbox. */
@@ -84,6 +85,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     backdrop: readBackdrop(run, pod),
     sandbox: sandbox ?? NO_SANDBOX,
     isDeleted: wasDeleted(run, pod),
+    hasOtherPods: objectsOf<Pod>(run, 'Pod').length > 1,
     ...(pair && { pair }),
     ...(previous && { previous }),
     ...(error && { error: causeIn(error) }),
