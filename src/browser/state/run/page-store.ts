@@ -14,7 +14,7 @@ import {
 } from '../../../runtime/protocol.ts';
 import { type BookRun, BookRunCache } from './book-run.ts';
 import type { RunCommand } from './live-run.ts';
-import { wasNotRun } from './outcome.ts';
+import { throwIfNotRun, wasNotRun } from './outcome.ts';
 import { PastClusters, type PastMoment } from './past-clusters.ts';
 import { firstError, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
 import { RunStore } from './run-store.ts';
@@ -250,9 +250,21 @@ export class PageStore extends RunStore {
     return this.#repeatNow(request, result, pace);
   }
 
+  /** Like `open`, but if we can't run the cluster's program, this rejects, and leaves `latest` as it was. */
+  async #openForCommand(): Promise<void> {
+    const before = this.latestLive.peek();
+    const restarts = this.#restarts;
+    await this.open();
+    const opened = this.latestLive.peek();
+    if (!opened || opened === before || restarts !== this.#restarts) return;
+    // The terminal reports the failure. Nothing would try this run again, so the picture mustn't show it.
+    if (wasNotRun(opened.state.peek())) this.latestLive.value = before;
+    throwIfNotRun(opened.state.peek());
+  }
+
   /** Runs a command on the page's run. `picture` is the moment of that run to which the reader has moved a card's picture. */
   async #commandInRun(request: RunCommand, pace?: Pace, picture?: PictureMoment): Promise<CommandResult> {
-    await this.open();
+    await this.#openForCommand();
     if (!picture) await this.#runUntilVerdict();
     const position = this.run.peek()?.events.length ?? 0;
     const result =

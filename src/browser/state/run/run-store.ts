@@ -10,6 +10,7 @@ import { hasUnreadableFile, isHalfTyped } from '../../../explain/questions/half-
 import type { RunningProgram, TraceAnswer, TraceQuestion } from '../../../runtime/protocol.ts';
 import { type BookRun, BookRunCache } from './book-run.ts';
 import { LiveRun, type Replay } from './live-run.ts';
+import { wasNotRun } from './outcome.ts';
 import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
 import { RunService, type RunSlot } from './run-service.ts';
 import type { Runtimes } from './runtimes.ts';
@@ -45,7 +46,11 @@ export class RunStore {
   /** Adds a slot for jobs that call `start`. It gives up on a failed job once another run has taken its place. */
   createSlot(): RunSlot<void> {
     const slot = this.service.createSlot<void>('picture');
-    this.latest.subscribe(() => slot.stopRetrying());
+    this.latest.subscribe((run) => {
+      // A run that the reader hasn't started, such as a command's cluster, first has to show that it can run.
+      const isUnproven = run?.status === 'pending' && (run.trigger === 'page' || run.trigger === 'terminal');
+      if (!isUnproven && !wasNotRun(run)) slot.stopRetrying();
+    });
     return slot;
   }
 

@@ -100,3 +100,33 @@ test.each(SEEDS)(
     expect(tracker.edit.value?.verdict).toMatch(/no node/);
   },
 );
+
+test('a command that fails offline leaves the picture alone, and lets a failed control recover', async () => {
+  const closeUp = await closeUpOf('mutating-admission');
+  const bookScene = buildScene(closeUp, await runText(BOOK));
+  const day = new BadDay(1, replays);
+  const cell = new Cell({ key: closeUp.program, original: BOOK }, day.store, runCell, { step: 7 });
+  const runs = new StepRuns(closeUp, cell, bookScene, []);
+  day.store.setClusterSource(runs);
+  const wait = (ms: number): Promise<void> => day.pass(ms, () => {});
+  async function failCommand(): Promise<void> {
+    const answer = day.store.command({ kind: 'kubectl', line: 'get pods' });
+    await wait(500);
+    expect((await answer).stderr).toMatch(/^Couldn’t load/);
+  }
+
+  [day.isOffline, day.isBusy] = [true, false];
+  await failCommand();
+  expect(runs.state.value.label.value).toBeUndefined();
+
+  void runs.set({ disabled: ['Priority'] });
+  await wait(500);
+  await failCommand();
+  expect(runs.state.value.label.value?.text).toMatch(/^Couldn’t load/);
+  day.isOffline = false;
+  await wait(6_000);
+  expect(runs.state.value.label.value).toBeUndefined();
+  expect(readSettings(runs.state.value.program.value, closeUp.settings)).toMatchObject({
+    disabled: ['Priority'],
+  });
+});
