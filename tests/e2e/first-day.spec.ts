@@ -91,6 +91,12 @@ test('a reader repairs all seven faults by typing, and finds them in Your work',
       await expect(page.locator('#puzzle .main-button[rel="next"]')).toBeVisible();
     });
   await expect(page.locator('.served-page')).toContainText('Welcome to nginx!');
+  await test.step('only the reader’s lines are marked, although the book’s repairs differ', async () => {
+    await page.reload();
+    await cardOf(page).getByRole('tab', { name: 'pod.yaml' }).click();
+    await expect(cardOf(page).locator('.line.own', { hasText: 'pool: shared' })).toBeAttached();
+    await expect(cardOf(page).locator('.line.own', { hasText: 'nodeSelector:' })).toHaveCount(0);
+  });
   await page.goto('your-work/');
   await expect(page.locator('[data-part="list"] a[href*="first-day/"]')).toHaveCount(puzzles.length + 1);
 });

@@ -57,6 +57,7 @@ export function CodeLines({
         text={text}
         colors={colors}
         originalLine={bookLines[index] ?? ''}
+        isChanged={!bookLines.includes(text)}
         marks={marks.filter(({ line }) => line === index + 1)}
         isWrong={wrong.includes(index + 1)}
       />
@@ -84,6 +85,8 @@ interface LineProps {
   readonly colors: TokensByLine;
   /** The line with the same number in the original program. */
   readonly originalLine: string;
+  /** Whether the original program lacks this line. */
+  readonly isChanged: boolean;
   readonly marks: readonly Mark[];
   readonly isWrong: boolean;
 }
@@ -92,10 +95,10 @@ interface LineProps {
  * Draws one line. It's memoized, because a slider rewrites one line many times a second while the others stay
  * the same.
  */
-function Line({ text, colors, originalLine, marks, isWrong }: LineProps): VNode {
+function Line({ text, colors, originalLine, isChanged, marks, isWrong }: LineProps): VNode {
   return useMemo(() => {
     let tokens = colors.get(text);
-    const classes = [lineClasses(text), !tokens && 'own', isWrong && 'wrong'];
+    const classes = [lineClasses(text), isChanged && 'own', isWrong && 'wrong'];
     if (!tokens) {
       const { from, to, insert } = smallestEdit(originalLine, text);
       tokens = spliceTokens(colors.get(originalLine) ?? [{ text: originalLine }], from, to, { text: insert });
@@ -108,7 +111,7 @@ function Line({ text, colors, originalLine, marks, isWrong }: LineProps): VNode 
         <CodeText line={tokens} />
       </span>
     );
-  }, [text, originalLine, JSON.stringify(marks), isWrong]);
+  }, [text, originalLine, isChanged, JSON.stringify(marks), isWrong]);
 }
 
 /** Returns a line's tokens with the text between `from` and `to` replaced by `middle`. */
