@@ -120,17 +120,21 @@ spec:
       ).filter(user, user >= 0)
   - name: labels
     expression: namespaceObject.metadata.labels
-  validations:
-  - message: This Pod breaks rule 1
+  - name: rule1
     expression: |-
-      // No container may run as root.
+      // Rule 1: no container may run as root, user 0.
       !variables.users.exists(user, user == 0)
-  - message: This Pod breaks rule 2
+  - name: rule2
     expression: |-
-      // Each namespace has its own range of users.
+      // Rule 2: a namespace's labels limit its users.
       !variables.users.exists(user,
         user < int(variables.labels['min-user']) ||
         user > int(variables.labels['max-user']))
+  validations:
+  - message: This Pod breaks rule 1
+    expression: variables.rule1
+  - message: This Pod breaks rule 2
+    expression: variables.rule2
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
