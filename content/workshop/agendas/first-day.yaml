@@ -242,12 +242,12 @@ rows:
 
       ```yaml
       volumes:
-      - { name: pages, configMap: { name: shop-pages } }
+      - { name: html, configMap: { name: pages } }
       - { name: uploads, emptyDir: {} }
       containers:
       - name: shop
         volumeMounts:
-        - { name: pages, mountPath: /pages }
+        - { name: html, mountPath: /html }
         - { name: uploads, mountPath: /uploads }
       ```
 

@@ -61,7 +61,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Keep the request from reaching your Pod, but leave its cable plugged in.',
-      idea: 'What else does a packet need? In the script, `ip` can delete things, as in `ip link del $cable`.',
+      idea: 'What else does a packet need? The script can delete things with `ip KIND del ADDRESS`.',
       needsCode: true,
       isMet: ({ packet }) => packet?.outcome === 'lost' && packet.isPluggedIn && packet.missing !== 'cable',
       finding: 'A cable isn’t enough, and kubectl doesn’t notice what’s missing.',
