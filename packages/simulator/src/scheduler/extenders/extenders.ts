@@ -43,10 +43,6 @@ export class Extenders {
     return this.#all.map(({ config }) => config.urlPrefix);
   }
 
-  has(verb: 'filterVerb' | 'prioritizeVerb'): boolean {
-    return this.#all.some(({ config }) => config[verb]);
-  }
-
   /** Makes every cluster event retry a Pod that an extender rejected. Extenders have no queueing hints. */
   register(eventsOfProfiles: ReadonlyMap<string, Map<string, unknown>>): void {
     for (const events of eventsOfProfiles.values()) events.set(EXTENDERS, undefined);
