@@ -9,7 +9,6 @@ import type { CardResultData } from '../../widgets/cell/runs.ts';
 
 export interface RunErrorSummary {
   readonly headline: string;
-  readonly message: string;
 }
 
 function readRunError(
@@ -18,15 +17,12 @@ function readRunError(
 ): RunErrorSummary | undefined {
   const error = outputs.find((output) => output.kind === 'error')?.error;
   const where = error?.file && isYaml(error.file) ? error.file : 'program';
-  if (error?.failure) return { headline: 'Couldn’t run your program.', message: error.message };
+  if (error?.failure) return { headline: 'Couldn’t run your program.' };
   if (error)
-    return {
-      headline: error.longerMs ? 'Your program took too long.' : `Your ${where} has an error.`,
-      message: error.message,
-    };
+    return { headline: error.longerMs ? 'Your program took too long.' : `Your ${where} has an error.` };
   const [problem] = problems;
   if (!isSetAside) return undefined;
-  return { headline: `Your ${problem?.file ?? 'YAML'} has an error.`, message: problem?.message ?? '' };
+  return { headline: `Your ${problem?.file ?? 'YAML'} has an error.` };
 }
 
 /**

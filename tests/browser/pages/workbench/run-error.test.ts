@@ -10,9 +10,11 @@ function createFakeEditor() {
   vi.useFakeTimers();
   const [text, result] = [signal(''), signal<CardResultData | undefined>(undefined)];
   const runError = debounceRunError(text, result, signal(false));
-  const type = (code: string, message?: string, wasAskedFor = false): void => {
+  const type = (code: string, brokenFile?: string, wasAskedFor = false): void => {
     text.value = code;
-    const outputs = message ? [{ kind: 'error', error: { name: 'SyntaxError', message } } as const] : [];
+    const outputs = brokenFile
+      ? [{ kind: 'error', error: { name: 'SyntaxError', message: 'unfinished', file: brokenFile } } as const]
+      : [];
     result.value = { code, outputs, wasAskedFor };
   };
   return { runError, type };
@@ -21,7 +23,7 @@ function createFakeEditor() {
 test('no error is shown while the reader keeps typing', () => {
   const { runError, type } = createFakeEditor();
   for (const code of ['f(', 'f(a,', 'f(a, b']) {
-    type(code, 'unfinished');
+    type(code, 'plugin.ts');
     vi.advanceTimersByTime(TYPING_PAUSE_MS - 1);
     expect(runError.value).toBeUndefined();
   }
@@ -32,12 +34,12 @@ test('no error is shown while the reader keeps typing', () => {
 
 test('an error appears after a pause or a click on Run, and stays until a run succeeds', () => {
   const { runError, type } = createFakeEditor();
-  type('f(', 'first');
+  type('f(', 'first.yaml');
   vi.advanceTimersByTime(TYPING_PAUSE_MS);
-  type('f(a', 'second');
-  expect(runError.value?.message).toBe('first');
-  type('f(a,', 'third', true);
-  expect(runError.value?.message).toBe('third');
+  type('f(a', 'second.yaml');
+  expect(runError.value?.headline).toBe('Your first.yaml has an error.');
+  type('f(a,', 'third.yaml', true);
+  expect(runError.value?.headline).toBe('Your third.yaml has an error.');
   type('f(a)');
   expect(runError.value).toBeUndefined();
 });
