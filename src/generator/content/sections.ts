@@ -17,8 +17,6 @@ export interface BookSection {
   /** The path of its page, such as `1-client/post/`. */
   readonly path: string;
   readonly text: string;
-  /** The MDX file, relative to the repository's root. */
-  readonly file: string;
   /** The step, if this section is one. */
   readonly step?: BookStep;
 }
@@ -31,7 +29,6 @@ export const storySection = (): BookSection => ({
   title: 'The whole story',
   path: '',
   text: readText(STORY_FILE),
-  file: STORY_FILE,
 });
 
 /** Returns each workbench's "Use it on your cluster" text. Filter is left out, because it shares Score's. */
@@ -41,14 +38,14 @@ export const workbenchSections = (): BookSection[] =>
     .map((workbench) => {
       const file = `content/workbenches/${workbench.name}-workbench.mdx`;
       const title = `${workbench.title}: ${workbench.label}`;
-      return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file), file };
+      return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file) };
     });
 
 export const puzzleSections = (): BookSection[] =>
   puzzles.map((puzzle) => {
     const file = `content/first-day/${puzzle.id}.mdx`;
     const title = puzzle.question.replaceAll('`', '');
-    return { name: puzzle.id, title, path: puzzlePath(puzzle), text: readText(file), file };
+    return { name: puzzle.id, title, path: puzzlePath(puzzle), text: readText(file) };
   });
 
 /** Returns a chapter's opening text, followed by the texts of its other pages, its steps and its recap. */
@@ -56,17 +53,16 @@ export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title
   const file = chapterFile(slug);
   const recaps = [`content/questions/${slug}-recap.mdx`].filter(existsSync);
   return [
-    { name: sectionOf(slug), title, path: `${slug}/`, text: readText(file), file },
+    { name: sectionOf(slug), title, path: `${slug}/`, text: readText(file) },
     ...laterPagesOf(slug).map(({ name, title, path }) => {
       const file = `content/course/${name}.mdx`;
-      return { name, title, path, text: readText(file), file };
+      return { name, title, path, text: readText(file) };
     }),
     ...steps.map((step) => ({
       name: step.name,
       title: `Step ${step.number}: ${step.title}`,
       path: step.path,
       text: step.text,
-      file: step.file,
       step,
     })),
     ...recaps.map((file) => ({
@@ -74,7 +70,6 @@ export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title
       title: `Recap: ${title}`,
       path: `${slug}/questions/`,
       text: readText(file),
-      file,
     })),
   ];
 }
