@@ -36,7 +36,6 @@ export interface Workload extends KubeObject {
     readonly completions?: number;
     readonly suspend?: boolean;
     readonly paused?: boolean;
-    readonly schedule?: string;
   };
   readonly status?: {
     readonly desiredNumberScheduled?: number;

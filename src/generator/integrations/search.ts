@@ -23,7 +23,7 @@ const notSearched =
  */
 const excludedSelectors = [
   ...['svg', 'nav', '.where', '.effort', 'button', 'template', 'noscript', '.mend', '[data-part="output"]'],
-  ...['a[tabindex="-1"]', 'article pre', 'ul.names', 'th[data-cell]', '.to-mystery', '.symptoms', '.topics'],
+  ...['a[tabindex="-1"]', 'article pre', 'ul.names', '.to-mystery', '.symptoms', '.topics'],
   '.step-ending',
 ];
 /** The Pagefind files that we ship. Its prebuilt UI is left out. */

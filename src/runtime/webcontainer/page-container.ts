@@ -69,9 +69,9 @@ export function pageContainer(options: ContainerOptions = {}): Promise<WebContai
 export const isContainerRunning = (): boolean => state.kind === 'running';
 
 /** Ends everything that runs in the container, and boots another one. */
-export function restartContainer(options: ContainerOptions = {}): Promise<WebContainer> {
+export function restartContainer(): Promise<WebContainer> {
   tearDown();
-  return pageContainer(options);
+  return pageContainer();
 }
 
 /** Lets the next call of `pageContainer` try again after a timeout or an internal error. */

@@ -14,7 +14,6 @@ export interface Extension {
 }
 
 export interface CertificateFields {
-  readonly whole: DerValue;
   /** What is signed: everything from `version` to `extensions`. */
   readonly tbsCertificate: DerValue;
   /** The X.509 version field, which a version 1 certificate doesn't have. */
@@ -38,8 +37,7 @@ const IP_ADDRESS = 0x87;
 
 /** Parses a DER certificate into its fields. Throws an Error if the bytes aren't a certificate. */
 export function parseCertificateFields(bytes: Uint8Array): CertificateFields {
-  const whole = readDer(bytes);
-  const [tbsCertificate, signatureAlgorithm, signatureValue] = whole.parts;
+  const [tbsCertificate, signatureAlgorithm, signatureValue] = readDer(bytes).parts;
   const parts = tbsCertificate?.parts ?? [];
   const version = parts[0]?.tag === VERSION ? parts[0] : undefined;
   const [serialNumber, signature, issuer, validity, subject, subjectPublicKeyInfo, ...rest] = parts.slice(
@@ -53,7 +51,7 @@ export function parseCertificateFields(bytes: Uint8Array): CertificateFields {
     throw new Error("This isn't a certificate.");
   const extensions = rest.find(({ tag }) => tag === EXTENSIONS)?.parts[0]?.parts ?? [];
   return {
-    ...{ whole, tbsCertificate, version, serialNumber, signature, issuer, notBefore, notAfter, subject },
+    ...{ tbsCertificate, version, serialNumber, signature, issuer, notBefore, notAfter, subject },
     ...{ subjectPublicKeyInfo, signatureAlgorithm, signatureValue },
     extensions: extensions.map((each) => extensionOf(bytes, each)),
   };
