@@ -213,7 +213,7 @@ export class Ranking {
           }));
           const ranked = this.#shownRanking;
           if ('failure' in result) {
-            // The sandbox's failure isn't the plugin's. Try once more at the end, and then leave it unranked.
+            // The sandbox failed, so don't save an error for the plugin. Queue the plugin for one more try.
             if (!notRun.has(id)) queue.push(next);
             notRun.set(id, result.error);
           } else if (!stop.aborted) {

@@ -257,7 +257,7 @@ export class PageStore extends RunStore {
     await this.open();
     const opened = this.latestLive.peek();
     if (!opened || opened === before || restarts !== this.#restarts) return;
-    // The terminal reports the failure. Nothing would try this run again, so the picture mustn't show it.
+    // Restore `latest`, or the picture would keep showing a download error that nothing retries.
     if (wasNotRun(opened.state.peek())) this.latestLive.value = before;
     throwIfNotRun(opened.state.peek());
   }

@@ -47,7 +47,7 @@ export class RunStore {
   createSlot(): RunSlot<void> {
     const slot = this.service.createSlot<void>('picture');
     this.latest.subscribe((run) => {
-      // A run that the reader hasn't started, such as a command's cluster, first has to show that it can run.
+      // Keep retrying while the page or the terminal starts its own run, because that may fail offline, too.
       const isUnproven = run?.status === 'pending' && (run.trigger === 'page' || run.trigger === 'terminal');
       if (!isUnproven && !wasNotRun(run)) slot.stopRetrying();
     });
