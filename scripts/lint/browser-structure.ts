@@ -6,7 +6,7 @@ const BROWSER = 'src/browser/';
 
 /** The layers from the bottom up, and each layer's folders. A folder only imports from those before it. */
 const layers: Readonly<Record<string, readonly string[]>> = {
-  base: ['styles', 'words', 'dom', 'code', 'from-file'],
+  base: ['styles', 'words', 'dom', 'loading', 'code', 'from-file'],
   state: ['change', 'run', 'terminal', 'saved-work'],
   pictures: ['clock', 'shapes', 'world', 'output', 'byte-viewer', 'close-ups', 'fleet'],
   widgets: [

@@ -1,5 +1,5 @@
 /**
- * Times a first visit to a step, with an empty cache, over HTTP/1.1 with 150 ms of latency and 10 Mbit/s. As
+ * Times a first visit to a chapter or a step, with an empty cache, over HTTP/1.1 with 150 ms of latency and 10 Mbit/s. As
  * soon as the card is interactive, the reader replaces a word in its code. All times count from opening the
  * page.
  */
@@ -19,27 +19,29 @@ const network = {
 
 /** A reader's edit: double-click the word in `token`, and type `replacement`. */
 interface Edit {
-  readonly step: number;
+  /** Undefined for chapter 3. */
+  readonly step?: number;
   readonly file: string;
   readonly token: string;
   readonly replacement: string;
 }
 
 const edits: readonly Edit[] = [
+  { file: 'scheduler.ts', token: '10', replacement: '-10' },
   { step: 14, file: 'plugin.ts', token: "'none'", replacement: 'node-3' },
   // Step 27's card opens with its YAML, which has another editor and no types to strip.
   { step: 27, file: 'deployment.yaml', token: 'nginx', replacement: 'server' },
   { step: 27, file: 'rollout.ts', token: "'400ms'", replacement: '500ms' },
 ];
 
-const CARD = 'one-pod-cell[data-file^="steps/"]';
+const CARD = 'one-pod-cell:is([data-file^="steps/"], [data-chapter])';
 /** The milestones to time. Each is reached in the first frame in which its selector matches. */
 const moments = {
-  'text and picture': 'one-pod-close-up svg',
+  'text and picture': '#picture svg',
   'live card': `${CARD} [data-action="run"]`,
-  'live picture': 'one-pod-close-up[data-ready]',
+  'live picture': ':is(one-pod-close-up, #picture)[data-ready]',
   editor: `${CARD} :is(.view-line, .cm-line)`,
-  result: `${CARD} .result:not(.old) .output`,
+  result: `${CARD} .status[data-tone="done"]`,
 };
 
 type Times = Record<string, number>;
@@ -48,8 +50,8 @@ export const bench: Bench = {
   name: 'first-edit',
   async run({ books, browser, steps }) {
     const measures: Measures = {};
-    for (const edit of edits.filter(({ step }) => steps?.includes(step) ?? true)) {
-      const path = bookSteps().find(({ number }) => number === edit.step)?.path;
+    for (const edit of edits.filter(({ step }) => steps?.includes(step ?? 0) ?? true)) {
+      const path = bookSteps().find(({ number }) => number === edit.step)?.path ?? '3-handoff/';
       const all = (await books()).map(({ url }) => ({ url, visits: [] as Times[] }));
       for (let count = 0; count < VISITS; count++)
         for (const { url, visits } of all) visits.push(await visit(await browser(), url + path, edit));
@@ -57,7 +59,7 @@ export const bench: Bench = {
         const [current = Number.NaN, other] = all.map(({ visits }) =>
           Math.round(median(visits.map((times) => times[moment] ?? Number.NaN))),
         );
-        measures[`step ${edit.step}, ${edit.file}, ${moment}`] =
+        measures[`${edit.step ? `step ${edit.step}` : 'chapter 3'}, ${edit.file}, ${moment}`] =
           `${current} ms${other ? `, against ${other} ms: ${formatRatio(current, other)}` : ''}`;
       }
     }

@@ -4,7 +4,7 @@
  * - `--book FOLDER` measures an already built book instead of building this checkout.
  * - `--against FOLDER` also measures a second built book, in `busy-day`, `chapters`, `close-up`, `first-edit`
  * and `mutate`.
- * - `--steps 14,27` chooses the steps for `close-up`, `first-edit` and `what-if`.
+ * - `--steps 14,27` chooses the steps for `close-up`, `first-edit` and `what-if`. In `first-edit`, 0 is chapter 3.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';

@@ -153,7 +153,7 @@ export async function rewrite(card: Locator, change: (source: string) => string)
   const text = await applyChange(card, change);
   await revealCard(card);
   await card.evaluate(async ({ cell }: CellElement, typed) => {
-    await cell.write(typed, 'typed');
+    cell.write(typed, 'typed');
     cell.runs.cancelRerun();
   }, text);
 }

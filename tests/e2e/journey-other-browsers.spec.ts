@@ -104,7 +104,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         // WebKit freezes a page that the reader leaves, along with the locks that it holds.
         const saveOnLeaving = async (): Promise<void> => {
           const { cell } = document.querySelector('one-pod-cell[data-file^="steps/"]') as CellElement;
-          await cell.loadSavedDraft();
+          await cell.whenOpen();
           addEventListener('pagehide', () => cell.applyTypedText(`${cell.tabs.openText.peek()}// left`));
         };
         await page.evaluate(saveOnLeaving, undefined);

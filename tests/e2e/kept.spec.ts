@@ -104,11 +104,9 @@ test('a card stays in sync across two tabs', async ({ page, context }) => {
   await test.step('the newer edit shows in both tabs, and the older one stays in the history', async () => {
     await rewrite(second, () => "console.log('second tab');\n");
     await expect.poll(() => programOf(first)).toBe("console.log('second tab');\n");
-    const notice = first.locator('.notice');
-    await expect(notice).toContainText(/You changed this program in another tab at \d+:\d\d/);
     await clickTool(first, 'History');
     await expect(first.locator('.history li')).toHaveCount(2);
-    await notice.getByRole('button', { name: 'Undo', exact: true }).click();
+    await first.getByRole('button', { name: /^Restore the version/ }).click();
     await expect.poll(() => programOf(first)).toBe("console.log('first tab');\n");
     await expect.poll(() => programOf(second)).toBe("console.log('first tab');\n");
   });
@@ -128,7 +126,7 @@ test('a card stays in sync across two tabs', async ({ page, context }) => {
     );
     const shown = (): Promise<string[]> => Promise.all(cards.map(programOf));
     await expect.poll(async () => new Set(await shown()).size).toBe(1);
-    expect((await shown())[0]).toMatch(/^\/\/ tab \d x{29}\n$/);
+    expect((await shown())[0]).toMatch(/^\/\/ tab \d x+\n$/);
     await expect.poll(() => savedTexts(page)).toContain(await programOf(first));
     const texts = (await savedTexts(page)).filter((text) => !text.startsWith('console.log'));
     for (const text of texts) expect(text).toMatch(/^\/\/ tab \d x*\n$/);
@@ -225,15 +223,17 @@ test('all work can be exported to one file, deleted and imported again', async (
     revisions: [{ text: mine }],
   });
 
-  await test.step('importing the file keeps newer work', async () => {
+  await test.step('importing the file keeps this browser’s work, and offers the file’s', async () => {
     await rewrite(cell(lesson, file), () => '// newer');
     await expect.poll(() => savedTexts(page)).toEqual(['// newer']);
     await lesson.close();
     await input.setInputFiles(path);
     await expect(work).toContainText('Added 1 version of 1 program');
-    await expect(work.locator('li')).toContainText('2 versions');
+    await expect(work).toContainText('“Step 14: Score” was changed both here and in the file.');
     await work.locator('li').getByRole('link').click();
     await expect(cell(page, file).locator('[data-part="code"]')).toContainText('// newer');
+    await page.getByRole('button', { name: 'Use the other version' }).click();
+    await expect.poll(() => programOf(cell(page, file))).toBe(mine);
   });
 });
 

@@ -46,11 +46,11 @@ for (const [[name, size], details] of oneThenSoak(sizes))
       await test.step('the result is restored after a reload', async () => {
         await expect(resultOf(page).locator('.sides')).toBeAttached();
         // The card shows the result before it's saved.
-        const savedRun = () =>
-          card.evaluate(async ({ cell }: CellElement) =>
-            (await cell.loadSavedDraft())?.lastRun(cell.source.key),
+        const countSavedRuns = () =>
+          page.evaluate(
+            async () => (await indexedDB.databases()).filter(({ name }) => name === 'one-pod.runs').length,
           );
-        await expect.poll(savedRun).toBeDefined();
+        await expect.poll(countSavedRuns).toBe(1);
         await page.reload();
         await expect(resultOf(page)).toContainText(
           'From your last visit. Run it again to see it in the picture.',

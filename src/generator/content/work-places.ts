@@ -1,10 +1,19 @@
 /** Lists the page that "Your work" links to for each key of saved work. */
+
+import { existsSync } from 'node:fs';
+import { bookCluster } from '../../browser/pages/small/book-cluster.ts';
 import { switchNames } from '../../browser/pages/story/examples.ts';
 import type { CellPlaces } from '../../browser/pages/your-work/work-list.tsx';
 import { agendaKey } from '../../browser/state/saved-work/agendas.ts';
+import { filesByName, hashOfFile } from '../../browser/state/saved-work/file-edits.ts';
 import { storyKey } from '../../browser/state/saved-work/text-keys.ts';
+import { lastChapter } from '../../explain/chapters/chapters.ts';
+import { CHAPTERS_KEY } from '../../explain/chapters/key.ts';
+import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { puzzleKey, puzzlePath, puzzles } from '../../explain/first-day/puzzles.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
+import { readCard } from '../programs/card-files.ts';
+import { readChapterCard } from '../programs/chapter-card.ts';
 import { type CardPlace, listCardPlaces } from './card-places.ts';
 import { page } from './links.ts';
 import { bookMysteries } from './mysteries.ts';
@@ -26,5 +35,19 @@ export function listWorkPlaces(): CellPlaces {
     })),
     ...AGENDA_IDS.map((id) => ({ key: agendaKey(id), title: 'Your agenda', path: `class/#edit/${id}` })),
   ];
-  return Object.fromEntries(places.map(({ key, title, path }) => [key, { title, href: page(path) }]));
+  return Object.fromEntries(
+    places.map(({ key, title, path }) => [key, { title, href: page(path), hashes: hashBookFiles(key) }]),
+  );
+}
+
+/** Lets an import tell which of a card's files the reader has changed. */
+function hashBookFiles(key: string): string[] | undefined {
+  const original = readOriginal(key);
+  return original ? Object.values(filesByName(key, original)).map(hashOfFile) : undefined;
+}
+
+function readOriginal(key: string): string | undefined {
+  if (key === CHAPTERS_KEY) return readChapterCard(lastChapter).original;
+  if (key === YOUR_CLUSTER.key) return bookCluster;
+  return existsSync(`content/cells/${key}`) ? readCard(key).original : undefined;
 }

@@ -53,7 +53,7 @@ function createRanking(
     otherClusters: JSON.parse(others),
     solutions: JSON.parse(solutions),
     async loadEditedText() {
-      const newest = (await (await pageWork()).history(CONTEST_CELL)).at(-1);
+      const newest = (await pageWork().history(CONTEST_CELL)).at(-1);
       return newest?.reason === 'reset' ? undefined : newest?.text;
     },
     async fetchText(id) {

@@ -197,7 +197,7 @@ const NO_STATUS: SendStatus = { text: '', message: '' };
 function SendButtons({ cell, actions, reminder, statusMs }: SendProps): VNode {
   const [last, setLast] = useState(NO_STATUS);
   const press = async (send: Send, asksAgain: boolean): Promise<void> => {
-    await cell.loadSavedDraft();
+    await cell.whenOpen();
     const text = cell.text.peek();
     let hasLeftOut = false;
     const onSending = (leftOut: readonly string[]): void => {

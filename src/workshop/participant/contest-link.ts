@@ -5,6 +5,7 @@
 
 import { isServedByClassServer } from '../../browser/base/dom/has-class.ts';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
+import { load } from '../../browser/base/loading/load.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 
 export function watchContestLink(cell: Cell): void {
@@ -13,7 +14,7 @@ export function watchContestLink(cell: Cell): void {
     if (location.hash !== '#contest') return;
     removeEventListener('hashchange', open);
     void whileOpening(
-      cell.load('the bills', async () => (await import('./own-bills.tsx')).showPracticeBills(cell)),
+      load('the bills', async () => (await import('./own-bills.tsx')).showPracticeBills(cell)),
     );
   };
   addEventListener('hashchange', open);

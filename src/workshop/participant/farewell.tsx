@@ -1,8 +1,10 @@
 /**
  * What a participant sees at the end of a workshop: their rank in the contest, and how to save their work.
  */
+
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { load } from '../../browser/base/loading/load.ts';
 import { bookUrl } from '../client/class-api.ts';
 import type { Seat } from '../protocol/room.ts';
 import { formatDollars, formatOrdinal } from './bill-text.ts';
@@ -11,7 +13,7 @@ import { SheetTitle } from './room-sheet.tsx';
 export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Seat }): VNode {
   const [status, setStatus] = useState('');
   const save = (): Promise<void> =>
-    saveWork().then(setStatus, () => setStatus('Couldn’t save your work. Check your connection and reload.'));
+    saveWork().then(setStatus, () => setStatus('Couldn’t save your work as a file.'));
   return (
     <>
       <SheetTitle>
@@ -54,11 +56,11 @@ export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Se
 
 /** Downloads the reader's work as a file. Resolves to a status message. */
 async function saveWork(): Promise<string> {
-  const [{ pageWork }, { saveWorkFile }] = await Promise.all([
-    import('../../browser/state/saved-work/page-work.ts'),
-    import('../../browser/widgets/cell/save-work-file.ts'),
-  ]);
-  const { revisions } = await saveWorkFile(await pageWork());
+  const { saveWorkFile } = await load(
+    'the code that saves a file',
+    () => import('../../browser/widgets/cell/save-work-file.ts'),
+  );
+  const { revisions } = await saveWorkFile();
   return revisions.length > 0
     ? 'Saved. The file is in your downloads.'
     : 'Saved, but this browser has no code of yours. If you wrote code on another device, save there too.';

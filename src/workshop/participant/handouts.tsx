@@ -132,9 +132,9 @@ function findTaskStart(card: Element): Element {
 }
 
 export async function openHandout(id: number, cell: Cell): Promise<void> {
-  const [handout, saved] = await Promise.all([
+  const [handout] = await Promise.all([
     getJson<WithText<Handout>>(`handouts/${id}`, loadMember()?.token),
-    cell.loadSavedDraft(),
+    cell.whenOpen(),
   ]);
   if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', message: handout.error });
   const {
@@ -147,21 +147,21 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
   if (solves) noteUsedSolution(solves);
   // The answer to a chapter's further task includes the warm-up's.
   if (solves && chapter) noteUsedSolution(chapterTaskKey(chapter.warmUp.id));
-  if (answer && saved) return previewHandout({ cell, files: text, isBooksAnswer: true });
-  if (chapter && saved)
+  if (answer) return previewHandout({ cell, files: text, isBooksAnswer: true });
+  if (chapter)
     return previewHandout({ cell, files: withFiles('', { [chapter.file]: text }), isBooksAnswer: false });
   if (targetKey !== cell.source.key)
     return void (await redirectToCell(targetKey, `#handout/${id}/${targetKey}`));
-  if (!saved || text === cell.text.peek()) return;
+  if (text === cell.text.peek()) return;
   const previousText = cell.draft.savedText;
-  await cell.change(text, 'restored', FROM_OUTSIDE);
+  cell.change(text, 'restored', FROM_OUTSIDE);
   const runHint = cell.origin.peek().waitsForRun ? ' Press Run to try them.' : '';
   cell.notices.show('waits', undefined);
   cell.notices.show('handout', {
     tone: 'plain',
     message: `These are your instructor’s files.${runHint}${previousText ? ' Your own version is in Tools, under History.' : ''}`,
     actions: previousText
-      ? [{ label: 'Show my own program', press: () => void cell.write(previousText, 'restored') }]
+      ? [{ label: 'Show my own program', press: () => cell.write(previousText, 'restored') }]
       : [],
   });
 }

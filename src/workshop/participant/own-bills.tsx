@@ -50,7 +50,7 @@ export function showPracticeBills(
   });
   // The unedited program shows a prebuilt result and doesn't run, so compute its bills here.
   void cell
-    .loadSavedDraft()
+    .whenOpen()
     .then(() => (cell.text.peek() === original && !ownRun.peek() ? practice.update(original) : undefined));
   classTask.value = <OwnBills cell={cell} practice={practice} others={others} />;
   return practice;
@@ -80,7 +80,7 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   const { original } = cell.source;
   const hasBooksCluster = contestCluster(text, original) === contestCluster(undefined, original);
   const showCluster = (index: number): void =>
-    void cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');
+    cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');
   return (
     <section class="class-bills" aria-label="Your bills">
       {lacksBill ? (

@@ -76,8 +76,12 @@ export function AgendaEditor({ show, own, onClose }: AgendaEditorProps): VNode {
           accept=".png,.jpg,.jpeg,.svg"
           onOpen={(picked) => report((editor) => addImages(own, editor, [picked]))}
         />
-        {draft.undoable ? (
-          <button type="button" class="plain-button" onClick={() => draft.write(draft.replacedText, 'typed')}>
+        {draft.replacement?.isNewest ? (
+          <button
+            type="button"
+            class="plain-button"
+            onClick={() => draft.write(draft.replacement?.before ?? '', 'typed')}
+          >
             Back to the text before
           </button>
         ) : (

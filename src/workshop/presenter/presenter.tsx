@@ -45,9 +45,11 @@ export async function showPresenter(host: HTMLElement, teaching: TeachingSession
   const editableAgendas = new Map(
     show.catalog.peek().agendas.map((file) => [file.id, new EditableAgenda(show, file)]),
   );
-  const [work] = await Promise.all([pageWork(), watchImages()]);
+  await watchImages();
   await Promise.all(
-    [...editableAgendas.values()].map((agenda) => agenda.draft.open(work).then(() => agenda.syncToSlides())),
+    [...editableAgendas.values()].map((agenda) =>
+      agenda.draft.open(pageWork()).then(() => agenda.syncToSlides()),
+    ),
   );
   syncWithHash(show, view);
   view.subscribe(async (shown) => {

@@ -34,7 +34,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   const card = await reachCard(targetKey);
   if (!card) return undefined;
   const { cell } = card;
-  await cell.loadSavedDraft();
+  await cell.whenOpen();
   // The instructor may have opened another submission in the meantime.
   if (location.hash !== hash) return undefined;
   const { key, tab, staticText: original = cell.source.original } = cell.source;

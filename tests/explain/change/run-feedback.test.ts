@@ -1,4 +1,5 @@
 /** Tests which sentence and which advice a card shows, and that facts stay with their run. */
+
 import { expect, test } from 'vitest';
 import { PageStore } from '../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../src/browser/state/run/runtimes.ts';
@@ -8,6 +9,7 @@ import {
   type FeedbackFacts,
   type RunFeedback,
 } from '../../../src/explain/change/run-feedback.ts';
+import { stubEmptyWork } from '../../browser/state/saved-work/fake-browser.ts';
 
 const [exercise, authored, outputChange] = [['Solved.'], ['Authored.'], ['Two lines differ.']];
 const verdict = { text: 'nginx is rejected.', notes: ['A note.'] };
@@ -79,6 +81,7 @@ test.each<[string, FeedbackFacts, Partial<RunFeedback>]>([
 
 test('a card’s result only has the facts about its own run, whenever they arrive', () => {
   const store = new PageStore(new Runtimes(async () => ''));
+  stubEmptyWork();
   const { runs } = new Cell({ key: 'card.ts', original: '' }, store, async () => {});
   runs.showResult({ run: 1, code: '', outputs: [] });
   runs.addFacts(1, { hint });

@@ -7,24 +7,24 @@ let unsavedCount = 0;
 /** The last refused text, by the name of the place that refused it, such as a localStorage key. */
 export const refusedTexts: ReadonlyMap<string, string> = refused;
 
-/** Fires `change` when `hasUnsavedEdits` changes. It's not a signal, because every page loads this module. */
+/** Fires `change` when `hasUnsavedEdits` changes, or storage works again. It's not a signal, because every page loads this module. */
 export const unsavedEditEvents: EventTarget = new EventTarget();
 
 /** Whether leaving the page could lose an edit, because neither storage nor a downloaded file has it. */
 export const hasUnsavedEdits = (): boolean => unsavedCount > 0;
 
-function setUnsavedCount(count: number): void {
+function setUnsavedCount(count: number, hasRecovered = false): void {
   const before = hasUnsavedEdits();
   unsavedCount = count;
-  if (before !== hasUnsavedEdits()) unsavedEditEvents.dispatchEvent(new Event('change'));
+  if (hasRecovered || before !== hasUnsavedEdits()) unsavedEditEvents.dispatchEvent(new Event('change'));
 }
 
 /** Reports a write to storage. Pass its text if the browser refused it. */
 export function reportWrite(place: string, refusedText: string | undefined): void {
-  if (refusedText === undefined) refused.delete(place);
-  else refused.set(place, refusedText);
-  if (refusedText !== undefined) setUnsavedCount(unsavedCount + 1);
-  else if (refused.size === 0) setUnsavedCount(0);
+  if (refusedText !== undefined) {
+    refused.set(place, refusedText);
+    setUnsavedCount(unsavedCount + 1);
+  } else if (refused.delete(place) && refused.size === 0) setUnsavedCount(0, true);
 }
 
 /** Runs a download of all work. The edits then count as saved, unless another one was refused meanwhile. */

@@ -48,9 +48,9 @@ export function BrokenFile({
   readonly file: ChapterFile;
 }): VNode {
   const { cell, chapter, bookFiles } = card;
-  const replace = async (): Promise<void> => {
+  const replace = (): void => {
     const message = `You now have the book’s ${file}. Your other files haven’t changed.`;
-    await replaceFiles(cell, withFiles(cell.text.peek(), { [file]: bookFiles[file] }), {
+    replaceFiles(cell, withFiles(cell.text.peek(), { [file]: bookFiles[file] }), {
       notice: file,
       message,
     });

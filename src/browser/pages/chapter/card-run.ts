@@ -1,11 +1,12 @@
 /** The run of all of the reader's files and commands, and how it compares with the book's. */
+
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import type { Baseline } from '../../../explain/chapters/edits/comparison.ts';
 import { type ChapterFiles, editedFiles, filesIn } from '../../../explain/chapters/files.ts';
 import { withSpellingHint } from '../../../explain/chapters/misspelling.ts';
-import { downloadError } from '../../state/run/outcome.ts';
+import { load } from '../../base/loading/load.ts';
 import { scanner } from '../../widgets/cell/load-scanner.ts';
 import { followLog } from '../../widgets/cluster/shown-log.ts';
 import type { WantRuns } from './background-runs.ts';
@@ -43,8 +44,7 @@ export class CardRun {
     const explainerSlot = want(
       'picture',
       () => card.edited.value.length > 0 || hasTyped.value,
-      async () =>
-        (await cell.load('the captions', loadExplainer)) ?? Promise.reject(downloadError('the captions')),
+      async () => load('the captions', loadExplainer),
     );
     const explainer = explainerSlot.lastResult;
 

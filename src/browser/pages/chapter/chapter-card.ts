@@ -14,7 +14,6 @@ import {
   nameInText,
 } from '../../../explain/chapters/files.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
-import { whileOpening } from '../../base/dom/opening.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { announceChange } from '../../widgets/cell/announce-change.ts';
@@ -41,13 +40,14 @@ export class ChapterCard {
   /** Whether the reader had a draft when the page opened. */
   readonly hasSavedDraft: boolean;
   /** Whether that draft is still loading. */
-  readonly isOpening = signal(false);
+  readonly isOpening: ReadonlySignal<boolean>;
   readonly #lastChanged = signal<ChapterFile | undefined>(undefined);
 
   constructor(cell: Cell, chapter: ClusterChapter) {
     this.cell = cell;
     this.chapter = chapter;
     this.hasSavedDraft = readMarker().texts.includes(cell.source.key);
+    this.isOpening = cell.draft.isOpening;
     this.bookFiles = filesIn(cell.source.original, chapter.number);
     cell.extensions.add({ ...QUICK_RERUNS, resetAction: () => this.#resetAction() });
     // The text also changes without an edit: when saved work opens, or another browser tab edits it.
@@ -67,15 +67,6 @@ export class ChapterCard {
     });
   }
 
-  /** Opens the saved draft right away, if there is one. */
-  openSavedDraft(): void {
-    const { cell } = this;
-    if (!this.hasSavedDraft) return;
-    this.isOpening.value = true;
-    const opened = cell.waitForSavedDraft().finally(() => (this.isOpening.value = false));
-    void whileOpening(opened.then(() => cell.runs.settled()));
-  }
-
   /** Returns the commands that the reader has typed in this chapter. */
   typedIn(text: string): string[] {
     return commandsIn(text, commandsFileOf(this.chapter));
@@ -87,14 +78,12 @@ export class ChapterCard {
 
   /** Changes the reader's commands, and runs them all again. */
   async changeCommands(change: (old: string[]) => string[]): Promise<void> {
-    await this.cell.loadSavedDraft();
+    await this.cell.whenOpen();
     const text = this.cell.text.peek();
     const commands = change(this.typedIn(text));
-    // `restored` keeps the removed commands in the card's history.
-    await this.cell.write(
-      this.withTyped(text, commands),
-      commands.length < this.typedIn(text).length ? 'restored' : 'typed',
-    );
+    // Keep the removed commands in the card's history.
+    if (commands.length < this.typedIn(text).length) this.cell.draft.endRevision();
+    this.cell.write(this.withTyped(text, commands), 'typed');
     await this.#runQuietly();
   }
 
@@ -102,7 +91,7 @@ export class ChapterCard {
   async applyAnswer(task: ChapterTask): Promise<void> {
     const { cell } = this;
     const { file } = task;
-    await cell.loadSavedDraft();
+    await cell.whenOpen();
     const name = nameInText(file);
     const code = answerTask(task, this.files.peek()[file] ?? '', this.bookFiles);
     let text = withFile(cell.text.peek(), name, code);
@@ -112,7 +101,7 @@ export class ChapterCard {
       text = this.withTyped(text, [...typed, ...task.typed]);
     cell.tabs.pick(name);
     announceChange(cell.source, cell.text.peek(), text);
-    await cell.write(text, 'restored');
+    cell.write(text, 'restored');
     await this.#runQuietly();
   }
 
@@ -133,7 +122,8 @@ export class ChapterCard {
       if (code === cell.tabs.openText.value) return undefined;
       return { label, press: () => cell.write(withFile(cell.text.peek(), name, code), reason) };
     };
-    const undo = cell.draft.undoable && offer('Undo', cell.draft.replacedText, 'undone');
+    const { replacement } = cell.draft;
+    const undo = replacement?.isNewest ? offer('Undo', replacement.before, 'undone') : undefined;
     return undo ?? offer('Reset tab', cell.source.original, 'restored');
   }
 

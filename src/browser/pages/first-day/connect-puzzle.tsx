@@ -1,13 +1,17 @@
 /** Connects a puzzle's page (components/Puzzle.astro) to its card's runs. */
-import { effect, signal } from '@preact/signals';
+
+import { computed, effect, signal } from '@preact/signals';
 import type { Progress } from '../../../explain/first-day/progress.ts';
 import { puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { announce } from '../../base/dom/announce.ts';
 import { mount } from '../../base/dom/mount.ts';
+import { load } from '../../base/loading/load.ts';
+import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { loadEditedResult } from '../../widgets/cell/explain.ts';
+import { wasReset } from '../../widgets/cell/reset.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import { PuzzleState } from './puzzle-state.ts';
@@ -49,7 +53,7 @@ export async function connectPuzzle(): Promise<void> {
   });
   cell.store.setClusterSource({
     async firstRun() {
-      await cell.loadSavedDraft();
+      await cell.whenOpen();
       // A command mustn't run someone else's code before the reader has pressed Run.
       const text = cell.origin.peek().waitsForRun ? bookStart : cell.text.peek();
       const program = buildCardProgram(cell.source, text);
@@ -58,6 +62,7 @@ export async function connectPuzzle(): Promise<void> {
     canRestore: async () => false,
   });
 
+  warnAfterReset(state);
   if (state.index === puzzles.length - 1)
     mount(<WelcomePage state={state} />, (host) => find('.explanation').after(host));
   find('.hint .hint').addEventListener('toggle', () => noteUsedSolution(puzzleKey(state.puzzle)));
@@ -73,11 +78,22 @@ export async function connectPuzzle(): Promise<void> {
   });
 
   void (find('one-pod-terminal') as TerminalElement).load();
-  await cell.loadSavedDraft();
+  await cell.whenOpen();
   // A permalink's code and moment wait for Run.
   if (!/^#v\d+\./.test(location.hash)) await cell.run({ trigger: 'page' });
   // That module docks the result, so that the verdict stays in view.
-  await cell.load('the output', loadEditedResult);
+  await load('the output', loadEditedResult);
+}
+
+/** Says that Reset has taken more than this puzzle's repair, for as long as it can be undone. */
+function warnAfterReset({ cell, index, progress }: PuzzleState): void {
+  const message = 'Reset has also removed your repairs for later puzzles. You can undo that, next to Run.';
+  const hasLaterRepairs = (): boolean =>
+    (progress.value?.passed ?? 0) > index + 1 ||
+    puzzles.slice(index + 1).some((later) => puzzleKey(later) in readMarker().solved);
+  computed(() => cell.draft.replacement?.isFromThisVisit && wasReset(cell)).subscribe((isReset) =>
+    cell.notices.show('reset', isReset && hasLaterRepairs() ? { tone: 'warning', message } : undefined),
+  );
 }
 
 /** Fills in the stations. A broken file leaves them as they were. */

@@ -1,7 +1,9 @@
 /** Judges the card's runs for one puzzle, and applies the book's repairs for the puzzles before it. */
+
 import { computed, effect, signal } from '@preact/signals';
 import { type Progress, readProgress } from '../../../explain/first-day/progress.ts';
 import { type Puzzle, puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
+import { load } from '../../base/loading/load.ts';
 import { BookRunCache } from '../../state/run/book-run.ts';
 import { wasNotRun } from '../../state/run/outcome.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
@@ -88,15 +90,18 @@ export class PuzzleState {
       run.realm.kill();
       return readProgress(run);
     };
-    const repaired = await cell.load('the repairs', async () => {
-      if (before === original) return this.start.peek();
-      const { withBookRepairs } = await import('../../../explain/first-day/repairs.ts');
-      return withBookRepairs(before, { original, count: index, judge });
-    });
+    const { withBookRepairs } = await load(
+      'the repairs',
+      () => import('../../../explain/first-day/repairs.ts'),
+    );
+    const repaired =
+      before === original
+        ? this.start.peek()
+        : await withBookRepairs(before, { original, count: index, judge }).catch(console.warn);
     // Don't overwrite what the reader has typed in the meantime.
     if (repaired !== undefined && cell.text.peek() === before) {
       for (const each of skipped) noteUsedSolution(puzzleKey(each));
-      await cell.write(repaired, 'restored');
+      cell.write(repaired, 'restored');
       await cell.run({ trigger: 'page' });
     }
     this.isRepairing.value = false;

@@ -1,10 +1,12 @@
 /** The Lab's state, and everything that changes it: starting the container, saving programs, and running one. */
+
 import { computed, type Signal, signal } from '@preact/signals';
 import { createAssetLoader } from '../../../runtime/assets.ts';
 import type { ClusterServer } from '../../../runtime/webcontainer/cluster-server.ts';
 import type { ContainerState } from '../../../runtime/webcontainer/page-container.ts';
+import { load } from '../../base/loading/load.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
-import { Draft } from '../../state/saved-work/draft.ts';
+import { CONFLICT_MESSAGE, Draft } from '../../state/saved-work/draft.ts';
 import { labKey } from '../../state/saved-work/text-keys.ts';
 import { checkIsolation, type Isolation } from '../../widgets/offline/isolation.ts';
 import type { Lab } from './container.ts';
@@ -49,6 +51,8 @@ export class LabSession {
   constructor() {
     for (const file of this.drafts.keys())
       computed(() => this.#allowedText(file)).subscribe((text) => this.#write(file, text));
+    for (const { conflicts } of this.drafts.values())
+      conflicts.subscribe(({ length }) => length > 0 && (this.status.value = CONFLICT_MESSAGE));
   }
 
   /** A signal that aborts when the current container fails to start or is restarted. */
@@ -119,7 +123,9 @@ export class LabSession {
   }
 
   async #openDrafts(): Promise<void> {
-    const work = await (await import('../../state/saved-work/page-work.ts')).pageWork();
+    const work = (
+      await load('your saved work', () => import('../../state/saved-work/page-work.ts'))
+    ).pageWork();
     await Promise.all([...this.drafts.values()].map((draft) => draft.open(work)));
   }
 

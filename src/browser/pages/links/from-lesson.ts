@@ -11,6 +11,7 @@ import { parseCard } from '../../../runtime/parse-card.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import { savedOrigin } from '../../state/saved-work/file-origins.ts';
 import { FROM_LINK } from '../../state/saved-work/origin.ts';
+import { pageWork } from '../../state/saved-work/page-work.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import type { Notice } from '../../widgets/cell/notices.tsx';
@@ -24,8 +25,8 @@ export async function importFromLesson(hash: string): Promise<void> {
   const workbench = cell && workbenchOf(cell.source.key);
   if (!cell || !workbench || !isWorkbench(cell.source.key)) return;
   const { key, original } = cell.source;
-  const [savedWork, closeUp] = await Promise.all([cell.loadSavedDraft(), loadCloseUpOf(key)]);
-  const revisions = (await savedWork?.history(lessonKey(workbench))) ?? [];
+  const [closeUp] = await Promise.all([loadCloseUpOf(key), cell.whenOpen()]);
+  const revisions = await pageWork().history(lessonKey(workbench));
   const stored = revisions.at(-1)?.text;
   const lesson = parseLessonHash(hash) ?? stored;
   const showNotice = (notice: Notice): void => cell.notices.show('lesson', notice);
@@ -39,12 +40,12 @@ export async function importFromLesson(hash: string): Promise<void> {
   const book = { ...cell.source, places: closeUp?.settings };
   const mergeLesson = (): LessonWork =>
     mergeLessonWork(workbench, book, { lesson, current: cell.text.peek() });
-  const importLesson = async (): Promise<void> => {
+  const importLesson = (): void => {
     const merged = mergeLesson();
     if (typeof merged === 'string') return;
     cell.tabs.pick(merged.tab);
     const before = cell.text.peek();
-    if (lesson === stored) await cell.write(merged.text, 'restored', savedOrigin(revisions.at(-1)));
+    if (lesson === stored) cell.write(merged.text, 'restored', savedOrigin(revisions.at(-1)));
     else showUntilRun(cell, merged.text);
     const message = `Your ${merged.tab} from ${step} came along. Any changes to ${program} stay on ${step}.`;
     showNotice({
@@ -71,14 +72,17 @@ export async function importFromLesson(hash: string): Promise<void> {
       tone: 'plain',
       message: `Your code in ${program} stays on ${step}. To try it here, move it to ${parseCard(original).ruleFile}.`,
     });
-  if (cell.text.peek() === original) return importLesson().then(() => cell.runs.settled());
+  if (cell.text.peek() === original) {
+    importLesson();
+    return cell.runs.settled();
+  }
   let message = `This is your work from the workbench. Your ${merged.tab} on ${step} is different.`;
   if (parseCard(cell.text.peek()).kind !== 'rule')
     message += ' It replaces this whole program, and you can undo that.';
   showNotice({
     tone: 'plain',
     message,
-    actions: [{ label: `Use the code from ${step}`, press: () => void importLesson() }],
+    actions: [{ label: `Use the code from ${step}`, press: importLesson }],
   });
 }
 

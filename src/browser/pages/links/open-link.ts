@@ -44,7 +44,7 @@ export async function openLink(hash: string): Promise<void> {
 }
 
 async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
-  await cell.loadSavedDraft();
+  await cell.whenOpen();
   const savedText = cell.draft.savedText;
   if (link.seed !== undefined) cell.runs.setSeed(link.seed);
   const code = link.code ?? (link.leftOut && cell.source.original);
@@ -116,7 +116,7 @@ export function clearHashOnChange(cell: Cell): void {
  */
 function leaveLink(cell: Cell, savedText: string | undefined): void {
   if (isForeign(cell.origin.peek())) cell.draft.showSaved();
-  else void cell.write(savedText ?? cell.source.original, savedText === undefined ? 'reset' : 'restored');
+  else cell.write(savedText ?? cell.source.original, savedText === undefined ? 'reset' : 'restored');
 }
 
 function describeLink(

@@ -7,12 +7,12 @@ import { clearHashOnChange, showError } from './open-link.ts';
 /** @param hash `#version/TIME/KEY`, where TIME is when the revision began */
 export async function openVersion(hash: string): Promise<void> {
   const [, began, key = ''] = /^#version\/(\d+)\/(.+)$/.exec(hash) ?? [];
-  const revision = (await (await pageWork()).history(key)).findLast((each) => each.began === Number(began));
+  const revision = (await pageWork().history(key)).findLast((each) => each.began === Number(began));
   if (!revision) return showError('This browser doesn’t have that version. Look for it under “Your work”.');
   const card = await reachCard(key);
   if (!card) return;
   const { cell } = card;
-  await cell.loadSavedDraft();
+  await cell.whenOpen();
   cell.draft.show(revision.text, cell.draft.originOf(revision.text));
   clearHashOnChange(cell);
   reveal(card);

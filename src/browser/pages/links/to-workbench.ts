@@ -1,10 +1,12 @@
 /** Connects a lesson's link to its workbench, and tells the reader about work that belongs there. */
+
 import { effect } from '@preact/signals';
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { addIndexHtml } from '../../base/dom/page-address.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
+import { pageWork } from '../../state/saved-work/page-work.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { offerToListFunctions } from '../../widgets/close-up/unlisted-functions.ts';
@@ -26,9 +28,8 @@ export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void>
 
 /** Where each page has its own storage, a text that the upgrade gave to the workbench can only get there by link. */
 async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
-  const work = await cell.loadSavedDraft();
   const workbench = workbenchAfter(cell.source.key);
-  const moved = workbench && (await work?.history(workbenchKey(workbench)))?.at(-1);
+  const moved = workbench && (await pageWork().history(workbenchKey(workbench))).at(-1);
   if (!moved) return;
   cell.notices.show('moved', {
     tone: 'plain',

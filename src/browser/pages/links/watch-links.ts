@@ -1,5 +1,6 @@
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
+import { load } from '../../base/loading/load.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 
 /** Opens the view that a URL fragment names, if any, and returns a function that closes that view. */
@@ -13,9 +14,12 @@ export function watchLinks(openView: ViewOpener): void {
     closeView?.();
     // Wait until the cards are initialized, because links open in them.
     if (document.querySelector('one-pod-cell')) await customElements.whenDefined('one-pod-cell');
-    if (/^#v\d+\./.test(hash)) await (await import('./open-link.ts')).openLink(hash);
-    if (hash.startsWith('#version/')) await (await import('./open-version.ts')).openVersion(hash);
-    if (hash.startsWith('#from-lesson')) await (await import('./from-lesson.ts')).importFromLesson(hash);
+    if (/^#v\d+\./.test(hash))
+      await (await load('the link’s code', () => import('./open-link.ts'))).openLink(hash);
+    if (hash.startsWith('#version/'))
+      await (await load('the link’s code', () => import('./open-version.ts'))).openVersion(hash);
+    if (hash.startsWith('#from-lesson'))
+      await (await load('the link’s code', () => import('./from-lesson.ts'))).importFromLesson(hash);
     closeView = (await openView(hash)) ?? closeView;
   };
   addEventListener('hashchange', () => whileOpening(open()));
@@ -30,7 +34,8 @@ export function watchLinks(openView: ViewOpener): void {
 async function watchWorkbenchLink(): Promise<void> {
   const link = document.querySelector<HTMLAnchorElement>('.to-workbench');
   if (!link) return;
-  const connect = async (): Promise<void> => (await import('./to-workbench.ts')).connectToWorkbench(link);
+  const connect = async (): Promise<void> =>
+    (await load('the link to the workbench', () => import('./to-workbench.ts'))).connectToWorkbench(link);
   const isFirstVisit = !location.hash && readMarker().texts.length === 0;
   await (isFirstVisit ? waitUntilReading().then(connect) : whileOpening(connect()));
 }

@@ -69,17 +69,14 @@ export class ClusterCard {
    * undone.
    */
   async changeCommands(change: (old: string[]) => string[], reason: 'typed' | 'restored'): Promise<void> {
-    await this.cell.loadSavedDraft();
-    await this.cell.write(
-      withCommands(this.cell.text.peek(), change(commandsIn(this.cell.text.peek()))),
-      reason,
-    );
+    await this.cell.whenOpen();
+    this.cell.write(withCommands(this.cell.text.peek(), change(commandsIn(this.cell.text.peek()))), reason);
     await this.cell.run({ trigger: 'typing' });
   }
 
   /** Resets a tab to the reader's last passing answer, or to the book's text if there's none. */
-  async resetTab(tab: string): Promise<void> {
-    await this.cell.change(withTabs(this.cell.text.peek(), { [tab]: this.#initialTextOf(tab) }), 'restored');
+  resetTab(tab: string): void {
+    this.cell.change(withTabs(this.cell.text.peek(), { [tab]: this.#initialTextOf(tab) }), 'restored');
     this.#importAnswers();
   }
 
@@ -87,7 +84,7 @@ export class ClusterCard {
   #resetAction(): CardAction | undefined {
     const { origin, draft, tabs } = this.cell;
     if (isForeign(origin.value)) return undefined;
-    if (draft.undoable) return { label: 'Undo', press: () => undo(this.cell) };
+    if (draft.replacement?.isNewest) return { label: 'Undo', press: () => undo(this.cell) };
     const tab = fileNameOf(tabs.file);
     if (tabs.openText.value === this.#initialTextOf(tab)) return undefined;
     return { label: 'Reset tab', press: () => this.resetTab(tab) };
@@ -146,7 +143,7 @@ export class ClusterCard {
     const answers = findAnswersToImport(this.cell.text.peek(), this.sources);
     if (!this.#canImportAnswers || Object.keys(answers).length === 0) return;
     const text = withTabs(this.cell.text.peek(), answers);
-    if (text !== this.cell.text.peek()) void this.cell.write(text, 'typed');
+    if (text !== this.cell.text.peek()) this.cell.write(text, 'typed');
     this.#work.peek()?.recordImportedAnswers(answers);
   }
 

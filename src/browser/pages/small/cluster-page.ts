@@ -2,10 +2,12 @@
  * Implements the actions on the "Your cluster" page other than editing, such as typing commands and checking
  * challenges.
  */
+
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { type Challenge, challenges } from '../../../../content/cells/small/challenges/texts.ts';
 import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import { challengeKey } from '../../../explain/course.ts';
+import { load } from '../../base/loading/load.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
@@ -92,12 +94,13 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
   /** Whether the last change replaced or removed commands. */
   get canUndo(): boolean {
     const { draft, text, origin } = this.#cell;
-    if (!draft.undoable || isForeign(origin.value)) return false;
-    return withCommands(draft.replacedText, commandsIn(text.value)) === text.value;
+    const { replacement } = draft;
+    if (!replacement?.isNewest || isForeign(origin.value)) return false;
+    return withCommands(replacement.before, commandsIn(text.value)) === text.value;
   }
 
   undo(): void {
-    void undo(this.#cell);
+    undo(this.#cell);
   }
 
   readonly goToLine = (line: number, column: number, file?: string): void => {
@@ -131,7 +134,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
   }
 
   async #loadEnding(): Promise<ChallengeSheetState['Ending']> {
-    return (await this.#cell.load('the ending', () => import('./ending.tsx')))?.Ending;
+    return (await load('the ending', () => import('./ending.tsx'))).Ending;
   }
 
   get #isAllSolved(): boolean {
@@ -144,10 +147,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
 
   async #check(challenge: Challenge): Promise<void> {
     const cell = this.#cell;
-    const [programs] = await Promise.all([
-      cell.load('the check', () => import('./programs.ts')),
-      cell.loadSavedDraft(),
-    ]);
+    const [programs] = await Promise.all([load('the check', () => import('./programs.ts')), cell.whenOpen()]);
     const [text, origin, task] = [cell.text.peek(), cell.origin.peek(), challengeKey(challenge.id)];
     if (!programs || origin.waitsForRun) return;
     const pending = { kind: 'check', challenge, text } as const;

@@ -5,6 +5,7 @@ import { render, type VNode } from 'preact';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
+import { load } from '../../base/loading/load.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.tsx';
@@ -32,11 +33,11 @@ export function connectCluster(): void {
   part('#picture').setAttribute('data-ready', '');
   // Only wait for saved work while the page opens if the reader has any.
   if (pageProgress().marker.peek().texts.length > 0)
-    void whileOpening(Promise.all([cell.loadSavedDraft(), views]).then(() => cell.runs.settled()));
+    void whileOpening(Promise.all([cell.whenOpen(), views]).then(() => cell.runs.settled()));
   void waitUntilReading()
-    .then(() => cell.loadSavedDraft())
+    .then(() => cell.whenOpen())
     // A static import would load the close-ups' whole chunk when the page opens.
-    .then(() => cell.load('the cluster', () => import('../../widgets/close-up/warm-program.ts')))
+    .then(() => load('the cluster', () => import('../../widgets/close-up/warm-program.ts')))
     .then((loaded) => loaded?.warmProgram(cell))
     .then(() =>
       Promise.allSettled([
@@ -55,11 +56,11 @@ async function loadViews(card: ClusterCard, element: HTMLElement): Promise<void>
   const presses = holdPresses([part('.own-run'), part('.challenges')]);
   const hasWork = new Promise((resolve) =>
     effect(() => {
-      if (cell.draft.isOpen || cell.runs.running.value) resolve(undefined);
+      if (pageProgress().marker.value.texts.length > 0 || cell.runs.running.value) resolve(undefined);
     }),
   );
   await Promise.race([waitUntilReading(), presses.firstInteraction, hasWork]);
-  const views = await cell.load('the cluster', () => import('./cluster-views.tsx'));
+  const views = await load('the cluster', () => import('./cluster-views.tsx'));
   if (!views) return;
   views.connectViews(card, JSON.parse(element.dataset['built'] ?? ''), () => void openDownload(card));
   presses.release();
@@ -81,10 +82,7 @@ function CardView({ card, colors }: { readonly card: ClusterCard; readonly color
 
 async function openDownload(card: ClusterCard): Promise<void> {
   const { cell } = card;
-  const [loaded] = await Promise.all([
-    cell.load('the download', () => import('./download.tsx')),
-    cell.loadSavedDraft(),
-  ]);
+  const [loaded] = await Promise.all([load('the download', () => import('./download.tsx')), cell.whenOpen()]);
   if (!loaded) return;
   const [dialog, box] = [part('.cluster-download') as HTMLDialogElement, part('.small-download')];
   const Download = (): VNode => (

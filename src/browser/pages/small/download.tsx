@@ -125,7 +125,7 @@ function useNginxTrial(text: string): { readonly warning?: string | undefined } 
  * Renders the download panel from the reader's saved work, on a page that doesn't have the cluster's card.
  */
 export async function offerDownload(box: HTMLElement): Promise<void> {
-  const saved = await pageWork();
+  const saved = pageWork();
   const work = new ClusterWork(saved, bookCluster);
   await work.load();
   whenWorkChanges(saved, () => work.load());

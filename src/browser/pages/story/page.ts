@@ -1,7 +1,9 @@
 /** The state that all components of the title page share: the story, and the controls around it. */
+
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
 import { storedItem } from '../../base/dom/browser-storage.ts';
+import { load } from '../../base/loading/load.ts';
 import { type Clock, createClock } from '../../pictures/clock/clock.ts';
 import { buildScript, type StoryScript } from '../../pictures/world/story/frame.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
@@ -101,7 +103,9 @@ export function createStoryPage(
 export async function openDrafts({ drafts }: Pick<StoryPage, 'drafts'>): Promise<void> {
   const keys = [...readMarker().texts, ...readMirrors().map(([key]) => key)];
   if (!keys.some(isStoryKey)) return;
-  const work = await (await import('../../state/saved-work/page-work.ts')).pageWork();
+  const work = (
+    await load('your saved work', () => import('../../state/saved-work/page-work.ts'))
+  ).pageWork();
   await Promise.all(switchNames.map((name) => drafts[name].open(work)));
 }
 

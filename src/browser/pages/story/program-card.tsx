@@ -42,7 +42,7 @@ function offerOwnProgram(cell: Cell, name: SwitchName): () => void {
     notices.show('own', {
       tone: 'plain',
       message: `This ${name} came from a link or a file. Your own is saved.`,
-      actions: [{ label: 'Show my own program', press: () => void cell.write(ownText, 'undone') }],
+      actions: [{ label: 'Show my own program', press: () => cell.write(ownText, 'undone') }],
     });
   });
 }
@@ -97,7 +97,6 @@ export function ProgramCard({ page, name }: Props): ComponentChildren {
   const colors = useMemo(() => tokenizeLines(page.storyStore.originals[name]), []);
   useLayoutEffect(() => {
     const created = createCell(page, name, element.current as Element);
-    void created.loadSavedDraft();
     setCell(created);
     return syncCallsWithStory(created, page, name);
   }, []);

@@ -12,12 +12,12 @@ import { findEditedFiles, withStarter } from './files/with-rule.ts';
  * that whole program, so a notice asks first.
  */
 export async function chooseStarter(cell: Cell, starter: Starter): Promise<void> {
-  const [closeUp] = await Promise.all([loadCloseUpOf(cell.source.key), cell.loadSavedDraft()]);
+  const [closeUp] = await Promise.all([loadCloseUpOf(cell.source.key), cell.whenOpen()]);
   const book = { ...cell.source, places: closeUp?.settings };
   const applyStarter = async (): Promise<void> => {
     cell.notices.show('starter', undefined);
     const before = cell.text.peek();
-    await cell.write(withStarter(before, book, starter), 'solution');
+    cell.write(withStarter(before, book, starter), 'solution');
     cell.tabs.pick(starter.tab);
     warnAboutResetTabs(cell, starter, before);
   };
@@ -48,7 +48,7 @@ function warnAboutResetTabs(cell: Cell, { title, tab }: Starter, before: string)
   if (reset.length === 0) return;
   const undo = (): void => {
     cell.tabs.pick(reset[0]);
-    void cell.write(before, 'undone');
+    cell.write(before, 'undone');
   };
   cell.notices.show('reset tabs', {
     tone: 'warning',

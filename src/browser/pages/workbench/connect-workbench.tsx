@@ -5,6 +5,7 @@
 
 import type { VNode } from 'preact';
 import { whileOpening } from '../../base/dom/opening.ts';
+import { load } from '../../base/loading/load.ts';
 import { CardButtons, CardText } from '../../widgets/cell/card.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
@@ -33,7 +34,7 @@ export function connectWorkbench(): Cell {
   connectSides();
   connectTyping();
   void whileOpening(
-    cell.load('the results', async () => (await import('./connect-results.tsx')).connectResults(element)),
+    load('the results', async () => (await import('./connect-results.tsx')).connectResults(element)),
   );
   return cell;
 }

@@ -43,7 +43,7 @@ export function editAt(cell: Cell, line?: number, column?: number, file = cell.s
 async function addFigure(cell: Cell): Promise<void> {
   const added = withExampleMetric(cell.text.peek());
   if (!added) return;
-  await cell.write(added.text, 'solution');
+  cell.write(added.text, 'solution');
   editAt(cell, added.line, 5, added.file);
 }
 

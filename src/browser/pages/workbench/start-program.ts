@@ -23,7 +23,7 @@ export function prepareProgram(cell: Cell): void {
 
 export async function runSavedProgram(cell: Cell): Promise<void> {
   const { store, source, text } = cell;
-  await cell.loadSavedDraft();
+  await cell.whenOpen();
   if (text.peek() !== source.original && canRun(cell) && !store.latest.peek())
     await (store.hasSavedCluster ? store.open() : cell.run({ trigger: 'typing' }));
 }

@@ -2,8 +2,10 @@
  * Offers a workbench's starters (example plugins, hooks or policies to build on) in a menu, and as buttons
  * until the code is edited.
  */
+
 import type { VNode } from 'preact';
 import { fileIn } from '../../../runtime/card-text.ts';
+import { load } from '../../base/loading/load.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
 import { Dropdown } from './dropdown.tsx';
@@ -11,7 +13,7 @@ import { Dropdown } from './dropdown.tsx';
 const BUTTONS_MAX = 3;
 
 export const startWith = (cell: Cell, starter: Starter): Promise<void> =>
-  cell.load('the starter', async () => (await import('./choose-starter.ts')).chooseStarter(cell, starter));
+  load('the starter', async () => (await import('./choose-starter.ts')).chooseStarter(cell, starter));
 
 interface ButtonsProps {
   readonly starters: readonly Starter[];

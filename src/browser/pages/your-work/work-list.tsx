@@ -1,16 +1,17 @@
 /** Lists each program that the reader has changed or solved, and their images, on the "Your work" page. */
+
 import type { VNode } from 'preact';
 import { PLAYGROUND } from '../../../explain/playground.ts';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { formatCount } from '../../../explain/wording/format-count.ts';
-import { type ExportedWork, hasNoCard } from '../../state/saved-work/all-work.ts';
+import { type ExportedWork, hasNoCard, type WorkPlace } from '../../state/saved-work/all-work.ts';
 import { CLUSTER_NOTES } from '../../state/saved-work/cluster-notes.ts';
 import { isPassedText } from '../../state/saved-work/passed-texts.ts';
 import { type Revision, revisionKeyOf } from '../../state/saved-work/revision.ts';
 import { isTerminalFile } from '../../state/saved-work/terminal-files.ts';
 
 /** Where each program is in the book, by its key. */
-export type CellPlaces = Readonly<Record<string, { readonly title: string; readonly href: string }>>;
+export type CellPlaces = Readonly<Record<string, WorkPlace & { readonly href: string }>>;
 
 interface WorkListProps {
   readonly contents: ExportedWork;

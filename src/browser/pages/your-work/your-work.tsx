@@ -9,6 +9,7 @@ import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { isServedByClassServer } from '../../base/dom/has-class.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
+import { load } from '../../base/loading/load.ts';
 import {
   deleteWork,
   type ExportedWork,
@@ -25,7 +26,8 @@ export function showWork(element: HTMLElement): void {
 }
 
 /** Imports the code that reads work files. It includes a validator, so it only loads on demand. */
-const loadWorkFileModule = () => import('../../state/saved-work/work-file.ts');
+const loadWorkFileModule = () =>
+  load('the code that reads files', () => import('../../state/saved-work/work-file.ts'));
 
 function YourWork({ places }: { readonly places: CellPlaces }): VNode {
   const [contents, setContents] = useState<ExportedWork>();
@@ -36,7 +38,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
   const runAction = async (action: () => Promise<string>): Promise<void> => {
     try {
       const message = await action();
-      setContents(await exportWork(await pageWork()));
+      setContents(await exportWork(pageWork()));
       setStatus(message);
     } catch (error) {
       setStatus((error as Error).message);
@@ -52,11 +54,12 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
   };
 
   useLayoutEffect(() => {
-    const listing = pageWork().then(async (work) => {
-      const saved = await exportWork(work);
+    const work = pageWork();
+    const listing = exportWork(work).then((saved) => {
       const isEmpty = saved.revisions.length + saved.solved.length === 0;
       setContents(saved);
-      void work.lateOpening?.then(() => queueAction(async () => work.saveError ?? ''));
+      if (work.isLate.peek())
+        work.isLate.subscribe((isLate) => isLate || void queueAction(async () => work.saveError ?? ''));
       setStatus(
         (newer) =>
           newer ||
@@ -69,11 +72,11 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
 
   const open = async ({ currentTarget: input }: { currentTarget: HTMLInputElement }): Promise<void> => {
     const file = input.files?.[0];
-    if (file) await queueAction(() => addFile(file));
+    if (file) await queueAction(() => addFile(file, places));
     input.value = '';
   };
   const restore = (cell: string, text: string): Promise<void> =>
-    queueAction(async () => (await restoreText(await pageWork(), cell, text)) ?? 'Restored.');
+    queueAction(async () => (await restoreText(pageWork(), cell, text)) ?? 'Restored.');
 
   return (
     <>
@@ -115,18 +118,18 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
 }
 
 async function saveFile(): Promise<string> {
-  const [work, { saveWorkFile }] = await Promise.all([
-    pageWork(),
-    import('../../widgets/cell/save-work-file.ts'),
-  ]);
-  const contents = await saveWorkFile(work);
+  const { saveWorkFile } = await load(
+    'the code that saves a file',
+    () => import('../../widgets/cell/save-work-file.ts'),
+  );
+  const contents = await saveWorkFile();
   return `Saved: ${describeContents(contents)}.`;
 }
 
-async function addFile(file: File): Promise<string> {
-  const [work, { openWorkFile }] = await Promise.all([pageWork(), loadWorkFileModule()]);
+async function addFile(file: File, places: CellPlaces): Promise<string> {
+  const [work, { openWorkFile }] = [pageWork(), await loadWorkFileModule()];
   const contents = await openWorkFile(file);
-  const notes = await importWork(work, contents);
+  const notes = await importWork(work, contents, places);
   return (
     work.saveError ??
     [`Added ${describeContents(contents)}. Your work in this browser is still here, too.`, ...notes].join(' ')
@@ -134,7 +137,7 @@ async function addFile(file: File): Promise<string> {
 }
 
 async function deleteAll(): Promise<string> {
-  await deleteWork(await pageWork());
+  await deleteWork(pageWork());
   return 'Deleted.';
 }
 

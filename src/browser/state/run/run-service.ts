@@ -2,9 +2,10 @@
  * Decides when a page's runs start. Each part of the page has a slot, and puts the job that it wants there. The
  * service waits for a pause in the typing, keeps the order, cancels outdated jobs, and tries again after a failure.
  */
+
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import { failureOf, type SandboxFailure } from '../../../runtime/failure.ts';
-import { downloadError } from './outcome.ts';
+import { waitForNextTry } from '../../base/loading/load.ts';
 
 /** The picture's jobs start at once. The others wait for all higher priorities, and take turns. */
 const PRIORITIES = ['picture', 'verdict', 'extra'] as const;
@@ -14,8 +15,6 @@ export type Priority = (typeof PRIORITIES)[number];
 const TYPING_REST_MS = 400;
 /** How long a replaced job may go on by default. Stopping its program would discard a warmed-up worker. */
 const GRACE_MS = 1_000;
-/** The time between tries while the network is down. */
-const RETRY_MS = 5_000;
 
 /** A job's permission to run. Once its signal aborts, the job has to stop its program. */
 export class Ticket extends AbortController {
@@ -225,7 +224,8 @@ export class RunSlot<Result> {
       this.#failure.value = failure;
       if ('result' in ending) this.#last.value = { ...attempt, ...ending };
       if (failure?.reason === 'unexpected') console.warn(failure.detail);
-      if (isNetworkDown(failure)) this.#timer = setTimeout(() => this.retry(), RETRY_MS);
+      if (isNetworkDown(failure))
+        void waitForNextTry().then(() => ticket === this.#lastTicket && this.retry());
       end();
     });
   }
@@ -261,19 +261,6 @@ export class RunService {
       untracked(() => void slot.request(job));
     });
     return slot;
-  }
-
-  /** Loads a part of the page, such as a module. If that fails, it's tried like a job, until it works. */
-  download<Part>(load: () => Promise<Part>): Promise<Part> {
-    const fail = (): never => {
-      throw downloadError('a module');
-    };
-    return load().catch(
-      () =>
-        new Promise((resolve) =>
-          this.createSlot('picture').request({ run: () => load().then(resolve, fail) }),
-        ),
-    );
   }
 
   /** Tries all jobs again that we couldn't run. */

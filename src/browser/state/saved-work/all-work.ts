@@ -1,4 +1,5 @@
 /** Exports, imports and deletes everything that the reader has saved: drafts, files, images and progress. */
+
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { clearShareChoices } from '../../base/dom/share-choices.ts';
 import { deleteTerminalFiles } from '../terminal/page-files.ts';
@@ -8,14 +9,16 @@ import { marksOf } from './file-origins.ts';
 import type { SavedImage } from './image-data.ts';
 import { renameImages } from './image-names.ts';
 import { deleteImages, importImages, loadImages } from './images.ts';
+import { importRevisions } from './import-revisions.ts';
 import { convertRevisions } from './migration/convert.ts';
 import { deleteAttempts } from './mystery-attempts.ts';
 import { FROM_OUTSIDE } from './origin.ts';
 import type { PageWork } from './page-work.ts';
-import { mergeHistories, type OldRevision, revisionKeyOf, savedTextOf } from './revision.ts';
+import { mergeHistories, type OldRevision, savedTextOf } from './revision.ts';
 import { addTerminalFile, isTerminalFile, terminalRevisions } from './terminal-files.ts';
 import { isEditorKey } from './text-keys.ts';
 import type { WorkContents } from './work.ts';
+import { WAITING_MESSAGE } from './work.ts';
 
 export interface ExportedWork extends WorkContents {
   /** The images of an instructor's agendas. */
@@ -34,42 +37,57 @@ export async function exportWork(work: PageWork): Promise<ExportedWork> {
   };
 }
 
+/** What an import needs to know about one of the book's texts. */
+export interface WorkPlace {
+  readonly title: string;
+  /** The hashes of the book's versions of its files. */
+  readonly hashes?: readonly string[] | undefined;
+}
+
 /**
  * Imports exported work. Its code is untrusted, so it won't run until the reader presses Run. Returns
- * messages about files that were renamed or couldn't be saved.
+ * messages about files that were set aside or renamed, or that couldn't be saved.
  */
 export async function importWork(
   work: PageWork,
   { images = [], ...contents }: WorkInFile,
+  places: Readonly<Record<string, WorkPlace>>,
 ): Promise<string[]> {
+  const keys = [...new Set(convertRevisions(contents.revisions).map(({ cell }) => cell))];
+  const mergeDrafts = () => Promise.all(keys.map((key) => new Draft({ key, original: '' }).load(work)));
+  await mergeDrafts();
+  const { revisions: before } = await work.contents();
+  // Without the saved work, there's no telling which files the import may replace.
+  if (work.isLate.peek()) throw new Error(`Nothing was added. ${WAITING_MESSAGE}`);
   const notes: (string | undefined)[] = [];
   const newNames = await importImages(images).catch(({ message }: Error) => void notes.push(message));
-  const { revisions: before } = await work.contents();
-  const stored = new Map(before.map((revision) => [revisionKeyOf(revision), revision.text]));
-  const revisions = mergeHistories([], convertRevisions(contents.revisions)).map((imported) => {
-    const each =
-      newNames && isAgendaKey(imported.cell)
-        ? { ...imported, text: renameImages(imported.text, newNames) }
-        : imported;
-    // If a stored revision has the same key but another text, change the imported one's `tab` so that both
-    // survive.
-    const clashes = (stored.get(revisionKeyOf(each)) ?? each.text) !== each.text;
-    return { ...each, ...marksOf(FROM_OUTSIDE), tab: clashes ? `${each.tab} ${each.at}` : each.tab };
+  const imported = mergeHistories([], convertRevisions(contents.revisions)).map((each) => ({
+    ...each,
+    ...marksOf(FROM_OUTSIDE),
+    text: newNames && isAgendaKey(each.cell) ? renameImages(each.text, newNames) : each.text,
+  }));
+  const revisions = keys.flatMap((key) => {
+    const [ours, theirs] = [before, imported].map((all) => all.filter(({ cell }) => cell === key));
+    const place = Object.hasOwn(places, key) ? places[key] : undefined;
+    if (isTerminalFile(key)) {
+      const text = savedTextOf(theirs?.pop());
+      if (text !== undefined) notes.push(addTerminalFile(key, text));
+      return theirs ?? [];
+    }
+    const { revisions: added, hasConflict } = importRevisions(ours ?? [], theirs ?? [], place?.hashes);
+    if (hasConflict && (place || hasNoCard(key))) notes.push(describeConflict(key, place?.title));
+    return added;
   });
-  const newest = new Map(revisions.map((revision) => [revision.cell, revision]));
-  await work.merge({
-    ...contents,
-    revisions: revisions.filter((each) => !isTerminalFile(each.cell) || each !== newest.get(each.cell)),
-  });
-  for (const [key, revision] of newest) {
-    if (!hasNoCard(key)) continue;
-    // Pages without a card have no History button, so never replace a text that the reader already has there.
-    const own = isEditorKey(key) ? savedTextOf(before.findLast(({ cell }) => cell === key)) : undefined;
-    const text = own ?? savedTextOf(revision);
-    if (text !== undefined) notes.push(await restoreText(work, key, text));
-  }
+  await work.merge({ ...contents, revisions });
+  await mergeDrafts();
+  await work.save();
   return notes.filter((note) => note !== undefined);
 }
+
+const describeConflict = (key: string, title = key): string =>
+  `“${title}” was changed both here and in the file. It keeps this browser’s version, and ${
+    hasNoCard(key) ? 'you can restore the other one below' : 'its card offers the other one'
+  }.`;
 
 export async function deleteWork(work: PageWork): Promise<void> {
   deleteTerminalFiles(browserStorage());
@@ -79,8 +97,9 @@ export async function deleteWork(work: PageWork): Promise<void> {
   await Promise.all([work.deleteAll(), deleteImages()]);
 }
 
-/** Whether a key's text is edited outside a card: in the terminal, the Lab page, or the mystery editor. */
-export const hasNoCard = (key: string): boolean => isTerminalFile(key) || isEditorKey(key);
+/** Whether a key's text is edited outside a card: in the terminal, the Lab, or an instructor's editor. */
+export const hasNoCard = (key: string): boolean =>
+  isTerminalFile(key) || isEditorKey(key) || isAgendaKey(key);
 
 /**
  * Makes `text` the current text for `key`. It's untrusted unless the history shows that the reader wrote it.

@@ -1,26 +1,24 @@
 /**
  * A draft is a text that the reader can edit, such as a card's program. Each change is saved, and earlier
- * versions stay in its history. If two browser tabs edit a draft, the later edit wins.
+ * versions stay in its history. Edits from other tabs are merged file by file (file-edits.ts).
  * A draft also tracks its origin: whether it contains someone else's code, such as from a shared link. That
  * code needs the reader's consent to run or to use the network.
  */
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
-import { withChangedFiles } from '../../../runtime/card-text.ts';
-import { reportWrite } from '../../base/dom/unsaved-edits.ts';
-import { combineEdits, withEditTimes } from './file-edits.ts';
+import { type FileVersion, filesByName, mergeFiles, withEdits } from './file-edits.ts';
 import { FileOrigins, marksOf, savedOrigin, strictestOrigin } from './file-origins.ts';
+import { readMarker } from './marker.ts';
 import { afterRun, FROM_OUTSIDE, isForeign, type Origin, OWN } from './origin.ts';
 import type { PageWork } from './page-work.ts';
 import {
   compareRevisions,
+  type FileEdits,
   mergeHistories,
-  type OriginMarks,
   type Revision,
   type RevisionReason,
   revise,
   savedTextOf,
 } from './revision.ts';
-import { isOneFile } from './text-keys.ts';
 
 export interface DraftSource {
   /** The name that the text is saved under. */
@@ -31,23 +29,27 @@ export interface DraftSource {
   readonly bookTexts?: readonly string[];
   /** Whether `original` may contain someone else's code. */
   readonly isFromOutside?: boolean | undefined;
-  /**
-   * Whether several pages edit the draft, and each only shows some of its files. Edits from two tabs then add
-   * up, and a link only replaces the saved text when the reader asks.
-   */
+  /** Whether each of several pages only shows some of the files. A link then only replaces them when the reader asks. */
   readonly isShared?: boolean | undefined;
 }
 
-/** Another tab's edit, and this tab's edit that it replaced. */
-interface Conflict {
-  readonly ours: Revision;
-  readonly theirs: Revision;
+/** A change that replaced a text, such as Reset, and that Undo can revert. */
+export interface Replacement {
+  readonly reason: RevisionReason;
+  readonly before: string;
+  readonly after: string;
+  /** Whether the reader hasn't typed since. */
+  readonly isNewest: boolean;
+  /** Whether the change was made on this page since it loaded. */
+  readonly isFromThisVisit: boolean;
 }
 
 export type DraftStorage = Pick<PageWork, 'history' | 'saveRevision' | 'tab'> &
   Partial<Pick<PageWork, 'saveError'>>;
 
-type Change = Pick<Revision, 'text' | 'reason'> & OriginMarks;
+/** What an editor without a History button says about `conflicts`. */
+export const CONFLICT_MESSAGE =
+  'You changed this text in two places, so we kept both versions. The other one is under “Your work”.';
 
 /** The kinds of change that replace the whole text, and that the Undo button can revert. */
 const undoableReasons: readonly RevisionReason[] = ['reset', 'solution', 'restored', 'link'];
@@ -58,10 +60,12 @@ export class Draft {
   readonly #text = signal('');
   readonly #origin = signal(OWN);
   readonly #history = signal<readonly Revision[]>([]);
-  readonly #conflict = signal<Conflict | undefined>(undefined);
-  readonly #work = signal<DraftStorage | undefined>(undefined);
-  /** The changes that were made before the database was open. */
-  readonly #pendingChanges: Change[] = [];
+  readonly #conflicts = signal<readonly FileVersion[]>([]);
+  readonly #isOpening = signal(true);
+  /** The versions that `conflicts` has listed. */
+  readonly #reported = new Set<string>();
+  #edits: FileEdits = {};
+  #work: DraftStorage | undefined;
   #opening: Promise<void> | undefined;
   #isRevisionEnded = false;
 
@@ -69,12 +73,15 @@ export class Draft {
   readonly origin: ReadonlySignal<Origin> = this.#origin;
   /** The saved texts, oldest first. */
   readonly history: ReadonlySignal<readonly Revision[]> = this.#history;
-  readonly conflict: ReadonlySignal<Conflict | undefined> = this.#conflict;
+  /** The latest versions that were set aside, because their files were also changed elsewhere. */
+  readonly conflicts: ReadonlySignal<readonly FileVersion[]> = this.#conflicts;
+  /** Whether the draft is waiting for the reader's saved text, and takes no edit. */
+  readonly isOpening: ReadonlySignal<boolean> = this.#isOpening;
 
   constructor(source: DraftSource) {
     const { original, bookTexts = [original], isFromOutside } = source;
     this.#source = source;
-    this.#origins = new FileOrigins(isFromOutside ? [] : bookTexts, isOneFile(source.key));
+    this.#origins = new FileOrigins(source.key, isFromOutside ? [] : bookTexts);
     this.#text.value = original;
     if (isFromOutside) this.#origin.value = afterRun(FROM_OUTSIDE);
     this.#origin.subscribe(() => this.#saveThatItRan());
@@ -92,13 +99,9 @@ export class Draft {
     draft.write(text, reason, origin);
   }
 
-  get isOpen(): boolean {
-    return this.#work.value !== undefined;
-  }
-
   /** Whether the database couldn't be read or written. */
   get hasStorageError(): boolean {
-    return this.#work.peek()?.saveError !== undefined;
+    return this.#work?.saveError !== undefined;
   }
 
   /** The reader's saved text, or undefined if they haven't changed the original or have reset it. */
@@ -118,24 +121,23 @@ export class Draft {
     );
   }
 
-  /** The reason for the last change, if the Undo button can revert that change. */
-  get undoable(): RevisionReason | undefined {
-    return undoableReasons.find((reason) => reason === this.#history.value.at(-1)?.reason);
-  }
-
-  /** Whether the last change was made on this page since it loaded. */
-  get wasChangedOnThisVisit(): boolean {
-    return this.isOpen && this.#history.value.at(-1)?.tab === this.#work.value?.tab;
-  }
-
-  /**
-   * The text that Undo restores. If the reader loaded several solutions or starter programs in a row, it's
-   * the text from before the first.
-   */
-  get replacedText(): string {
-    const earlier = this.#history.value.slice(0, -1);
-    const replaced = earlier.findLast(({ reason }) => reason !== 'solution' || this.undoable !== 'solution');
-    return savedTextOf(replaced) ?? this.#source.original;
+  /** The last change other than typing, if Undo can revert it. */
+  get replacement(): Replacement | undefined {
+    const history = this.#history.value;
+    const index = history.findLastIndex(({ reason }) => reason !== 'typed');
+    const change = history[index];
+    if (!change || !undoableReasons.includes(change.reason)) return undefined;
+    // If the reader loaded several solutions or starter programs in a row, go back to before the first.
+    const replaced = history
+      .slice(0, index)
+      .findLast(({ reason }) => reason !== 'solution' || change.reason !== 'solution');
+    return {
+      reason: change.reason,
+      before: savedTextOf(replaced) ?? this.#source.original,
+      after: savedTextOf(change) ?? this.#source.original,
+      isNewest: index === history.length - 1,
+      isFromThisVisit: change.tab === this.#work?.tab,
+    };
   }
 
   /** Shows the saved text, and follows other tabs' edits from then on. */
@@ -144,40 +146,44 @@ export class Draft {
     return this.#opening;
   }
 
-  async #open(work: PageWork): Promise<void> {
+  #open(work: PageWork): Promise<void> {
     const { key } = this.#source;
-    const loaded = this.load(work);
-    work.listen(async (message) => {
-      // A draft can only show a revision once it's open.
-      if (!this.isOpen) await loaded;
-      if (message.type === 'replaced') {
-        this.#history.value = [];
-        void this.load(work);
-      } else if (message.revision.cell === key) this.#merge([message.revision]);
+    work.listen((message) => {
+      if (message.type === 'revision')
+        return message.revision.cell === key && this.#receive(message.revision);
+      if (message.isDeleted) this.#history.value = [];
+      void this.load(work);
     });
     // A tab that was asleep may have missed an edit.
     document.addEventListener('visibilitychange', () => document.hidden || void this.load(work));
-    await loaded;
+    // A new reader can type at once. If the marker is wrong about that, the merge keeps both texts.
+    if (!readMarker().texts.includes(key)) this.#isOpening.value = false;
+    return this.load(work);
   }
 
   /** Loads the saved history once. Unlike `open`, it doesn't follow other tabs' edits. */
   async load(work: DraftStorage): Promise<void> {
+    this.#work = work;
     const revisions = await work.history(this.#source.key);
     batch(() => {
-      this.#work.value = work;
-      this.#merge(revisions);
-      const saved = this.#source.isShared ? this.savedText : undefined;
-      for (const change of this.#pendingChanges.splice(0))
-        if (saved === undefined) this.#save(change);
-        else this.write(withChangedFiles(saved, this.#source.original, change.text), change.reason);
+      this.#merge(revisions, true);
+      this.#isOpening.value = false;
     });
   }
 
+  #receive(revision: Revision): void {
+    const isEdit = Object.values(revision.edits ?? {}).some(({ at }) => at >= revision.began);
+    // Don't answer a merge with a merge, or two tabs that know different revisions could go on forever.
+    batch(() => this.#merge([revision], isEdit && !this.#isOpening.peek()));
+  }
+
   /**
-   * Shows a text and saves it. Edits to a workshop participant's submission are shown but not saved.
+   * Shows a text and saves it, unless the draft is still opening. Edits to a workshop participant's submission
+   * are shown but not saved.
    * @param from the origin of the text's new parts
    */
   write(text: string, reason: RevisionReason, from: Origin = OWN): void {
+    if (this.#isOpening.peek()) return;
     const before = this.#origin.peek();
     if (before.kind === 'submission' || (this.isTryingLink && reason !== 'link'))
       return this.show(text, before);
@@ -186,7 +192,9 @@ export class Draft {
     const why = before.kind === 'link' && reason === 'typed' ? 'link' : reason;
     batch(() => {
       this.#showFiles(text, strictestOrigin(before, from));
-      this.#save({ text, reason: why, ...marksOf(this.#origin.peek()) });
+      const revision = this.#revise(text, why, this.#origin.peek(), this.#isRevisionEnded);
+      this.#save(withEdits(revision, this.#edits, this.savedText ?? this.#source.original));
+      this.#isRevisionEnded = false;
     });
   }
 
@@ -243,17 +251,9 @@ export class Draft {
     });
   }
 
-  #save(change: Change): void {
-    const work = this.#work.peek();
-    if (!work) {
-      this.#pendingChanges.push(change);
-      return;
-    }
-    const newest = this.#history.peek().at(-1);
-    const { key: cell, original, isShared } = this.#source;
-    const revision = revise(newest, { ...change, cell, tab: work.tab }, Date.now(), this.#isRevisionEnded);
-    this.#saveRevision(isShared ? withEditTimes(revision, newest, original) : revision);
-    this.#isRevisionEnded = false;
+  #revise(text: string, reason: RevisionReason, origin: Origin, isNewestEnded: boolean): Revision {
+    const change = { cell: this.#source.key, tab: this.#work?.tab ?? '', text, reason, ...marksOf(origin) };
+    return revise(this.#history.peek().at(-1), change, Date.now(), isNewestEnded);
   }
 
   #saveThatItRan(): void {
@@ -261,44 +261,45 @@ export class Draft {
     const newest = this.#history.peek().at(-1);
     const hasRun = origin.kind === 'outside' && !origin.waitsForRun;
     if (hasRun && newest?.text === this.#text.peek() && newest.waitsForRun)
-      this.#saveRevision({ ...newest, ...marksOf(origin), at: newest.at + 1 });
+      this.#save({ ...newest, ...marksOf(origin), at: newest.at + 1 });
   }
 
-  #saveRevision(revision: Revision): void {
-    const work = this.#work.peek();
+  #save(revision: Revision): void {
     this.#history.value = mergeHistories(this.#history.peek(), [revision]);
-    // All drafts report the same place, because a write that succeeds also saves the earlier revisions.
-    void work?.saveRevision(revision).then(() => reportWrite('database', work.saveError && revision.text));
+    this.#edits = revision.edits ?? this.#edits;
+    void this.#work?.saveRevision(revision);
   }
 
-  #addToHistory(revisions: readonly Revision[]): void {
-    if (revisions.length === 0) return;
+  /** Adds revisions from the database or from another tab, and shows the merged files. */
+  #merge(revisions: readonly Revision[], savesResult: boolean): void {
+    const before = this.#history.peek().at(-1);
     this.#history.value = mergeHistories(this.#history.peek(), revisions);
     for (const revision of revisions) this.#origins.remember(revision.text, savedOrigin(revision));
-  }
-
-  /** Saves a revision with both tabs' edits, if one tab has saved without knowing the other's. */
-  #saveCombinedEdits(): void {
-    const [history, work] = [this.#history.peek(), this.#work.peek()];
-    const combined = combineEdits(history);
-    if (!combined || !work) return;
-    this.#origins.remember(this.#text.peek(), this.#origin.peek());
-    const marks = marksOf(this.#origins.of(combined.text, FROM_OUTSIDE));
-    const change = { ...combined, ...marks, cell: this.#source.key, tab: work.tab, reason: 'typed' } as const;
-    this.#saveRevision(revise(history.at(-1), change, Date.now(), true));
-  }
-
-  /** Adds revisions from the database or from another tab, and shows the newest. */
-  #merge(revisions: readonly Revision[]): void {
-    const before = this.#history.peek().at(-1);
-    this.#addToHistory(revisions);
-    this.#saveCombinedEdits();
+    const { text, edits, setAside } = mergeFiles(this.#history.peek());
+    this.#edits = edits;
+    if (text !== undefined) {
+      this.#origins.remember(this.#text.peek(), this.#origin.peek());
+      const merged = { ...this.#revise(text, 'typed', this.#origins.of(text, FROM_OUTSIDE), true), edits };
+      if (savesResult) this.#save(merged);
+      else this.#history.value = [...this.#history.peek(), merged];
+    }
     const newest = this.#history.peek().at(-1);
-    if (!newest || (before && compareRevisions(newest, before) <= 0)) return;
-    if (isForeign(this.#origin.peek()) || this.#pendingChanges.length > 0) return;
-    this.showSaved();
-    if (this.#source.isShared) return;
-    if (before && before.tab === this.#work.peek()?.tab && before.text !== newest.text)
-      this.#conflict.value = { ours: before, theirs: newest };
+    const isNew = newest && (!before || compareRevisions(newest, before) > 0);
+    if (isNew && !isForeign(this.#origin.peek())) this.showSaved();
+    this.#report(setAside);
+  }
+
+  /** Lists each version once: if this tab wrote it, or if the reader hasn't edited its file since. */
+  #report(setAside: readonly FileVersion[]): void {
+    const { key, original } = this.#source;
+    const known = [original, this.savedText ?? original].map((text) => filesByName(key, text));
+    const conflicts = setAside.filter(
+      ({ name, at, tab, content }) =>
+        !this.#reported.has(`${name} ${at}`) &&
+        (tab === this.#work?.tab || at > (this.#edits[name]?.at ?? 0)) &&
+        known.every((files) => files[name] !== content),
+    );
+    for (const { name, at } of conflicts) this.#reported.add(`${name} ${at}`);
+    if (conflicts.length > 0) this.#conflicts.value = conflicts;
   }
 }

@@ -28,20 +28,15 @@ export function strictestOrigin(...origins: readonly Origin[]): Origin {
 /** How much of a YAML file is hashed. A whole pasted cluster would be too slow to hash on every keystroke. */
 const YAML_CHARS_MAX = 10_000;
 
-const filesOf = (text: string): [name: string, content: string][] => Object.entries(filesByName(text));
-
 export class FileOrigins {
   readonly #bookFiles: readonly string[];
-  readonly #filesOf: typeof filesOf;
+  readonly #key: string;
   readonly #byFile = new Map<string, Origin>();
 
-  /**
-   * @param bookTexts the book's texts, whose files are always trusted
-   * @param isOneFile treats each text as a single file, even if a line looks like a file separator
-   */
-  constructor(bookTexts: readonly string[], isOneFile: boolean) {
-    this.#filesOf = isOneFile ? (text) => [['', text]] : filesOf;
-    this.#bookFiles = bookTexts.flatMap(this.#filesOf).map(([, content]) => content);
+  /** @param bookTexts the book's texts, whose files are always trusted */
+  constructor(key: string, bookTexts: readonly string[]) {
+    this.#key = key;
+    this.#bookFiles = bookTexts.flatMap((text) => Object.values(filesByName(key, text)));
   }
 
   /** Records the origin of each file in `text`. A known file never loses a permission. */
@@ -62,7 +57,7 @@ export class FileOrigins {
   }
 
   #keysOf(text: string): string[] {
-    return this.#filesOf(text)
+    return Object.entries(filesByName(this.#key, text))
       .filter(([, content]) => !this.#bookFiles.includes(content))
       .map(
         ([name, content]) =>

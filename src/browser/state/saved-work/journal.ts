@@ -9,10 +9,9 @@ import { type OldRevision, type Revision, revisionKeyOf } from './revision.ts';
 
 const PREFIX = 'one-pod.unsaved.';
 
-export function addToJournal(revision: Revision): void {
-  // If localStorage is full or blocked, the write to the database may still succeed.
+/** Returns false if localStorage is full or blocked. The write to the database may still succeed. */
+export const addToJournal = (revision: Revision): boolean =>
   storedItem('localStorage', PREFIX + revisionKeyOf(revision)).write(JSON.stringify(revision));
-}
 
 /** Removes the entries for revisions that are now in the database, unless an entry is newer. */
 export function removeFromJournal(revisions: readonly OldRevision[]): void {

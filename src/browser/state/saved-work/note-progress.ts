@@ -34,9 +34,9 @@ export function noteWarmUp(step: number): void {
 }
 
 function writeToDatabase(write: (work: PageWork) => Promise<void>): void {
-  // Ignore a failed import, since leaving the page can cancel it.
+  // Ignore a failed import, because the next page copies the marker's progress to the database.
   void import('./page-work.ts').then(
-    ({ pageWork }) => pageWork().then(write),
+    ({ pageWork }) => write(pageWork()),
     () => {},
   );
 }

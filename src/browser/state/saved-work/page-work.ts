@@ -3,16 +3,18 @@
  * (marker.ts) in sync.
  */
 
-import { reportWrite } from '../../base/dom/unsaved-edits.ts';
+import type { ReadonlySignal } from '@preact/signals';
 import { readMarker } from './marker.ts';
 import { rememberPort } from './other-port.ts';
 import { requestPersistentStorage } from './persistence.ts';
 import { saveUsedSolutions, updateMarker } from './progress.ts';
 import type { Revision } from './revision.ts';
-import { type SavedRun, type SolvedExercise, VERSION } from './schema.ts';
+import { type SolvedExercise, VERSION } from './schema.ts';
 import { Work, type WorkContents } from './work.ts';
 
-type TabMessage = { readonly type: 'revision'; readonly revision: Revision } | { readonly type: 'replaced' };
+type TabMessage =
+  | { readonly type: 'revision'; readonly revision: Revision }
+  | { readonly type: 'replaced'; readonly isDeleted?: boolean };
 
 export class PageWork {
   /** Identifies this tab in the revisions that it writes. */
@@ -27,14 +29,14 @@ export class PageWork {
     this.#channel.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => {
       for (const listener of this.#listeners) listener(data);
     });
-    void work.lateOpening?.then(() => {
-      if (!work.saveError) reportWrite('database', undefined);
-      for (const listener of this.#listeners) listener({ type: 'replaced' });
+    work.isLate.subscribe((isLate) => {
+      if (!isLate) for (const listener of this.#listeners) listener({ type: 'replaced' });
     });
   }
 
-  get lateOpening(): Promise<void> | undefined {
-    return this.#work.lateOpening;
+  /** Whether the page is going on with the journal, because the database hasn't answered in time. */
+  get isLate(): ReadonlySignal<boolean> {
+    return this.#work.isLate;
   }
 
   get saveError(): string | undefined {
@@ -97,14 +99,6 @@ export class PageWork {
     ]);
   }
 
-  saveRun(run: SavedRun): Promise<void> {
-    return this.#work.saveRun(run);
-  }
-
-  lastRun(cell: string): Promise<SavedRun | undefined> {
-    return this.#work.lastRun(cell);
-  }
-
   async merge(more: WorkContents): Promise<void> {
     await this.#work.merge(more);
     void requestPersistentStorage();
@@ -115,7 +109,7 @@ export class PageWork {
     saveUsedSolutions([]);
     updateMarker({ texts: [], solved: {}, read: [] });
     await this.#work.deleteAll();
-    await this.#notifyReplaced();
+    await this.#notifyReplaced(true);
   }
 
   /** Listens to what other tabs write. Returns a function that stops listening. */
@@ -124,7 +118,7 @@ export class PageWork {
     return () => this.#listeners.delete(listener);
   }
 
-  async #notifyReplaced(): Promise<void> {
+  async #notifyReplaced(isDeleted = false): Promise<void> {
     const { revisions, solved, read } = await this.contents();
     updateMarker({
       ...readMarker(),
@@ -132,19 +126,19 @@ export class PageWork {
       solved: Object.fromEntries(solved.map(({ cell, step }) => [cell, step])),
       read: [...read].sort((a, b) => a.at - b.at).map(({ step }) => step),
     });
-    this.#channel.postMessage({ type: 'replaced' } satisfies TabMessage);
+    this.#channel.postMessage({ type: 'replaced', isDeleted } satisfies TabMessage);
   }
 }
 
 declare global {
   interface Document {
-    work?: Promise<PageWork>;
+    work?: PageWork;
   }
 }
 
 /** Returns the page's single `PageWork`. The first call opens the database. */
-export function pageWork(): Promise<PageWork> {
-  document.work ??= Work.open().then((work) => new PageWork(work));
+export function pageWork(): PageWork {
+  document.work ??= new PageWork(new Work());
   return document.work;
 }
 

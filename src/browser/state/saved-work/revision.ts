@@ -24,9 +24,21 @@ export interface Revision extends OriginMarks {
   readonly tab: string;
   readonly reason: RevisionReason;
   readonly text: string;
-  /** In a shared draft, when each edited file last changed. A revision without this replaces all files. */
+  /** The last edit of each file that the reader has changed. A revision without this replaces all files. */
+  readonly edits?: FileEdits;
+  /** What the chapters' older revisions have instead of `edits`: only the time of each edit. */
   readonly editedAt?: Readonly<Record<string, number>>;
 }
+
+/** One browser tab's change to one of a card's files. */
+export interface FileEdit {
+  readonly at: number;
+  readonly tab: string;
+  /** What the file held before this tab changed it: the time of another edit, or else a hash of its content. */
+  readonly replaces: number | string;
+}
+
+export type FileEdits = Readonly<Record<string, FileEdit>>;
 
 /** A revision from a work file, the journal or a database below version 5, which may lack its marks. */
 export type OldRevision = Omit<Revision, 'waitsForRun'> & Partial<OriginMarks>;

@@ -12,8 +12,9 @@ const FORMAT = 'one-pod work';
 const VERSION = 2;
 
 export function writeWorkFile({ revisions: all, solved, read, images = [] }: WorkInFile): string {
-  // Omit the fields about trust, because all imported code is untrusted anyway. Only tabs need `editedAt`.
-  const revisions = all.map(({ isFromOutside, waitsForRun, editedAt, ...revision }) => revision);
+  // Omit the fields about trust, because all imported code is untrusted anyway. An import works out
+  // `edits` by itself.
+  const revisions = all.map(({ isFromOutside, waitsForRun, edits, editedAt, ...revision }) => revision);
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read, ...(images.length > 0 && { images }) }, null, 1)}\n`;
 }
 

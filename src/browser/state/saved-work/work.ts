@@ -1,24 +1,21 @@
 /**
  * Stores a reader's work in IndexedDB: each cell's history, solved exercises and read steps. If the browser
  * can't save, as in a private window or on a full disk, the work stays in memory and `saveError` is set.
+ * A revision goes to the journal at once, so it can be saved before the database has opened.
  */
+
+import { type ReadonlySignal, signal } from '@preact/signals';
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
+import { reportWrite } from '../../base/dom/unsaved-edits.ts';
 import { addToJournal, readJournal, removeFromJournal } from './journal.ts';
-import { deleteRuns, loadRun, saveRun } from './last-runs.ts';
+import { deleteRuns } from './last-runs.ts';
 import { readMarker, writeMarker } from './marker.ts';
 import { MIRROR_TAB, revisionsFrom } from './migration/leftovers.ts';
 import { readMirrors, removeMirrors } from './migration/mirrors.ts';
 import { readWithoutUpgrade, upgrade } from './migration/upgrade.ts';
 import { mergeHistories, type Revision, revisionKeyOf } from './revision.ts';
 import { runAndCommit } from './run-and-commit.ts';
-import {
-  DATABASE,
-  type ReadStep,
-  type SavedRun,
-  type SolvedExercise,
-  VERSION,
-  type WorkSchema,
-} from './schema.ts';
+import { DATABASE, type ReadStep, type SolvedExercise, VERSION, type WorkSchema } from './schema.ts';
 
 /** All of a reader's work, as it's exported and imported. */
 export interface WorkContents {
@@ -32,14 +29,16 @@ const WAIT_MS = 5000;
 export const WAITING_MESSAGE =
   'Your saved work hasn’t opened yet. Close the book’s other tabs, and it will appear.';
 const NOT_UPGRADED_MESSAGE =
-  'Couldn’t update your saved work for this version of the book. Free up some space, and reload this page.';
-const OUTDATED_MESSAGE = 'A newer version of the book has opened your work. Reload this page.';
+  'Couldn’t update your saved work for this version of the book. Free up some space, and the next page will try again.';
+const OUTDATED_MESSAGE = 'A newer version of the book has opened your work, so this page can’t save to it.';
+const CLOSED_MESSAGE = 'The browser closed its storage, so your changes aren’t being saved.';
 
 export class Work {
-  /** A message for the reader about why their work isn't being saved, or undefined if saving works. */
-  saveError: string | undefined;
-  /** Set while the page goes on without the database. Resolves when the database has opened after all. */
-  lateOpening: Promise<void> | undefined;
+  readonly #isLate = signal(false);
+  /** Whether the page is going on with the journal, because the database hasn't answered in time. */
+  readonly isLate: ReadonlySignal<boolean> = this.#isLate;
+  readonly #opened: Promise<void>;
+  #error: string | undefined;
   #database: IDBPDatabase<WorkSchema> | undefined;
   /** Changes that haven't been written to the database yet. */
   readonly #unsaved = new Map<string, Revision>();
@@ -50,22 +49,30 @@ export class Work {
   #saving: Promise<void> | undefined;
   #writing: Promise<void> = Promise.resolve();
 
-  static async open(): Promise<Work> {
-    const work = new Work();
-    const connected = work.#connect();
-    const isLate = await new Promise<boolean>((resolve) => {
-      const timer = setTimeout(resolve, WAIT_MS, true);
-      void connected.then(() => resolve(false)).then(() => clearTimeout(timer));
-    });
-    if (isLate && !work.#database) work.saveError ??= WAITING_MESSAGE;
-    await work.#importLeftovers();
-    if (isLate)
-      work.lateOpening = connected.then(async () => {
-        await work.#importLeftovers();
-        await work.save();
-        work.lateOpening = undefined;
+  constructor() {
+    this.#opened = this.#connect().then(() => this.#importLeftovers());
+  }
+
+  /** A message for the reader about why their work isn't being saved, or undefined if saving works. */
+  get saveError(): string | undefined {
+    return this.#isLate.peek() ? WAITING_MESSAGE : this.#error;
+  }
+
+  /** Runs a task once the database has opened. If it's late, this resolves to undefined, and the task goes on. */
+  #inTime<T>(task: () => Promise<T>): Promise<T | undefined> {
+    const result = this.#opened.then(task);
+    return new Promise((resolve) => {
+      if (this.#isLate.peek()) return resolve(undefined);
+      const timer = setTimeout(() => {
+        this.#isLate.value = true;
+        resolve(undefined);
+      }, WAIT_MS);
+      void result.then((value) => {
+        clearTimeout(timer);
+        this.#isLate.value = false;
+        resolve(value);
       });
-    return work;
+    });
   }
 
   async #connect(): Promise<void> {
@@ -80,14 +87,13 @@ export class Work {
         },
         // Another tab wants to upgrade or delete the database, and waits until this one has closed it.
         blocking: (_current, wanted) =>
-          this.#handleLostDatabase(wanted === null ? undefined : OUTDATED_MESSAGE),
-        terminated: () => this.#handleLostDatabase(),
+          this.#handleLostDatabase(wanted === null ? CLOSED_MESSAGE : OUTDATED_MESSAGE),
+        terminated: () => this.#handleLostDatabase(CLOSED_MESSAGE),
       });
-      this.saveError = undefined;
       const finishUpgrade = await upgraded;
-      for (const revision of (await finishUpgrade?.()) ?? []) await this.saveRevision(revision);
+      this.#addUnsaved((await finishUpgrade?.()) ?? []);
     } catch (error) {
-      this.saveError = upgraded ? NOT_UPGRADED_MESSAGE : describeStorageError(error);
+      this.#error = upgraded ? NOT_UPGRADED_MESSAGE : describeStorageError(error);
       if (upgraded) this.#addUnsaved(await readWithoutUpgrade());
     }
   }
@@ -95,9 +101,9 @@ export class Work {
   /** Imports the texts in localStorage. They stay there until a write to the database has committed. */
   async #importLeftovers(): Promise<void> {
     const [journal, mirrors] = [readJournal(), readMirrors()];
-    if (journal.length + mirrors.length === 0) return;
-    const { revisions: stored } = await this.contents();
-    const revisions = revisionsFrom({ journal, mirrors }, stored, this.saveError === undefined);
+    if (journal.length + mirrors.length === 0) return this.#queueWrite();
+    const stored = mergeHistories((await this.#readAll())?.revisions ?? [], [...this.#unsaved.values()]);
+    const revisions = revisionsFrom({ journal, mirrors }, stored, this.#error === undefined);
     this.#addUnsaved(revisions);
     // If the write fails, the journal tells the next page that a mirror's text is older than later edits.
     for (const revision of revisions) if (revision.tab === MIRROR_TAB) addToJournal(revision);
@@ -108,7 +114,7 @@ export class Work {
       const texts = new Set([...marker.texts, ...[...stored, ...revisions].map(({ cell }) => cell)]);
       writeMarker({ ...marker, texts: [...texts] });
     };
-    await this.save();
+    await this.#queueWrite();
   }
 
   #addUnsaved(revisions: readonly Revision[]): void {
@@ -116,22 +122,34 @@ export class Work {
       this.#unsaved.set(revisionKeyOf(revision), revision);
   }
 
-  /** Returns this cell's revisions, oldest first. */
-  async history(cell: string): Promise<Revision[]> {
-    const stored = await this.#load([], (database) =>
-      runAndCommit(database.transaction('texts'), ({ store }) =>
-        store.getAll(IDBKeyRange.bound([cell], [cell, []])),
-      ),
-    );
-    const unsaved = [...this.#unsaved.values()].filter((revision) => revision.cell === cell);
-    return mergeHistories(stored, unsaved);
+  /** The revisions that the database lacks, or may lack. */
+  get #pendingRevisions(): Revision[] {
+    const journal = this.#isLate.peek() ? readJournal() : [];
+    return [...revisionsFrom({ journal, mirrors: [] }, [], false), ...this.#unsaved.values()];
   }
 
-  /** Saves a revision. Never rejects: if the write fails, the revision stays in memory. */
-  saveRevision(revision: Revision): Promise<void> {
+  /** Returns this cell's revisions, oldest first. */
+  async history(cell: string): Promise<Revision[]> {
+    const stored = await this.#inTime(() =>
+      this.#read((database) =>
+        runAndCommit(database.transaction('texts'), ({ store }) =>
+          store.getAll(IDBKeyRange.bound([cell], [cell, []])),
+        ),
+      ),
+    );
+    return mergeHistories(
+      stored ?? [],
+      this.#pendingRevisions.filter((revision) => revision.cell === cell),
+    );
+  }
+
+  /** Saves a revision. Never rejects: if the write fails, the revision stays in memory, and the page warns. */
+  async saveRevision(revision: Revision): Promise<void> {
     this.#unsaved.set(revisionKeyOf(revision), revision);
-    addToJournal(revision);
-    return this.save();
+    // Until the database has the revision, only the journal keeps it from being lost.
+    if (!addToJournal(revision)) reportWrite('database', revision.text);
+    await this.save();
+    if (this.#error) reportWrite('database', revision.text);
   }
 
   markSolved(solved: SolvedExercise): Promise<void> {
@@ -144,26 +162,21 @@ export class Work {
     return this.save();
   }
 
-  /** Saves a program's last run. Errors are ignored, because the run can be repeated. */
-  async saveRun(run: SavedRun): Promise<void> {
-    await saveRun(run);
-  }
-
-  lastRun(cell: string): Promise<SavedRun | undefined> {
-    return loadRun(cell);
-  }
-
   async contents(): Promise<WorkContents> {
-    const stored = await this.#load({ revisions: [], solved: [], read: [] }, async (database) => ({
+    const stored = await this.#inTime(() => this.#readAll());
+    return mergeContents(stored ?? { revisions: [], solved: [], read: [] }, {
+      revisions: this.#pendingRevisions,
+      solved: [...this.#unsavedSolved.values()],
+      read: [...this.#unsavedRead.values()],
+    });
+  }
+
+  #readAll(): Promise<WorkContents | undefined> {
+    return this.#read(async (database) => ({
       revisions: await runAndCommit(database.transaction('texts'), ({ store }) => store.getAll()),
       solved: await runAndCommit(database.transaction('solved'), ({ store }) => store.getAll()),
       read: await runAndCommit(database.transaction('read'), ({ store }) => store.getAll()),
     }));
-    return mergeContents(stored, {
-      revisions: [...this.#unsaved.values()],
-      solved: [...this.#unsavedSolved.values()],
-      read: [...this.#unsavedRead.values()],
-    });
   }
 
   /** Merges `more` into the saved work. */
@@ -176,12 +189,12 @@ export class Work {
   }
 
   async deleteAll(): Promise<void> {
-    await this.#saving;
+    await this.save();
     this.#removeLeftovers = undefined;
     this.#unsaved.clear();
     this.#unsavedSolved.clear();
     this.#unsavedRead.clear();
-    await this.#write((revisions, solved, read) => [revisions.clear(), solved.clear(), read.clear()]);
+    await this.#inTime(() => this.#write((...stores) => stores.map((store) => store.clear())));
     removeFromJournal(readJournal());
     removeMirrors();
     await deleteRuns();
@@ -192,27 +205,27 @@ export class Work {
     this.#database = undefined;
   }
 
-  #handleLostDatabase(
-    message = 'The browser closed its storage, so your changes aren’t being saved. Reload this page.',
-  ): void {
+  #handleLostDatabase(message: string): void {
     this.close();
-    this.saveError = message;
+    this.#error = message;
   }
 
-  async #load<T>(fallback: T, read: (database: IDBPDatabase<WorkSchema>) => Promise<T>): Promise<T> {
-    if (!this.#database) return fallback;
+  async #read<T>(read: (database: IDBPDatabase<WorkSchema>) => Promise<T>): Promise<T | undefined> {
     try {
-      return await read(this.#database);
+      return this.#database && (await read(this.#database));
     } catch (error) {
-      this.saveError = describeStorageError(error);
-      return fallback;
+      this.#error = describeStorageError(error);
+      return undefined;
     }
   }
 
-  /**
-   * Queues a write of all unsaved changes. Calls in the same tick share one write, and writes never overlap.
-   */
+  /** Resolves when all earlier changes are written, or `saveError` says why not. */
   save(): Promise<void> {
+    return this.#inTime(() => this.#queueWrite());
+  }
+
+  /** Queues a write of all unsaved changes. Calls in the same tick share one write, and writes never overlap. */
+  #queueWrite(): Promise<void> {
     this.#saving ??= Promise.resolve().then(async () => {
       this.#saving = undefined;
       this.#writing = this.#writing.then(() => this.#saveNow());
@@ -226,6 +239,7 @@ export class Work {
     const solved = [...this.#unsavedSolved];
     const read = [...this.#unsavedRead];
     const removeLeftovers = this.#removeLeftovers;
+    if (revisions.length + solved.length + read.length === 0 && !removeLeftovers) return;
     const isWritten = await this.#write((revisionStore, solvedStore, readStore) => [
       ...revisions.map(([, revision]) => revisionStore.put(revision)),
       ...solved.map(([, one]) => solvedStore.put(one)),
@@ -240,6 +254,7 @@ export class Work {
     for (const [key, one] of solved)
       if (this.#unsavedSolved.get(key) === one) this.#unsavedSolved.delete(key);
     for (const [key, one] of read) if (this.#unsavedRead.get(key) === one) this.#unsavedRead.delete(key);
+    if (this.#unsaved.size === 0) reportWrite('database', undefined);
   }
 
   /** Runs `write` in one transaction over all three stores, and returns whether it succeeded. */
@@ -262,10 +277,10 @@ export class Work {
           ),
         ),
       );
-      this.saveError = undefined;
+      this.#error = undefined;
       return true;
     } catch (error) {
-      this.saveError = describeStorageError(error);
+      this.#error = describeStorageError(error);
       return false;
     }
   }

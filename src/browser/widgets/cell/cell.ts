@@ -7,14 +7,16 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
+import { load } from '../../base/loading/load.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Ticket } from '../../state/run/run-service.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
 import type { Origin } from '../../state/saved-work/origin.ts';
-import type { PageWork } from '../../state/saved-work/page-work.ts';
+import { pageWork } from '../../state/saved-work/page-work.ts';
 import type { RevisionReason } from '../../state/saved-work/revision.ts';
 import type { EditorProblem, LineSpan } from '../editor/editor.ts';
+import { watchDraft } from './draft-notices.ts';
 import { Editors } from './editors.ts';
 import { Extensions } from './extensions.ts';
 import { loadScanner } from './load-scanner.ts';
@@ -64,9 +66,7 @@ export class Cell {
       [],
   );
   readonly #onEdit: CellOptions['onEdit'];
-  /** The part that the notice `load` is about. */
-  #missingPart: string | undefined;
-  #savedWorkPromise: Promise<PageWork | undefined> | undefined;
+  #opened: Promise<void> | undefined;
 
   constructor(
     source: CellSource,
@@ -91,6 +91,11 @@ export class Cell {
     // Close the Node.js notice for code that may not use the network. Its buttons would run that code in a
     // WebContainer.
     this.origin.subscribe(({ mayUseNetwork }) => mayUseNetwork || this.notices.show('node', undefined));
+    void this.draft.open(pageWork());
+    watchDraft(this);
+    // The tabs depend on which files an edited program uses.
+    const needsScanner = computed(() => !!source.filesInUse?.length && this.text.value !== source.original);
+    needsScanner.subscribe((isNeeded) => isNeeded && void load('the editor', loadScanner));
   }
 
   /** The locations in the code where the picture's controls write their values. */
@@ -119,39 +124,40 @@ export class Cell {
     );
   }
 
-  run(options: RunOptions = {}): Promise<void> {
-    return this.runs.start(options);
+  async run(options: RunOptions = {}): Promise<void> {
+    if (this.draft.isOpening.peek()) await this.whenOpen();
+    await this.runs.start(options);
   }
 
-  /** Applies a typed edit to the open file immediately, even if the saved draft hasn't loaded yet. */
+  /** Resolves when the reader's saved work has loaded, or the page has gone on without the database. */
+  whenOpen(): Promise<void> {
+    this.#opened ??= this.draft.open(pageWork()).then(() => this.extensions.get('readWork')?.(pageWork()));
+    return this.#opened;
+  }
+
   applyTypedText(content: string): void {
     const text = withFile(this.text.peek(), this.tabs.open.peek(), content);
-    this.#edit(this.extensions.get('amendEdit')?.(text) ?? text, 'typed');
+    this.write(this.extensions.get('amendEdit')?.(text) ?? text, 'typed');
     this.runs.followsPress = false;
     if (this.tabs.isRuleOpen) this.playback.revealCalls();
-    void this.loadSavedDraft();
-  }
-
-  /**
-   * Replaces the text, saves it, and schedules a debounced run. `from` is the origin of the added code, such
-   * as a link.
-   */
-  async write(text: string, reason: RevisionReason, from?: Origin): Promise<void> {
-    if (!this.draft.isOpen) await this.loadSavedDraft();
-    this.#edit(text, reason, from);
   }
 
   /**
    * Like `write`, for a change that the reader didn't type. If the open file is unaffected, switches to a
    * file that changed.
    */
-  async change(text: string, reason: RevisionReason, from?: Origin): Promise<void> {
+  change(text: string, reason: RevisionReason, from?: Origin): void {
     const before = this.text.peek();
     this.tabs.pickChanged(this.extensions.get('controls')?.withQuietSettings(before, text) ?? before, text);
-    await this.write(text, reason, from);
+    this.write(text, reason, from);
   }
 
-  #edit(text: string, reason: RevisionReason, from?: Origin): void {
+  /**
+   * Replaces the text, saves it, and schedules a debounced run. A card that's still opening takes no edit.
+   * @param from the origin of the added code, such as a link
+   */
+  write(text: string, reason: RevisionReason, from?: Origin): void {
+    if (this.draft.isOpening.peek()) return;
     if (reason !== 'typed') this.tabs.pickRuleIfNewlyUsed(text);
     const before = this.text.peek();
     this.draft.write(text, reason, from);
@@ -159,26 +165,6 @@ export class Cell {
     this.runs.followsPress = true;
     this.runs.rerunAfterPause();
     this.#onEdit?.(this, before);
-  }
-
-  /**
-   * Loads the reader's saved draft, and autosaves their edits from then on. Returns the page's saved work, or
-   * undefined if loading failed.
-   */
-  async loadSavedDraft(): Promise<PageWork | undefined> {
-    this.#savedWorkPromise ??= this.load('your saved program', async () => {
-      const [{ openDraft }] = await Promise.all([
-        import('./open-draft.ts'),
-        // The tabs depend on which files the draft uses. Saving has to work without the scanner, though.
-        this.source.filesInUse?.length && loadScanner().catch(console.warn),
-      ]);
-      const work = await openDraft(this.draft, this.source, this.notices);
-      await this.extensions.get('readWork')?.(work);
-      return work;
-    });
-    const work = await this.#savedWorkPromise;
-    if (!work) this.#savedWorkPromise = undefined;
-    return work;
   }
 
   showStatusText(words: string, tone: CardStatus['tone']): void {
@@ -202,35 +188,5 @@ export class Cell {
     // Discard the editors, so that Undo can't bring back the previous text.
     this.editors.close();
     this.playback.setCalls([]);
-  }
-
-  /** Lazy-loads a module. On failure, shows "Couldn't load <what>" on the card and returns undefined. */
-  async load<Part>(what: string, load: () => Promise<Part>): Promise<Part | undefined> {
-    try {
-      const part = await load();
-      if (what === this.#missingPart) this.notices.show('load', undefined);
-      return part;
-    } catch (error) {
-      console.warn(error);
-      this.#missingPart = what;
-      const advice =
-        globalThis.location?.protocol === 'file:'
-          ? 'It needs a server. Run node serve.mjs in the workshop pack.'
-          : 'Check your connection and reload.';
-      const words = `Couldn't load ${what}. ${advice}`;
-      this.notices.show('load', { tone: 'warning', message: words });
-      if (this.#status.peek()?.tone === 'running') this.showStatusText("Couldn't load", 'failed');
-      return undefined;
-    }
-  }
-
-  /** Like `load`, for a part that the reader hasn't asked for, and so can't ask for again. Waits until it loads. */
-  loadWhenOnline<Part>(what: string, load: () => Promise<Part>): Promise<Part> {
-    return this.store.service.download(async () => (await this.load(what, load)) ?? Promise.reject());
-  }
-
-  /** Like `loadSavedDraft`, but waits until the draft loads. */
-  waitForSavedDraft(): Promise<PageWork> {
-    return this.store.service.download(async () => (await this.loadSavedDraft()) ?? Promise.reject());
   }
 }

@@ -3,6 +3,7 @@
 import { Fragment, type VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { fileIn, isYaml, splitFiles } from '../../../runtime/card-text.ts';
+import { load } from '../../base/loading/load.ts';
 import type { DiffOptions } from '../editor/editor.ts';
 import { editorKind, loadDiff } from '../editor/load-editor.ts';
 import type { Cell } from './cell.ts';
@@ -24,7 +25,7 @@ export function Diff({ cell, original, modified, label }: Props): VNode {
       texts.original !== texts.modified && (
         <Fragment key={file}>
           {names.length > 0 && <code>{fileNameOf(file)}</code>}
-          <FileDiff cell={cell} file={file} label={label} {...texts} />
+          <FileDiff file={file} label={label} {...texts} />
         </Fragment>
       )
     );
@@ -32,12 +33,12 @@ export function Diff({ cell, original, modified, label }: Props): VNode {
   return <>{views}</>;
 }
 
-function FileDiff({ cell, ...options }: Props & { readonly file: string }): VNode {
+function FileDiff(options: Omit<DiffOptions, 'parent'> & { readonly file: string }): VNode {
   const parent = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const view = cell
-      .load('the comparison', () => loadDiff(editorKind({ yaml: isYaml(options.file) })))
-      .then((module) => parent.current && module?.createDiff({ parent: parent.current, ...options }));
+    const view = load('the comparison', () => loadDiff(editorKind({ yaml: isYaml(options.file) }))).then(
+      (module) => parent.current && module.createDiff({ parent: parent.current, ...options }),
+    );
     return () => void view.then((drawn) => drawn?.dispose());
   }, []);
   return <div ref={parent} class="diff" />;

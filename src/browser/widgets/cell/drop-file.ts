@@ -15,7 +15,7 @@ export async function showDropped(cell: Cell, text: string, tab: string): Promis
   cell.tabs.pick(fileNameOf(tab));
   // Treat the file as outside code, without network access, because the reader may not have read it.
   const origin = cell.extensions.get('dropsWaitForRun') ? FROM_OUTSIDE : afterRun(FROM_OUTSIDE);
-  await cell.write(text, 'restored', origin);
+  cell.write(text, 'restored', origin);
   await cell.editors.open();
 }
 
@@ -29,13 +29,13 @@ export async function dropFiles(cell: Cell, tab: string, files: readonly File[])
     const names = files.map(({ name }) => name).filter((name) => !isProjectFile(name));
     if (names.length > 0 && names.every((name) => /\.m?[jt]s$/.test(name))) {
       const code = await Promise.all(files.map(async (file) => [file.name, await readManifestFiles([file])]));
-      await cell.loadSavedDraft();
+      await cell.whenOpen();
       const dropped = withDroppedCode(cell.source, cell.text.peek(), tab, Object.fromEntries(code));
       if (dropped) return await showDropped(cell, dropped.text, dropped.tab);
       return warn('Drop one file at a time, or give each file the name of its tab.');
     }
     if (await cell.extensions.get('takeFiles')?.(files)) return;
-    const [content] = await Promise.all([readManifestFiles(files), cell.loadSavedDraft()]);
+    const [content] = await Promise.all([readManifestFiles(files), cell.whenOpen()]);
     if (!isYaml(tab)) return warn(`${tab} is a program, so only a TypeScript file can replace it.`);
     const text = cell.text.peek();
     await showDropped(

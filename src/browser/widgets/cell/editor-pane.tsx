@@ -2,6 +2,7 @@
  * Puts an editor into a card, and keeps it in step with the cell's text and errors. While another tab is open, the
  * editor is only taken out of the page, so it keeps its undo history and its cursor.
  */
+
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -9,6 +10,7 @@ import { codeIn, type Files, isYaml } from '../../../runtime/card-text.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
 import type { Editor, EditorModule, EditorProblem, FileProblem, LineSpan } from '../editor/editor.ts';
 import type { Extensions } from './extensions.ts';
+import type { Notices } from './notices.tsx';
 import { type CellSource, canOpen, editedPath, fileNameOf, tabsOf } from './source.ts';
 import type { Tabs } from './tabs.ts';
 import { withTypeAdvice } from './type-advice.ts';
@@ -28,6 +30,7 @@ export interface EditedCell {
   readonly text: ReadonlySignal<string>;
   readonly tabs: Tabs;
   readonly extensions: Extensions;
+  readonly notices: Notices;
   readonly editors: {
     readonly current: ReadonlySignal<Editor | undefined>;
     opening: EditorHandoff | undefined;
@@ -39,7 +42,6 @@ export interface EditedCell {
   readonly errors: readonly EditorProblem[];
   applyTypedText(content: string): void;
   run(): Promise<void>;
-  load<Part>(what: string, load: () => Promise<Part>): Promise<Part | undefined>;
 }
 
 /** One tab's editor. */
@@ -65,6 +67,7 @@ export function createPane(cell: EditedCell, createEditor: CreateEditor): Editor
       if (fileEditor?.file !== cell.tabs.file) dispose();
       fileEditor ??= new FileEditor(cell, createEditor, parent);
       fileEditor.show(parent);
+      cell.notices.show('editor', undefined);
       if (scrolledTo) scrollTo(scrolledTo);
       // CodeMirror estimates the height of lines that are out of view, which adds up in a built-in plugin.
       if (scrolledTo && cell.source.opens) fileEditor.editor.revealCursor('center');
@@ -87,7 +90,13 @@ export function createPane(cell: EditedCell, createEditor: CreateEditor): Editor
 async function fallBackToStaticCode(cell: EditedCell, holder: Element | null, error: unknown): Promise<void> {
   const before = cell.editors.opening?.field;
   cell.editors.detach();
-  await cell.load('the editor', () => Promise.reject(error));
+  console.warn(error);
+  cell.notices.show('editor', {
+    tone: 'warning',
+    message: 'Couldn’t start the editor. You can still type here.',
+  });
+  // Preact draws the static code in a microtask.
+  await Promise.resolve();
   const field = holder?.querySelector('textarea');
   field?.focus({ preventScroll: true });
   if (before) field?.setSelectionRange(before.selectionStart, before.selectionEnd, before.selectionDirection);

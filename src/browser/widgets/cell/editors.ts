@@ -1,5 +1,7 @@
 /** Loads a card's editors when they're first needed. Each file gets its own, because YAML and TypeScript may need different ones. */
+
 import { type ReadonlySignal, signal } from '@preact/signals';
+import { load } from '../../base/loading/load.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Editor, FileProblem } from '../editor/editor.ts';
 import type { EditedCell, EditorHandoff, EditorPane } from './editor-pane.tsx';
@@ -13,7 +15,7 @@ interface Host extends EditedCell {
   readonly runs: Runs;
   readonly status: ReadonlySignal<CardStatus | undefined>;
   showStatus(status: CardStatus | undefined): void;
-  loadSavedDraft(): Promise<unknown>;
+  whenOpen(): Promise<void>;
 }
 
 /** Waits until the card has rendered. Preact renders in a microtask, so one task is enough. */
@@ -45,7 +47,7 @@ export class Editors {
     });
   }
 
-  /** Opens and focuses the editor, optionally at a line. Returns undefined if it couldn't be loaded. */
+  /** Opens and focuses the editor, optionally at a line. Returns undefined if it couldn't start. */
   async open(line?: number, column = 1, file = this.#cell.tabs.file): Promise<Editor | undefined> {
     const { tabs } = this.#cell;
     tabs.pick(fileNameOf(file));
@@ -79,12 +81,8 @@ export class Editors {
   async load(): Promise<void> {
     const cell = this.#cell;
     cell.showStatus({ text: 'Loading the editor…', tone: 'running' });
-    const draftLoaded = cell.loadSavedDraft();
     const tab = cell.tabs.open.peek();
-    // Offline, both the draft and the editor fail to load. Wait for the draft, so that the final error names
-    // the editor.
-    const createPane = await cell.load('the editor', () => this.#loadPane().finally(() => draftLoaded));
-    if (!createPane) return;
+    const [createPane] = await Promise.all([load('the editor', () => this.#loadPane()), cell.whenOpen()]);
     await this.mouseReleased;
     if (tab === cell.tabs.open.peek()) {
       this.#panes.get(tab)?.dispose();

@@ -12,8 +12,10 @@ import { hasBrokenYaml, hasErrors } from '../../../explain/questions/half-typed.
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml, namesFile } from '../../../runtime/card-text.ts';
+import { load } from '../../base/loading/load.ts';
 import { downloadError, outcomeOf, wasNotRun } from '../../state/run/outcome.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
+import { saveRun } from '../../state/saved-work/last-runs.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
 import type { CardStatus } from './notices.tsx';
@@ -34,15 +36,9 @@ export const editedResult = signal<EditedResult | undefined>(undefined);
 export const loadEditedResult = async (): Promise<EditedResult> =>
   (editedResult.value ??= await import('./edited-result.ts'));
 
-/** Loads what `showResult` needs to explain this run. If that fails, the explanation follows once it has loaded. */
-export async function prepareResult(cell: Cell, run: PageRun): Promise<void> {
-  if (wasNotRun(run) || !(run.cell?.original || firstError(run))) return;
-  if (await cell.load('the output', loadEditedResult)) return;
-  void cell.loadWhenOnline('the output', loadEditedResult).then(() => {
-    if (cell.runs.result.peek()?.run !== run.id) return;
-    showResult(cell, run, run.trigger === 'button');
-    compareWithBook(cell, run);
-  });
+/** Loads what `showResult` needs to explain this run. */
+export async function prepareResult(run: PageRun): Promise<void> {
+  if (!wasNotRun(run) && (run.cell?.original || firstError(run))) await load('the output', loadEditedResult);
 }
 
 export const loadComparison = () => import('../../../explain/change/change-summary.ts');
@@ -109,11 +105,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const isOwnEdit =
     run.trigger !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
   const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
-  if (isWorthSaving && cell.draft.isOpen)
-    void cell
-      .loadSavedDraft()
-      .then((work) => work?.saveRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs }))
-      .catch(console.warn);
+  if (isWorthSaving) void saveRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs });
 }
 
 export function describeStaleRun(shown: PageRun | undefined): string {
@@ -154,7 +146,7 @@ export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> 
     return command ? [{ file, text, stderr: command.data.stderr }] : [];
   });
   if (refused.length === 0) return;
-  const { locateKubectlErrors } = await import('./refused-file.ts');
+  const { locateKubectlErrors } = await load('the output', () => import('./refused-file.ts'));
   const fileProblems = (await Promise.all(refused.map(locateKubectlErrors))).flat();
   cell.runs.addFacts(run.id, {
     problems: [...warnings, ...fileProblems],
@@ -169,8 +161,8 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
     ({ kind, data }) => kind === 'hook.queried' || (kind === 'response.sent' && data.status >= 400),
   );
   if (!hasRule || !mayNeedAdvice) return;
-  const admissionAdvice = (await import('../../../explain/admission/advice.ts')).adviceForRun(run);
-  cell.runs.addFacts(run.id, { admissionAdvice });
+  const { adviceForRun } = await load('the output', () => import('../../../explain/admission/advice.ts'));
+  cell.runs.addFacts(run.id, { admissionAdvice: adviceForRun(run) });
 }
 
 /**
@@ -184,11 +176,9 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
     return;
   }
   const shownRun = cell.runs.result.peek()?.run;
-  const loaded = await cell.load('the exercise’s checks', () =>
+  const [check, { describeExerciseResult, saveSolved }] = await load('the exercise’s checks', () =>
     Promise.all([checksOf(file), loadEditedResult()]),
   );
-  if (!loaded) return;
-  const [check, { describeExerciseResult, saveSolved }] = loaded;
   const results = check(await fetchAllEvents(cell, run), run.outputs);
   if (cell.runs.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);
@@ -217,9 +207,12 @@ export function compareWithBook(cell: Cell, run: PageRun): void {
   };
   async function compare(): Promise<void> {
     if (!isWanted()) return;
-    const [original, summaries] = await Promise.all([store.compare(), loadComparison().catch(console.warn)]);
+    const [original, summaries] = await Promise.all([
+      store.compare(),
+      load('the comparison', loadComparison),
+    ]);
     if (!isWanted()) return;
-    if (!original || !summaries) {
+    if (!original) {
       if (wasAskedFor) runs.addFacts(run.id, { comparison: 'failed' });
       throw downloadError('the comparison');
     }

@@ -1,5 +1,7 @@
 /** A card's event handlers for dropping, pasting, and remembering each file's scroll position. */
+
 import type { HTMLAttributes } from 'preact';
+import { load } from '../../base/loading/load.ts';
 import type { Cell } from './cell.ts';
 import { fileNameOf } from './source.ts';
 
@@ -30,7 +32,7 @@ function handleFiles(cell: Cell, event: Event, data: DataTransfer | null): void 
     fileNameOf(cell.tabs.file);
   event.preventDefault();
   event.stopPropagation();
-  void cell
-    .load('the file', () => import('./drop-file.ts'))
-    .then((module) => module?.dropFiles(cell, name, files));
+  void load('the code that reads files', () => import('./drop-file.ts')).then(({ dropFiles }) =>
+    dropFiles(cell, name, files),
+  );
 }

@@ -3,11 +3,11 @@
  * restore it.
  */
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { type Revision, type RevisionReason, revisionKeyOf } from '../../state/saved-work/revision.ts';
 import type { Cell } from './cell.ts';
 import { Diff } from './diff.tsx';
-import { formatTimestamp } from './open-draft.ts';
+import { formatTimestamp } from './draft-notices.ts';
 
 const reasons: Readonly<Record<RevisionReason, string>> = {
   typed: 'edited',
@@ -20,14 +20,13 @@ const reasons: Readonly<Record<RevisionReason, string>> = {
 
 export function History({ cell }: { readonly cell: Cell }): VNode | null {
   const [compared, setCompared] = useState<Revision>();
-  useEffect(() => void cell.loadSavedDraft(), []);
   const revisions = cell.draft.history.value.toReversed();
-  if (!cell.draft.isOpen) return null;
+  if (cell.draft.isOpening.value) return null;
   if (revisions.length === 0)
     return <p>You haven’t changed this program yet. When you do, every version is saved here.</p>;
-  const restore = async ({ text, reason, at }: Revision): Promise<void> => {
+  const restore = ({ text, reason, at }: Revision): void => {
     setCompared(undefined);
-    await cell.write(reason === 'reset' ? cell.source.original : text, 'restored');
+    cell.write(reason === 'reset' ? cell.source.original : text, 'restored');
     cell.showStatusText(`Restored the version from ${formatTimestamp(at)}`, 'done');
   };
   return (
@@ -53,7 +52,7 @@ export function History({ cell }: { readonly cell: Cell }): VNode | null {
                 <button
                   type="button"
                   aria-label={`Restore the version from ${time}`}
-                  onClick={() => void restore(revision)}
+                  onClick={() => restore(revision)}
                 >
                   Restore
                 </button>

@@ -74,7 +74,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   const showSelection = (): void =>
     setSelected([field.current?.selectionStart ?? 0, field.current?.selectionEnd ?? 0]);
   const open = (): void => {
-    if (isOpening.current || !field.current) return;
+    if (isOpening.current || !field.current || field.current.disabled) return;
     isOpening.current = true;
     cell.editors.opening = { text, field: field.current };
     void cell.editors.load().finally(() => {
@@ -155,6 +155,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
           clickedAt === undefined ? {} : { insetBlockStart: `calc(${clickedAt}px - 0.5lh)`, blockSize: '1lh' }
         }
         value={text}
+        disabled={cell.draft.isOpening.value}
         onFocus={() => isOpening.current || select(0)}
         onKeyDown={onKeyDown}
         onKeyUp={showSelection}

@@ -1,5 +1,7 @@
 /** Finds the card in which a link, a handout, a submission or a saved version opens. */
+
 import { PLAYGROUND } from '../../../explain/playground.ts';
+import { load } from '../../base/loading/load.ts';
 import { findPageOfCell, redirectTo } from '../permalink/redirect-to-cell.ts';
 import { type CellElement, cellsIn } from './cell-element.tsx';
 
@@ -15,7 +17,7 @@ export async function reachCard(key: string): Promise<CellElement | undefined> {
   const card = findCardOnPage(key);
   if (card) return card;
   if (redirectTo((await findPageOfCell(key)) ?? (await findPageOfCell(PLAYGROUND.key)))) return undefined;
-  const { appendCard } = await import('./custom-card.tsx');
+  const { appendCard } = await load('the card', () => import('./custom-card.tsx'));
   const note = `${key} isn’t one of the book’s programs, so it opens here. If you edit it, you’ll find it under “Your work”.`;
   // Look again, because another call may have added the card in the meantime.
   const added = findCardOnPage(key) ?? appendCard({ key, original: '' }, note);

@@ -6,15 +6,15 @@ import type { Cell } from './cell.ts';
  * Changes a card's text, and shows `message` with an Undo button until the reader edits a replaced file.
  * @param notice the notice's name
  */
-export async function replaceFiles(
+export function replaceFiles(
   cell: Cell,
   text: string,
   { notice, message, from }: { readonly notice: string; readonly message: string; readonly from?: Origin },
-): Promise<void> {
+): void {
   const before = cell.text.peek();
   if (text === before) return;
-  await cell.change(text, 'restored', from);
-  const undo = (): Promise<void> => cell.change(withChangedFiles(cell.text.peek(), text, before), 'undone');
+  cell.change(text, 'restored', from);
+  const undo = (): void => cell.change(withChangedFiles(cell.text.peek(), text, before), 'undone');
   cell.notices.show(notice, { tone: 'plain', message, actions: [{ label: 'Undo', press: undo }] });
   cell.notices.closeWhen(notice, () => withChangedFiles(cell.text.value, before, text) !== cell.text.value);
 }

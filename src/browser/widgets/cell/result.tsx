@@ -8,6 +8,7 @@ import { useAnnouncement, useRepairAnnouncement } from '../../base/dom/announce.
 import { narrow } from '../../base/dom/narrow.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
+import { useLazyModule } from '../../base/loading/use-lazy-module.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
 import { outcomeOf } from '../../state/run/outcome.ts';
@@ -17,7 +18,6 @@ import { editedResult } from './explain.ts';
 import { OfferButton } from './offer-button.tsx';
 import type { CardResultData } from './runs.ts';
 import { fileNameOf, firstFileOf, isStepProgram } from './source.ts';
-import { useLazyModule } from './use-lazy-module.ts';
 
 export { announceChange } from './announce-change.ts';
 export { TypeProblem } from './type-problem.tsx';
@@ -61,9 +61,9 @@ export function ResultView({
     followsPress ? result.run : undefined,
   );
   const checks = cell.runs.checks.value;
-  const picture = useLazyModule(cell, 'the picture', loadPicture, cell.source.subject !== undefined);
+  const picture = useLazyModule('the picture', loadPicture, cell.source.subject !== undefined);
   const hasLog = cell.source.driver !== undefined;
-  const log = useLazyModule(cell, 'the picture', loadLog, hasLog);
+  const log = useLazyModule('the picture', loadLog, hasLog);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   useRepairAnnouncement(
     outcomeOf(result).kind === 'failed' || !!result.problems?.length,

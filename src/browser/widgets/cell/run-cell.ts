@@ -1,11 +1,13 @@
 /** Runs a card's program through the store, and puts the result on the card. */
+
 import { batch } from '@preact/signals';
 import { codeIn, fileIn, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
-import { downloadError, throwIfNotRun } from '../../state/run/outcome.ts';
+import { load } from '../../base/loading/load.ts';
+import { throwIfNotRun } from '../../state/run/outcome.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Ticket } from '../../state/run/run-service.ts';
 import type { Cell } from './cell.ts';
@@ -20,20 +22,16 @@ const loadNodeRuntime = () => import('./node/node-runtime.tsx');
 /** Runs the card's current text, and resolves when the card shows the result. Only the run service calls this. */
 export async function runCell(cell: Cell, options: RunOptions, running: Ticket): Promise<void> {
   cell.showStatusText('Running…', 'running');
-  const explaining = cell.load('the output', loadExplain);
+  const explaining = load('the output', loadExplain);
   const run = await start(cell, options, running.signal);
   const explain = await explaining;
-  if (run) await explain?.prepareResult(cell, run);
+  if (run) await explain.prepareResult(run);
   if (cell.runs.running.peek() !== running) return;
   cell.runs.noteStart(run !== undefined);
   const refusal = options.from && run?.outputs.find(({ kind }) => kind === 'error');
   if (refusal && refusal.kind === 'error' && refusal.error.name === 'ForkRefused') {
     await runCell(cell, {}, running);
     return cell.showStatusText(`${refusal.error.message} It ran from the beginning instead.`, 'failed');
-  }
-  if (!explain || !scanner.peek()) {
-    cell.runs.noteStart(false);
-    throw downloadError('the output');
   }
   // Our own failure only shows if the second try has it, too.
   if (run && !running.isRetry) throwIfNotRun(run);
@@ -67,7 +65,7 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
 async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Promise<PageRun | undefined> {
   const { store } = cell;
   if (!scanner.peek()) {
-    if (!(await cell.load('the output', loadScanner))) return undefined;
+    await load('the output', loadScanner);
     // In the meantime, the reader may have pressed Stop, or opened a link.
     if (signal.aborted || cell.origin.peek().waitsForRun) {
       if (cell.runs.running.peek()?.signal === signal) cell.showStatus(undefined);
@@ -87,7 +85,7 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   const mustAsk = needsConsent(cell);
   const wantsContainer = inSandbox && choice !== 'sandbox' && (isPressed || options.prefersContainer);
   const shouldBoot = wantsContainer && isPressed && runtimes.automatic.peek() === 'untried';
-  const node = inSandbox ? undefined : await cell.load('Node.js', loadNodeRuntime);
+  const node = inSandbox ? undefined : await load('Node.js', loadNodeRuntime);
   const place =
     node || isNode
       ? await node?.prepareNode(cell, signal, () => void cell.run(), isPressed, mustAsk)

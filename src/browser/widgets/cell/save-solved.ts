@@ -1,6 +1,7 @@
 /** Saves that the reader has solved a card's exercise. */
+import { load } from '../../base/loading/load.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
-import type { PageWork } from '../../state/saved-work/page-work.ts';
+import { pageWork } from '../../state/saved-work/page-work.ts';
 import { savePassedText } from '../../state/saved-work/passed-texts.ts';
 import { requestPersistentStorage } from '../../state/saved-work/persistence.ts';
 import type { Cell } from './cell.ts';
@@ -11,19 +12,18 @@ const BACKUP = { after: 3, every: 10 } as const;
 /** @param text the text that passed the checks */
 export async function saveSolved(cell: Cell, text: string): Promise<void> {
   const { key, driver } = cell.source;
-  const work = await cell.loadSavedDraft();
-  if (!work) return;
+  const work = pageWork();
   if (driver) await savePassedText(work, key, text, cell.draft.originOf(text));
   // Count only solved programs toward the backup reminder, not goals or questions.
   const before = Object.keys(readMarker().solved).filter((each) => each.endsWith('.ts'));
   await work.markSolved({ cell: key, at: Date.now(), step: cell.step });
-  if ((before.length + 1) % BACKUP.every === BACKUP.after && !before.includes(key))
-    void suggestBackup(cell, work);
+  if ((before.length + 1) % BACKUP.every === BACKUP.after && !before.includes(key)) void suggestBackup(cell);
 }
 
-async function suggestBackup(cell: Cell, work: PageWork): Promise<void> {
+async function suggestBackup(cell: Cell): Promise<void> {
   if (await requestPersistentStorage()) return;
-  const save = async () => (await import('./save-work-file.ts')).saveWorkFile(work);
+  const save = async () =>
+    (await load('the code that saves a file', () => import('./save-work-file.ts'))).saveWorkFile();
   cell.notices.show('backup', {
     tone: 'plain',
     message:

@@ -19,9 +19,9 @@ export function createStepProgram(cell: Cell, engineWarmedUp: Promise<void>): St
       return hasError && run !== undefined && !cell.runs.running.value ? code : undefined;
     }),
     async change(change, reason) {
-      await cell.loadSavedDraft();
+      await cell.whenOpen();
       const text = change(cell.text.peek());
-      if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
+      if (text !== cell.text.peek()) cell[reason === 'reset' ? 'write' : 'change'](text, reason);
       cell.runs.cancelRerun();
     },
     async run(timeoutMs) {

@@ -1,8 +1,8 @@
 /** Tells the store which moment a step's picture shows, so that the terminal can follow it. */
-import { computed, effect } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
+import { load } from '../../base/loading/load.ts';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
 import { sourceOf, stopAt } from '../../pictures/close-ups/scene.ts';
-import { downloadError } from '../../state/run/outcome.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { PodMoment } from '../../state/run/run.ts';
 import type { StepRuns } from './step-runs.ts';
@@ -10,18 +10,14 @@ import type { StepRuns } from './step-runs.ts';
 export function shareMoment(store: PageStore, runs: StepRuns, playback: Playback): void {
   const { clock } = playback;
   const scene = computed(() => runs.laterPicture.value?.scene ?? playback.scene.value);
-  const { lastResult: reader, isPending } = store.service.want(
-    'picture',
-    () =>
-      !scene.value.moments &&
-      sourceOf(scene.value)?.closeUp.findStopEvents && {
-        key: 'module',
-        run: () =>
-          import('../../pictures/close-ups/pod-moments.ts').catch(() =>
-            Promise.reject(downloadError('the moments')),
-          ),
-      },
+  const reader = signal<typeof import('../../pictures/close-ups/pod-moments.ts') | undefined>(undefined);
+  const isPending = computed(
+    () => !reader.value && !scene.value.moments && !!sourceOf(scene.value)?.closeUp.findStopEvents,
   );
+  isPending.subscribe(async (isNeeded) => {
+    if (isNeeded)
+      reader.value = await load('the terminal', () => import('../../pictures/close-ups/pod-moments.ts'));
+  });
   const sceneMoments = computed((): readonly PodMoment[] => {
     const source = sourceOf(scene.value);
     if (scene.value.moments || !source?.closeUp.findStopEvents) return scene.value.moments ?? [];

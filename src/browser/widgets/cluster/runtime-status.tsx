@@ -1,7 +1,9 @@
 /** The line next to a chapter's log that says where its run happened, and how the WebContainer is doing. */
+
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { useAnnouncement } from '../../base/dom/announce.ts';
+import { load } from '../../base/loading/load.ts';
 import { usesWebContainers } from '../../state/run/chosen-runtime.ts';
 import type { Cell } from '../cell/cell.ts';
 import { needsConsent, readyContainerFor } from '../cell/node/card-runtime.ts';
@@ -33,7 +35,7 @@ export function RuntimeStatus({ cell, run }: Props): VNode | null {
     // Move the focus away, because the button is about to disappear.
     line.current?.focus({ preventScroll: true });
     cell.notices.show('runtime', undefined);
-    const automatic = await cell.load('Node.js', () => import('../cell/node/automatic.ts'));
+    const automatic = await load('Node.js', () => import('../cell/node/automatic.ts'));
     await automatic?.retryContainer(runtimes);
     setRetries(retries + 1);
   };

@@ -1,10 +1,12 @@
 /** An editor for a YAML file that an instructor writes, such as a mystery or an agenda, with the list of its mistakes. */
+
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { RefObject, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { YamlProblem } from '../../../explain/yaml-file/file-format.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
+import { CONFLICT_MESSAGE } from '../../state/saved-work/draft.ts';
 import { indentPastedCode } from './indent-paste.ts';
 import { syncWith, yamlSupport } from './yaml.ts';
 
@@ -48,7 +50,7 @@ export function YamlField({
     <div class="yaml-field">
       <div class="field" ref={field} />
       <p aria-live="polite" aria-atomic="true">
-        {status}
+        {status} {draft.conflicts.value.length > 0 && CONFLICT_MESSAGE}
       </p>
       <ul role="list" aria-label="Mistakes">
         {problems.map(({ line, message }, index) => (

@@ -1,32 +1,23 @@
 /** While the browser can't save an edit, offers to download the reader's work, and asks before they leave. */
-import { hasUnsavedEdits, unsavedEditEvents } from '../../base/dom/unsaved-edits.ts';
+
+import { createBanner } from '../../base/dom/banner.ts';
+import { hasUnsavedEdits, refusedTexts, unsavedEditEvents } from '../../base/dom/unsaved-edits.ts';
+import { load } from '../../base/loading/load.ts';
 
 const NOT_SAVED = 'Couldn’t save your changes, because the browser’s storage is full or blocked.';
 const DOWNLOADED = 'Your changes are in the file. Open it under “Your work” once a browser can save again.';
 
-const importDownload = () =>
-  Promise.all([import('../../state/saved-work/page-work.ts'), import('../cell/save-work-file.ts')]);
+/** If only localStorage is full, an edit is unsaved until the database has it. That needs no banner. */
+const BANNER_DELAY_MS = 500;
+let timer: ReturnType<typeof setTimeout> | undefined;
 
-const createButton = (textContent: string, className: string, onclick: () => void): HTMLButtonElement =>
-  Object.assign(document.createElement('button'), { type: 'button', textContent, className, onclick });
+const loadDownload = () => load('the code that saves a file', () => import('../cell/save-work-file.ts'));
 
-const message = document.createElement('span');
-const banner = Object.assign(document.createElement('div'), { className: 'page-banner', role: 'alert' });
-banner.append(
-  message,
-  createButton('Save as a file', 'main-button', () => void saveFile()),
-  createButton('Close', 'plain-button', () => banner.remove()),
-);
-
-function show(text: string): void {
-  message.textContent = text;
-  if (!banner.isConnected) document.body.prepend(banner);
-}
+const { show, hide } = createBanner(['Save as a file', () => void saveFile()]);
 
 async function saveFile(): Promise<void> {
   try {
-    const [{ pageWork }, { saveWorkFile }] = await importDownload();
-    await saveWorkFile(await pageWork());
+    await (await loadDownload()).saveWorkFile();
     show(hasUnsavedEdits() ? NOT_SAVED : DOWNLOADED);
   } catch {
     show('Couldn’t create the file. Copy your changes before you leave this page.');
@@ -39,12 +30,14 @@ function askBeforeLeaving(event: BeforeUnloadEvent): void {
 }
 
 unsavedEditEvents.addEventListener('change', () => {
+  document.documentElement.toggleAttribute('data-unsaved', refusedTexts.size > 0);
+  clearTimeout(timer);
   if (!hasUnsavedEdits()) {
     removeEventListener('beforeunload', askBeforeLeaving);
-    return banner.remove();
+    return hide();
   }
   addEventListener('beforeunload', askBeforeLeaving);
-  show(NOT_SAVED);
-  // Preload the download's code, in case the connection is gone by the time the reader presses the button.
-  importDownload().catch(console.warn);
+  timer = setTimeout(show, BANNER_DELAY_MS, NOT_SAVED);
+  // Load the download's code now, in case the connection is gone by the time the reader presses the button.
+  void loadDownload();
 });

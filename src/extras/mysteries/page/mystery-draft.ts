@@ -16,5 +16,5 @@ export async function loadDraftToTry(): Promise<string | undefined> {
   const text = item.read();
   if (text !== null) return text;
   const { pageWork } = await import('../../../browser/state/saved-work/page-work.ts');
-  return savedTextOf((await (await pageWork()).history(MYSTERY_KEY)).at(-1));
+  return savedTextOf((await pageWork().history(MYSTERY_KEY)).at(-1));
 }

@@ -15,8 +15,7 @@ export class MysteryEditorElement extends HTMLElement {
   connectedCallback(): void {
     // Start from the example YAML, which the build puts in a `<pre>` for readers without JavaScript.
     const own = new MysteryEditor(this.querySelector('pre')?.textContent ?? '');
-    const opening = pageWork().then(async (work) => {
-      await own.draft.open(work);
+    const opening = own.draft.open(pageWork()).then(() => {
       this.replaceChildren();
       render(<OwnView own={own} play={new URL(this.dataset['playUrl'] ?? '', location.href)} />, this);
     });

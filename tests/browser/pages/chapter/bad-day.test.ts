@@ -117,14 +117,14 @@ test.each(SEEDS)(
       () => void cell.run(),
       () => (day.isOffline = !day.isOffline),
     ];
-    await cell.loadSavedDraft();
+    await cell.whenOpen();
     for (let turn = 0; turn < 40; turn++) {
       await pick(actions)();
       await day.pass(pick([10, 100, 700, 3_000]), check);
     }
 
     [day.isOffline, day.isBusy] = [true, false];
-    await cell.write(withFiles(cell.text.value, { 'scheduler.ts': SOLVED }), 'typed');
+    cell.write(withFiles(cell.text.value, { 'scheduler.ts': SOLVED }), 'typed');
     store.service.retry();
     for (const section of sections.toReversed()) {
       day.isOffline = true;
@@ -155,7 +155,7 @@ async function openChapter(number: number) {
     sections: Object.values(SECTIONS),
   });
   startRuns(model, card);
-  await card.cell.loadSavedDraft();
+  await card.cell.whenOpen();
   const wait = (ms = 2_000): Promise<void> => day.pass(ms, () => {});
   const type = (line: string): Promise<void> => {
     model.dispatch({ type: 'typed' });
@@ -216,7 +216,7 @@ test('while a file has a syntax error, a command says why it didn’t run', asyn
     failed: true,
     printed: expect.stringMatching(/^This command didn’t run, because .* has an error/),
   };
-  await card.cell.write(withFiles(card.cell.text.value, { 'scheduler.ts': HALF_TYPED }), 'typed');
+  card.cell.write(withFiles(card.cell.text.value, { 'scheduler.ts': HALF_TYPED }), 'typed');
   await wait();
   await type('kubectl get pods');
   expect(model.shown.value.log.commands.at(-1)).toMatchObject({ line: 'kubectl get pods', ...answer });

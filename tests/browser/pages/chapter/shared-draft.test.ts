@@ -23,14 +23,6 @@ async function saveEdit(): Promise<DraftStorage> {
   return { ...storage, tab: 'second' };
 }
 
-test('an edit that’s typed before the draft has loaded keeps another tab’s edit of another file', async () => {
-  const draft = new Draft(source);
-  draft.write(files('run', 'my admit'), 'typed');
-  await draft.load(await saveEdit());
-  expect(draft.text.value).toBe(files('my run', 'my admit'));
-  expect(draft.savedText).toBe(draft.text.value);
-});
-
 test('an edited link only replaces the saved draft when the reader asks', async () => {
   const draft = new Draft(source);
   await draft.load(await saveEdit());

@@ -1,4 +1,5 @@
 /** A fake clock, and a sandbox whose runs are sometimes slow, or can't start. The seed decides when. */
+
 import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { RandomStream } from '@one-pod/simulator/sim/random.ts';
 import { onTestFinished, vi } from 'vitest';
@@ -7,6 +8,7 @@ import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { failureMessage, type SandboxFailure } from '../../../../src/runtime/failure.ts';
 import { type CellRuntime, exitCodes, type RunningProgram } from '../../../../src/runtime/protocol.ts';
 import { createRunState } from '../../../../src/runtime/run/run-state.ts';
+import { stubEmptyWork } from '../saved-work/fake-browser.ts';
 
 export const SEEDS: readonly number[] = Array.from({ length: scaleForSoak(4) }, (_, at) => at + 1);
 
@@ -25,14 +27,7 @@ export class BadDay {
     this.pick = <Item>(items: readonly Item[]): Item => items[random.below(items.length)] as Item;
     onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-    const work = {
-      tab: '',
-      history: async () => [],
-      async saveRevision() {},
-      async saveRun() {},
-      listen() {},
-    };
-    vi.stubGlobal('document', { work, addEventListener() {}, getElementById() {} });
+    stubEmptyWork();
     vi.stubGlobal('window', {});
     vi.stubGlobal('matchMedia', () => new EventTarget());
     this.sandbox = { ...real, run: (program, options) => this.#run(real, program, options) };

@@ -3,6 +3,7 @@
 import { computed } from '@preact/signals';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { PuzzleState } from '../../../../src/browser/pages/first-day/puzzle-state.ts';
+import { saveRun } from '../../../../src/browser/state/saved-work/last-runs.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { runCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
 import { reportActivity } from '../../../../src/workshop/participant/report-activity.ts';
@@ -18,21 +19,23 @@ const { findCard, sendClassRequest } = vi.hoisted(() => ({ findCard: vi.fn(), se
 vi.mock('../../../../src/workshop/participant/card-run.ts', () => ({ findCard }));
 vi.mock('../../../../src/workshop/client/class-api.ts', () => ({ sendClassRequest }));
 
+vi.mock('../../../../src/browser/state/saved-work/last-runs.ts');
+
 const KEY = 'steps/mutating-admission.ts';
 const EDITED = editCard(7, inWebhook("nginx.image = 'redis';"));
 
 async function editOffline() {
   const day = Object.assign(new BadDay(1, replays), { isBusy: false, isOffline: true });
   const cell = new Cell({ key: KEY, original: editCard(7) }, day.store, runCell);
-  const saveRun = vi.spyOn(await cell.waitForSavedDraft(), 'saveRun');
+  await cell.whenOpen();
   const wait = (ms = 1_000): Promise<void> => day.pass(ms, () => {});
-  await cell.write(EDITED, 'typed');
+  cell.write(EDITED, 'typed');
   await wait();
-  return { day, cell, wait, saveRun };
+  return { day, cell, wait };
 }
 
 test('our failure shows without advice, and isn’t saved as the card’s output', async () => {
-  const { cell, saveRun } = await editOffline();
+  const { cell } = await editOffline();
   const outputs = [{ kind: 'error', error: expect.objectContaining({ failure: expect.anything() }) }];
   expect(cell.runs.result.value).toEqual({ code: EDITED, outputs, run: 2, wasAskedFor: false });
   expect(saveRun).not.toHaveBeenCalled();
@@ -64,17 +67,4 @@ test('a puzzle neither judges nor repairs files that we couldn’t run', async (
   void state.catchUp();
   await wait();
   expect([cell.text.value, state.isRepairing.value]).toEqual([EDITED, false]);
-  expect(cell.notices.byName.value['load']?.message).toMatch(/^Couldn't load the repairs/);
-});
-
-test('a part that didn’t load arrives once the network is back, and its notice goes', async () => {
-  const { day, cell, wait } = await editOffline();
-  vi.spyOn(console, 'warn').mockImplementation(() => {});
-  const show = vi.fn();
-  void cell.loadWhenOnline('the calls', async () => (day.isOffline ? Promise.reject() : 'calls')).then(show);
-  await wait(12_000);
-  expect(cell.notices.byName.value['load']?.message).toMatch(/^Couldn't load the calls/);
-  day.isOffline = false;
-  await wait(6_000);
-  expect([show.mock.calls, cell.notices.byName.value['load']]).toEqual([[['calls']], undefined]);
 });

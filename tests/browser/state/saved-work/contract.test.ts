@@ -45,7 +45,7 @@ async function openCard(key: string): Promise<Draft> {
     new PageStore(new Runtimes(async () => '')),
     async () => {},
   );
-  await cell.loadSavedDraft();
+  await cell.whenOpen();
   return cell.draft;
 }
 
@@ -146,11 +146,11 @@ describe.each(Object.entries(places))('%s', (_, open) => {
     breakStorage();
     await openTab();
     await (await open()).type(`${MINE}!`);
-    const work = await pageWork();
+    const work = pageWork();
     // Writes are queued, so this one ends after the edit's.
     await work.saveProgress({ read: [{ step: 1, at: 0 }] });
     if (mustWarn) expect(hasUnsavedEdits()).toBe(true);
-    await saveWorkFile(work);
+    await saveWorkFile();
     expect(hasUnsavedEdits()).toBe(false);
     vi.restoreAllMocks();
     openBrowser();
@@ -245,13 +245,13 @@ describe.each(draftNames)('the history of %s', (name) => {
     expect(textsOf(await openDraft(name))).toEqual(expect.arrayContaining(['// first', '// second']));
   });
 
-  test('text typed before the database opens is saved, along with the older text', async () => {
-    const work = await openTab();
+  test('a returning reader’s draft takes no edit until it has the saved text', async () => {
     const early = new Draft({ key: draft.history.value[0]?.cell ?? '', original: '' });
+    const opened = early.open(await openTab());
     early.write('// early', 'typed');
-    await early.open(work);
-    expect(early.text.value).toBe('// early');
-    expect(new Set(textsOf(await openDraft(name)))).toEqual(new Set([MINE, '// early']));
+    expect([early.text.value, early.isOpening.value]).toEqual(['', true]);
+    await opened;
+    expect([early.text.value, early.isOpening.value]).toEqual([MINE, false]);
   });
 });
 
@@ -265,11 +265,13 @@ test.each([
   expect([textsOf(draft), draft.origin.value, localStorage.getItem(item)]).toEqual([[MINE], OWN, null]);
 });
 
-test('an import doesn’t replace the reader’s text in the Lab, which has no History button', async () => {
+test('an import doesn’t replace the reader’s text in the Lab, and says where the other one is', async () => {
   (await openDraft('the Lab')).write(MINE, 'typed');
   const contents = readWorkFile(await saveAsFile());
   const revisions = contents.revisions.map((each) => ({ ...each, text: THEIRS, at: each.at + 60_000 }));
-  await openFile(writeWorkFile({ ...contents, revisions }));
+  expect(await openFile(writeWorkFile({ ...contents, revisions }))).toEqual([
+    expect.stringContaining('you can restore the other one below'),
+  ]);
   const draft = await openDraft('the Lab');
   expect([draft.text.value, draft.origin.value]).toEqual([MINE, OWN]);
 });

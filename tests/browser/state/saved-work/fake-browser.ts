@@ -1,8 +1,11 @@
 /** Fakes a browser's storage and tabs in Node.js. */
+
+import { signal } from '@preact/signals';
+import { refusedTexts, reportWrite } from '../../../../src/browser/base/dom/unsaved-edits.ts';
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { type IDBPDatabase, openDB } from 'idb';
-import { vi } from 'vitest';
+import { onTestFinished, vi } from 'vitest';
 import { exportWork, importWork } from '../../../../src/browser/state/saved-work/all-work.ts';
 import { readJournal } from '../../../../src/browser/state/saved-work/journal.ts';
 import { type PageWork, pageWork } from '../../../../src/browser/state/saved-work/page-work.ts';
@@ -26,6 +29,7 @@ const createStorage = (): Storage =>
 
 /** Installs the globals of a fresh browser with empty storage. */
 export function openBrowser(): void {
+  for (const place of refusedTexts.keys()) reportWrite(place, undefined);
   vi.stubGlobal('indexedDB', new IDBFactory());
   vi.stubGlobal('localStorage', createStorage());
   vi.stubGlobal('sessionStorage', createStorage());
@@ -68,16 +72,40 @@ export function createOldDatabase(contents: OldDatabase): Promise<IDBPDatabase> 
   });
 }
 
+/** Gives a test's cards a page of their own. By default, its storage is empty, and forgets what they save. */
+export function stubEmptyWork(overrides: Partial<PageWork> = {}): void {
+  const work = {
+    tab: '',
+    isLate: signal(false),
+    history: async () => [],
+    async saveRevision() {},
+    listen() {},
+  };
+  onTestFinished(() => void vi.unstubAllGlobals());
+  vi.stubGlobal('document', { work: { ...work, ...overrides }, addEventListener() {}, getElementById() {} });
+}
+
 /** Opens another tab, which is also what a reload looks like. */
-export function openTab(): Promise<PageWork> {
+export async function openTab(): Promise<PageWork> {
   vi.stubGlobal('document', { addEventListener() {} });
-  return pageWork();
+  const work = pageWork();
+  await work.save();
+  return work;
 }
 
 /** Resolves when the database has every edit. */
 export const allSaved = (): Promise<unknown> =>
   vi.waitUntil(() => readJournal().length === 0, { interval: 1, timeout: 30_000 });
 
+/** Creates the database with the contents of a recorded sample, which has today's version. */
+export async function fillDatabase(sample: Record<'texts' | 'solved' | 'read', object[]>): Promise<void> {
+  await openTab();
+  const database = await openDB(DATABASE);
+  for (const store of ['texts', 'solved', 'read'] as const)
+    for (const value of sample[store]) await database.put(store, value);
+  database.close();
+}
+
 export const saveAsFile = async (): Promise<string> => writeWorkFile(await exportWork(await openTab()));
-export const openFile = async (file: string): Promise<string[]> =>
-  importWork(await openTab(), readWorkFile(file));
+export const openFile = async (file: string, places = {}): Promise<string[]> =>
+  importWork(await openTab(), readWorkFile(file), places);

@@ -1,4 +1,4 @@
-/** Tests a shared draft in two browser tabs, whose messages only arrive when a test delivers them. */
+/** Tests a draft in two browser tabs, whose messages only arrive when a test delivers them. */
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Draft } from '../../../../src/browser/state/saved-work/draft.ts';
@@ -10,7 +10,7 @@ import { fileIn, joinFiles, withFile } from '../../../../src/runtime/card-text.t
 const files = (a: string, b: string): string => joinFiles({ first: '', others: { 'a.ts': a, 'b.ts': b } });
 
 class Tab {
-  readonly draft = new Draft({ key: 'cluster/run.ts', original: files('', ''), isShared: true });
+  readonly draft = new Draft({ key: 'first-day/intranet.ts', original: files('', '') });
   readonly opened: Promise<void>;
   readonly #name: string;
   readonly #saved: Revision[];
@@ -34,10 +34,10 @@ class Tab {
     this.opened = this.draft.open(work as PageWork);
   }
 
-  /** Types at the end of the file that's named after this tab. */
-  type(key: string): void {
+  /** Types at the end of a file. The default is the one that's named after this tab. */
+  type(key: string, file = `${this.#name}.ts`): void {
     vi.advanceTimersByTime(2);
-    const [text, file] = [this.draft.text.value, `${this.#name}.ts`];
+    const text = this.draft.text.value;
     this.draft.write(withFile(text, file, fileIn(text, file) + key), 'typed');
   }
 
@@ -110,4 +110,47 @@ test('a tab shows an edit that arrives while its draft is loading', async () => 
   late.receive();
   await late.opened;
   await expect.poll(() => late.draft.text.value).toBe(files('a', ''));
+});
+
+test('if two tabs change one file at once, both end up with the same text, and the other is kept', () => {
+  const steps = fc.array(fc.tuple(fc.constantFrom('a', 'b'), fc.boolean()), { minLength: 10 });
+  const property = fc.property(steps, async (all) => {
+    const saved: Revision[] = [];
+    const tabs = await openTabs(saved);
+    const keys = all.flatMap(([name, types], index) => {
+      if (types) tabs[name].type(`<${index}>`, 'a.ts');
+      else tabs[name].receive();
+      return types ? `<${index}>` : [];
+    });
+    while (tabs.a.receive() || tabs.b.receive());
+    const { draft } = (await openTabs(saved)).a;
+    expect([tabs.a.draft.text.value, tabs.b.draft.text.value]).toEqual([draft.text.value, draft.text.value]);
+    for (const key of keys) expect(draft.history.value.map(({ text }) => text).join()).toContain(key);
+    const isComplete = keys.every((key) => draft.text.value.includes(key));
+    if (!isComplete)
+      expect([...tabs.a.draft.conflicts.value, ...tabs.b.draft.conflicts.value]).not.toEqual([]);
+  });
+  return fc.assert(property, { seed: 1, numRuns: 300 });
+});
+
+test('tabs that take turns in one file have no conflict', async () => {
+  const { a, b } = await openTabs();
+  for (const tab of [a, b, a, b]) {
+    tab.type('x', 'a.ts');
+    while (a.receive() || b.receive());
+  }
+  expect([a.draft.text.value, a.draft.conflicts.value, b.draft.conflicts.value]).toEqual([
+    files('xxxx', ''),
+    [],
+    [],
+  ]);
+});
+
+test('a Reset in a tab that has missed an edit doesn’t remove that edit', async () => {
+  const { a, b } = await openTabs();
+  a.type('a');
+  b.type('b', 'a.ts');
+  b.draft.write(files('', ''), 'reset');
+  while (a.receive() || b.receive());
+  expect([a.draft.text.value, b.draft.text.value]).toEqual([files('a', ''), files('a', '')]);
 });

@@ -18,7 +18,7 @@ test('goals and questions don’t count as exercises', () => {
 
 test('solved goals and questions are stored together, each only once', async () => {
   const [items, saveProgress] = [new Map<string, string>(), vi.fn()];
-  vi.doMock(PAGE_WORK, () => ({ pageWork: async () => ({ saveProgress }) }));
+  vi.doMock(PAGE_WORK, () => ({ pageWork: () => ({ saveProgress }) }));
   vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
   vi.stubGlobal('document', {});
   vi.stubGlobal('addEventListener', () => {});

@@ -1,4 +1,5 @@
 /** Tests saving the reader's work in IndexedDB, and the in-memory fallback. */
+import { loadRun, saveRun } from '../../../../src/browser/state/saved-work/last-runs.ts';
 import 'fake-indexeddb/auto';
 import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { openDB } from 'idb';
@@ -17,12 +18,18 @@ const revision = (text: string, at: number, cell = 'a.ts', tab = 'tab'): Revisio
   waitsForRun: false,
 });
 
+async function open(): Promise<Work> {
+  const work = new Work();
+  await work.save();
+  return work;
+}
+
 beforeEach(() => {
   vi.stubGlobal('indexedDB', new IDBFactory());
 });
 
 test('saved work survives reopening, with each cell’s history in chronological order', async () => {
-  const work = await Work.open();
+  const work = await open();
   await Promise.all([
     work.saveRevision(revision('two', 20)),
     work.saveRevision(revision('one', 10)),
@@ -31,7 +38,7 @@ test('saved work survives reopening, with each cell’s history in chronological
     work.markRead({ step: 13, at: 25 }),
   ]);
   work.close();
-  const again = await Work.open();
+  const again = await open();
   expect(again.saveError).toBeUndefined();
   expect((await again.history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
   expect((await again.contents()).solved).toEqual([{ cell: 'a.ts', at: 30, step: 14 }]);
@@ -39,7 +46,7 @@ test('saved work survives reopening, with each cell’s history in chronological
 });
 
 test('a revision that’s saved repeatedly appears once in the history', async () => {
-  const work = await Work.open();
+  const work = await open();
   await work.saveRevision(revision('o', 10));
   void work.saveRevision({ ...revision('on', 10), at: 11 });
   await work.saveRevision({ ...revision('one', 10), at: 12 });
@@ -59,7 +66,7 @@ test.each([
   ],
 ])('%s, work is kept in memory, and saveError says so', async (_where, refuse) => {
   refuse();
-  const work = await Work.open();
+  const work = await open();
   expect(work.saveError).toContain('doesn’t let this page save anything');
   await work.saveRevision(revision('one', 10));
   expect((await work.history('a.ts')).map(({ text }) => text)).toEqual(['one']);
@@ -67,7 +74,7 @@ test.each([
 });
 
 test('a full disk sets saveError, and the failed write is retried with the next save', async () => {
-  const work = await Work.open();
+  const work = await open();
   const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
   });
@@ -78,11 +85,11 @@ test('a full disk sets saveError, and the failed write is retried with the next 
   await work.saveRevision(revision('two', 20));
   expect(work.saveError).toBeUndefined();
   work.close();
-  expect((await (await Work.open()).history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
+  expect((await (await open()).history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
 });
 
 test('merge adds only the missing revisions, and deleteAll removes everything', async () => {
-  const work = await Work.open();
+  const work = await open();
   await work.saveRevision(revision('mine', 10));
   const more = {
     revisions: [revision('theirs', 5, 'a.ts', 'elsewhere')],
@@ -97,7 +104,7 @@ test('merge adds only the missing revisions, and deleteAll removes everything', 
 });
 
 test('a program’s last run is saved, until deleteAll removes it', async () => {
-  const work = await Work.open();
+  const work = await open();
   const run = (text: string, at: number): SavedRun => ({
     cell: 'a.ts',
     at,
@@ -105,22 +112,22 @@ test('a program’s last run is saved, until deleteAll removes it', async () => 
     exitCode: 0,
     outputs: [{ kind: 'log', level: 'log', text }],
   });
-  await work.saveRun(run('one', 10));
-  await work.saveRun(run('two', 20));
+  await saveRun(run('one', 10));
+  await saveRun(run('two', 20));
   work.close();
-  const again = await Work.open();
-  expect(await again.lastRun('a.ts')).toEqual(run('two', 20));
-  expect(await again.lastRun('b.ts')).toBeUndefined();
+  const again = await open();
+  expect(await loadRun('a.ts')).toEqual(run('two', 20));
+  expect(await loadRun('b.ts')).toBeUndefined();
   await again.deleteAll();
-  expect(await again.lastRun('a.ts')).toBeUndefined();
+  expect(await loadRun('a.ts')).toBeUndefined();
 });
 
-test('pages stop saving, and ask for a reload, once a newer book has upgraded the database', async () => {
-  const before = await Work.open();
+test('pages stop saving, and say why, once a newer book has upgraded the database', async () => {
+  const before = await open();
   const newer = await openDB(DATABASE, VERSION + 1);
-  for (const work of [before, await Work.open()]) {
+  for (const work of [before, await open()]) {
     await work.saveRevision(revision('one', 10));
-    expect(work.saveError).toContain('Reload this page');
+    expect(work.saveError).toContain('A newer version of the book');
   }
   expect(await newer.getAll('texts')).toEqual([]);
 });

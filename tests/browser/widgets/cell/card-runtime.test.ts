@@ -1,4 +1,5 @@
 /** Tests which actions on a card start a WebContainer in the background. */
+
 import { afterEach, expect, test, vi } from 'vitest';
 import type { RuntimeChoice } from '../../../../src/browser/state/run/chosen-runtime.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
@@ -7,6 +8,7 @@ import { FROM_LINK } from '../../../../src/browser/state/saved-work/origin.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { containerOf } from '../../../../src/browser/widgets/cell/node/container.ts';
 import { CHAPTERS_KEY } from '../../../../src/explain/chapters/key.ts';
+import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 const AUTOMATIC = '../../../../src/browser/widgets/cell/node/automatic.ts';
 const CHOSEN_RUNTIME = '../../../../src/browser/state/run/chosen-runtime.ts';
@@ -38,9 +40,11 @@ test.each<[Partial<typeof typing>, number]>([
   [{ key: 'small/scheduler.ts', step: 0 }, 0],
 ])('opening saved work and typing, with %j, starts %i WebContainers', async (visit, starts) => {
   const { key, step, choice, texts, isFromLink } = { ...typing, ...visit };
-  const history = async () => [{ cell: key, began: 0, at: 0, tab: '', reason: 'typed', text: 'saved' }];
-  const work = { tab: '', history, saveRevision: history, async lastRun() {}, listen() {} };
-  vi.stubGlobal('document', { work, addEventListener() {} });
+  stubEmptyWork({
+    history: async () => [
+      { cell: key, began: 0, at: 0, tab: '', reason: 'typed', text: 'saved', waitsForRun: false },
+    ],
+  });
   const prepareContainer = vi.fn(containerOf);
   vi.resetModules();
   vi.doMock(AUTOMATIC, () => ({ prepareContainer }));
@@ -48,7 +52,7 @@ test.each<[Partial<typeof typing>, number]>([
   const { bootOnFirstEdit } = await import('../../../../src/browser/widgets/cell/node/card-runtime.ts');
   const store = new PageStore(new Runtimes(async () => '', choice));
   const cell = new Cell({ key, original: '' }, store, async () => {}, { step, onEdit: bootOnFirstEdit });
-  await cell.loadSavedDraft();
+  await cell.whenOpen();
   if (isFromLink) cell.draft.show('linked', FROM_LINK);
   await vi.dynamicImportSettled();
   for (const text of texts) {

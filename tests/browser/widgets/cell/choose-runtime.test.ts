@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FakeClient, setUpFakePage, tearDownFakePage } from '../../../runtime/webcontainer/fake-client.ts';
+import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 let client: FakeClient;
 beforeEach(async () => {
@@ -18,6 +19,7 @@ async function waitingCard() {
   const { PageStore } = await import('../../../../src/browser/state/run/page-store.ts');
   const { Runtimes } = await import('../../../../src/browser/state/run/runtimes.ts');
   const store = new PageStore(new Runtimes(async () => '{ "engine": [] }'));
+  stubEmptyWork();
   const cell = new Cell({ key: 'cell.ts', original: '' }, store, async () => {});
   const start = async () => {
     chooseRuntime(store, 'webcontainer');

@@ -1,7 +1,9 @@
 /** Tests a card's notices while its program waits for a WebContainer (Node.js in the browser) or for npm. */
+
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { FakeClient, setUpFakePage, tearDownFakePage } from '../../../runtime/webcontainer/fake-client.ts';
+import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 let client: FakeClient;
 let cell: Cell;
@@ -23,6 +25,7 @@ beforeEach(async () => {
   runs = 0;
   start = async (imported) => {
     const store = new PageStore(new Runtimes(async () => '{ "engine": [] }', 'automatic'));
+    stubEmptyWork();
     cell = new Cell(
       { key: 'cell.ts', original: `import '${imported}';` },
       store,

@@ -2,6 +2,7 @@
  * Tests that someone else's code, however it gets into a card, never runs until the reader presses Run, and
  * gets no network access (a WebContainer) without consent.
  */
+
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseStarter } from '../../../../src/browser/pages/workbench/choose-starter.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
@@ -20,6 +21,7 @@ import { resetActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
 import type { CellSource } from '../../../../src/browser/widgets/cell/source.ts';
 import { readCard } from '../../../../src/generator/programs/card-files.ts';
 import { joinFiles, withFile } from '../../../../src/runtime/card-text.ts';
+import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 const textBy = (who: string): string => joinFiles({ first: `${who}();`, others: { 'more.ts': `// ${who}` } });
 
@@ -30,17 +32,15 @@ let runs = 0;
 /** Opens a card, as a reader who has chosen WebContainers for all programs. */
 async function openPage(source: CellSource = { key: 'a.ts', original: textBy('book') }): Promise<void> {
   cell?.runs.cancelRerun();
-  const work = {
+  stubEmptyWork({
     tab: `tab ${stored.length}`,
     history: async () => stored,
-    saveRevision: async (revision: Revision) => (stored = mergeHistories(stored, [revision])),
-    listen() {},
-  };
-  vi.stubGlobal('document', { work, addEventListener() {} });
+    saveRevision: async (revision) => void (stored = mergeHistories(stored, [revision])),
+  });
   const runtimes = new Runtimes(async () => '');
   runtimes.choose('webcontainer');
   cell = new Cell(source, new PageStore(runtimes), async () => void runs++);
-  await cell.loadSavedDraft();
+  await cell.whenOpen();
 }
 
 beforeEach(() => {

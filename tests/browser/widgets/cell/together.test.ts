@@ -1,4 +1,5 @@
 /** Tests the checkboxes that run another step's rule on a card. */
+
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { mergeLessonWork } from '../../../../src/browser/pages/links/lesson-work.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
@@ -6,7 +7,7 @@ import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
-import { offersUndo, resetActionOf, undo } from '../../../../src/browser/widgets/cell/reset.ts';
+import { resetActionOf, undo, undoActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
 import { findMissingLabel } from '../../../../src/browser/widgets/cell/together/missing-label.ts';
 import { RuleBox } from '../../../../src/browser/widgets/cell/together/rule-box.ts';
 import {
@@ -22,6 +23,7 @@ import { type Workbench, workbenchAfter, workbenchKey } from '../../../../src/ex
 import { readCard, readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { runText } from '../../../content/run-cell.ts';
+import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 const [webhook, policy, filter, score] = stepRules as [StepRule, StepRule, StepRule, StepRule];
 const book = ({ key }: StepRule): string => readCardText(key);
@@ -162,12 +164,11 @@ describe('the webhook’s checkbox on step 14', () => {
       tab: 'tab',
       history: async (key: string) => stored.filter(({ cell }) => cell === key),
       saveRevision: async (revision: Revision) => void (stored = mergeHistories(stored, [revision])),
-      listen() {},
     };
-    vi.stubGlobal('document', { work, addEventListener() {} });
+    stubEmptyWork(work);
     const cell = new Cell(readCard(score.key), new PageStore(new Runtimes(async () => '')), async () => {});
     const box = new RuleBox(cell, webhook, book(webhook));
-    await Promise.all([cell.loadSavedDraft(), box.sourceDraft.load(work)]);
+    await Promise.all([cell.whenOpen(), box.sourceDraft.load(work)]);
     return { cell, box };
   }
 
@@ -187,20 +188,20 @@ describe('the webhook’s checkbox on step 14', () => {
     await box.toggle();
     box.sourceDraft.write(ofTeam('shop'), 'typed');
     await box.update();
-    expect([resetActionOf(cell)?.label, offersUndo(cell)]).toEqual(['Reset', true]);
+    expect([resetActionOf(cell)?.label, undoActionOf(cell)?.label]).toEqual(['Reset', 'Undo']);
     const later = new Cell(cell.source, cell.store, async () => {});
     await later.draft.load({
       tab: 'later',
       history: async () => [...cell.draft.history.value],
       saveRevision: async () => {},
     });
-    expect([resetActionOf(later)?.label, offersUndo(later)]).toEqual(['Reset', false]);
+    expect([resetActionOf(later)?.label, undoActionOf(later)]).toEqual(['Reset', undefined]);
   });
 
   test('offers an update when the original changes, but not when the copy does', async () => {
     const { cell, box } = await open();
     await box.toggle();
-    await cell.write(cell.text.value.replace("'db'", "'copy'"), 'typed');
+    cell.write(cell.text.value.replace("'db'", "'copy'"), 'typed');
     expect([box.isOutdated, box.sourceDraft.text.value]).toEqual([false, ofTeam('db')]);
     box.sourceDraft.write(ofTeam('shop'), 'typed');
     expect(box.isOutdated).toBe(true);
@@ -248,7 +249,7 @@ describe('the webhook’s checkbox on step 14', () => {
     await box.toggle();
     const fresh = cell.text.value;
     const typed = fresh.replace("'db'", "'copy'");
-    await cell.write(typed, 'typed');
+    cell.write(typed, 'typed');
     for (const original of [book(webhook), ofTeam('db')]) {
       await box.toggle();
       box.sourceDraft.write(original, 'typed');
@@ -256,7 +257,7 @@ describe('the webhook’s checkbox on step 14', () => {
       await box.toggle();
       expect([cell.text.value, cell.origin.value]).toEqual([typed, OWN]);
     }
-    await cell.write(book(score), 'reset');
+    cell.write(book(score), 'reset');
     await box.toggle();
     expect(cell.text.value).toBe(fresh);
   });
@@ -297,7 +298,7 @@ describe('the webhook’s checkbox on step 14', () => {
     ['const webhook = 1; const cluster = new Cluster();', '“webhook”'],
   ])('is disabled, with a reason, for %s', async (program, reason) => {
     const { cell, box } = await open();
-    await cell.write(program, 'typed');
+    cell.write(program, 'typed');
     expect(box.obstacle).toContain(reason);
   });
 });

@@ -66,7 +66,7 @@ test.each(SEEDS)(
       () => void cell.run(),
       () => (day.isOffline = !day.isOffline),
     ];
-    await cell.loadSavedDraft();
+    await cell.whenOpen();
     for (let turn = 0; turn < 30; turn++) {
       await pick(actions)();
       await day.pass(pick([10, 100, 700, 3_000]), check);
@@ -87,7 +87,7 @@ test.each(SEEDS)(
 
     scrollTo('card');
     day.isOffline = true;
-    await cell.write(`${TOO_LARGE}\n// Mine.`, 'typed');
+    cell.write(`${TOO_LARGE}\n// Mine.`, 'typed');
     await day.pass(1_000, check);
     expect([cell.status.value?.text, card.label.value?.action?.label]).toEqual(['Didn’t run', 'Try again']);
     day.isOffline = false;

@@ -1,4 +1,5 @@
 /** Opens a step's card in Node.js, with its picture's clock and the terminal. */
+
 import { computed } from '@preact/signals';
 import { createPlayback } from '../../../../src/browser/pictures/close-ups/playback.ts';
 import type { PagePart } from '../../../../src/browser/pictures/close-ups/shown-run.ts';
@@ -10,11 +11,13 @@ import { describeMoment } from '../../../../src/browser/widgets/terminal/moment-
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { editCard, stepAt, type TextEdit } from '../../../explain/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
+import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 /** Runs the edited card. To give the run a verdict, set `runs.judgedLife`. */
 export async function openCard(step: number, ...edits: readonly TextEdit[]) {
   const { store } = nodeStore();
   const closeUp = await closeUpOf(stepAt(step).name);
+  stubEmptyWork();
   const cell = new Cell({ key: closeUp.program, original: editCard(step) }, store, async () => {});
   await store.start({ ...buildBookRunRequest(cell.source, editCard(step, ...edits)), trigger: 'button' });
   const runs = new StepRuns(closeUp, cell, { subjects: [] }, []);

@@ -2,6 +2,7 @@
  * Tests that each part of a step's page (opening, what-if, card, ending) has its own run. Outside the card,
  * controls edit a temporary copy of the program.
  */
+
 import { afterAll, expect, test, vi } from 'vitest';
 import * as interaction from '../../../../src/browser/base/dom/first-interaction.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
@@ -15,6 +16,7 @@ import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts'
 import * as warming from '../../../../src/browser/widgets/close-up/warm-program.ts';
 import { programOf } from '../../pictures/close-ups/play.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
+import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 // Stub preloading, because Node.js has no web worker and no idle callback.
 // Test files share their modules, so `vi.mock` would miss any that an earlier file has loaded.
@@ -30,8 +32,9 @@ function openStep() {
   const original = programOf(closeUp);
   const run: CellRunner = async ({ source, text }) =>
     void (await store.start({ ...buildBookRunRequest(source, text.peek()), trigger: 'control' }));
+  stubEmptyWork();
   const cell = new Cell({ key: closeUp.program, original }, store, run);
-  vi.spyOn(cell, 'loadSavedDraft').mockResolvedValue(undefined);
+  vi.spyOn(cell, 'whenOpen').mockResolvedValue(undefined);
   const runs = new StepRuns(closeUp as CloseUp, cell, { subjects: [], subject: 'book' }, [
     { button: 'Cordon', set: { isCordoned: true }, scene: { subjects: [], subject: 'what-if' } },
   ]);

@@ -1,11 +1,13 @@
 /** Opens the modules that a reader's file works with: from a button on the card, or with Go to Definition. */
+
 import type { VNode } from 'preact';
 import { clusterChapters, lastChapter } from '../../../../explain/chapters/chapters.ts';
+import { load } from '../../../base/loading/load.ts';
 import type { Cell } from '../../../widgets/cell/cell.ts';
 import { fileNameOf } from '../../../widgets/cell/source.ts';
 import type { Definition } from '../../../widgets/editor/editor.ts';
 
-const loadViewer = (cell: Cell) => cell.load('the cluster’s code', () => import('./module-viewer.tsx'));
+const loadViewer = (cell: Cell) => load('the cluster’s code', () => import('./module-viewer.tsx'));
 
 export function ModuleButton({ cell }: { readonly cell: Cell }): VNode {
   // A link or a dropped file can add a tab with another name.

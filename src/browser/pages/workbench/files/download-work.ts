@@ -16,7 +16,7 @@ const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];
 
 /** Downloads `fileName`, which the button names, and any related files. Returns a message for the reader. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
-  await cell.loadSavedDraft();
+  await cell.whenOpen();
   if (cell.origin.peek().waitsForRun)
     return 'This program came from a link, a handout or a file. Read it, and press Run first.';
   const text = cell.text.peek();

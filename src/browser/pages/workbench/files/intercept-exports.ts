@@ -2,13 +2,15 @@
  * Intercepts cluster exports that are pasted or dropped into a card with a cluster.yaml. They bypass the
  * editor, so that only the fields that scheduling needs are ever saved.
  */
+
 import { fileIn } from '../../../../runtime/card-text.ts';
+import { load } from '../../../base/loading/load.ts';
 import type { Cell } from '../../../widgets/cell/cell.ts';
 import { CLUSTER_FILE, isWholeExport } from './cluster-file.ts';
 
 export function interceptClusterExports(cell: Cell): void {
   const hasCluster = (): boolean => fileIn(cell.text.peek(), CLUSTER_FILE) !== undefined;
-  const loadImporter = () => cell.load('the reader of exports', () => import('./read-cluster.ts'));
+  const loadImporter = () => load('the reader of exports', () => import('./read-cluster.ts'));
   cell.extensions.add({
     takeText(text) {
       if (!hasCluster() || !isWholeExport(text)) return false;

@@ -27,7 +27,7 @@ export async function importDroppedCluster(cell: Cell, files: readonly File[]): 
     await importClusterExport(cell, files[0]);
     return true;
   }
-  const [content] = await Promise.all([readManifestFiles(files), cell.loadSavedDraft()]);
+  const [content] = await Promise.all([readManifestFiles(files), cell.whenOpen()]);
   if (!NODE.test(content)) return false;
   // `resourceVersion` identifies an export whose List a script has split into separate documents.
   if (isWholeExport(content) || content.includes('resourceVersion'))
@@ -57,11 +57,11 @@ export async function importClusterExport(cell: Cell, file: Blob): Promise<void>
     if (file.size > MEGABYTES_MAX * 1e6) throw new InputError(`It’s larger than ${MEGABYTES_MAX} MB.`);
     const { yaml, nodes, pods } = await buildClusterYaml(decodeChunks(chunks()), pause);
     await pause();
-    await cell.loadSavedDraft();
+    await cell.whenOpen();
     const text = withFile(cell.text.peek(), CLUSTER_FILE, yaml);
     // Open the plugin's tab: the reader edits that next, and thousands of YAML lines would be slow to render.
     cell.tabs.pick(cell.source.tab);
-    await cell.write(text, 'solution');
+    cell.write(text, 'solution');
     cell.notices.show('cluster', {
       tone: 'plain',
       message: `${CLUSTER_FILE} now has your ${formatCount(nodes, 'node')} and ${formatCount(pods, 'Pod')}, with their names, labels, requests and scheduling rules, and where they run. We removed everything else, such as ${REMOVED_FIELDS}.`,

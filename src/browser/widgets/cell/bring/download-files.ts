@@ -25,7 +25,7 @@ export function zipForRealCluster(draft: Draft): { zip: Uint8Array<ArrayBuffer>;
 /** Downloads the zip, and returns a message for the reader. */
 export async function downloadForRealCluster(): Promise<string> {
   const draft = createChaptersDraft();
-  await draft.load(await pageWork());
+  await draft.load(pageWork());
   const { zip, message } = zipForRealCluster(draft);
   downloadAs(new Blob([zip], { type: 'application/zip' }), 'real-cluster.zip');
   return draft.savedText === undefined && (draft.hasStorageError || hasStoragePerPage())

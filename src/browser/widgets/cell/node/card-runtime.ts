@@ -2,6 +2,7 @@
 
 import { withFile } from '../../../../runtime/card-text.ts';
 import type { CellRuntime } from '../../../../runtime/protocol.ts';
+import { load } from '../../../base/loading/load.ts';
 import { type RuntimeChoice, shouldTryWebContainer } from '../../../state/run/chosen-runtime.ts';
 import type { Cell } from '../cell.ts';
 
@@ -41,7 +42,9 @@ export function bootInBackground(cell: Cell): void {
   const kind = runtimes.kind.peek();
   const isWanted = kind === 'automatic' ? shouldTryWebContainer() : kind === 'webcontainer';
   if (isWanted && isLessonCard(cell) && !needsConsent(cell))
-    import('./automatic.ts').then(({ prepareContainer }) => prepareContainer(runtimes)).catch(console.warn);
+    load('Node.js', () => import('./automatic.ts'))
+      .then(({ prepareContainer }) => prepareContainer(runtimes))
+      .catch(console.warn);
 }
 
 /** Starts the page's first WebContainer. StackBlitz meters each start, so only Run replaces one that's gone. */

@@ -2,6 +2,7 @@
  * Gets the WebContainer ready for a card's program, and tells the reader what's happening. A program runs there if it
  * imports something from Node.js, or if the reader has chosen that for all programs. Without one, it runs in the sandbox.
  */
+
 import { outsideImports } from '../../../../runtime/needs-node.ts';
 import { NODE_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
 import { abortable } from '../../../../runtime/run/run-state.ts';
@@ -20,6 +21,7 @@ import {
   restartContainer,
 } from '../../../../runtime/webcontainer/page-container.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
+import { load } from '../../../base/loading/load.ts';
 import { rememberFailure } from '../../../state/run/container-failure.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
@@ -247,8 +249,8 @@ function notifyIfBroken(cell: Cell, runSignal: AbortSignal): void {
 
 export function offerShell(cell: Cell): void {
   const open = async (): Promise<void> => {
-    const module = await cell.load('the terminal', () => import('./node-shell.tsx'));
-    if (!module || needsConsent(cell) || cell.origin.peek().waitsForRun) return;
+    const module = await load('the terminal', () => import('./node-shell.tsx'));
+    if (needsConsent(cell) || cell.origin.peek().waitsForRun) return;
     const { runtimes } = cell.store;
     runtimes.shell?.abort();
     const { signal } = (runtimes.shell = new AbortController());

@@ -132,7 +132,7 @@ export class RuleBox {
     // Save a link's text first, so that the history keeps its copy.
     if (draft.origin.peek().kind === 'link') draft.write(draft.text.peek(), 'link');
     draft.endRevision();
-    await this.#cell.write(text, reason, from);
+    this.#cell.write(text, reason, from);
     draft.endRevision();
   }
 }

@@ -1,6 +1,8 @@
 /** The line "Run with your ☐ webhook (step 7)" in a card's Tools, and the result's notes on those rules. */
+
 import type { VNode } from 'preact';
 import { otherRulesOf } from '../../../../explain/step-rules.ts';
+import { pageWork } from '../../../state/saved-work/page-work.ts';
 import type { Cell } from '../cell.ts';
 import type { OutdatedCopy } from '../extensions.ts';
 import { OfferButton } from '../offer-button.tsx';
@@ -15,12 +17,11 @@ interface Props {
 
 export async function showRuleBoxes(cell: Cell): Promise<void> {
   const { source, tabs } = cell;
-  const work = await cell.loadSavedDraft();
-  if (!work) return;
+  await cell.whenOpen();
   const boxes = otherRulesOf(source.key).map(
     (rule) => new RuleBox(cell, rule, source.otherRules?.[rule.key] ?? ''),
   );
-  await Promise.all(boxes.map(({ sourceDraft }) => sourceDraft.open(work)));
+  await Promise.all(boxes.map(({ sourceDraft }) => sourceDraft.open(pageWork())));
   cell.extensions.add({
     ruleBoxes: (isToolsOpen) => <RuleBoxes cell={cell} boxes={boxes} isToolsOpen={isToolsOpen} />,
     findOutdatedCopy: () => findOutdatedCopy({ cell, boxes }),

@@ -52,7 +52,7 @@ export async function connectEarlierEdit(
     else runs.earlierEdit.value = undefined;
   };
   document.addEventListener('visibilitychange', () => document.hidden || void recheck());
-  (await pageWork()).listen((message) => {
+  pageWork().listen((message) => {
     const hasChanged = message.type === 'revision' && message.revision.cell === edit.key;
     if (!hasChanged || !runs.earlierEdit.peek() || savedTextOf(message.revision) === edit.savedText) return;
     rememberEdit(undefined);
@@ -63,7 +63,7 @@ export async function connectEarlierEdit(
 /** Whether the tab still remembers this edit. Forgets the edit if its card has changed since, in any tab. */
 async function checkStillCurrent({ key, code, savedText }: RememberedEdit): Promise<boolean> {
   if (readRememberedEdit()?.code !== code) return false;
-  const work = await pageWork();
+  const work = pageWork();
   const isCurrent =
     work.saveError !== undefined || savedTextOf((await work.history(key)).at(-1)) === savedText;
   if (!isCurrent) rememberEdit(undefined);

@@ -1,11 +1,12 @@
 /** Tests the way into version 5: from older databases, from localStorage, and with an old tab still open. */
+
 import { type IDBPDatabase, openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { hasUnsavedEdits, reportWrite } from '../../../../../src/browser/base/dom/unsaved-edits.ts';
 import { deleteWork } from '../../../../../src/browser/state/saved-work/all-work.ts';
 import { Draft } from '../../../../../src/browser/state/saved-work/draft.ts';
 import { addToJournal, readJournal } from '../../../../../src/browser/state/saved-work/journal.ts';
-import { saveRun } from '../../../../../src/browser/state/saved-work/last-runs.ts';
+import { loadRun, saveRun } from '../../../../../src/browser/state/saved-work/last-runs.ts';
 import { readMarker } from '../../../../../src/browser/state/saved-work/marker.ts';
 import { readMirrors } from '../../../../../src/browser/state/saved-work/migration/mirrors.ts';
 import { OWN } from '../../../../../src/browser/state/saved-work/origin.ts';
@@ -201,7 +202,7 @@ test('a text without marks doesn’t wait for Run if its card’s last result sh
   expect(drafts.map(({ origin }) => origin.value)).toEqual(
     [false, false, true].map((waitsForRun) => ({ kind: 'outside', waitsForRun, mayUseNetwork: false })),
   );
-  expect(await work.lastRun('a.ts')).toEqual(run('a.ts', '// theirs'));
+  expect(await loadRun('a.ts')).toEqual(run('a.ts', '// theirs'));
 });
 
 test.each([
@@ -237,11 +238,11 @@ test('while an old tab holds up the upgrade, pages go on, and their work appears
   expect(second.saveError).toContain('Close the book’s other tabs');
   const [a, b] = [await openDraft(first, 'a.ts'), await openDraft(second, 'b.ts')];
   b.write('// meanwhile', 'typed');
-  await vi.waitUntil(hasUnsavedEdits, { timeout: 30_000 });
+  expect([readJournal().length, hasUnsavedEdits()]).toEqual([1, false]);
   oldTab.close();
-  await vi.waitUntil(() => a.text.value === '// a' && b.history.value.length === 2, { timeout: 30_000 });
-  expect([b.text.value, second.saveError, hasUnsavedEdits()]).toEqual(['// meanwhile', undefined, false]);
-  expect(await textsOf(await openTab(), 'b.ts')).toEqual(['// b', '// meanwhile']);
+  await vi.waitUntil(() => a.text.value === '// a' && b.text.value === '// b', { timeout: 30_000 });
+  expect([b.conflicts.value[0]?.content, second.saveError]).toEqual(['// meanwhile', undefined]);
+  expect(await textsOf(await openTab(), 'b.ts')).toEqual(['// b', '// meanwhile', '// b']);
 });
 
 test('an old tab that reconnects can’t write to the database, and its edits arrive through localStorage', async () => {
