@@ -80,11 +80,10 @@ describe('an extender that watches a cluster', () => {
   const scores = async () =>
     (await extender.post('/prioritize', args('new'))).map(({ Score }: Json) => Score);
 
-  test('filters with the Pods on each node, and with the result of PreFilter', async () => {
+  test('filters with each node’s Pods and PreFilter’s result, and calls every rejection unresolvable', async () => {
     expect(await extender.post('/filter', args('new', ['n0', 'n1199', 'other']))).toEqual({
       NodeNames: ['n0'],
-      FailedNodes: { n1199: 'busy' },
-      FailedAndUnresolvableNodes: { other: "node(s) weren't known to the extender" },
+      FailedAndUnresolvableNodes: { n1199: 'busy', other: "node(s) weren't known to the extender" },
     });
     expect((await extender.post('/filter', args('picky', ['n0', 'n1']))).NodeNames).toEqual(['n0']);
   });
@@ -234,6 +233,23 @@ test('without a kubeconfig, a plugin that looks at Pods or other objects fails, 
   expect((await filter('[node.labels, node.taints, node.allocatable]')).Nodes.items).toHaveLength(3);
   const NodeNameToVictims = { 'node-1': { Pods: [podOn('node-1', 'old')] } };
   expect(await extender.post('/preempt', { Pod: podOn(undefined, '0'), NodeNameToVictims })).toEqual(refusal);
+});
+
+test('`filter` repeats a Pod’s reasons for a second, but decides again on each call', async () => {
+  const extender = await startService('extender a.ts', {
+    'a.ts': `import { Status } from 'one-pod';
+      let calls = 0;
+      export const plugin = { name: 'Yours', filter: () => ++calls === 4 ? undefined : Status.unschedulable('call ' + calls) };`,
+  });
+  onTestFinished(async () => void (await extender.stop()));
+  const reasonsFor = async (pod: string): Promise<Json> =>
+    (await extender.post('/filter', { Pod: podOn(undefined, pod), Nodes: { items: nodes.slice(0, 2) } }))
+      .FailedAndUnresolvableNodes;
+  expect(await reasonsFor('web')).toEqual({ 'node-1': 'call 1', 'node-2': 'call 2' });
+  expect(await reasonsFor('web')).toEqual({ 'node-1': 'call 1' });
+  expect(await reasonsFor('other')).toEqual({ 'node-1': 'call 5', 'node-2': 'call 6' });
+  await sleep(1_100);
+  expect(await reasonsFor('web')).toEqual({ 'node-1': 'call 7', 'node-2': 'call 8' });
 });
 
 test('`prioritize` reuses the scores from `filter`, unless another extender has ruled out a node', async () => {

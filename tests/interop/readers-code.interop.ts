@@ -138,6 +138,7 @@ async function serveToScheduler(cluster: RealCluster, source: string, edit = (co
     });
   return {
     create,
+    log: extender.log,
     nodeOf: (pod: string) => cluster.kubectl(`get pod ${pod} -o jsonpath={.spec.nodeName}`),
     eventsOf: (pod: string) => cluster.kubectl(`get events --field-selector involvedObject.name=${pod}`),
   };
@@ -196,6 +197,20 @@ test.for([
     );
   },
 );
+
+test('an urgent Pod that the filter rejects on 20 nodes gets at most ten attempts in 30 seconds', async (context) => {
+  const all = smallNodes(20).map(({ name }) => ({ name }));
+  const cluster = await startRealCluster(context, all);
+  await cluster.kubectl('create priorityclass urgent --value 1000');
+  const source = `import { Status } from 'one-pod';
+    export const plugin = { name: 'Closed', filter: () => Status.unschedulable('closed at ' + Date.now()) };`;
+  const { create, eventsOf, log } = await serveToScheduler(cluster, source);
+  await create(all.map(({ name }) => podOf(`on-${name}`, { nodeName: name })));
+  await create([podOf('urgent', { priorityClassName: 'urgent' })]);
+  await expect.poll(() => eventsOf('urgent')).toContain('20 Preemption is not helpful');
+  await sleep(30_000);
+  expect(log.filter(({ path }) => path === '/filter').length).toBeLessThanOrEqual(10);
+});
 
 test('among 300 nodes, each Pod finds the only one that fits at the first attempt', async (context) => {
   const cluster = await startRealCluster(context, smallNodes(300));

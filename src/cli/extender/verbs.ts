@@ -18,6 +18,7 @@ import { truncateForLog } from '../service/json.ts';
 import { UserError } from '../user-error.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { MetaVictims, ParsedExtenderArgs, ParsedPreemptionArgs } from './extender-args.ts';
+import { SteadyReasons } from './steady-reasons.ts';
 
 /**
  * The highest score that an extender can give (`MaxExtenderPriority` in k8s.io/kube-scheduler/extender/v1).
@@ -48,6 +49,7 @@ export class ExtenderVerbs {
   readonly #handle: Handle;
   readonly #view: ClusterView;
   readonly #weight: number;
+  readonly #reasons = new SteadyReasons();
   /** The previous scheduling cycle, or undefined if it found no node. */
   #last: Cycle | undefined;
 
@@ -66,11 +68,11 @@ export class ExtenderVerbs {
   async filter(args: ParsedExtenderArgs): Promise<ExtenderFilterResult> {
     const cycle = await this.#beginCycle(args);
     const passed = new Set<string>();
-    const [failed, unresolvable] = [new Map<string, string>(), new Map<string, string>()];
+    const reasons = new Map<string, string>();
     for (const name of args.nodeNames) {
       const status = await this.#filterNode(cycle, name);
-      if (!status) passed.add(name);
-      else (status.code === 'Unschedulable' ? failed : unresolvable).set(name, status.message);
+      if (status) reasons.set(name, status.message);
+      else passed.add(name);
     }
     // As in kube-scheduler, a single node wins without being scored.
     const priorities = passed.size > 1 ? await this.#score(cycle, [...passed]) : undefined;
@@ -79,8 +81,9 @@ export class ExtenderVerbs {
       ...(args.nodes
         ? { Nodes: { items: args.nodes.filter(({ metadata }) => passed.has(metadata.name ?? '')) } }
         : { NodeNames: [...passed] }),
-      FailedNodes: Object.fromEntries(failed),
-      FailedAndUnresolvableNodes: Object.fromEntries(unresolvable),
+      // These nodes passed the scheduler's own filters, so its preemption would find no victims on them. In
+      // `FailedNodes`, they'd cause an error whose text keeps changing, and each change retries the Pod.
+      FailedAndUnresolvableNodes: Object.fromEntries(this.#reasons.hold(args.pod.metadata.uid, reasons)),
     };
   }
 
