@@ -25,6 +25,8 @@ export interface ProgramRun {
   readonly clusters: readonly Cluster[];
   /** The constructor options of each cluster in `clusters`. */
   readonly options: readonly ClusterOptions[];
+  /** Whether the main file ran in a wrapper, as a chapter's file does. */
+  readonly isWrapped?: boolean;
   /** The error that stopped the program, with its file and line. */
   readonly failure?: UserError;
 }
@@ -66,7 +68,8 @@ export async function runProgram(file: string, wrapped?: WrappedCode): Promise<P
   };
   try {
     const running = import(url);
-    return { exports: await Promise.race([running, rejectWhenEventLoopEmpties()]), clusters, options };
+    const exports = await Promise.race([running, rejectWhenEventLoopEmpties()]);
+    return { exports, clusters, options, isWrapped: wrapped !== undefined };
   } catch (cause) {
     return { exports: {}, clusters, options, failure: new UserError(describeError(cause), { cause }) };
   } finally {

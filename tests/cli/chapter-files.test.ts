@@ -1,11 +1,18 @@
 // @module-tag slow
 /** Tests `one-pod webhook` and `one-pod extender` with the files that readers write in chapters 2 and 3. */
-import { expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { realClusterInstructions } from '../../src/explain/bring/real-cluster.ts';
 import { applyEdits } from '../../src/explain/chapters/files.ts';
 import { warmUpEdits } from '../compact/run-chapter.ts';
 import { startListWatchServer } from './list-watch-server.ts';
-import { type Files, objectsIn, readCellFile, runOnePod, startService } from './running-service.ts';
+import {
+  type Files,
+  objectsIn,
+  type RunningService,
+  readCellFile,
+  runOnePod,
+  startService,
+} from './running-service.ts';
 
 const admission = readCellFile('cluster/admission.ts');
 const scheduler = readCellFile('cluster/scheduler.ts');
@@ -60,6 +67,58 @@ test('the webhook serves a renamed admission.ts in UTF-16, and its errors name t
   });
 });
 
+describe('the validating hook of chapter 2’s file', () => {
+  const code = admission.replace('  if (team !==', "  if (team === 'odd') throw new Error('oops');\n$&");
+  let webhook: RunningService;
+  beforeAll(async () => {
+    webhook = await startService('webhook admission.ts --only-namespace mine', { 'admission.ts': code });
+  });
+  afterAll(() => webhook.stop());
+
+  test('gets creates and updates, and only the mutating hook blocks Pods without the server', () => {
+    const [mutating, validating] = objectsIn(webhook.printed);
+    expect(mutating.webhooks).toMatchObject([{ failurePolicy: 'Fail', rules: [{ operations: ['CREATE'] }] }]);
+    const resources = ['pods', 'pods/ephemeralcontainers', 'pods/resize'];
+    expect(validating).toMatchObject({
+      kind: 'ValidatingWebhookConfiguration',
+      metadata: { name: 'one-pod-admission' },
+      webhooks: [
+        {
+          failurePolicy: 'Ignore',
+          rules: [{ operations: ['CREATE', 'UPDATE'], resources }],
+          namespaceSelector: mutating.webhooks[0].namespaceSelector,
+          clientConfig: { url: `${webhook.url}/validate/validate.yours.example.com` },
+        },
+      ],
+    });
+  });
+
+  const deleting = { metadata: { labels: { team: 'web' }, deletionTimestamp: '2026-11-23T09:00:00Z' } };
+  const crash = `the hook failed: admission.ts:${positionOf(code, 'new Error')}: Error: oops`;
+  test.each([
+    ['allows a new Pod with a known team', null, 'data', undefined],
+    ['denies a new Pod with an unknown team', null, 'nobody', 'no team "nobody"'],
+    ['denies a new Pod that has lost the default from `mutate`', null, undefined, 'no team "undefined"'],
+    ['allows an update that follows the rule', podOf('web'), 'data', undefined],
+    ['denies an update that breaks the rule', podOf('web'), 'nobody', 'no team "nobody"'],
+    ['denies an update that crashes `validate`', podOf('web'), 'odd', crash],
+    ['allows an update of a Pod that already broke the rule', podOf('nobody'), 'other', undefined],
+    ['allows an update of a Pod that already crashed `validate`', podOf('odd'), 'odd', undefined],
+    ['allows an update of a Pod that’s being deleted', deleting, 'nobody', undefined],
+  ])('%s', async (_, oldObject, team, denial) => {
+    const { response } = await webhook.post('/validate/validate.yours.example.com', {
+      apiVersion: 'admission.k8s.io/v1',
+      kind: 'AdmissionReview',
+      request: { uid: '1', object: podOf(team), oldObject },
+    });
+    expect([response.allowed, response.status?.message, response.patch]).toEqual([
+      !denial,
+      denial,
+      undefined,
+    ]);
+  });
+});
+
 test('the extender serves chapter 3’s warm-up, and logs the reader’s line below the dropped `schedule`', async () => {
   const code = `${applyEdits(scheduler, warmUpEdits['scheduler.ts']).replace('node.room > 0', 'isKnown(pod)')}
 const isKnown = (pod: Pod): boolean => pod.metadata.labels.team.length > 0;`;
@@ -100,7 +159,7 @@ test('the README’s cleanup names every object in the manifests, and reads no f
     for (const { kind, metadata } of objectsIn(printed).filter(
       (each) => each.metadata.namespace !== 'one-pod-yours',
     ))
-      expect(deletes.map((command) => command.split(' '))).toContainEqual(
+      expect(deletes.map((command) => command.split(/[ ,]/))).toContainEqual(
         expect.arrayContaining([kind.toLowerCase(), metadata.name]),
       );
   }

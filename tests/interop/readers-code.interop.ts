@@ -103,6 +103,37 @@ test("the real API server applies the patch and the failure policy of a reader's
   });
 });
 
+test('chapter 2’s `validate` has the last word, and its hook blocks nothing once the server is gone', async (context) => {
+  const cluster = await startRealCluster(context);
+  await cluster.kubectl('run old --image nginx --overrides {"metadata":{"finalizers":["example.com/hold"]}}');
+  const chapter = await startService('webhook admission.ts', {
+    'admission.ts': readCellFile('cluster/admission.ts'),
+  });
+  onTestFinished(async () => void (await chapter.stop()));
+  const later = await startRecorded('webhook later.ts', {
+    'later.ts': `export const webhook = {
+      name: 'later.example.com',
+      rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+      objectSelector: { matchLabels: { run: 'stranger' } },
+      review: () => ({ allowed: true, patch: [{ op: 'add', path: '/metadata/labels/team', value: 'nobody' }] }),
+    };`,
+  });
+  await cluster.apply(`${chapter.printed}---\n${later.printed}`);
+  await sleep(TYPING_MS);
+  await cluster.kubectl('run nginx --image nginx');
+  for (const line of ['run stranger --image nginx', 'label pod nginx team=nobody --overwrite'])
+    await expect(cluster.kubectl(line)).rejects.toThrow('denied the request: no team "nobody"');
+  await cluster.kubectl('label pod old edited=yes');
+  await cluster.kubectl('delete pod old --wait=false');
+  await cluster.kubectl('patch pod old -p {"metadata":{"finalizers":null}}');
+  expect(await cluster.kubectl('get pods -o name')).toBe('pod/nginx\n');
+
+  await cluster.kubectl('delete mutatingwebhookconfiguration one-pod-admission');
+  await chapter.stop();
+  await sleep(TYPING_MS);
+  expect(await cluster.kubectl('run plain --image nginx')).toBe('pod/plain created\n');
+});
+
 test("the real scheduler obeys a reader's extender when seven Pods are pending at once", async (context) => {
   const cluster = await startRealCluster(context, nodes);
   for (let number = 1; number <= 7; number++)

@@ -13,6 +13,7 @@ import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from 
 import { type ProgramRun, programFiles } from '../program.ts';
 import { selectExports } from '../service/select-exports.ts';
 import { UserError } from '../user-error.ts';
+import { buildChapterValidator, type ReviewUnchanged } from './chapter-validator.ts';
 import { isMutatingExport } from './declared-kind.ts';
 
 type Hook = MutatingHook<KubeObject>;
@@ -52,8 +53,8 @@ export interface WireResponse extends Omit<ReviewResponse, 'patch'> {
 }
 
 /**
- * Returns the hooks of the program's last cluster that has any, or else the exported hooks. Throws a
- * UserError if there are none.
+ * Returns the hooks of the program's last cluster that has any, or else the exported hooks. A chapter's file
+ * also gets a validating hook. Throws a UserError if there are none.
  */
 export function findHooks(
   program: ProgramRun,
@@ -82,6 +83,10 @@ export function findHooks(
     throw new UserError(
       `${file} has no hook with a review function. Export one: export const webhook = { name, rules, review(request) { … } }.`,
     );
+  if (program.isWrapped) {
+    const validator = buildChapterValidator(program.exports['reviewUnchanged'] as ReviewUnchanged);
+    servedHooks.push(...collectHooks([validator], false));
+  }
   const paths = servedHooks.map(({ settings }) => settings.path);
   const duplicate = servedHooks.find(({ settings }, index) => paths.indexOf(settings.path) < index);
   if (duplicate)

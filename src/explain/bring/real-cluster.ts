@@ -30,7 +30,7 @@ export const realClusterInstructions = (packageUrl: string): Instruction[] => [
     commands: [],
   },
   {
-    text: "Once the webhook has logged `listening`, register it in the first terminal. It only gets new Pods in the namespace `one-pod`, so it can't change or reject the cluster's other Pods. A failed start empties `webhook.yaml`, so if kubectl finds no objects, stop the webhook and start it again.",
+    text: "Once the webhook has logged `listening`, register it in the first terminal. That adds two hooks, so that `validate` also checks what other webhooks and later edits do to a Pod. They only get Pods in the namespace `one-pod`, so they can't change or reject the cluster's other Pods. A failed start empties `webhook.yaml`, so if kubectl finds no objects, stop the webhook and start it again.",
     commands: ['kubectl apply -f webhook.yaml'],
   },
   {
@@ -59,9 +59,9 @@ export const realClusterInstructions = (packageUrl: string): Instruction[] => [
     ],
   },
   {
-    text: "When you're done, remove the webhook, the label and your Pods. The Pods need `--force` if there's no kubelet to confirm that they've stopped.",
+    text: "When you're done, remove both hooks, the label and your Pods. The Pods need `--force` if there's no kubelet to confirm that they've stopped.",
     commands: [
-      'kubectl delete mutatingwebhookconfiguration one-pod-admission',
+      'kubectl delete mutatingwebhookconfiguration,validatingwebhookconfiguration one-pod-admission',
       'kubectl label node MY_NODE disk-',
       'kubectl -n one-pod delete pods --all --force',
       'kubectl delete namespace one-pod',

@@ -21,36 +21,44 @@ export const $webhook: $engine.MutatingHook = {
   name: '${WEBHOOK_NAME}',
   rules: [{ operations: ['CREATE'], resources: ['pods'] }],
   reinvocationPolicy: 'Never',
-  review({ object }) {
-    let rejection: $Status | undefined;
-    // Kubernetes sends \`resources: {}\`, where a chapter's Pod
-    // has no such field. That would defeat a default with ??=.
-    const json = JSON.stringify(object, (key, value) =>
-      /^(resources|securityContext)$/.test(key) &&
-      JSON.stringify(value) === '{}'
-        ? undefined
-        : value,
-    );
-    const sent: typeof object = JSON.parse(json);
-    const patch = $engine.patched(sent, (pod) => {
-      const { metadata, spec } = pod;
-      // Your code expects a map of labels, even an empty one.
-      metadata.labels = { ...metadata.labels };
-      try {
-        $mutate(pod as $Pod);
-        // On a real cluster, this belongs in a validating
-        // webhook (step 9), which can't change the Pod.
-        $validate(structuredClone(pod) as $Pod);
-      } catch (error) {
-        if (!(error instanceof $Status)) throw error;
-        rejection = error;
-      }
-    });
-    if (!rejection) return { allowed: true, patch };
-    const { reason, message } = rejection;
-    return { allowed: false, status: { reason, message } };
-  },
-};`;
+  review: ({ object }) => $review(object, $mutate),
+};
+
+// On a real cluster, a validating webhook (step 9) calls this,
+// so that your rule also sees later changes to the Pod.
+export const $reviewUnchanged = (object: unknown) =>
+  $review(object, () => {});
+
+function $review(
+  object: unknown,
+  change: (pod: $Pod) => void,
+): $engine.ReviewResponse {
+  let rejection: $Status | undefined;
+  // Kubernetes sends \`resources: {}\`, where a chapter's Pod
+  // has no such field. That would defeat a default with ??=.
+  const json = JSON.stringify(object, (key, value) =>
+    /^(resources|securityContext)$/.test(key) &&
+    JSON.stringify(value) === '{}'
+      ? undefined
+      : value,
+  );
+  const sent: $engine.Pod = JSON.parse(json);
+  const patch = $engine.patched(sent, (pod) => {
+    const { metadata, spec } = pod;
+    // Your code expects a map of labels, even an empty one.
+    metadata.labels = { ...metadata.labels };
+    try {
+      change(pod as $Pod);
+      $validate(structuredClone(pod) as $Pod);
+    } catch (error) {
+      if (!(error instanceof $Status)) throw error;
+      rejection = error;
+    }
+  });
+  if (!rejection) return { allowed: true, patch };
+  const { reason, message } = rejection;
+  return { allowed: false, status: { reason, message } };
+}`;
 
 const PLUGIN = `// The rest turns your functions into a plugin. A plugin's
 // scores are whole numbers, so this map has your exact ones.
