@@ -1,4 +1,5 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +7,8 @@ import { loadOrCreateAuthority, readKeyPair } from '@one-pod/simulator/internal/
 import { expect, onTestFinished, test } from 'vitest';
 import { lockFolder } from '../../src/cli/serve/folder-lock.ts';
 import { loadPrivateAuthority } from '../../src/cli/server/private-folder.ts';
+import { ONE_POD } from '../interop/our-api-server.ts';
+import { createTempFolder, removeFolder } from './running-service.ts';
 
 test('a certificate and its key may be in UTF-16', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-certificates-'));
@@ -27,9 +30,36 @@ test('Git ignores the keys and the saved cluster, but not the user’s own files
   for (const folder of [join(project, 'data'), project, project]) {
     lockFolder(folder);
     await loadOrCreateAuthority(folder);
-    for (const name of ['cluster.journal', 'one-pod.kubeconfig', 'notes.txt', 'app.yaml'])
-      writeFileSync(join(folder, name), '');
+    for (const name of ['cluster.journal', 'notes.txt', 'app.yaml']) writeFileSync(join(folder, name), '');
   }
   expect(git('ls-files', '--others', '--exclude-standard')).toBe('.gitignore\napp.yaml\nca.crt\n');
   expect(readFileSync(join(project, '.gitignore'), 'utf8').match(/ca\.key/g)).toHaveLength(1);
 });
+
+test.for([
+  { flags: [], kubeconfig: 'one-pod.kubeconfig', listed: '.gitignore\napp.yaml\n' },
+  { flags: ['--data=.'], kubeconfig: 'one-pod.kubeconfig', listed: '.gitignore\napp.yaml\nca.crt\n' },
+  {
+    flags: ['--kubeconfig=new/dev[1].yaml'],
+    kubeconfig: 'new/dev[1].yaml',
+    listed: 'app.yaml\nnew/.gitignore\n',
+  },
+])(
+  'Git ignores the kubeconfig of one-pod serve $flags',
+  { tags: ['slow'] },
+  async ({ flags, kubeconfig, listed }) => {
+    const cwd = createTempFolder({ 'app.yaml': '' });
+    const git = (...args: string[]): string => execFileSync('git', args, { cwd, encoding: 'utf8' });
+    git('init', '--quiet');
+    const server = spawn(process.execPath, [ONE_POD, 'serve', '--port=0', '--nodes=0', ...flags], { cwd });
+    const ended = once(server, 'close');
+    onTestFinished(async () => {
+      server.kill();
+      await ended;
+      removeFolder(cwd);
+    });
+    await once(server.stdout, 'data');
+    expect(readFileSync(join(cwd, kubeconfig), 'utf8')).toContain('client-key-data');
+    expect(git('ls-files', '--others', '--exclude-standard')).toBe(listed);
+  },
+);

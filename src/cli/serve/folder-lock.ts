@@ -9,7 +9,7 @@ import { UserError } from '../user-error.ts';
  * lock file before it looks for others, so two that start together can't both miss each other.
  */
 export function lockFolder(folder: string): () => void {
-  preparePrivateFolder(folder, ['/ca.key', '/cluster.journal*', '/one-pod.kubeconfig', '/one-pod-*.lock']);
+  preparePrivateFolder(folder, ['/ca.key', '/cluster.journal*', '/one-pod-*.lock']);
   const lockOf = (pid: number): string => join(folder, `one-pod-${pid}.lock`);
   const remove = (pid: number): void => rmSync(lockOf(pid), { force: true });
   writeFileSync(lockOf(process.pid), '');

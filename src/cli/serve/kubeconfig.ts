@@ -1,19 +1,22 @@
 /** Writes the kubeconfig for `one-pod serve`. */
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { NAME } from '@one-pod/simulator/internal/node/kubeconfig-text.ts';
 import { type Document, isMap, isSeq, parseDocument } from 'yaml';
+import { addToGitignore } from '../server/gitignore.ts';
 import { UserError } from '../user-error.ts';
 
 const AUTHORITY = ['clusters', 0, 'cluster', 'certificate-authority-data'];
 
 /**
- * Writes a kubeconfig that only its owner can read, and keeps the users and contexts that were added to it.
- * Throws a UserError rather than change a file that one-pod didn't write.
+ * Writes a kubeconfig that only its owner can read, and that Git ignores. Keeps the users and contexts that were
+ * added to it. Throws a UserError rather than change a file that one-pod didn't write.
  */
 export function writeKubeconfig(path: string, text: string): void {
   const saved = readSavedConfig(path);
   mkdirSync(dirname(path), { recursive: true });
+  // Escape the characters that are special in a pattern, as in `dev[1].yaml`.
+  addToGitignore(dirname(path), [`/${basename(path).replace(/[\\*?[ ]/g, '\\$&')}`]);
   const tempPath = `${path}.${process.pid}`;
   writeFileSync(tempPath, saved ? updateConfig(saved, parseDocument(text)) : text, { mode: 0o600 });
   renameSync(tempPath, path);
