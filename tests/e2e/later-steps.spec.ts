@@ -5,15 +5,7 @@
 
 import type { Locator, Page } from '@playwright/test';
 import { cell, codeOf, pageOf, rewrite, run } from './cell-card.ts';
-import {
-  closeUpOf,
-  liveCloseUp,
-  openWarmUp,
-  scrollToMiddle,
-  sideOf,
-  timeSliderOf,
-  verdictOf,
-} from './close-up-controls.ts';
+import { closeUpOf, liveCloseUp, openWarmUp, sideOf, timeSliderOf, verdictOf } from './close-up-controls.ts';
 import { expect, findAxeViolations, test } from './fixtures.ts';
 import { jumpToEnd, kubectl, lastAnswer } from './terminal.ts';
 
@@ -99,50 +91,10 @@ test('the row of affected steps previews an edit in their pictures, and updates 
     await page.keyboard.press('Enter');
   });
 
-  await test.step('“Read step 13” shows the edited run in that step’s picture, but not at its card', async () => {
+  await test.step('“Read step 13” opens the book’s run, because an edit stays on its page', async () => {
     await closeUp.getByRole('link', { name: 'Read step 13' }).click();
-    await expect(nameOf(page)).toHaveText('With your change in step 7');
-    await expect(await liveCloseUp(page)).toContainText('No node is left for nginx.');
-    await scrollToMiddle(cell(page, 'steps/filter.ts'));
-    await expect(closeUp).toContainText('3 of 4 nodes pass');
-  });
-
-  await test.step('a step that the Pod never reaches links to the step where it stopped', async () => {
-    await page.goto(pageOf(BIND));
-    await expect(closeUp.getByRole('link', { name: 'step 13' })).toHaveAttribute('href', /filter\/$/);
-  });
-});
-
-test('later steps can draw an earlier step’s edit until it’s reset', async ({ page, context }) => {
-  const closeUp = await makeSuggestedChange(page, SCORE);
-  await page.goto(pageOf(BIND));
-  await expect(nameOf(page)).toHaveText('Without your change in step 14');
-  await expect(sideOf(closeUp, 'Original')).toHaveAttribute('aria-pressed', 'true');
-  await sideOf(closeUp, 'Edited').click();
-  await expect(closeUp).toContainText('node-2 gets nginx');
-
-  await page.goto(pageOf('steps/filter.ts'));
-  await liveCloseUp(page);
-  await expect(sideOf(closeUp, 'Edited')).toBeHidden();
-
-  await test.step('“Edited” lasts on a step that the row doesn’t list', async () => {
-    await page.goto(pageOf('steps/runc.ts'));
-    await expect(nameOf(page)).toHaveText('With your change in step 14');
-    await expect(closeUp.locator('.close-up-controls')).toHaveAttribute('data-elsewhere');
-    await expect(closeUp).toContainText('runc create starts an ordinary process.');
-    await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-2');
-    await page.getByRole('link', { name: 'ssh node-1 crictl ps' }).press('Enter');
-    await expect(lastAnswer(page)).toContainText(/Running +nginx/);
-    await sideOf(closeUp, 'Original').click();
-    await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-1');
-  });
-
-  await test.step('Reset in another tab removes the switch', async () => {
-    await page.goto(pageOf(BIND));
-    await expect(sideOf(closeUp, 'Edited')).toBeVisible();
-    const other = await context.newPage();
-    await other.goto(pageOf(SCORE));
-    await cell(other, SCORE).getByRole('button', { name: 'Reset' }).click();
+    await liveCloseUp(page);
+    await expect(nameOf(page)).toHaveText('Your nginx');
     await expect(sideOf(closeUp, 'Edited')).toBeHidden();
   });
 });

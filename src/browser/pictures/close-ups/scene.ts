@@ -8,7 +8,6 @@ import { readPodHistories } from '../../../explain/questions/pod-history.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
 import { hasPodFailed, listFailures } from '../../../explain/why/causes/diagnose-run.ts';
-import type { StepLink } from '../../state/run/remembered-edit.ts';
 import type { PodMoment } from '../../state/run/run.ts';
 import { BUSY_DAY, type CloseUp, type Goal, type Stop, VIEW_SEPARATOR } from './close-up.ts';
 import { describeWherePodStopped } from './where-it-stopped.ts';
@@ -25,8 +24,6 @@ export interface Scene {
   readonly facts?: unknown;
   /** A sentence that explains why there are no `facts`. */
   readonly stopped?: string;
-  /** The earlier step in which the Pod of a remembered edit has stopped. */
-  readonly stoppedAt?: StepLink;
   /** Whether the Pod bypassed the step, as opposed to stopping before it. */
   readonly isSkipped?: true;
   /** Whether any of the run's Pods has failed, even if it isn't the subject. */

@@ -165,13 +165,6 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
 /** Shows the caption of the current stop (keyframe), as soon as the animation starts moving to it. */
 export function Caption({ closeUp, scene, clock }: StageProps): ComponentChildren {
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
-  if (scene.stoppedAt)
-    return (
-      <>
-        Your Pod never gets this far. It stops in{' '}
-        <a href={scene.stoppedAt.url}>step {scene.stoppedAt.step}</a>.
-      </>
-    );
   if (scene.facts === undefined)
     return scene.isSkipped ? 'This run skips this step.' : 'This run didn’t get far enough for this picture.';
   const stop = stops.slice(0, stopAt(clock.time.value) + 1).findLast(({ isMissed }) => !isMissed);

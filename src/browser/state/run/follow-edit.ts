@@ -15,6 +15,7 @@ import { hasSameFate, type PodFate } from '../../../explain/change/later-steps/v
 import { type ContinuedRun, type PodLife, readPodLife } from '../../../explain/questions/pod-life.ts';
 import { choosePod } from '../../../explain/questions/pod-manifests.ts';
 import type { Run } from '../../../explain/questions/run.ts';
+import { stepNumber } from '../../../explain/step-number.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
 import { runContinued, withContinuation } from './continued-run.ts';
@@ -54,9 +55,6 @@ export interface FollowedEdit extends EditSummary {
  * cached run can usually be reused for the comparison.
  */
 const USUAL_MINUTES = 2;
-
-/** The first of the steps that draw a Pod instead of a request, that schedule it, and that start it. */
-const FIRST_STEP = { pod: 7, scheduler: 13, node: 16 } as const;
 
 /** Caches the original's runs, by their program as JSON. */
 const originals = new Map<string, ContinuedRun>();
@@ -105,7 +103,9 @@ export async function followEdit(
     ...compareLives(edited, original, edit.step, pods),
     pods,
     replacesSubject:
-      edit.step >= FIRST_STEP.pod && (pod !== drawn || (pods.length > 1 && endsEarly(edit, edited))),
+      // Earlier steps draw a command or a request.
+      edit.step >= stepNumber('mutating-admission') &&
+      (pod !== drawn || (pods.length > 1 && endsEarly(edit, edited))),
     edited: { program: withContinuation(edit.program, { pod }), life: edited },
     original: { program: originalProgram, life: original },
     isVerdictIdle: edit.subject !== pod && pods.length === usualFates.length && hasSameFate(edited, original),
@@ -115,8 +115,8 @@ export async function followEdit(
 /** Whether the program ended before the Pod got through the edited step, as when it only waits for nginx. */
 function endsEarly({ run, step }: Edit, life: PodLife): boolean {
   const early = readPodLife(run, life.key);
-  if (step >= FIRST_STEP.node) return hasStarted(early) !== hasStarted(life);
-  return step >= FIRST_STEP.scheduler && early.cycle?.selected?.id !== life.cycle?.selected?.id;
+  if (step >= stepNumber('sync-pod')) return hasStarted(early) !== hasStarted(life);
+  return step >= stepNumber('filter') && early.cycle?.selected?.id !== life.cycle?.selected?.id;
 }
 
 const listStuckPods = (pods: readonly PodFate[]): string[] =>

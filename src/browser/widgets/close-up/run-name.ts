@@ -7,9 +7,8 @@ import type { Cell } from '../cell/cell.ts';
 import { changedLines, tabsOf } from '../cell/source.ts';
 import type { StepRuns } from './step-runs.ts';
 
-export function nameOfRun({ part, copy, card, offeredEdit }: StepRuns, cell: Cell): RunName {
+export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
   const book = bookRunName(card.closeUp);
-  if (offeredEdit.value) return offeredEdit.value.name.value;
   if (!copy.value) {
     const name = card.label.value ?? nameOfCardsRun(cell, book, card.program.value, card.hasRun.value);
     return { ...name, sides: buildSideSwitch(cell, card) };

@@ -20,7 +20,6 @@ import {
   withSettings,
 } from '../../pictures/close-ups/settings.ts';
 import * as shownRun from '../../pictures/close-ups/shown-run.ts';
-import type { RunName } from '../../pictures/close-ups/step-top.tsx';
 import type { ClusterSource } from '../../state/run/page-store.ts';
 import type { PageRun, PictureMoment, RunRequest } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
@@ -63,16 +62,6 @@ export interface LaterPicture {
   readonly excerpt: readonly string[] | undefined;
 }
 
-/** An edit on another step, whose run this step can draw. */
-export interface EarlierEdit {
-  /** Whether the edit changes this step's own result. */
-  readonly isListed: boolean;
-  readonly program: Program;
-  readonly name: ReadonlySignal<RunName>;
-  /** This step's scene of the edited run, while "Edited" is selected. */
-  readonly scene: ReadonlySignal<Scene | undefined>;
-}
-
 export class StepRuns implements ClusterSource {
   readonly card: CloseUpState;
   readonly #cell: Cell;
@@ -97,13 +86,6 @@ export class StepRuns implements ClusterSource {
   readonly laterPicture: Signal<LaterPicture | undefined> = signal(undefined);
   /** The Pod's life that the verdict on the card's last run describes. Undefined if that run gets no verdict. */
   readonly judgedLife: Signal<PodLife | 'checking' | undefined> = signal(undefined);
-  readonly earlierEdit: Signal<EarlierEdit | undefined> = signal(undefined);
-  /** `earlierEdit`, in the sections that would otherwise show the book's run. */
-  readonly offeredEdit: ReadonlySignal<EarlierEdit | undefined> = computed(() => {
-    const { state, button } = this.copy.value ?? {};
-    const showsBookRun = state && !button && state.program.value === state.original && !state.label.value;
-    return showsBookRun && !this.isProjected.value ? this.earlierEdit.value : undefined;
-  });
 
   /** @param scene the prebuilt scene of the unedited program */
   constructor(closeUp: CloseUp, cell: Cell, scene: Scene, whatIfs: readonly BuiltWhatIf[]) {
@@ -198,7 +180,6 @@ export class StepRuns implements ClusterSource {
   isOutdated(run: PageRun): boolean {
     const isChanged = this.#cell.store.isClusterChanged.peek() || run.stretches.length > 0;
     if (!isChanged && run.title === CONTINUED_TITLE) return run.program !== this.#continuedProgram;
-    if (!isChanged && this.offeredEdit.peek()?.scene.peek()) return true;
     // Another card's cluster, such as an exercise's, has neither the verdict's moment nor the picture's.
     const needsCardsRun =
       this.section.peek() === 'card' && (this.judgedLife.peek() || this.#cell.store.isAtPicture.peek());
@@ -224,8 +205,7 @@ export class StepRuns implements ClusterSource {
 
   /** The program behind the picture, if it shows an edit from one step in the drawing of another. */
   get #continuedProgram(): Program | undefined {
-    const [edit, later] = [this.offeredEdit.peek(), this.laterPicture.peek()];
-    if (edit?.scene.peek()) return edit.program;
+    const later = this.laterPicture.peek();
     return later?.isChosen ? later.program : undefined;
   }
 

@@ -23,7 +23,7 @@ const initContainersOf = ({ containers }: PodLife): string[] =>
  * Returns how many events happen before the first exit of a container, provided that all have started by
  * then. The pictures of steps 16 and 17 stop there, because a crash belongs to steps 21 and 22.
  */
-export function findPositionBeforeExit({ containers }: PodLife): number | undefined {
+export function findPositionBeforeExit({ containers }: Pick<PodLife, 'containers'>): number | undefined {
   const exitIds = containers.flatMap(({ isInit, exits }) => (isInit ? [] : exits.map(({ id }) => id)));
   const firstExit = Math.min(...exitIds);
   const haveAllStarted = containers.every(({ starts: [start] }) => start && start.id < firstExit);

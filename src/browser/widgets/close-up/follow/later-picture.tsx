@@ -11,12 +11,11 @@ interface Props {
   readonly picture: LaterPicture;
   /** The address of the later step's page. Undefined if the picture is this step's, of another Pod. */
   readonly url: string | undefined;
-  onRead(): void;
 }
 
 const EXCERPT_MAX = 4;
 
-export function LaterPictureView({ picture, url, onRead }: Props): ComponentChildren {
+export function LaterPictureView({ picture, url }: Props): ComponentChildren {
   const { step, closeUp, scene, caption, excerpt = [] } = picture;
   const lines =
     excerpt.length > EXCERPT_MAX
@@ -41,11 +40,7 @@ export function LaterPictureView({ picture, url, onRead }: Props): ComponentChil
       <p class="close-up-caption later-caption">
         <span>
           {caption ? withMarkedNames(caption) : <Caption {...stage} />}{' '}
-          {url && (
-            <a href={url} onClick={onRead}>
-              Read step {step}
-            </a>
-          )}
+          {url && <a href={url}>Read step {step}</a>}
         </span>
       </p>
     </>

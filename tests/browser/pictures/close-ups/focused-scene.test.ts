@@ -1,15 +1,15 @@
-/** Tests what the later steps' pages draw and say when the reader selects "Edited". */
+/** Tests drawing one step's edited run in other steps' pictures. */
+
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import { createClock } from '../../../../src/browser/pictures/clock/clock.ts';
+import { buildStepScene } from '../../../../src/browser/pictures/close-ups/focused-scene.ts';
 import { readPodMoments } from '../../../../src/browser/pictures/close-ups/pod-moments.ts';
 import { type Scene, sourceOf, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { StillPicture } from '../../../../src/browser/pictures/close-ups/stage.tsx';
 import type { FollowedEdit } from '../../../../src/browser/state/run/follow-edit.ts';
 import type { PodMoment } from '../../../../src/browser/state/run/run.ts';
-import { buildEditedScene } from '../../../../src/browser/widgets/close-up/follow/edited-scene.ts';
-import { summarizeEffects } from '../../../../src/browser/widgets/close-up/follow/remember.ts';
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { followEdit, inWebhook, stepAt, suggestedEditsOf } from '../../../explain/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
@@ -21,14 +21,10 @@ interface ShownStep {
   readonly html: string;
 }
 
-async function showEdited(
-  edit: FollowedEdit,
-  step: number,
-  remembered = summarizeEffects(edit, (number) => `/step-${number}/`),
-): Promise<ShownStep> {
+async function showEdited(edit: FollowedEdit, step: number): Promise<ShownStep> {
   const { run } = edit.edited.life;
   const closeUp = await closeUpOf(stepAt(step).name);
-  const scene = buildEditedScene(closeUp, step, run, remembered);
+  const scene = buildStepScene(stepAt(step).name, closeUp, run, edit.edited.life.key);
   const clock = createClock(stopsOf(closeUp, scene));
   return {
     scene,
@@ -58,21 +54,11 @@ test('with node-2 as the favorite, the picture and the terminal say node-2 on st
   }
 });
 
-test('the steps before a rejection draw the edited command, and those after it link to the rejection', async () => {
+test('the steps before a rejection draw the edited command, and those after it say why the Pod stopped', async () => {
   const edit = await followWarmUp(2);
   expect((await showEdited(edit, 4)).scene.subject).toBe('run nginx --image nginx -n shop');
   expect((await showEdited(edit, 6)).scene.subject).toContain('create pods');
-  for (const step of [8, 15, 23]) {
-    const { html, moments } = await showEdited(edit, step);
-    expect(html).toContain('It stops in <a href="/step-7/">step 7</a>.');
-    expect(moments.map(({ isStored }) => isStored)).toEqual([false]);
-  }
-});
-
-test('an edit that an earlier release remembered, without `failsAt`, still says why its Pod stopped', async () => {
-  const steps = { 7: {} };
-  const { scene } = await showEdited(await followWarmUp(2), 16, { pod: 'shop/nginx', steps });
-  expect(scene.stopped).toContain('namespaces "shop" not found');
+  expect((await showEdited(edit, 16)).scene.stopped).toContain('namespaces "shop" not found');
 });
 
 test('a Pod that keeps exiting is drawn at its first start in step 16, and still gets to step 23', async () => {
