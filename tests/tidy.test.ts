@@ -1,4 +1,5 @@
 /** Runs the lint rules in scripts/lint on the repository, and tests them on examples that must fail. */
+
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,6 +9,7 @@ import { completeLock, type Lock } from '../scripts/complete-lock.ts';
 import { browserImportsRunDownward } from '../scripts/lint/browser-structure.ts';
 import { sharingIsConfirmed } from '../scripts/lint/confirmed-sharing.ts';
 import { engineImportsAreAllowed, findOutOfOrderImports } from '../scripts/lint/engine-structure.ts';
+import { onlyTheRunnerCallsRuntimes } from '../scripts/lint/one-runner.ts';
 import {
   bookImportsTheSimulatorByName,
   internalImportsAreListed,
@@ -45,6 +47,7 @@ const rules = {
   sourceImportsAreAllowed,
   contentDoesNotImportThePage,
   browserImportsRunDownward,
+  onlyTheRunnerCallsRuntimes,
   noImportCycles,
   importsHaveExtensions,
   everyFileIsUsed,
@@ -416,3 +419,11 @@ function readTree(): SourceFile[] {
     )
     .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
 }
+
+test('page code can only start a program through the runner', () => {
+  const check = (path: string, text: string) => onlyTheRunnerCallsRuntimes([{ path, text } as SourceFile]);
+  for (const text of ['runner.sandbox.run(program, options);', 'createSandbox({ load });'])
+    expect(check('src/workshop/slides/a.ts', text)).toHaveLength(1);
+  expect(check('src/browser/state/run/live-run.ts', 'runtime.run(program, options);')).toEqual([]);
+  expect(check('src/browser/pages/a.ts', 'runner.run(request);')).toEqual([]);
+});

@@ -7,6 +7,8 @@ export type SandboxFailure =
   | { reason: 'policy'; directive: string }
   | { reason: 'worker-refused' }
   | { reason: 'timeout' }
+  /** The code is someone else's, and the reader hasn't pressed Run. */
+  | { reason: 'consent' }
   /** Another program flooded or hung the frame that both ran in. */
   | { reason: 'frame-replaced' }
   /** Any other error. `detail` is the browser's message. */
@@ -24,6 +26,8 @@ export function failureMessage(failure: SandboxFailure): string {
       return 'Your browser refused to start the worker that programs run in. Try another browser.';
     case 'timeout':
       return 'The program couldn’t start in time. Your computer may be busy, so try again.';
+    case 'consent':
+      return 'This code doesn’t run until you press Run.';
     case 'frame-replaced':
       return 'Another program on this page got stuck, and this one stopped with it. Run it again.';
     case 'unexpected':

@@ -154,7 +154,7 @@ test('step 14: Run switches to the WebContainer, but typing, linked code and fai
     return store.command({ kind: 'kubectl', line: 'cordon node-1' });
   });
   expect(inThePast.stdout).toBe('node/node-1 cordoned\n');
-  await card.evaluate(({ cell }: CellElement) => cell.run({ trigger: 'typing' }));
+  await card.evaluate(({ cell }: CellElement) => cell.run({ purpose: 'typing' }));
   await expectRanIn(card, 'Web Worker');
 
   await rewrite(
@@ -268,7 +268,7 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
       () => page.locator('.what-if button').first().click(),
     ]) {
       await rewrite(card, (text) => text.replace('10 *', '11 *'));
-      await card.evaluate(({ cell }: CellElement) => cell.run({ trigger: 'typing' }));
+      await card.evaluate(({ cell }: CellElement) => cell.run({ purpose: 'typing' }));
       await expect(status).toContainText('Ran in a Web Worker.');
       await ask();
       await expect(status).toHaveText('Ran in a WebContainer.');

@@ -10,8 +10,6 @@ import { expect, findAxeViolations, test } from './fixtures.ts';
 import { jumpToEnd, kubectl, lastAnswer } from './terminal.ts';
 
 const WEBHOOK = 'steps/mutating-admission.ts';
-const SCORE = 'steps/score.ts';
-const BIND = 'steps/bind.ts';
 
 /** The picture's row in a wide window, or else the card's list. */
 const rowOf = (page: Page): Locator =>

@@ -64,7 +64,13 @@ test('the map plays 200 Pods on 50 nodes, loading later events on demand', {
   await page.evaluate(async () => {
     const files = { 'a.ts': "import { Cluster } from '#engine';\nnew Cluster({ nodes: 50 });\n" };
     const program = { entry: 'a.ts', files };
-    await document.store?.start({ program, trigger: 'page', title: 'a.ts', timeoutMs: 60_000 });
+    await document.store?.start({
+      program,
+      purpose: 'page',
+      origin: { waitsForRun: false },
+      title: 'a.ts',
+      timeoutMs: 60_000,
+    });
   });
   await kubectl(page, 'create deployment web --image nginx --replicas 200');
   await expect(await kubectl(page, 'rollout status deployment web')).toContainText('successfully', {

@@ -11,7 +11,7 @@ import { ClusterWork } from '../../src/browser/pages/small/cluster-work.ts';
 import { convertRevisions } from '../../src/browser/state/saved-work/migration/convert.ts';
 import type { OldRevision, Revision } from '../../src/browser/state/saved-work/revision.ts';
 import { buildCardProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
-import { readLogOrError } from '../../src/browser/widgets/cluster/run-in-background.ts';
+import { readLogOrError } from '../../src/browser/widgets/cluster/log-or-error.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { YOUR_CLUSTER } from '../../src/explain/course.ts';
 import { runAtBuild } from '../../src/generator/programs/prerender.ts';
@@ -71,7 +71,9 @@ test.each([
     const { source } = await prerenderCluster();
     expect(shownTabs(source, text)).toEqual(Object.keys(owners));
     const program = buildCardProgram(source, text);
-    const { log, error } = readLogOrError((await runAtBuild(program.entry, { program })).outputs);
+    const { log, error } = readLogOrError({
+      outputs: (await runAtBuild(program.entry, { program })).outputs,
+    });
     expect([error, log?.bug]).toEqual([undefined, undefined]);
     expect(log?.commands).toMatchObject(commands);
   },

@@ -8,7 +8,7 @@ import { tabsIn } from '../../browser/pages/small/cluster-text.ts';
 import { CLUSTER_DRIVER } from '../../browser/pages/small/programs.ts';
 import { buildCardProgram, type CellSource, fileNameOf } from '../../browser/widgets/cell/source.ts';
 import { COMMANDS_FILE } from '../../browser/widgets/cluster/commands-text.ts';
-import { readLogOrError } from '../../browser/widgets/cluster/run-in-background.ts';
+import { readLogOrError } from '../../browser/widgets/cluster/log-or-error.ts';
 import type { StoreLog } from '../../compact/driver/store-log.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { withoutImportFolder } from '../../runtime/scan-code.ts';
@@ -32,7 +32,7 @@ export async function prerenderCluster(): Promise<{ source: CellSource; log: Sto
     beside: Object.fromEntries(beside),
   };
   const program = buildCardProgram(card, bookCluster);
-  const { log } = readLogOrError((await prerender(path, { program })).outputs);
+  const { log } = readLogOrError({ outputs: (await prerender(path, { program })).outputs });
   if (!log) throw new Error(`${CLUSTER_DRIVER} shows no log.`);
   return { source: card, log };
 }

@@ -1,10 +1,11 @@
 /** Connects a page to the class server with the instructor's key, and reconnects when the key changes. */
+
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
+import { Runner } from '../../browser/state/run/runner.ts';
 import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
 import { pageWork } from '../../browser/state/saved-work/page-work.ts';
 import { createAssetLoader } from '../../runtime/assets.ts';
-import { createSandbox } from '../../runtime/sandbox/sandbox.ts';
 import { readErrorMessage, sendClassRequest } from '../client/class-api.ts';
 import { consumeKeyFromUrl } from '../client/instructor-key.ts';
 import { CONTEST_CELL } from '../participant/contest.ts';
@@ -61,7 +62,7 @@ function createRanking(
       if (response && !response.ok) return { error: await readErrorMessage(response) };
       return response?.json().catch(() => undefined);
     },
-    run: (texts, options) => runEntry(createSandbox({ load }), texts, options),
+    run: (texts, options) => runEntry(new Runner(load), texts, options),
     async startFinale(round) {
       const response = await sendClassRequest('POST', 'finale', key, { round });
       const finale = response?.ok ? await response.json().catch(() => undefined) : undefined;

@@ -5,7 +5,7 @@
 
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
-import { runLimitMs } from '../../browser/state/run/run-limit.ts';
+import { runLimitMs } from '../../browser/state/run/purposes.ts';
 import { formatCount } from '../../explain/wording/format-count.ts';
 import { codeIn } from '../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../runtime/protocol.ts';

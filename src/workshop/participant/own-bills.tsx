@@ -2,6 +2,7 @@
  * Shows the reader's contest bills on the Score workbench: the total, and a button for each cluster that
  * switches the picture to that cluster.
  */
+import { Runner } from '../../browser/state/run/runner.ts';
 import './own-bills.css';
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
@@ -9,12 +10,9 @@ import { useAnnouncement } from '../../browser/base/dom/announce.ts';
 import { classTask } from '../../browser/pages/workbench/class-task.ts';
 import { wasNotRun } from '../../browser/state/run/outcome.ts';
 import { firstError, type PageRun } from '../../browser/state/run/run.ts';
-import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { readComparison } from '../../explain/questions/comparison.ts';
-import { createAssetLoader } from '../../runtime/assets.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../runtime/protocol.ts';
-import { createSandbox } from '../../runtime/sandbox/sandbox.ts';
 import { sumOfBills, totalOf } from '../protocol/bill.ts';
 import { BILL_RULES, describeBill, formatDollars } from './bill-text.ts';
 import { trackCardRun } from './card-run.ts';
@@ -35,13 +33,13 @@ export function showPracticeBills(
 ): Practice {
   const { original, key } = cell.source;
   const others: string[] = JSON.parse(document.getElementById(key)?.dataset['contest'] ?? '[]');
-  const sandbox = createSandbox({ load: createAssetLoader(runtimeFolder) });
+  const runner = new Runner(cell.store.runtimes.load);
   const practice = new Practice({
     original,
     otherClusters: others,
     // Use a generous timeout for slow laptops. The card's own run has already caught most endless loops.
     run: (text, stop) =>
-      runContestProgram(sandbox, text, { seed: PRACTICE_SEED, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop }),
+      runContestProgram(runner, text, { seed: PRACTICE_SEED, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop }),
   });
   ownRun.subscribe((run) => {
     if (!run?.cell || wasNotRun(run)) return;

@@ -1,10 +1,13 @@
 /** Runs one entry of the contest in a sandbox of its own, and reads the comparisons from its traces. */
-import type { Comparison, TraceEvent } from '#engine';
+
+import type { Comparison } from '#engine';
+import { APPROVED, firstError } from '../../browser/state/run/run.ts';
+import type { Runner } from '../../browser/state/run/runner.ts';
 import { readComparison } from '../../explain/questions/comparison.ts';
 import { programOfText } from '../../runtime/card-text.ts';
 import { FROZEN_HINT, isFrozenWrite } from '../../runtime/errors/frozen-write.ts';
 import type { SandboxFailure } from '../../runtime/failure.ts';
-import { type CellError, type CellRuntime, exitCodes } from '../../runtime/protocol.ts';
+import { exitCodes } from '../../runtime/protocol.ts';
 import { withSeed } from '../../runtime/replay/seed.ts';
 
 export interface EntryFailure {
@@ -38,9 +41,9 @@ export function findFailure(result: Comparison | EntryFailure): EntryFailure | u
   return error ? { error: `Day ${result.days.length}: ${error}` } : undefined;
 }
 
-/** Runs the programs in order, until one fails or `stop` aborts, and then disposes of the sandbox. */
+/** Runs the programs in order, until one fails or `stop` aborts, and then disposes of the runner. */
 export async function runEntry(
-  sandbox: CellRuntime,
+  runner: Runner,
   texts: readonly string[],
   options: EntryOptions,
 ): Promise<(Comparison | EntryFailure)[]> {
@@ -48,39 +51,35 @@ export async function runEntry(
   try {
     for (const text of texts) {
       if (options.stop.aborted || results.some((result) => 'error' in result)) break;
-      results.push(await runContestProgram(sandbox, text, options));
+      results.push(await runContestProgram(runner, text, options));
     }
     return results;
   } finally {
-    sandbox.dispose();
+    runner.dispose();
   }
 }
 
 export async function runContestProgram(
-  sandbox: CellRuntime,
+  runner: Runner,
   text: string,
   { seed, timeoutMs, stop }: EntryOptions,
 ): Promise<Comparison | EntryFailure> {
-  let events: TraceEvent[] = [];
-  let error: CellError | undefined;
+  const overdue = new AbortController();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const kill = (): void => run.kill();
-  const run = sandbox.run(withSeed(programOfText(text, 'score.ts'), seed), {
+  const abort = (): void => overdue.abort();
+  stop.addEventListener('abort', abort);
+  const run = await runner.run({
+    program: withSeed(programOfText(text, 'score.ts'), seed),
+    purpose: 'entry',
+    origin: APPROVED,
+    signal: overdue.signal,
     timeoutMs,
-    reusesWorker: true,
-    onMessage(message) {
-      // Start the whole run's time limit at the program's first message, so that loading the sandbox doesn't count.
-      timer ??= setTimeout(kill, WHOLE_RUN_FACTOR * timeoutMs);
-      if (message.type === 'trace') events = [...(message.reset ? [] : events), ...message.events];
-      if (message.type === 'output' && message.output.kind === 'error') error ??= message.output.error;
-    },
+    // Start the whole run's time limit at the program's first message, so that loading the sandbox doesn't count.
+    onMessage: () => void (timer ??= setTimeout(abort, WHOLE_RUN_FACTOR * timeoutMs)),
   });
-  stop.addEventListener('abort', kill);
-  const exitCode = await run.exit;
   clearTimeout(timer);
-  stop.removeEventListener('abort', kill);
-  // Kill even a finished run, to free its worker for the next program.
-  run.kill();
+  stop.removeEventListener('abort', abort);
+  const [{ exitCode, events }, error] = [run, firstError(run)];
   if (exitCode === exitCodes.timedOut || exitCode === exitCodes.killed)
     return { error: 'It took too long, so it may have an endless loop.' };
   if (error?.failure) return { error: error.message, failure: error.failure };

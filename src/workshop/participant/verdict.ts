@@ -98,7 +98,7 @@ export async function computeVerdict(
   await waitUntilIdle(cell);
   const needsRun = !matchingRun() || wasNotRun(matchingRun());
   if (needsRun && !cell.origin.peek().waitsForRun && !needsNode(cell.program.files))
-    await cell.run({ trigger: 'typing' });
+    await cell.run({ purpose: 'typing' });
   await waitUntilIdle(cell);
   const run = matchingRun();
   if (run) throwIfNotRun(run);

@@ -28,7 +28,7 @@ export async function showSlideProgram(cell: Cell, hash: string): Promise<void> 
   const reset = async (): Promise<void> => {
     cell.swapText(show);
     if (waitsForRun) cell.showStatusText('Not run yet', 'done');
-    else await cell.run({ trigger: 'typing' });
+    else await cell.run({ purpose: 'typing' });
   };
   cell.extensions.add({
     resetSlide: () => (cell.text.value === text ? undefined : { label: 'Reset', press: reset }),

@@ -67,7 +67,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
       picture?.removeAttribute('inert');
       cell.swapText(() => cell.draft.showSaved());
       if (isStepProgram(cell.source) && !location.hash.startsWith('#submission/'))
-        void cell.run({ trigger: 'typing' });
+        void cell.run({ purpose: 'typing' });
     },
   });
   if (chapterOfCard(key) && isInSlide()) {

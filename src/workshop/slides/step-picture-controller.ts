@@ -2,6 +2,7 @@
  * Controls a step's picture across its slides. The picture's controls edit a temporary copy of the book's
  * program, which is discarded at the next slide.
  */
+
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Display } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
@@ -9,9 +10,9 @@ import { CloseUpState } from '../../browser/pictures/close-ups/close-up-state.ts
 import { createPlayback, type Playback } from '../../browser/pictures/close-ups/playback.ts';
 import { type Setting, withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import type { PageStore } from '../../browser/state/run/page-store.ts';
+import { APPROVED } from '../../browser/state/run/run.ts';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import { programOfText } from '../../runtime/card-text.ts';
-import { BOOK_RUN_TIMEOUT_MS } from '../../runtime/protocol.ts';
 import type { Slide } from '../agenda/slides.ts';
 import type { BuiltStep } from './built-pictures.ts';
 
@@ -75,10 +76,17 @@ export class StepPictureController {
       key,
       original,
       change: async (change) => void (code = change(code)),
-      run(timeoutMs = BOOK_RUN_TIMEOUT_MS) {
+      run(timeoutMs) {
         void store.runtimes.warmParts(closeUp.program);
         const [program, cell] = [programOfText(code), { key, code }];
-        return store.start({ program, trigger: 'control', title: 'the book’s program', cell, timeoutMs });
+        return store.start({
+          program,
+          purpose: 'copy',
+          origin: APPROVED,
+          title: 'the book’s program',
+          cell,
+          timeoutMs,
+        });
       },
     });
   }

@@ -1,4 +1,5 @@
 /** Runs an edited step's program in this process, and finds the later steps that the edit affects. */
+
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { vi } from 'vitest';
@@ -10,6 +11,7 @@ import { buildScene, stopsOf } from '../../../src/browser/pictures/close-ups/sce
 import { Caption, Drawing } from '../../../src/browser/pictures/close-ups/stage.tsx';
 import { type FollowedEdit, followEdit as follow } from '../../../src/browser/state/run/follow-edit.ts';
 import { Ticket } from '../../../src/browser/state/run/run-service.ts';
+import { Runner } from '../../../src/browser/state/run/runner.ts';
 import { type ContinueUntil, showOutcome } from '../../../src/explain/admission/startup/continue-cluster.ts';
 import type { ProgramUsage } from '../../../src/explain/admission/startup/observe.ts';
 import { cellsIn, withEdits } from '../../../src/generator/content/mdx/mdx-cells.ts';
@@ -24,7 +26,7 @@ import { nodeStore } from '../../browser/state/run/node-sandbox.ts';
 
 export type TextEdit = readonly [text: string, replacement: string];
 
-const { sandbox } = nodeStore().store.runtimes;
+const { sandbox } = nodeStore().store.runner;
 
 /** A sandbox that can also run the programs of `withContinuation`. */
 export const replays: CellRuntime = {
@@ -43,6 +45,8 @@ export const replays: CellRuntime = {
     return sandbox.run(program, options);
   },
 };
+
+const runner = new Runner(async () => '', replays);
 
 export const stepAt = (number: number): BookStep => bookSteps()[number - 1] as BookStep;
 
@@ -77,7 +81,7 @@ async function followText(step: number, text: string, picked?: string): Promise<
     subject: buildScene(closeUp, run, picked).subject ?? '',
     picked,
   };
-  return follow(edit, replays, new Ticket());
+  return follow(edit, runner, new Ticket());
 }
 
 export interface PageAnswer extends FollowedEdit {

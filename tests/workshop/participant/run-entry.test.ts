@@ -1,5 +1,7 @@
 /** Tests the time limits of a contest entry, with a fake clock and a sandbox that the test controls. */
+
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Runner } from '../../../src/browser/state/run/runner.ts';
 import type { CellRuntime } from '../../../src/runtime/protocol.ts';
 import { createRunState, type RunState } from '../../../src/runtime/run/run-state.ts';
 import { NO_BUSY_DAY, runContestProgram } from '../../../src/workshop/participant/run-entry.ts';
@@ -21,7 +23,7 @@ async function runDays(loadingMs: number, daysMs: readonly number[]) {
       return state.run;
     },
   };
-  const result = runContestProgram(sandbox, '', {
+  const result = runContestProgram(new Runner(async () => '', sandbox), '', {
     seed: 1,
     timeoutMs: 5_000,
     stop: new AbortController().signal,

@@ -1,13 +1,16 @@
 /** Asks the run service for a chapter's runs on other files or commands than its card's. These runs save nothing. */
+
 import type { ChapterLog, Question } from '../../../compact/chapters/chapter-log.ts';
 import { type ChapterFiles, editedFiles, withFiles } from '../../../explain/chapters/files.ts';
 import { FRESH_ENTRY, withoutChapterFile } from '../../../explain/chapters/program.ts';
 import { withQuestions } from '../../../explain/chapters/questions.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
 import { throwIfNotRun } from '../../state/run/outcome.ts';
+import { APPROVED, type PageRun } from '../../state/run/run.ts';
 import type { Priority, RunSlot, Ticket } from '../../state/run/run-service.ts';
+import { originOfRun } from '../../widgets/cell/node/card-runtime.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
-import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
+import { readLogOrError } from '../../widgets/cluster/log-or-error.ts';
 import type { ChapterCard } from './chapter-card.ts';
 import type { BuiltLogs } from './page-state.ts';
 
@@ -16,12 +19,12 @@ const VERDICT_PAUSE_MS = 250;
 
 interface RunOptions {
   /** The default is the sandbox. */
-  readonly runtime?: CellRuntime | undefined;
+  readonly container?: CellRuntime | undefined;
   readonly onNotes?: (log: ChapterLog) => void;
 }
 
 /** A job's ways to run files. The log is undefined if the files fail. If we can't run them, the job ends. */
-export interface Runner {
+export interface ChapterRunner {
   /** Runs the book's commands, and then `commands`. `files` may leave out the chapter's own file. */
   run(
     files: ChapterFiles,
@@ -42,7 +45,7 @@ export interface Runner {
 export type WantRuns = <Input, Result>(
   priority: Priority,
   readInput: () => Input | false,
-  compute: (input: Input, runner: Runner, update: (result: Result) => void) => Promise<Result>,
+  compute: (input: Input, runner: ChapterRunner, update: (result: Result) => void) => Promise<Result>,
 ) => RunSlot<Result>;
 
 export const connectRunService =
@@ -59,17 +62,31 @@ export const connectRunService =
       );
     });
 
-function createRunner(card: ChapterCard, built: BuiltLogs, ticket: Ticket): Runner {
+function createRunner(card: ChapterCard, built: BuiltLogs, ticket: Ticket): ChapterRunner {
   const { cell, chapter, bookFiles } = card;
   const buildProgram = (files: ChapterFiles, commands: readonly string[]): Program =>
     buildCardProgram(cell.source, card.withTyped(withFiles(cell.source.original, files), commands));
-  async function runProgram(program: Program, options: RunOptions = {}): Promise<ChapterLog | undefined> {
-    const { runtime = cell.store.runtimes.sandbox, onNotes } = options;
+  async function runProgram(
+    program: Program,
+    { container, onNotes }: RunOptions = {},
+  ): Promise<ChapterLog | undefined> {
     ticket.throwIfStale();
-    const result = await runInBackground(runtime, program, ticket.signal, onNotes);
+    const texts = Object.values(program.files);
+    const hasEdits = card.edited.peek().some((file) => texts.includes(card.files.peek()[file] ?? ''));
+    const origin = hasEdits || container ? originOfRun(cell) : APPROVED;
+    const logOf = (run: PageRun) => readLogOrError(run).log as ChapterLog | undefined;
+    // A chapter outputs its log, and after a checkpoint, that log again with notes.
+    const first = await new Promise<PageRun>((resolve) => {
+      const request = { program, origin, container, signal: ticket.signal, onCheckpoint: onNotes && resolve };
+      void cell.store.runner.run({ ...request, purpose: 'test' }).then((run) => {
+        resolve(run);
+        const log = logOf(run);
+        if (log) onNotes?.(log);
+      });
+    });
     ticket.signal.throwIfAborted();
-    throwIfNotRun(result);
-    return result.log as ChapterLog | undefined;
+    throwIfNotRun(first);
+    return logOf(first);
   }
   return {
     async run(files, commands = [], options) {

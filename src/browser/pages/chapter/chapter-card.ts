@@ -109,7 +109,7 @@ export class ChapterCard {
   #runQuietly(): Promise<void> {
     this.cell.runs.followsPress = false;
     // Only Run approves code from a link, and the other tabs may have some.
-    return this.cell.run({ trigger: 'typing', prefersContainer: true });
+    return this.cell.run({ purpose: 'typing', prefersContainer: true });
   }
 
   /** Returns Undo or Reset, which both only change the open tab. */

@@ -183,7 +183,11 @@ export function chooseTaskVerdict(state: PageInputs, previous?: TaskVerdict): Ta
   if (!runs.tasks || own.isOld || own.error || runs.draft === 'waits for Run') return undefined;
   const { done, marked: doneBefore, failures, isPending: isOld = false, couldNotTest } = runs.tasks;
   if (couldNotTest)
-    return { isDone: false, text: 'Couldn’t test your code on other Pods. Press Run to try again.' };
+    return {
+      isDone: false,
+      text: 'Couldn’t test your code on other Pods. Press Run to try again.',
+      isOld: !!isComparing,
+    };
   const experiment = commandTargetOf(state) === 'experiment' && book.chapter.experiment;
   if (!experiment && isComparing) return previous && { ...previous, isOld: true };
   const { log, position = 0 } = runs.experiment ?? {};

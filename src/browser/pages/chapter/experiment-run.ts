@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { Experiment } from '../../../explain/chapters/definitions/definition.ts';
-import type { Runner, WantRuns } from './background-runs.ts';
+import type { ChapterRunner, WantRuns } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
 import type { PageModel } from './page-model.ts';
 import type { ExperimentResult } from './page-state.ts';
@@ -18,16 +18,11 @@ export function runExperiment(
   own: ReadonlySignal<PicturedRun>,
   want: WantRuns,
 ): ReadonlySignal<ExperimentResult | undefined> {
-  /** The runs of one setup, by the slider's position. */
-  let cache = { key: '', logs: new Map<number, ChapterLog | undefined>() };
-  async function run(setup: Setup, position: number, { runFresh }: Runner): Promise<ChapterLog | undefined> {
-    const key = JSON.stringify(setup);
-    if (key !== cache.key) cache = { key, logs: new Map() };
-    const { logs } = cache;
-    if (!logs.has(position))
-      logs.set(position, await runFresh(setup.files, [...definition.listCommands(position), ...setup.typed]));
-    return logs.get(position);
-  }
+  const run = (
+    { files, typed }: Setup,
+    position: number,
+    { runFresh }: ChapterRunner,
+  ): Promise<ChapterLog | undefined> => runFresh(files, [...definition.listCommands(position), ...typed]);
 
   const controls = model.select(({ experiment }) => experiment);
   const setup = computed((): Setup | false => {
@@ -36,7 +31,7 @@ export function runExperiment(
     if (card.cell.origin.value.waitsForRun) return { files: card.bookFiles, typed: [] };
     return !isOld && !isStarting && !card.isOpening.value && { files, typed: controls.value.typed };
   });
-  // Run the other positions ahead of time, so that dragging is instant, but not while the reader edits.
+  // Fill the runner's cache with the other positions, so that dragging is instant, but not while the reader edits.
   want(
     'extra',
     () => model.section.value.kind === 'experiment' && setup.value,

@@ -2,10 +2,11 @@
  * `<one-pod-column>`: holds the cluster map and its player. On a step's page, the "Full map" button opens the
  * map over the close-up. On other pages, it's always open. The player is only mounted while the map is open.
  */
-import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+
 import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
+import { APPROVED } from '../../state/run/run.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import type { InitialRun } from '../../widgets/player/playback.ts';
 
@@ -25,7 +26,7 @@ export class ColumnElement extends HTMLElement {
       async firstRun() {
         const { text } = await import('virtual:headline');
         const program = { files: { 'headline.ts': text }, entry: 'headline.ts' };
-        return { program, trigger: 'page', title: 'the run from the text', timeoutMs: BOOK_RUN_TIMEOUT_MS };
+        return { program, purpose: 'page', origin: APPROVED, title: 'the run from the text' };
       },
     });
   }

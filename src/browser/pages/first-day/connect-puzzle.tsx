@@ -7,6 +7,7 @@ import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { announce } from '../../base/dom/announce.ts';
 import { mount } from '../../base/dom/mount.ts';
 import { load } from '../../base/loading/load.ts';
+import { APPROVED } from '../../state/run/run.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
@@ -57,7 +58,7 @@ export async function connectPuzzle(): Promise<void> {
       // A command mustn't run someone else's code before the reader has pressed Run.
       const text = cell.origin.peek().waitsForRun ? bookStart : cell.text.peek();
       const program = buildCardProgram(cell.source, text);
-      return { program, trigger: 'page', timeoutMs: BOOK_RUN_TIMEOUT_MS, ...CLUSTER };
+      return { program, purpose: 'page', origin: APPROVED, ...CLUSTER };
     },
     canRestore: async () => false,
   });
@@ -80,7 +81,7 @@ export async function connectPuzzle(): Promise<void> {
   void (find('one-pod-terminal') as TerminalElement).load();
   await cell.whenOpen();
   // A permalink's code and moment wait for Run.
-  if (!/^#v\d+\./.test(location.hash)) await cell.run({ trigger: 'page' });
+  if (!/^#v\d+\./.test(location.hash)) await cell.run({ purpose: 'page' });
   // That module docks the result, so that the verdict stays in view.
   await load('the output', loadEditedResult);
 }

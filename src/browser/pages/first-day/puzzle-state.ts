@@ -3,9 +3,9 @@
 import { computed, effect, signal } from '@preact/signals';
 import { type Progress, readProgress } from '../../../explain/first-day/progress.ts';
 import { type Puzzle, puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
-import { BookRunCache } from '../../state/run/book-run.ts';
-import { wasNotRun } from '../../state/run/outcome.ts';
+import { throwIfNotRun, wasNotRun } from '../../state/run/outcome.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
@@ -81,13 +81,16 @@ export class PuzzleState {
     const [before, { original }] = [cell.text.peek(), cell.source];
     this.isRepairing.value = true;
     const skipped = puzzles.slice(this.progress.peek()?.passed, index);
-    const runs = new BookRunCache();
     const judge = async (text: string): Promise<Progress> => {
-      const known = text === before && cell.runs.result.peek()?.code === text && this.progress.peek();
-      if (known) return known;
-      const run = await runs.getOrRun(buildCardProgram(cell.source, text), cell.store.runtimes.sandbox, true);
-      if (!run) throw new Error('Couldn’t run the files.');
-      run.realm.kill();
+      const program = buildCardProgram(cell.source, text);
+      const origin = cell.origin.peek();
+      const run = await cell.store.runner.run({
+        program,
+        purpose: 'test',
+        origin,
+        timeoutMs: BOOK_RUN_TIMEOUT_MS,
+      });
+      throwIfNotRun(run);
       return readProgress(run);
     };
     const { withBookRepairs } = await load(
@@ -102,7 +105,7 @@ export class PuzzleState {
     if (repaired !== undefined && cell.text.peek() === before) {
       for (const each of skipped) noteUsedSolution(puzzleKey(each));
       cell.write(repaired, 'restored');
-      await cell.run({ trigger: 'page' });
+      await cell.run({ purpose: 'page' });
     }
     this.isRepairing.value = false;
   }

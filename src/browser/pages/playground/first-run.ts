@@ -1,5 +1,5 @@
-import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
+import { APPROVED } from '../../state/run/run.ts';
 import type { PlaygroundManifest } from '../../state/terminal/playground-manifest.ts';
 import sampleApp from './sample-app.ts?raw';
 
@@ -25,10 +25,10 @@ await cluster.sleep('1s');
 
 const runOf = (text: string): RunRequest => ({
   program: { files: { 'cluster.ts': text }, entry: 'cluster.ts' },
-  trigger: 'terminal',
+  purpose: 'terminal',
+  origin: APPROVED,
   title: 'a new cluster',
   isClusterTitle: true,
-  timeoutMs: BOOK_RUN_TIMEOUT_MS,
 });
 
 /**

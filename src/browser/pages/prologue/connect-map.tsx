@@ -27,7 +27,7 @@ export function connectMap(
       async run() {
         await (shouldRestart ? store.start(readRequest()) : store.open());
         throwIfNotRun(store.latest.peek() ?? { outputs: [] });
-        if (store.run.peek()?.trigger === 'page' && !browserDisplay.prefersReducedMotion())
+        if (store.run.peek()?.purpose === 'page' && !browserDisplay.prefersReducedMotion())
           playback.playAll();
       },
     });

@@ -9,7 +9,7 @@ import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
 import { Trays } from '../../pictures/output/trays.tsx';
 import { changedLines } from '../../widgets/cell/source.ts';
-import type { LogOrError } from '../../widgets/cluster/run-in-background.ts';
+import type { LogOrError } from '../../widgets/cluster/log-or-error.ts';
 import type { Ending } from './ending.tsx';
 import { readChallengeVerdict } from './messages.ts';
 import type { ClusterActions } from './running-cluster.tsx';

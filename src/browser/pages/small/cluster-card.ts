@@ -71,7 +71,7 @@ export class ClusterCard {
   async changeCommands(change: (old: string[]) => string[], reason: 'typed' | 'restored'): Promise<void> {
     await this.cell.whenOpen();
     this.cell.write(withCommands(this.cell.text.peek(), change(commandsIn(this.cell.text.peek()))), reason);
-    await this.cell.run({ trigger: 'typing' });
+    await this.cell.run({ purpose: 'typing' });
   }
 
   /** Resets a tab to the reader's last passing answer, or to the book's text if there's none. */

@@ -15,7 +15,7 @@ import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { undo } from '../../widgets/cell/reset.ts';
 import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
-import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
+import { readLogOrError } from '../../widgets/cluster/log-or-error.ts';
 import { followLog, type ShownLog } from '../../widgets/cluster/shown-log.ts';
 import { showSide } from '../workbench/sides.ts';
 import type { ChallengeSheetState } from './challenge-sheet.tsx';
@@ -153,10 +153,8 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     const pending = { kind: 'check', challenge, text } as const;
     this.sheet.value = pending;
     showSide('result');
-    const { log, error } = await runInBackground(
-      cell.store.runtimes.sandbox,
-      programs.buildChallengeProgram(text, challenge.id),
-    );
+    const program = programs.buildChallengeProgram(text, challenge.id);
+    const { log, error } = readLogOrError(await cell.store.runner.run({ program, purpose: 'test', origin }));
     const { isSolved, words } = readChallengeVerdict({ log, error });
     if (!error?.failure) {
       this.#card.checked.value = { text, task, verdict: words };

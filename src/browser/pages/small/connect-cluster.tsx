@@ -36,9 +36,7 @@ export function connectCluster(): void {
     void whileOpening(Promise.all([cell.whenOpen(), views]).then(() => cell.runs.settled()));
   void waitUntilReading()
     .then(() => cell.whenOpen())
-    // A static import would load the close-ups' whole chunk when the page opens.
-    .then(() => load('the cluster', () => import('../../widgets/close-up/warm-program.ts')))
-    .then((loaded) => loaded?.warmProgram(cell))
+    .then(() => cell.warmUp())
     .then(() =>
       Promise.allSettled([
         import('./download.tsx').then(({ loadZip }) => loadZip()),

@@ -3,7 +3,7 @@ import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { podsIn } from '../../pictures/output/trays.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';
-import type { LogOrError } from '../../widgets/cluster/run-in-background.ts';
+import type { LogOrError } from '../../widgets/cluster/log-or-error.ts';
 
 const formatError = ({ file, line, message }: CellError): string =>
   file && line ? `${fileNameOf(file)}, line ${line}: ${message}` : message;

@@ -1,6 +1,7 @@
 /** Tests that a reader's cluster can run an nginx Pod, before they download it. */
+import { APPROVED } from '../../state/run/run.ts';
 import { storeOf } from '../../state/run/store-of.ts';
-import { runInBackground } from '../../widgets/cluster/run-in-background.ts';
+import { readLogOrError } from '../../widgets/cluster/log-or-error.ts';
 import { tabsIn } from './cluster-text.ts';
 import { describeNginxFailure } from './messages.ts';
 import { describeUnsupportedSyntax } from './node-syntax.ts';
@@ -10,5 +11,11 @@ import { buildNginxProgram } from './programs.ts';
 export const tryNginx = async (text: string): Promise<string | undefined> =>
   describeUnsupportedSyntax(tabsIn(text)) ??
   describeNginxFailure(
-    await runInBackground(storeOf(document.body).runtimes.sandbox, buildNginxProgram(text)),
+    readLogOrError(
+      await storeOf(document.body).runner.run({
+        program: buildNginxProgram(text),
+        purpose: 'test',
+        origin: APPROVED,
+      }),
+    ),
   );

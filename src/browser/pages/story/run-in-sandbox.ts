@@ -10,6 +10,7 @@ import {
   type Program,
 } from '../../../runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
+import { APPROVED } from '../../state/run/run.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { type SwitchName, switchNames } from './examples.ts';
 import type { Premise, ProgramError, StoryRunResult } from './story-store.ts';
@@ -19,15 +20,21 @@ import type { Premise, ProgramError, StoryRunResult } from './story-store.ts';
  */
 const EXTRA_MS_PER_CHAR = 0.01;
 
+/** Stops the last run, whose story nobody wants once there's a newer one. */
+let lastRun: AbortController | undefined;
+
 export async function runInSandbox(element: Element, premise: Premise): Promise<StoryRunResult> {
   const store = storeOf(element);
   const timeoutMs = BOOK_RUN_TIMEOUT_MS + (premise.input.manifest?.length ?? 0) * EXTRA_MS_PER_CHAR;
   await Promise.all([store.runtimes.load(STORY), store.runtimes.warmEngine()]);
-  const { outputs, exitCode } = await store.start({
-    program: buildProgram(premise),
-    trigger: 'page',
-    title: 'the story',
-    runtime: store.runtimes.sandbox,
+  lastRun?.abort();
+  const { signal } = (lastRun = new AbortController());
+  const program = buildProgram(premise);
+  const { outputs, exitCode } = await store.runner.run({
+    program,
+    purpose: 'page',
+    origin: APPROVED,
+    signal,
     timeoutMs,
   });
   const errors = outputs.flatMap((output) =>
@@ -46,11 +53,7 @@ export async function runInSandbox(element: Element, premise: Premise): Promise<
 /** Boots the sandbox and fetches the story's code, so that the first run answers sooner. */
 export async function warmUp(element: Element): Promise<void> {
   const { runtimes } = storeOf(element);
-  await Promise.all([
-    runtimes.sandbox.boot(new AbortController().signal),
-    runtimes.load(STORY),
-    runtimes.warmEngine(),
-  ]);
+  await Promise.all([runtimes.warm(), runtimes.load(STORY), runtimes.warmEngine()]);
 }
 
 /** Builds the program that runs the story. The input is embedded as JSON, so a manifest can't inject code. */

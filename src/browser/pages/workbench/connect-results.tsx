@@ -16,7 +16,6 @@ import { CardControls } from '../../widgets/cell/card-controls.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { createStepProgram } from '../../widgets/close-up/programs.ts';
-import { warmProgram } from '../../widgets/close-up/warm-program.ts';
 import { withReport } from './days/with-report.ts';
 import { trackLastGoodScene } from './good-scene.ts';
 import { editAt, showFindings } from './live-findings.tsx';
@@ -35,7 +34,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   if (!closeUp) return;
   // Don't highlight the `favorite` setting in the code, because only the lesson has a control for it.
   cell.extensions.add({ controls: new CardControls(closeUp.settings, ['favorite']) });
-  const programWarmedUp = waitUntilReading().then(() => warmProgram(cell));
+  const programWarmedUp = waitUntilReading().then(() => cell.warmUp());
   void waitUntilReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
   const state = new CloseUpState(
     withReport(closeUp),

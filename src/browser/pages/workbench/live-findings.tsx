@@ -63,7 +63,7 @@ export function showFindings(
     store.service,
     computed(() => workbenchFactsOf(playback.scene.value).table),
     computed(() => !state.isPending.value && state.program.value === cell.text.value),
-    createSandboxPodChecker(store.runtimes.load),
+    createSandboxPodChecker(store.runtimes),
   );
   function LiveFindings(): VNode {
     const isOld = isSetAside.value || failed.value !== undefined;

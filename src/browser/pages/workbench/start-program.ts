@@ -25,5 +25,5 @@ export async function runSavedProgram(cell: Cell): Promise<void> {
   const { store, source, text } = cell;
   await cell.whenOpen();
   if (text.peek() !== source.original && canRun(cell) && !store.latest.peek())
-    await (store.hasSavedCluster ? store.open() : cell.run({ trigger: 'typing' }));
+    await (store.hasSavedCluster ? store.open() : cell.run({ purpose: 'typing' }));
 }

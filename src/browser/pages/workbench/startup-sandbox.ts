@@ -1,18 +1,16 @@
-/**
- * Checks whether mutated Pods still start. It uses a separate sandbox, so that it never delays the reader's
- * next run.
- */
+/** Checks whether mutated Pods still start. */
+
 import type { StartupResult } from '../../../explain/admission/startup/check.ts';
-import { type LoadAsset, prefetchEngine, STARTUP } from '../../../runtime/assets.ts';
-import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
+import { prefetchEngine, STARTUP } from '../../../runtime/assets.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
-import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import { APPROVED } from '../../state/run/run.ts';
+import type { Runtimes } from '../../state/run/runtimes.ts';
 import type { CheckPods } from './startup-check.ts';
 
 const MAIN = `const { showStartups } = await ${CHUNK_LOADER}('${STARTUP}');\nawait showStartups('pods.yaml');`;
 
-export function createSandboxPodChecker(load: LoadAsset): CheckPods {
-  const sandbox = createSandbox({ load });
+export function createSandboxPodChecker({ load, runner }: Runtimes): CheckPods {
   return async (question, signal) => {
     await Promise.all([load(STARTUP), prefetchEngine(load)]);
     signal.throwIfAborted();
@@ -20,18 +18,12 @@ export function createSandboxPodChecker(load: LoadAsset): CheckPods {
       entry: 'main.js',
       files: { 'main.js': MAIN, 'pods.yaml': JSON.stringify(question) },
     };
-    const results: StartupResult[] = [];
-    const run = sandbox.run(program, {
-      timeoutMs: BOOK_RUN_TIMEOUT_MS,
-      reusesWorker: true,
-      onMessage(message) {
-        const view = message.type === 'output' && message.output.kind === 'view' && message.output.view;
-        if (view && view.kind === 'object') results.push((view.value as { startup: StartupResult }).startup);
-      },
-    });
-    signal.addEventListener('abort', () => run.kill());
-    await run.exit;
-    run.kill();
+    const { outputs } = await runner.run({ program, purpose: 'outlook', origin: APPROVED, signal });
+    const results = outputs.flatMap((output) =>
+      output.kind === 'view' && output.view.kind === 'object'
+        ? (output.view.value as { startup: StartupResult }).startup
+        : [],
+    );
     if (results.length < question.pods.length) throw new Error('The check ended early.');
     return results;
   };

@@ -5,12 +5,12 @@ import { findPositionBeforeExit } from '../../../explain/change/later-steps/node
 import { type PodLife, readPodLife } from '../../../explain/questions/pod-life.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
-import { stepNumber } from '../../../explain/step-number.ts';
+import { type StepName, stepNumber } from '../../../explain/step-number.ts';
 import { type CloseUp, VIEW_SEPARATOR } from './close-up.ts';
 import { buildScene, type Scene, stopsOf } from './scene.ts';
 
-/** Draws what one Pod goes through in a step, whatever else the run does. `name` is the step's, such as `filter`. */
-export function buildStepScene(name: string, closeUp: CloseUp, run: Run, pod: string): Scene {
+/** Draws what one Pod goes through in a step, whatever else the run does. */
+export function buildStepScene(name: StepName, closeUp: CloseUp, run: Run, pod: string): Scene {
   const step = stepNumber(name);
   // Without this, a picture would fall back on one of the run's other Pods.
   const ofPod = step > stepNumber('authorization') ? { ...closeUp, subjects: () => [pod] } : closeUp;
@@ -22,7 +22,7 @@ function findEndOfStep(step: number, life: PodLife<Run>): number | undefined {
   const answered = life.request.at(-1)?.id;
   if (step <= stepNumber('post')) return ofKind(life.run.events.slice(answered), 'command.finished')[0]?.id;
   if (step <= stepNumber('validating-admission')) return answered;
-  return step <= stepNumber('container-create') ? findPositionBeforeExit(life) : undefined;
+  return step <= stepNumber('create-container') ? findPositionBeforeExit(life) : undefined;
 }
 
 export function buildFocusedScene(closeUp: CloseUp, whole: Run, pod: string, focus: PictureFocus): Scene {

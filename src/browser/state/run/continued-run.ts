@@ -1,13 +1,14 @@
 /** Replays a program, and lets its cluster run on, because most programs end before their Pod could crash. */
+
 import type { ContinueUntil } from '../../../explain/admission/startup/continue-cluster.ts';
 import type { ContinuedRun } from '../../../explain/questions/pod-life.ts';
 import { CONTINUE } from '../../../runtime/assets.ts';
-import { BOOK_RUN_TIMEOUT_MS, type CellRuntime, type Program } from '../../../runtime/protocol.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
-import { LiveRun } from './live-run.ts';
 import { throwIfNotRun } from './outcome.ts';
-import type { RunRequest } from './run.ts';
+import { APPROVED } from './run.ts';
 import type { Ticket } from './run-service.ts';
+import type { Runner } from './runner.ts';
 
 /** A module that runs before the program, and notes its clusters and whether it asks for random numbers. */
 const COLLECTOR = `import { host } from '#engine';
@@ -41,15 +42,12 @@ Math.random = random;`;
 /** Runs a program from `withContinuation`. Returns undefined if it fails, or if its trace is too long to load. */
 export async function runContinued(
   program: Program,
-  sandbox: CellRuntime,
+  runner: Runner,
   ticket: Ticket,
 ): Promise<ContinuedRun | undefined> {
   ticket.throwIfStale();
-  const request: RunRequest = { program, trigger: 'control', title: '', timeoutMs: BOOK_RUN_TIMEOUT_MS };
-  const live = new LiveRun(0, request, sandbox, {}, () => {});
-  ticket.signal.addEventListener('abort', () => live.kill());
-  const { status, kept, outputs, events, untraced } = await live.ended;
-  live.kill();
+  const request = { program, purpose: 'outlook', origin: APPROVED, signal: ticket.signal } as const;
+  const { status, kept, outputs, events, untraced } = await runner.run(request);
   throwIfNotRun({ outputs });
   const view = outputs.findLast((output) => output.kind === 'view')?.view;
   if (status !== 'done' || kept > 0 || view?.kind !== 'object') return undefined;

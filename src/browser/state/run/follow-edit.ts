@@ -17,9 +17,10 @@ import { choosePod } from '../../../explain/questions/pod-manifests.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { stepNumber } from '../../../explain/step-number.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
-import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 import { runContinued, withContinuation } from './continued-run.ts';
 import type { Ticket } from './run-service.ts';
+import type { Runner } from './runner.ts';
 
 export interface Edit {
   /** The number of the step whose program was edited. */
@@ -56,25 +57,17 @@ export interface FollowedEdit extends EditSummary {
  */
 const USUAL_MINUTES = 2;
 
-/** Caches the original's runs, by their program as JSON. */
-const originals = new Map<string, ContinuedRun>();
-
 /**
  * Compares an edit with the original. Returns undefined if there's no Pod to follow, or if the replay fails or
  * differs from the edit's run.
- * @param sandbox a sandbox that the card doesn't use, so that a replay never holds up the card's next run
  */
 export async function followEdit(
   edit: Edit,
-  sandbox: CellRuntime,
+  runner: Runner,
   ticket: Ticket,
 ): Promise<FollowedEdit | undefined> {
-  const runOriginal = async (program: Program): Promise<ContinuedRun | undefined> => {
-    const key = JSON.stringify(program);
-    const run = originals.get(key) ?? (await runContinued(program, sandbox, ticket));
-    if (run) originals.set(key, run);
-    return run;
-  };
+  const runOriginal = (program: Program): Promise<ContinuedRun | undefined> =>
+    runContinued(program, runner, ticket);
   if (needsNode(edit.program.files)) return undefined;
   const usual = await runOriginal(withContinuation(edit.original, { minutes: USUAL_MINUTES }));
   const drawn = usual && findFollowedPod(edit.run, edit.subject, usual);
@@ -82,7 +75,7 @@ export async function followEdit(
 
   // Only the replays send the request. The page also runs the edited program, and shows its output and trace.
   const replay = (pod: string): Promise<ContinuedRun | undefined> =>
-    runContinued(withContinuation(edit.program, { pod, endsWithRequest: true }), sandbox, ticket);
+    runContinued(withContinuation(edit.program, { pod, endsWithRequest: true }), runner, ticket);
   const first = await replay(drawn);
   if (!first || !startsWith(first, edit.run)) return undefined;
   // Follow a Pod that the edit has left stuck, and nginx before others. Most programs end before that shows.

@@ -1,5 +1,5 @@
 /**
- * Starts one run, collects its messages into a `PageRun`, and records the terminal commands sent to it. The
+ * One of the runner's runs. It collects its messages into a `PageRun`, and records the terminal commands sent to it. The
  * run's "realm" is the worker or process in which the program and its cluster live.
  */
 
@@ -17,8 +17,8 @@ import {
   type RunningProgram,
 } from '../../../runtime/protocol.ts';
 import type { CommandSegment, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
+import { purposes } from './purposes.ts';
 import type { PageRun, RunRequest, RunStatus } from './run.ts';
-import { runLimitMs } from './run-limit.ts';
 
 export type RunCommand = Parameters<RunningProgram['command']>[0];
 
@@ -65,29 +65,42 @@ export class LiveRun {
    */
   #loadedEvents = 0;
   #isLoading = false;
+  /** Whether a test was ended at its checkpoint. */
+  #hasResult = false;
   #progressShownAt = Number.NEGATIVE_INFINITY;
 
-  /** @param onCluster is called whenever the program creates a cluster */
-  constructor(id: number, request: RunRequest, runtime: CellRuntime, replay: Replay, onCluster: () => void) {
+  constructor(
+    id: number,
+    request: RunRequest & Pick<PageRun, 'timeoutMs'>,
+    runtime: Pick<CellRuntime, 'kind' | 'run'>,
+    replay: Replay,
+  ) {
     const { fork, stretches = [], clusters = 1 } = (this.replay = replay);
     const nothingYet = { outputs: [], swapped: [], events: [], untraced: [], programEvents: 0, kept: 0 };
     const typed = stretches.length === 0 && fork ? fork.commands : [];
     this.state = signal({ ...request, ...nothingYet, id, status: 'pending', clusters: 0, typed, stretches });
     const commands = stretches.flatMap((stretch) => stretch.commands).length;
+    const { isPatient, reusesWorker = false } = purposes[request.purpose];
     this.realm = runtime.run(request.program, {
-      timeoutMs: ((fork ? PROGRAMS_IN_FORK : 1) + commands) * (request.timeoutMs ?? runLimitMs()),
-      // Runs that the page starts by itself have no Stop button, so they get no extra time.
-      patienceMs: request.trigger === 'page' ? 0 : PATIENCE_MS,
+      timeoutMs: ((fork ? PROGRAMS_IN_FORK : 1) + commands) * request.timeoutMs,
+      patienceMs: isPatient ? PATIENCE_MS : 0,
       onProgress: request.onProgress,
-      reusesWorker: request.trigger === 'typing' || request.trigger === 'control',
+      reusesWorker,
+      isBeside: request.purpose === 'reference',
       ...(fork && { fork }),
       ...(stretches.length > 0 && { rewound: { cluster: clusters, stretches } }),
       onMessage: (message) => {
-        if (message.type === 'trace' && message.reset) onCluster();
+        request.onMessage?.(message);
         this.#receive(message);
       },
     });
-    this.ended = this.realm.exit.then((exitCode) => this.#end(exitCode, this.realm.ranIn ?? runtime.kind));
+    const stop = (): void => this.kill();
+    if (request.signal?.aborted) stop();
+    request.signal?.addEventListener('abort', stop);
+    this.ended = this.realm.exit.then((exitCode) => {
+      request.signal?.removeEventListener('abort', stop);
+      return this.#end(this.#hasResult ? exitCodes.ok : exitCode, this.realm.ranIn ?? runtime.kind);
+    });
   }
 
   #receive(message: RunMessage): void {
@@ -102,11 +115,20 @@ export class LiveRun {
         ...(untraced && { untraced }),
       });
     }
-    if (message.type === 'checkpoint' && performance.now() - this.#progressShownAt >= PROGRESS_MS) {
+    if (message.type === 'checkpoint') this.#handleCheckpoint();
+    if (message.type.startsWith('command-') && this.state.peek().status !== 'pending') this.#publish({});
+  }
+
+  #handleCheckpoint(): void {
+    const { purpose, onCheckpoint } = this.state.peek();
+    // What follows a chapter's checkpoint, its notes, would load the whole engine.
+    this.#hasResult = purpose === 'test' && !onCheckpoint;
+    if (this.#hasResult) this.kill();
+    else if (performance.now() - this.#progressShownAt >= PROGRESS_MS) {
       this.#publish({ outputs: [...this.#outputs], programEvents: this.#events.length });
       this.#progressShownAt = performance.now();
+      onCheckpoint?.(this.state.peek());
     }
-    if (message.type.startsWith('command-') && this.state.peek().status !== 'pending') this.#publish({});
   }
 
   #buffer(change: Partial<PageRun>): void {
@@ -126,7 +148,7 @@ export class LiveRun {
       this.#buffer({ untraced: answer?.untraced ?? [] });
     }
     const outputs = [...this.#outputs];
-    if (this.state.peek().trigger === 'typing' && outputs.some(({ kind }) => kind === 'error'))
+    if (this.state.peek().purpose === 'typing' && outputs.some(({ kind }) => kind === 'error'))
       await new Promise((resolve) => setTimeout(resolve, TYPING_ERROR_MS));
     const programEvents = Math.min(
       this.replay.programEvents ?? Number.POSITIVE_INFINITY,
@@ -145,16 +167,21 @@ export class LiveRun {
   }
 
   /** Fetches the next batch of events. A long run only sends its first events automatically. */
-  async loadMore(): Promise<void> {
+  async loadMore(count = MORE_EVENTS): Promise<void> {
     if (this.#isLoading) return;
     this.#isLoading = true;
     const from = this.#events.length;
-    const { events = [] } = (await this.realm.ask({ from, to: from + MORE_EVENTS })) ?? {};
+    const { events = [] } = (await this.realm.ask({ from, to: from + count })) ?? {};
     this.#isLoading = false;
     if (events.length === 0) return;
     this.#events = this.#events.concat(events);
     this.#loadedEvents += events.length;
     this.#publish({ kept: Math.max(0, (this.#unpublished.kept ?? this.state.peek().kept) - events.length) });
+  }
+
+  async loadAll(): Promise<void> {
+    const { kept } = this.state.peek();
+    if (kept > 0) await this.loadMore(kept);
   }
 
   /** Lets as much time pass in the cluster as has passed for the reader since the last command. */

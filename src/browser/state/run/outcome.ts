@@ -27,7 +27,3 @@ export function throwIfNotRun(run: HasOutputs): void {
   const outcome = outcomeOf(run);
   if (outcome.kind === 'not run') throw new SandboxError(outcome.failure);
 }
-
-/** The error for a job whose own code couldn't be downloaded. `what` is a name such as "the captions". */
-export const downloadError = (what: string): SandboxError =>
-  new SandboxError({ reason: 'download', path: what });

@@ -5,18 +5,11 @@
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Completions, Micros } from '#engine';
 import { failureMessage, failureOf } from '../../../runtime/failure.ts';
-import {
-  BOOK_RUN_TIMEOUT_MS,
-  type CommandResult,
-  exitCodes,
-  type Pace,
-  type RunningProgram,
-} from '../../../runtime/protocol.ts';
-import { type BookRun, BookRunCache } from './book-run.ts';
-import type { RunCommand } from './live-run.ts';
+import { type CommandResult, exitCodes, type Pace, type RunningProgram } from '../../../runtime/protocol.ts';
+import type { LiveRun, RunCommand } from './live-run.ts';
 import { throwIfNotRun, wasNotRun } from './outcome.ts';
 import { PastClusters, type PastMoment } from './past-clusters.ts';
-import { firstError, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
+import { APPROVED, firstError, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
 import { RunStore } from './run-store.ts';
 import type { Runtimes } from './runtimes.ts';
 import type { ClusterStorage, SavedCluster } from './saved-cluster.ts';
@@ -41,16 +34,15 @@ export interface ClusterSource {
 const EMPTY_CLUSTER: ClusterSource = {
   firstRun: () => ({
     program: { files: { 'cluster.ts': NEW_CLUSTER }, entry: 'cluster.ts' },
-    trigger: 'terminal',
+    purpose: 'terminal',
+    origin: APPROVED,
     title: 'a new cluster',
     isClusterTitle: true,
-    timeoutMs: BOOK_RUN_TIMEOUT_MS,
   }),
 };
 
 export class PageStore extends RunStore {
   readonly #storage: ClusterStorage | undefined;
-  readonly #pictureRuns = new BookRunCache();
   readonly #past: PastClusters;
   readonly #hasJumpedToEnd = signal(false);
   readonly #hasMovedPicture = signal(false);
@@ -94,7 +86,7 @@ export class PageStore extends RunStore {
   constructor(runtimes: Runtimes, storage?: ClusterStorage) {
     super(runtimes);
     this.#storage = storage;
-    this.#past = new PastClusters(runtimes.sandbox);
+    this.#past = new PastClusters(this.runner);
     const saved = storage?.read();
     this.#isClusterChanged.value = saved !== undefined && !saved.isUnchanged;
     computed(() => this.pictureMoment.value?.section).subscribe(() => (this.#hasMovedPicture.value = false));
@@ -164,8 +156,8 @@ export class PageStore extends RunStore {
     });
   }
 
-  #runInBackground({ program }: RunRequest): Promise<BookRun | undefined> {
-    return this.#pictureRuns.getOrRun(program, this.runtimes.sandbox);
+  #runHidden({ program, origin }: RunRequest): Promise<LiveRun> {
+    return this.runner.runLive({ program, purpose: 'reference', origin });
   }
 
   async #openFirstRun(): Promise<void> {
@@ -175,7 +167,7 @@ export class PageStore extends RunStore {
     else if (saved && started === this.runsStarted) {
       const { stretches, clusters, programEvents, leftAt, ...request } = saved;
       const run = await this.launch(
-        { ...request, trigger: 'terminal' },
+        { ...request, purpose: 'terminal', origin: APPROVED },
         { stretches, clusters, programEvents },
       );
       const live = this.latestLive.peek();
@@ -231,9 +223,9 @@ export class PageStore extends RunStore {
     pace?: Pace,
   ): Promise<CommandResult> {
     const firstRun = await this.#source.firstRun();
-    const hidden = await this.#runInBackground(firstRun);
+    const hidden = await this.#runHidden(firstRun);
     // If the sandbox can't start, the page's own run says why.
-    if (!hidden) return this.#commandInRun(request, pace);
+    if (hidden.isKilled) return this.#commandInRun(request, pace);
     const replay = { stretches: [{ commands: [], position }] };
     const moment = { program: firstRun.program, position, replay };
     const result =
@@ -242,7 +234,7 @@ export class PageStore extends RunStore {
     // Before the Pod is stored, continue from the run's end, because the program might never get to create it.
     const title = `${firstRun.title}, continued from ${isStored ? 'the picture’s moment' : 'the end of its run'}`;
     const { status } = await this.launch(
-      { ...firstRun, trigger: 'terminal', title, titleBeforeFork: firstRun.title },
+      { ...firstRun, purpose: 'terminal', title, titleBeforeFork: firstRun.title },
       isStored ? replay : {},
     );
     if (isStored && status !== 'done') return refusal(CANT_GO_BACK);
@@ -299,12 +291,12 @@ export class PageStore extends RunStore {
     const moment = picture
       ? { position: picture.position, time: 'the picture’s moment' }
       : this.moment.peek();
-    const without = this.side.peek() === 'without' ? this.without.peek() : undefined;
+    const without = this.side.peek() === 'without' ? this.withoutLive.peek() : undefined;
     const live = this.shownLive.peek();
     if (!live) return undefined;
-    const { program, cell, clusters, runtime = this.runtimes.sandbox } = live.state.peek();
+    const { program, cell, clusters, runtime } = live.state.peek();
     // Only the sandbox can repeat a run up to a moment.
-    const canRepeat = runtime.kind === 'sandbox';
+    const canRepeat = runtime?.kind !== 'webcontainer';
     const readAt = async (realm: RunningProgram, past: PastMoment): Promise<CommandResult> => {
       if (request.kind !== 'kubectl') return { ...refusal(CANT_GO_BACK), forks: true };
       return canRepeat
@@ -312,7 +304,7 @@ export class PageStore extends RunStore {
         : realm.command({ ...request, at: past.position }, pace);
     };
     if (without && cell?.original) {
-      const position = moment?.position ?? without.events.length;
+      const position = moment?.position ?? without.state.peek().events.length;
       const replay = { clusters, stretches: [{ commands: [], position }] };
       const result = await readAt(without.realm, { program: cell.original, position, replay });
       if (!result.forks) return result;
@@ -355,9 +347,19 @@ export class PageStore extends RunStore {
     const result = await live.command(request, pace);
     if (result.hasChangedCluster && this.shownLive.peek() === live) this.#isClusterChanged.value = true;
     const { title, titleBeforeFork, isClusterTitle } = live.state.peek();
-    const { program, cell, clusters, programEvents, stretches, typed, events, runtime, timeoutMs } =
-      live.state.peek();
-    if (!runtime && this.latestLive.peek() === live)
+    const {
+      program,
+      cell,
+      clusters,
+      programEvents,
+      stretches,
+      typed,
+      events,
+      runtime,
+      isTemporary,
+      timeoutMs,
+    } = live.state.peek();
+    if (!runtime && !isTemporary && this.latestLive.peek() === live)
       this.#storage?.write({
         program,
         title,
@@ -383,7 +385,7 @@ export class PageStore extends RunStore {
   /** Returns the tab completions for a command line. */
   async complete(line: string, files: readonly string[]): Promise<Completions | undefined> {
     if (this.isAtPicture.peek())
-      return (await this.#runInBackground(await this.#source.firstRun()))?.realm.complete(line, files);
+      return (await this.#runHidden(await this.#source.firstRun())).realm.complete(line, files);
     await this.open();
     return this.shownLive.peek()?.realm.complete(line, files);
   }

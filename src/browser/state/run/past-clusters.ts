@@ -2,15 +2,11 @@
  * Answers commands at an earlier moment of a run, without changing the run on the screen
  * (packages/simulator/docs/decisions/043-fork.md).
  */
-import {
-  BOOK_RUN_TIMEOUT_MS,
-  type CellRuntime,
-  type CommandResult,
-  type Pace,
-  type Program,
-  type RunningProgram,
-} from '../../../runtime/protocol.ts';
+
+import type { CommandResult, Pace, Program, RunningProgram } from '../../../runtime/protocol.ts';
 import type { Replay, RunCommand } from './live-run.ts';
+import { APPROVED } from './run.ts';
+import type { Runner } from './runner.ts';
 
 export type KubectlCommand = Extract<RunCommand, { kind: 'kubectl' }>;
 
@@ -22,14 +18,14 @@ export interface PastMoment {
 }
 
 export class PastClusters {
-  readonly #sandbox: CellRuntime;
+  readonly #runner: Runner;
   /** A hidden copy of a run, stopped at a moment. It's reused, as long as the moment stays the same. */
   #copy: { readonly key: string; readonly realm: RunningProgram } | undefined;
   #isBusy = false;
   #login: CommandResult['login'];
 
-  constructor(sandbox: CellRuntime) {
-    this.#sandbox = sandbox;
+  constructor(runner: Runner) {
+    this.#runner = runner;
   }
 
   /**
@@ -102,13 +98,10 @@ export class PastClusters {
     const key = JSON.stringify(moment);
     if (this.#copy?.key === key) return this.#copy.realm;
     this.discard();
-    const { fork, clusters = 1, stretches = [] } = moment.replay;
-    const realm = this.#sandbox.run(moment.program, {
-      timeoutMs: BOOK_RUN_TIMEOUT_MS,
-      ...(fork && { fork }),
-      rewound: { cluster: clusters, stretches },
-      onMessage: () => {},
-    });
+    const { realm } = this.#runner.start(
+      { program: moment.program, purpose: 'page', origin: APPROVED },
+      moment.replay,
+    );
     this.#copy = { key, realm };
     return realm;
   }

@@ -1,5 +1,5 @@
 /**
- * Starts programs, and holds the run that the page shows. PageStore adds the terminal's commands to this.
+ * Has the runner start programs, and holds the run that the page shows. PageStore adds the terminal's commands to this.
  *
  * A run starts as `latest`. When its program has ended and has created a cluster, it also becomes `run`, which the
  * picture draws and the terminal talks to. So after a syntax error, `latest` has the error and `run` is unchanged.
@@ -7,12 +7,12 @@
  */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { hasUnreadableFile, isHalfTyped } from '../../../explain/questions/half-typed.ts';
-import type { RunningProgram, TraceAnswer, TraceQuestion } from '../../../runtime/protocol.ts';
-import { type BookRun, BookRunCache } from './book-run.ts';
-import { LiveRun, type Replay } from './live-run.ts';
+import type { RunMessage, RunningProgram, TraceAnswer, TraceQuestion } from '../../../runtime/protocol.ts';
+import type { LiveRun, Replay } from './live-run.ts';
 import { wasNotRun } from './outcome.ts';
-import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
+import { APPROVED, firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
 import { RunService, type RunSlot } from './run-service.ts';
+import type { Runner } from './runner.ts';
 import type { Runtimes } from './runtimes.ts';
 
 /** Which run the page shows: the reader's ("Edited") or the book's ("Original"). */
@@ -20,13 +20,13 @@ export type ComparisonSide = 'yours' | 'without';
 
 export class RunStore {
   readonly runtimes: Runtimes;
+  readonly runner: Runner;
   /** Decides when the page's runs start, including those that the store never shows. */
   readonly service = new RunService();
   protected readonly latestLive = signal<LiveRun | undefined>(undefined);
   protected readonly shownLive = signal<LiveRun | undefined>(undefined);
   protected runsStarted = 0;
-  readonly #bookRuns = new BookRunCache();
-  readonly #without = signal<BookRun | undefined>(undefined);
+  protected readonly withoutLive = signal<LiveRun | undefined>(undefined);
 
   /** The run that started last. It may be pending, or have failed before it created a cluster. */
   readonly latest: ReadonlySignal<PageRun | undefined> = computed(() => this.latestLive.value?.state.value);
@@ -34,13 +34,16 @@ export class RunStore {
   readonly run: ReadonlySignal<PageRun | undefined> = computed(() => this.shownLive.value?.state.value);
   readonly isPending: ReadonlySignal<boolean> = computed(() => this.latest.value?.status === 'pending');
   /** The same program without the reader's change, once `compare` has run it. */
-  readonly without: ReadonlySignal<BookRun | undefined> = this.#without;
+  readonly without: ReadonlySignal<PageRun | undefined> = computed(() =>
+    this.withoutLive.value?.state.peek(),
+  );
   readonly side = signal<ComparisonSide>('yours');
   /** The earlier moment that the reader has moved to, or undefined at the end of the run. */
   readonly moment = signal<Moment | undefined>(undefined);
 
   constructor(runtimes: Runtimes) {
     this.runtimes = runtimes;
+    this.runner = runtimes.runner;
   }
 
   /** Adds a slot for jobs that call `start`. It gives up on a failed job once another run has taken its place. */
@@ -48,7 +51,7 @@ export class RunStore {
     const slot = this.service.createSlot<void>('picture');
     this.latest.subscribe((run) => {
       // Keep retrying while the page or the terminal starts its own run, because that may fail offline, too.
-      const isUnproven = run?.status === 'pending' && (run.trigger === 'page' || run.trigger === 'terminal');
+      const isUnproven = run?.status === 'pending' && (run.purpose === 'page' || run.purpose === 'terminal');
       if (!isUnproven && !wasNotRun(run)) slot.stopRetrying();
     });
     return slot;
@@ -56,9 +59,9 @@ export class RunStore {
 
   /** Runs a program in place of the last one. Resolves when it has ended, and never rejects. */
   start(request: RunRequest): Promise<PageRun> {
-    const { from = 0, cell, runtime } = request;
+    const { from = 0, cell, runtime, isTemporary } = request;
     // End the old program first, because its servers would block the ports.
-    if (runtime) this.end();
+    if (runtime || isTemporary) this.end();
     const commands = [...(this.run.peek()?.typed ?? [])];
     const fork =
       cell?.original && from > 0 ? { original: cell.original, position: from, commands } : undefined;
@@ -72,23 +75,24 @@ export class RunStore {
   protected async launch(request: RunRequest, replay: Replay, keepsMoment = false): Promise<PageRun> {
     if (this.latestLive.peek() !== this.shownLive.peek() || this.isPending.peek())
       this.latestLive.peek()?.kill();
-    const isReplay = replay.fork !== undefined || replay.stretches !== undefined;
-    const runtime = (!isReplay && (request.runtime ?? request.container)) || this.runtimes.sandbox;
     // The old cluster stays alive until there's a new one, because the program may never get that far. Look it up
     // each time, because a closure that held it would keep all earlier runs in memory.
-    const onCluster = (): void => {
-      if (request.trigger !== 'typing' && this.shownLive.peek() !== live) this.shownLive.peek()?.kill();
+    const onMessage = (message: RunMessage): void => {
+      const hasCluster = message.type === 'trace' && message.reset;
+      if (hasCluster && request.purpose !== 'typing' && this.shownLive.peek() !== live)
+        this.shownLive.peek()?.kill();
     };
-    const live: LiveRun = new LiveRun(++this.runsStarted, request, runtime, replay, onCluster);
+    this.runsStarted++;
+    const live: LiveRun = this.runner.start({ ...request, onMessage }, replay);
     // Subscribing shows the run in the same update in which it stops being pending.
     const unsubscribe = live.state.subscribe(({ status, clusters, outputs, events }) => {
       if (clusters === 0 || this.latestLive.peek() !== live || this.shownLive.peek() === live) return;
       const isCutShort = status === 'failed' || status === 'stopped';
-      const mayKeepLastRun = request.trigger === 'typing' && !hasUnreadableFile(events);
+      const mayKeepLastRun = request.purpose === 'typing' && !hasUnreadableFile(events);
       if (mayKeepLastRun && (isCutShort || isHalfTyped(outputs, events))) return;
       this.shownLive.peek()?.kill();
       this.shownLive.value = live;
-      this.#without.value = undefined;
+      this.withoutLive.value = undefined;
       this.side.value = 'yours';
       if (!keepsMoment) this.moment.value = undefined;
     });
@@ -136,16 +140,19 @@ export class RunStore {
       programEvents,
       timeoutMs,
       runtime,
+      isTemporary,
     } = live.state.peek();
     const request: RunRequest = {
       program,
-      trigger: 'terminal',
+      purpose: 'terminal',
+      origin: APPROVED,
       title: time ? `${titleBeforeFork}, changed at ${time}` : title,
       titleBeforeFork,
       isClusterTitle,
       cell: cell && { key: cell.key, code: cell.code },
       timeoutMs,
       runtime,
+      isTemporary,
     };
     const replay = {
       fork: live.replay.fork,
@@ -177,12 +184,18 @@ export class RunStore {
   }
 
   /** Runs the program on the screen without the reader's change, and puts the result into `without`. */
-  async compare(): Promise<BookRun | undefined> {
+  async compare(): Promise<PageRun | undefined> {
     const live = this.shownLive.peek();
-    const { cell, runtime = this.runtimes.sandbox } = live?.state.peek() ?? {};
-    const without = cell?.original && (await this.#bookRuns.getOrRun(cell.original, runtime));
-    if (this.shownLive.peek() !== live) return undefined;
-    this.#without.value = without;
-    return without;
+    const { cell, runtime, origin = APPROVED } = live?.state.peek() ?? {};
+    if (!cell?.original) return undefined;
+    const without = await this.runner.runLive({
+      program: cell.original,
+      purpose: 'reference',
+      origin,
+      runtime,
+    });
+    if (this.shownLive.peek() !== live || without.isKilled) return undefined;
+    this.withoutLive.value = without;
+    return without.state.peek();
   }
 }

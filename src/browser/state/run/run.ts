@@ -1,18 +1,18 @@
 /** A run as the page sees it: where it came from, how far it is, what it printed, and its trace. */
-import type { TraceEvent, UntracedWrite } from '#engine';
-import type { CellError, CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
-import type { CommandSegment, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 
-/**
- * What started a run. The first two have to be quick, so they reuse a worker.
- *
- * - `typing`: the reader paused while typing. If the code is half typed, the page keeps the run before it.
- * - `control`: a control in the picture changed the program, or the reader left a failing plugin or hook.
- * - `button`: the reader pressed Run.
- * - `terminal`: the terminal needed a cluster, or changed one at an earlier moment.
- * - `page`: the page needed a run of its own, such as a mystery's.
- */
-export type Trigger = 'typing' | 'control' | 'button' | 'terminal' | 'page';
+import type { TraceEvent, UntracedWrite } from '#engine';
+import type { CellError, CellRuntime, Output, Program, RunMessage } from '../../../runtime/protocol.ts';
+import type { CommandSegment, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
+import type { Purpose } from './purposes.ts';
+
+/** What the reader has allowed a program to do. A draft's `Origin` is one of these. */
+export interface Consent {
+  readonly waitsForRun: boolean;
+  readonly mayUseNetwork?: boolean;
+}
+
+/** For the book's programs, for data, and for code that has already run. It only runs in the sandbox. */
+export const APPROVED: Consent = { waitsForRun: false };
 
 /** The card that a run came from. */
 export interface RunningCell {
@@ -28,9 +28,12 @@ export interface RunningCell {
 
 export interface RunRequest {
   readonly program: Program;
-  readonly trigger: Trigger;
+  readonly purpose: Purpose;
+  readonly origin: Consent;
+  /** Stops the program, unless it has ended. */
+  readonly signal?: AbortSignal | undefined;
   /** The run's name for use within a sentence, such as "your edited score.ts". */
-  readonly title: string;
+  readonly title?: string | undefined;
   /** Whether the title names a cluster, as in "a new cluster", rather than a program. */
   readonly isClusterTitle?: boolean | undefined;
   /** The title before a fork, which happens when a command changes the cluster at an earlier moment. */
@@ -38,11 +41,17 @@ export interface RunRequest {
   readonly cell?: RunningCell | undefined;
   /** The event of `cell.original`'s run after which this program takes over. */
   readonly from?: number | undefined;
+  /** Replaces the purpose's time limit. */
   readonly timeoutMs?: number | undefined;
+  readonly onMessage?: ((message: RunMessage) => void) | undefined;
+  /** Gets the results so far. Without this callback, a `test` ends at its first checkpoint. */
+  readonly onCheckpoint?: ((run: PageRun) => void) | undefined;
   /** Called with the cluster's time while a long simulation makes progress. */
   readonly onProgress?: ((now: number) => void) | undefined;
-  /** The runtime for a program that can't use the page's usual one. Its cluster doesn't survive a reload. */
+  /** The runtime for a program that can't use the sandbox. */
   readonly runtime?: CellRuntime | undefined;
+  /** Whether the run ends the last one at once, and its cluster doesn't survive a reload. Also true with `runtime`. */
+  readonly isTemporary?: boolean | undefined;
   /** A WebContainer for this run only. Repeats and comparisons use the sandbox. */
   readonly container?: CellRuntime | undefined;
 }
@@ -51,6 +60,7 @@ export interface RunRequest {
 export type RunStatus = 'pending' | 'done' | 'failed' | 'stopped';
 
 export interface PageRun extends RunRequest {
+  readonly timeoutMs: number;
   /** Identifies the run. It stays the same while commands add events. */
   readonly id: number;
   readonly status: RunStatus;

@@ -1,14 +1,16 @@
-/** Where a page's programs run: in a sandboxed frame, or in a WebContainer. */
+/** Which runtime the reader has chosen for a page's programs, and how far its WebContainer is. */
+
 import { type Signal, signal } from '@preact/signals';
 import { type LoadAsset, prefetchEngine, prefetchParts } from '../../../runtime/assets.ts';
 import type { CellRuntime } from '../../../runtime/protocol.ts';
-import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
 import type { WebContainerRuntime } from '../../../runtime/webcontainer/webcontainer.ts';
 import type { RuntimeChoice } from './chosen-runtime.ts';
+import { Runner } from './runner.ts';
 
 export class Runtimes {
   /** Gets the built files that runtimes need. */
   readonly load: LoadAsset;
+  readonly runner: Runner;
   /** What the reader has chosen, or else the site's default. */
   readonly kind: Signal<RuntimeChoice>;
   /** Whether the reader explicitly chose WebContainers. If so, the links that they share ask for one too. */
@@ -31,13 +33,12 @@ export class Runtimes {
   /** Aborting this closes the WebContainer's open shell, whose servers would block the next run's ports. */
   shell: AbortController | undefined;
   #choice = new AbortController();
-  #sandbox: CellRuntime | undefined;
 
   /** @param sandbox replaces the browser's sandbox in tests */
   constructor(load: LoadAsset, kind: RuntimeChoice = 'sandbox', sandbox?: CellRuntime) {
     this.load = load;
     this.kind = signal(kind);
-    this.#sandbox = sandbox;
+    this.runner = new Runner(load, sandbox);
   }
 
   /** Aborts when the reader chooses a runtime again. */
@@ -53,19 +54,14 @@ export class Runtimes {
   }
 
   /**
-   * The sandbox, which is created on first use. It's the only runtime that can replay a run up to an event.
-   */
-  get sandbox(): CellRuntime {
-    this.#sandbox ??= createSandbox({ load: this.load });
-    return this.#sandbox;
-  }
-
-  /**
    * Boots the sandbox, so that the first run answers at once. Given a program's key, such as
    * `steps/rollout.ts`, it also prefetches the engine's chunks for that program.
    */
   async warm(program?: string): Promise<void> {
-    await Promise.all([this.sandbox.boot(new AbortController().signal), program && this.warmParts(program)]);
+    await Promise.all([
+      this.runner.sandbox.boot(new AbortController().signal),
+      program && this.warmParts(program),
+    ]);
   }
 
   /** Fetches the parts of the engine that a step's program, such as `steps/rollout.ts`, is known to load. */

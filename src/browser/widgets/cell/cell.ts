@@ -135,6 +135,11 @@ export class Cell {
     return this.#opened;
   }
 
+  /** Warms up the engine with the book's program, unless the page has already run one. */
+  async warmUp(): Promise<void> {
+    await this.store.runner.warmUp(buildCardProgram(this.source, this.source.original));
+  }
+
   applyTypedText(content: string): void {
     const text = withFile(this.text.peek(), this.tabs.open.peek(), content);
     this.write(this.extensions.get('amendEdit')?.(text) ?? text, 'typed');

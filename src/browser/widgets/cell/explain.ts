@@ -13,7 +13,7 @@ import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml, namesFile } from '../../../runtime/card-text.ts';
 import { load } from '../../base/loading/load.ts';
-import { downloadError, outcomeOf, wasNotRun } from '../../state/run/outcome.ts';
+import { outcomeOf, wasNotRun } from '../../state/run/outcome.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { saveRun } from '../../state/saved-work/last-runs.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
@@ -94,7 +94,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   });
   cell.runs.showResult({
     code,
-    outputs: run.trigger === 'typing' && hasError ? firstErrorAndLogs(outputs) : outputs,
+    outputs: run.purpose === 'typing' && hasError ? firstErrorAndLogs(outputs) : outputs,
     run: id,
     wasAskedFor,
     note:
@@ -103,7 +103,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
         : describeSwapped(swapped),
   });
   const isOwnEdit =
-    run.trigger !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
+    run.purpose !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
   const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
   if (isWorthSaving) void saveRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs });
 }
@@ -198,11 +198,11 @@ async function fetchAllEvents({ store }: Cell, { events, kept }: PageRun): Promi
 /** Runs the book's program too, and says what the reader's change did. After typing, only a step's card does. */
 export function compareWithBook(cell: Cell, run: PageRun): void {
   const { runs, store } = cell;
-  const wasAskedFor = run.trigger === 'button';
+  const wasAskedFor = run.purpose === 'button';
   const showsMarks = (): boolean => runs.result.peek()?.lines !== undefined;
   const isWanted = (): boolean => {
     if (!isComparable(run, cell) || store.run.peek()?.id !== run.id) return false;
-    const isCurrent = run.trigger === 'typing' && cell.text.peek() === run.cell?.code;
+    const isCurrent = run.purpose === 'typing' && cell.text.peek() === run.cell?.code;
     return wasAskedFor || (isCurrent && showsMarks() && !runs.result.peek()?.authored && run.kept === 0);
   };
   async function compare(): Promise<void> {
@@ -214,7 +214,7 @@ export function compareWithBook(cell: Cell, run: PageRun): void {
     if (!isWanted()) return;
     if (!original) {
       if (wasAskedFor) runs.addFacts(run.id, { comparison: 'failed' });
-      throw downloadError('the comparison');
+      throw new Error('Couldn’t run the program without the reader’s change.');
     }
     const comparison = wasAskedFor
       ? summaries.compareRuns(original, run, showsMarks())

@@ -36,7 +36,7 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
     calls: isInTrace ? undefined : round.slice(-CALLS_BEFORE - 1).map(toListedCall),
   });
   const hasRoom = !narrow.matches && !cell.source.key.startsWith('steps/');
-  if (run.trigger === 'button' && run.cell?.original && hasRoom)
+  if (run.purpose === 'button' && run.cell?.original && hasRoom)
     (await load('the call', () => import('./call/open-call.tsx'))).openCall(cell);
 }
 

@@ -12,7 +12,13 @@ import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Ticket } from '../../state/run/run-service.ts';
 import type { Cell } from './cell.ts';
 import { loadScanner, scanner } from './load-scanner.ts';
-import { bootInBackground, needsConsent, readyContainerFor, runtimeChoiceFor } from './node/card-runtime.ts';
+import {
+  bootInBackground,
+  needsConsent,
+  originOfRun,
+  readyContainerFor,
+  runtimeChoiceFor,
+} from './node/card-runtime.ts';
 import type { RunOptions } from './runs.ts';
 import { buildCardProgram, fileNameOf, isStepProgram, suggestedText, yamlExerciseOf } from './source.ts';
 
@@ -36,14 +42,14 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
   // Our own failure only shows if the second try has it, too.
   if (run && !running.isRetry) throwIfNotRun(run);
   if (run) {
-    const wasAskedFor = run.trigger === 'button';
+    const wasAskedFor = run.purpose === 'button';
     batch(() => {
       cell.showStatus(
         explain.statusOf(run, running.signal.aborted || cell.store.latest.peek()?.id === run.id),
       );
       // Skip the result of a run that was interrupted by the next change to a picture control, to avoid
       // flicker.
-      if (run.trigger === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
+      if (run.purpose === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
       cell.runs.noteRuntime(run.ranIn);
       explain.showResult(cell, run, wasAskedFor);
     });
@@ -76,7 +82,7 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   const request = buildRunRequest(cell, options);
   const { runtimes } = store;
   const choice = options.from ? 'sandbox' : runtimeChoiceFor(cell);
-  const isPressed = request.trigger === 'button';
+  const isPressed = request.purpose === 'button';
   const isNode = needsNode(cell);
   // Once Run has used the chosen WebContainer, typing uses it too, because the program may rely on its
   // timers or network.
@@ -93,20 +99,21 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   if (!place) return undefined;
   // End the previous run to reuse its warmed-up worker. That's safe, because changing only settings always
   // yields a new cluster.
-  if (options.trigger === 'control' && inSandbox && hasOnlySettingChanges(cell)) store.end();
+  if (options.purpose === 'control' && inSandbox && hasOnlySettingChanges(cell)) store.end();
   const tabs = (cell.source.tabs ?? []).map((name) => [name, `${fileIn(cell.text.peek(), name) ?? ''}\n`]);
   store.cardFiles.value = { ...Object.fromEntries(tabs), ...yamlFilesOf(request.program.files) };
   void store.runtimes.warmParts(cell.source.key);
   const amendRun = cell.extensions.get('amendRun');
   const amended = amendRun ? await amendRun(request) : request;
   if (signal.aborted) return undefined;
-  const ended = store.start({ ...amended, ...place, onProgress: showProgress(cell) });
-  const { id } = store.latest.peek() ?? {};
-  signal.addEventListener(
-    'abort',
-    () => store.isPending.peek() && store.latest.peek()?.id === id && store.stop(),
-  );
-  const run = await ended;
+  // Read the origin again, because the reader may have allowed the network in the meantime.
+  const run = await store.start({
+    ...amended,
+    ...place,
+    origin: originOfRun(cell),
+    signal,
+    onProgress: showProgress(cell),
+  });
   if (run.runtime && isPressed) node?.offerShell(cell);
   if (shouldBoot) bootInBackground(cell);
   return run;
@@ -140,11 +147,10 @@ async function startSubmission(cell: Cell, signal: AbortSignal): Promise<PageRun
   const { store } = cell;
   const request = buildRunRequest(cell, {});
   const { timeoutMs } = (await cell.extensions.get('amendRun')?.(request)) ?? request;
-  signal.addEventListener('abort', () => store.isPending.peek() && store.stop());
-  return store.start({ ...request, timeoutMs, runtime: store.runtimes.sandbox });
+  return store.start({ ...request, timeoutMs, signal, isTemporary: true });
 }
 
-function buildRunRequest(cell: Cell, { from, trigger = 'button' }: RunOptions): RunRequest {
+function buildRunRequest(cell: Cell, { from, purpose = 'button' }: RunOptions): RunRequest {
   const { source } = cell;
   const code = cell.text.peek();
   const seed = cell.runs.seed.peek();
@@ -160,7 +166,8 @@ function buildRunRequest(cell: Cell, { from, trigger = 'button' }: RunOptions): 
     [source.original, suggestedText(source), source.solution].includes(code);
   return {
     program,
-    trigger,
+    purpose,
+    origin: originOfRun(cell),
     title: `${isEdited ? 'your edited ' : ''}${fileNameOf(cell.tabs.file)}${seed === undefined ? '' : `, seed ${seed}`}${from ? `, from event ${from} on` : ''}`,
     cell: {
       key: source.key,

@@ -5,7 +5,7 @@ import type { MarkedLine } from '../../../explain/change/output-changes.ts';
 import type { FeedbackFacts } from '../../../explain/change/run-feedback.ts';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { CellRuntime, Output } from '../../../runtime/protocol.ts';
-import type { Trigger } from '../../state/run/run.ts';
+import type { Purpose } from '../../state/run/purposes.ts';
 import type { RunSlot, Ticket } from '../../state/run/run-service.ts';
 import type { RunStore } from '../../state/run/run-store.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
@@ -38,7 +38,7 @@ export type CardResultData = RunOutput & ResultFacts;
 
 export interface RunOptions {
   /** What started the run. Defaults to the Run button. */
-  readonly trigger?: Trigger;
+  readonly purpose?: Purpose;
   /** Uses the WebContainer if it's ready, as Run does, but without approving code from a link. */
   readonly prefersContainer?: boolean;
   /** The event of the book's run after which the reader's program takes over. */
@@ -129,17 +129,17 @@ export class Runs {
   }
 
   async start(options: RunOptions, pauseMs = 0): Promise<void> {
-    const { trigger = 'button', timeoutMs = this.extendedTimeoutMs } = options;
-    this.#wasUsedByReader ||= trigger === 'button';
-    if (trigger !== 'typing') this.followsPress = trigger === 'button';
+    const { purpose = 'button', timeoutMs = this.extendedTimeoutMs } = options;
+    this.#wasUsedByReader ||= purpose === 'button';
+    if (purpose !== 'typing') this.followsPress = purpose === 'button';
     // Pressing Run approves outside code. The button for more time doesn't, because the text may have changed
     // since it appeared.
-    if (trigger === 'button' && !options.timeoutMs) this.#draft.allowRuns();
+    if (purpose === 'button' && !options.timeoutMs) this.#draft.allowRuns();
     if (this.#draft.origin.peek().waitsForRun) return this.cancelRerun();
     this.extendedTimeoutMs = timeoutMs;
-    const graceMs = (trigger === 'typing' && this.#extensions.get('graceMs')) || 0;
+    const graceMs = (purpose === 'typing' && this.#extensions.get('graceMs')) || 0;
     const ended = this.#slot.request({ pauseMs, graceMs, run: (ticket) => this.#runNow(options, ticket) });
-    if (trigger === 'button') this.#store.service.retry();
+    if (purpose === 'button') this.#store.service.retry();
     await ended;
   }
 
@@ -164,7 +164,7 @@ export class Runs {
   rerunAfterPause(): void {
     this.#wasUsedByReader = true;
     const usualMs = this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS;
-    void this.start({ trigger: 'typing' }, this.#extensions.get('pauseMs') ?? usualMs);
+    void this.start({ purpose: 'typing' }, this.#extensions.get('pauseMs') ?? usualMs);
   }
 
   cancelRerun(): void {

@@ -1,5 +1,5 @@
-import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
+import { APPROVED } from '../../state/run/run.ts';
 import { buildCardProgram, type CellSource, fileNameOf } from '../cell/source.ts';
 
 /**
@@ -12,8 +12,8 @@ export const buildBookRunRequest = (
   key = source.key,
 ): RunRequest => ({
   program: buildCardProgram(source, code),
-  trigger: 'page',
+  purpose: 'page',
+  origin: APPROVED,
   title: fileNameOf(source.key),
   cell: { key, code },
-  timeoutMs: BOOK_RUN_TIMEOUT_MS,
 });

@@ -17,12 +17,12 @@ export function drawFailedRuleOnLeave(cell: Cell): void {
   };
   const check = (): void => {
     const [run, card] = [store.latest.peek(), document.getElementById(source.key)];
-    const isHeldBack = run?.trigger === 'typing' && run.id !== store.run.peek()?.id;
+    const isHeldBack = run?.purpose === 'typing' && run.id !== store.run.peek()?.id;
     if (!isHeldBack || run.cell?.code !== cell.text.peek() || !hasFailedRule(run.events)) return;
     // An open call belongs to this run, so don't replace the run while the reader inspects it.
     if (runs.running.peek() || cell.playback.showsCall.peek()) return;
     const editor = document.activeElement?.closest('.editor, textarea');
-    if (!editor || !card?.contains(editor)) void cell.run({ trigger: 'control' });
+    if (!editor || !card?.contains(editor)) void cell.run({ purpose: 'control' });
   };
   document.addEventListener('focusout', checkSoon);
   runs.running.subscribe(checkSoon);

@@ -26,7 +26,7 @@ export function createStepProgram(cell: Cell, engineWarmedUp: Promise<void>): St
     },
     async run(timeoutMs) {
       await engineWarmedUp;
-      await cell.run({ trigger: 'control', timeoutMs });
+      await cell.run({ purpose: 'control', timeoutMs });
     },
   };
 }

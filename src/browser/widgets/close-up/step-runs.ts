@@ -8,7 +8,7 @@ import { batch, computed, effect, type ReadonlySignal, type Signal, signal } fro
 import type { Micros } from '#engine';
 import type { PodLife } from '../../../explain/questions/pod-life.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
-import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
@@ -22,11 +22,11 @@ import {
 import * as shownRun from '../../pictures/close-ups/shown-run.ts';
 import type { ClusterSource } from '../../state/run/page-store.ts';
 import type { PageRun, PictureMoment, RunRequest } from '../../state/run/run.ts';
+import { APPROVED } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
 import { buildCardProgram } from '../cell/source.ts';
 import { buildBookRunRequest } from './book-request.ts';
 import { createStepProgram } from './programs.ts';
-import { warmProgram } from './warm-program.ts';
 
 const CONTINUED_TITLE = 'the program in the picture';
 
@@ -90,7 +90,7 @@ export class StepRuns implements ClusterSource {
   /** @param scene the prebuilt scene of the unedited program */
   constructor(closeUp: CloseUp, cell: Cell, scene: Scene, whatIfs: readonly BuiltWhatIf[]) {
     this.#cell = cell;
-    this.#engineWarmedUp = warmProgram(cell);
+    this.#engineWarmedUp = cell.warmUp();
     this.card = new CloseUpState(closeUp, scene, cell.store, createStepProgram(cell, this.#engineWarmedUp));
     for (const part of ['#opening', '#ending'] as const) this.#addCopy(part, scene);
     for (const [at, whatIf] of whatIfs.entries())
@@ -115,7 +115,7 @@ export class StepRuns implements ClusterSource {
         dropped.value = reason === 'reset' ? readSettings(shown, closeUp.settings) : undefined;
         text = change(shown);
       },
-      run: async (timeoutMs = BOOK_RUN_TIMEOUT_MS) => {
+      run: async (timeoutMs) => {
         await this.#engineWarmedUp;
         // End the previous run to reuse its warmed-up worker. That's safe, because this program always yields
         // a new cluster.
@@ -123,7 +123,7 @@ export class StepRuns implements ClusterSource {
         void store.runtimes.warmParts(source.key);
         const run = await store.start({
           ...buildBookRunRequest(source, text, key),
-          trigger: 'control',
+          purpose: 'copy',
           timeoutMs,
         });
         // Preload the rest of the engine when idle, in case the reader goes offline.
@@ -170,7 +170,7 @@ export class StepRuns implements ClusterSource {
    */
   firstRun(): RunRequest {
     const program = this.#continuedProgram;
-    if (program) return { program, trigger: 'page', title: CONTINUED_TITLE, timeoutMs: BOOK_RUN_TIMEOUT_MS };
+    if (program) return { program, purpose: 'page', origin: APPROVED, title: CONTINUED_TITLE };
     const [{ source, origin }, code] = [this.#cell, this.state.peek().program.peek()];
     if (origin.peek().kind === 'submission' || needsNode(buildCardProgram(source, code).files))
       return buildBookRunRequest(source, source.original, '#ending');
@@ -184,7 +184,7 @@ export class StepRuns implements ClusterSource {
     const needsCardsRun =
       this.section.peek() === 'card' && (this.judgedLife.peek() || this.#cell.store.isAtPicture.peek());
     if (!isChanged && needsCardsRun && !this.#partOf(run)) return true;
-    const cluster = { part: this.#partOf(run), isChanged, isReaders: run.trigger !== 'page' };
+    const cluster = { part: this.#partOf(run), isChanged, isReaders: run.purpose !== 'page' };
     return (
       this.#cell.origin.peek().kind !== 'submission' &&
       !shownRun.shouldKeepCluster(this.#shown.peek(), cluster)

@@ -9,7 +9,7 @@ import type { Cell } from '../cell/cell.ts';
 import { TYPING_PAUSE_MS } from '../cell/extensions.ts';
 import type { CardResultData } from '../cell/runs.ts';
 import { fileNameOf } from '../cell/source.ts';
-import { readLogOrError } from './run-in-background.ts';
+import { readLogOrError } from './log-or-error.ts';
 
 export interface ShownLog<Log extends StoreLog = StoreLog> {
   readonly log: Log;
@@ -70,8 +70,8 @@ export function followLog<Log extends StoreLog>(
 
   function show({ code, outputs, wasAskedFor }: CardResultData): (() => void) | undefined {
     const latest = cell.store.latest.value;
-    const log = readLogOrError(latest?.outputs ?? [], latest?.ranIn).log as Log | undefined;
-    const { error } = readLogOrError(outputs);
+    const log = readLogOrError(latest ?? { outputs: [] }).log as Log | undefined;
+    const { error } = readLogOrError({ outputs });
     const isEdit = commandsIn(code).join('\n') === commandsIn(shownCode).join('\n');
     const draw = (): undefined => {
       const last = shown.peek();
@@ -121,9 +121,8 @@ export function followLog<Log extends StoreLog>(
   effect(() => {
     const run = cell.store.latest.value;
     const code = cell.text.value;
-    if (run?.status !== 'pending' || run.cell?.code !== code || !readLogOrError(run.outputs).log)
-      return undefined;
-    return untracked(() => show({ code, outputs: run.outputs, wasAskedFor: run.trigger === 'button' }));
+    if (run?.status !== 'pending' || run.cell?.code !== code || !readLogOrError(run).log) return undefined;
+    return untracked(() => show({ code, outputs: run.outputs, wasAskedFor: run.purpose === 'button' }));
   });
   return shown;
 }

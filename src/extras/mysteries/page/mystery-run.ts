@@ -4,8 +4,9 @@
  */
 
 import type { PageStore } from '../../../browser/state/run/page-store.ts';
+import { APPROVED, type PageRun } from '../../../browser/state/run/run.ts';
 import type { Run } from '../../../explain/questions/run.ts';
-import type { Output, Program, RunningProgram } from '../../../runtime/protocol.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { MysteryVerdict } from '../core/check.ts';
 import { MYSTERY_TIMEOUT_MS, TOO_MUCH_WORK } from '../core/limits.ts';
@@ -24,10 +25,11 @@ export async function startCluster(
 ): Promise<ExecutedCommand[]> {
   const { status, outputs } = await store.start({
     program: buildMysteryProgram(variant, commands),
-    trigger: 'page',
+    purpose: 'page',
     title: 'the mystery',
-    // Passing a runtime stops the store from saving this run. The saved attempt already has the commands.
-    runtime: store.runtimes.sandbox,
+    origin: APPROVED,
+    // The saved attempt already has the commands.
+    isTemporary: true,
     timeoutMs: MYSTERY_TIMEOUT_MS,
   });
   if (status === 'done') return parseTranscript(outputs);
@@ -43,11 +45,7 @@ export async function checkGoal(
   variant: MysteryVariant,
   commands: readonly TypedCommand[],
 ): Promise<MysteryVerdict | undefined> {
-  const outputs: Output[] = [];
-  const run = runInBackground(store, buildCheckProgram(variant, commands), outputs);
-  await run.exit;
-  run.kill();
-  return parseVerdict(outputs);
+  return parseVerdict((await runInBackground(store, buildCheckProgram(variant, commands))).outputs);
 }
 
 /**
@@ -55,16 +53,10 @@ export async function checkGoal(
  * deterministic, so it just runs the setup again.
  */
 export async function runUntilSymptom(store: PageStore, variant: MysteryVariant): Promise<Run | undefined> {
-  const run = runInBackground(store, buildMysteryProgram(variant), []);
-  const trace = await run.ask({ from: 0, to: Number.MAX_SAFE_INTEGER, untraced: true });
-  run.kill();
-  return trace && { events: trace.events, untraced: trace.untraced ?? [] };
+  const run = await runInBackground(store, buildMysteryProgram(variant));
+  return run.status === 'done' ? run : undefined;
 }
 
-const runInBackground = ({ runtimes }: PageStore, program: Program, outputs: Output[]): RunningProgram =>
-  runtimes.sandbox.run(program, {
-    timeoutMs: MYSTERY_TIMEOUT_MS,
-    // Reuse the worker for speed. That's safe, because a mystery and its commands are data, not code.
-    reusesWorker: true,
-    onMessage: (message) => message.type === 'output' && outputs.push(message.output),
-  });
+/** A mystery and its commands are data, so they need no consent. */
+const runInBackground = ({ runner }: PageStore, program: Program): Promise<PageRun> =>
+  runner.run({ program, purpose: 'test', origin: APPROVED, timeoutMs: MYSTERY_TIMEOUT_MS });

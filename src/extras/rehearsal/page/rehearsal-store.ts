@@ -1,10 +1,12 @@
 /** What the page shows: a manifest, the assumptions, and the report so far. */
+
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import { APPROVED } from '../../../browser/state/run/run.ts';
 import type { Runtimes } from '../../../browser/state/run/runtimes.ts';
 import { saveRehearsalManifest } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
 import type { InputProblem } from '../../../explain/manifest/bad-input.ts';
 import { REHEARSAL } from '../../../runtime/assets.ts';
-import { exitCodes, type RunningProgram } from '../../../runtime/protocol.ts';
+import { exitCodes } from '../../../runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
 import {
   defaultSetup,
@@ -42,7 +44,7 @@ export class RehearsalStore {
   readonly pickedKey = signal<string | undefined>(undefined);
   readonly pickedEvent = signal<EventName | undefined>(undefined);
   readonly #runtimes: Runtimes;
-  #running: RunningProgram | undefined;
+  #running: AbortController | undefined;
   #latestRunId = 0;
 
   readonly workload: ReadonlySignal<WorkloadReport | undefined> = computed(() => {
@@ -99,7 +101,7 @@ export class RehearsalStore {
 
   async run(manifest: string, setup = this.setup.peek()): Promise<void> {
     const runId = ++this.#latestRunId;
-    this.#running?.kill();
+    this.#running?.abort();
     batch(() => {
       this.manifest.value = manifest;
       this.setup.value = setup;
@@ -146,7 +148,13 @@ export class RehearsalStore {
     const main = `const { ${name} } = await ${CHUNK_LOADER}('${REHEARSAL}');\nawait ${name}(...${JSON.stringify(args)});`;
     const program = { entry: 'main.js', files: { 'main.js': main } };
     let quote: string | undefined;
-    const running = runtimes.sandbox.run(program, {
+    const running = new AbortController();
+    if (name === 'showRehearsal') this.#running = running;
+    const { exitCode } = await runtimes.runner.run({
+      program,
+      purpose: 'page',
+      origin: APPROVED,
+      signal: running.signal,
       timeoutMs: TIMEOUT_MINUTES * 60_000,
       onMessage: (message) => {
         if (message.type !== 'output' || !isCurrent()) return;
@@ -155,9 +163,6 @@ export class RehearsalStore {
         if (message.output.kind === 'error') quote ??= message.output.error.message;
       },
     });
-    if (name === 'showRehearsal') this.#running = running;
-    const exitCode = await running.exit;
-    running.kill();
     if (exitCode === 0) return undefined;
     if (exitCode === exitCodes.timedOut)
       return {

@@ -77,6 +77,8 @@ export async function startRun(request: PageToFrame & { type: 'run' }): Promise<
     if (!cellError) return postToPage({ type: 'failed', run: id, failure: failureOf(thrown) });
     postError(id, cellError);
     postRunMessage(id, { type: 'ended', exitCode: exitCodes.failed });
+    // There's no worker, so nothing would answer a question or a command.
+    postToPage({ type: 'stopped', run: id, activity: 'waiting' });
   }
 }
 

@@ -10,7 +10,7 @@ import { TextCommands } from '../../../../src/browser/pages/chapter/text-command
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { runCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
 import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
-import { readLogOrError } from '../../../../src/browser/widgets/cluster/run-in-background.ts';
+import { readLogOrError } from '../../../../src/browser/widgets/cluster/log-or-error.ts';
 import type { StoreLog } from '../../../../src/compact/driver/store-log.ts';
 import { applyEdits, type ChapterFiles, withFiles } from '../../../../src/explain/chapters/files.ts';
 import { prerenderChapter } from '../../../../src/generator/programs/chapter-card.ts';
@@ -92,7 +92,9 @@ test.each(SEEDS)(
 
       // The picture and the log come from the files that the page says they do.
       if (shown.kind === 'card' && shown.code && !shown.isOld) {
-        const { log: expected } = readLogOrError(await outputsOf(buildCardProgram(source, shown.code)));
+        const { log: expected } = readLogOrError({
+          outputs: await outputsOf(buildCardProgram(source, shown.code)),
+        });
         expect(eventsOf(shown.log)).toEqual(eventsOf(expected));
         expect(withFiles(shown.code, shown.files ?? {})).toBe(shown.code);
       }

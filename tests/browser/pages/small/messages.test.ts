@@ -6,13 +6,13 @@ import {
   readChallengeVerdict,
 } from '../../../../src/browser/pages/small/messages.ts';
 import { buildNginxProgram } from '../../../../src/browser/pages/small/programs.ts';
-import { readLogOrError } from '../../../../src/browser/widgets/cluster/run-in-background.ts';
+import { readLogOrError } from '../../../../src/browser/widgets/cluster/log-or-error.ts';
 import type { StoreLog } from '../../../../src/compact/driver/store-log.ts';
 import { runAtBuild } from '../../../../src/generator/programs/prerender.ts';
 
 async function runNginx(text: string) {
   const program = buildNginxProgram(text);
-  return readLogOrError((await runAtBuild(program.entry, { program })).outputs);
+  return readLogOrError({ outputs: (await runAtBuild(program.entry, { program })).outputs });
 }
 
 test.for([

@@ -10,6 +10,8 @@ import { type Scene, sourceOf, stopsOf } from '../../../../src/browser/pictures/
 import { StillPicture } from '../../../../src/browser/pictures/close-ups/stage.tsx';
 import type { FollowedEdit } from '../../../../src/browser/state/run/follow-edit.ts';
 import type { PodMoment } from '../../../../src/browser/state/run/run.ts';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
+import type { StepName } from '../../../../src/explain/step-number.ts';
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { followEdit, inWebhook, stepAt, suggestedEditsOf } from '../../../explain/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
@@ -24,7 +26,7 @@ interface ShownStep {
 async function showEdited(edit: FollowedEdit, step: number): Promise<ShownStep> {
   const { run } = edit.edited.life;
   const closeUp = await closeUpOf(stepAt(step).name);
-  const scene = buildStepScene(stepAt(step).name, closeUp, run, edit.edited.life.key);
+  const scene = buildStepScene(stepAt(step).name as StepName, closeUp, run, edit.edited.life.key);
   const clock = createClock(stopsOf(closeUp, scene));
   return {
     scene,
@@ -39,7 +41,9 @@ const followWarmUp = async (step: number): Promise<FollowedEdit> =>
 test('with node-2 as the favorite, the picture and the terminal say node-2 on steps 15 to 23', async () => {
   const edit = await followWarmUp(14);
   const { store } = nodeStore();
-  store.setClusterSource({ firstRun: () => ({ program: edit.edited.program, trigger: 'page', title: '' }) });
+  store.setClusterSource({
+    firstRun: () => ({ program: edit.edited.program, purpose: 'page', origin: APPROVED, title: '' }),
+  });
   for (let step = 15; step <= 23; step++) {
     const { scene, moments, html } = await showEdited(edit, step);
     expect(scene.facts, `step ${step}`).toBeDefined();

@@ -11,6 +11,7 @@ import { closeUp as score } from '../../../../src/browser/pictures/close-ups/ste
 import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
 import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
 import { describeStaleRun } from '../../../../src/browser/widgets/cell/explain.ts';
 import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-text.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
@@ -25,7 +26,8 @@ async function openStep(closeUp: CloseUp) {
   let text = original;
   const request = (code: string): RunRequest => ({
     program: programOfText(code, 'a.ts'),
-    trigger: 'button',
+    purpose: 'button',
+    origin: APPROVED,
     title: code === original ? 'a.ts' : 'your edited a.ts',
     cell: { key: closeUp.program, code },
   });
@@ -105,7 +107,7 @@ test('a program that throws doesn’t meet a goal, even if its picture would', a
   ]);
   await edit(solved);
   expect([state.judgedText.value, state.metGoals.value[0]]).toEqual([solved, true]);
-  await edit(`const = ;\n${solved}`, { trigger: 'typing' });
+  await edit(`const = ;\n${solved}`, { purpose: 'typing' });
   expect([state.judgedText.value, state.metGoals.value[0]]).toEqual([undefined, false]);
 });
 
@@ -128,7 +130,7 @@ test('a half-typed plugin keeps the last good picture and its cluster, until the
   await state.set({ favorite: 'node-2' });
   const good = state.scene.value;
   const halfTyped = state.original.replace(': 0;', ': nod;');
-  await edit(halfTyped, { trigger: 'typing' });
+  await edit(halfTyped, { purpose: 'typing' });
   expect([state.scene.value, state.label.value?.text]).toEqual([good, staleRunLabel]);
   expect((await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout).toContain('node-2');
   await edit(halfTyped);
@@ -150,7 +152,7 @@ test('after two errors in a row, the picture shows the run from before both', as
 
 test('typing an out-of-range score of 2000 shows the scheduler’s error in the picture', async () => {
   const { state, edit } = await openStep(score as CloseUp);
-  await edit(state.original.replace(': 0;', ': 2000;'), { trigger: 'typing' });
+  await edit(state.original.replace(': 0;', ': 2000;'), { purpose: 'typing' });
   expect(JSON.stringify(state.scene.value.facts)).toContain('returns an invalid score 2000');
 });
 
@@ -161,14 +163,14 @@ test.each([
   'while the reader types, a webhook’s result is drawn unless it fails for every Pod: %s',
   async (line, label) => {
     const { state, edit } = await openStep(admission as CloseUp);
-    await edit(state.original.replace(/metadata.labels = .*/, line), { trigger: 'typing' });
+    await edit(state.original.replace(/metadata.labels = .*/, line), { purpose: 'typing' });
     expect(state.label.value?.text).toBe(label);
   },
 );
 
 test('a pasted file with invalid YAML replaces the last picture with its error', async () => {
   const { state, edit } = await openStep(admission as CloseUp);
-  await edit(state.original.replace('kind: Service', 'kind: Service: x'), { trigger: 'typing' });
+  await edit(state.original.replace('kind: Service', 'kind: Service: x'), { purpose: 'typing' });
   expect(state.scene.value.facts).toMatchObject({ table: { failure: { file: 'objects.yaml' } } });
 });
 

@@ -6,6 +6,7 @@ import type { Cluster, PromptAnswer } from '#engine';
 import { readPodMoments } from '../../../../src/browser/pictures/close-ups/pod-moments.ts';
 import { buildScene, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
 import { parseTerminalCommand } from '../../../../src/browser/state/terminal/command-lines.ts';
 import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
 import { choosePod, listPodManifests } from '../../../../src/explain/questions/pod-manifests.ts';
@@ -132,7 +133,7 @@ test.each(bookSteps().filter(({ text }) => text.includes('try-command')))(
     const closeUp = await closeUpOf(name);
     const program = buildCardProgram(readCard(closeUp.program), programOf(closeUp));
     const { store } = nodeStore();
-    store.setClusterSource({ firstRun: () => ({ program, trigger: 'page', title: name }) });
+    store.setClusterSource({ firstRun: () => ({ program, purpose: 'page', origin: APPROVED, title: name }) });
     const outputs: string[] = [];
     for (const match of text.matchAll(/class="try-command">`(.+?)`/g)) {
       const cue = [...text.slice(0, match.index).matchAll(/<Cue stop="(.+?)"/g)].at(-1)?.[1];

@@ -2,12 +2,14 @@
  * Tests the picture during a long run and after a timeout. A fake sandbox reports progress one "day" (a round
  * of the scheduler comparison) at a time.
  */
+
 import { expect, test, vi } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
-import type { Trigger } from '../../../../src/browser/state/run/run.ts';
+import type { Purpose } from '../../../../src/browser/state/run/purposes.ts';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { programOfText } from '../../../../src/runtime/card-text.ts';
 import { type CellRuntime, exitCodes } from '../../../../src/runtime/protocol.ts';
@@ -22,8 +24,8 @@ function openStep() {
   };
   const store = new PageStore(new Runtimes(async () => '', 'sandbox', { run } as CellRuntime));
   const cell = { key: score.program, code: '' };
-  const start = (trigger: Trigger, timeoutMs?: number) =>
-    store.start({ program: programOfText(''), trigger, title: 'a.ts', cell, timeoutMs });
+  const start = (purpose: Purpose, timeoutMs?: number) =>
+    store.start({ program: programOfText(''), purpose, origin: APPROVED, title: 'a.ts', cell, timeoutMs });
   const closeUp = { ...score, read: ({ events }) => events.length, stops: () => [] } as CloseUp;
   const state = new CloseUpState(closeUp, { subjects: [] }, store, {
     original: '',
@@ -62,9 +64,9 @@ test.each(['key', 'control'])('input from a %s cancels a long run and starts a n
 test.each([
   ['typing', 'the book’s run'],
   ['button', 'how far it got'],
-] as const)('a run that times out offers a button for more time (trigger: %s)', async (trigger, shown) => {
+] as const)('a run that times out offers a button for more time (purpose: %s)', async (purpose, shown) => {
   const { store, state, realms, start } = openStep();
-  const ended = start(trigger);
+  const ended = start(purpose);
   realms[0]?.message({ type: 'trace', events: [], reset: true });
   realms[0]?.stopped('looping');
   await ended;

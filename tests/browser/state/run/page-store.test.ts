@@ -1,8 +1,10 @@
 import { effect } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { CommandProgress } from '#engine';
-import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
+import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { createClusterStorage, type SavedCluster } from '../../../../src/browser/state/run/saved-cluster.ts';
 import { failureMessage, SandboxError } from '../../../../src/runtime/failure.ts';
 import { BOOK_RUN_TIMEOUT_MS, type RunningProgram } from '../../../../src/runtime/protocol.ts';
@@ -18,7 +20,8 @@ const creating = (pod: string): string =>
   `import { Cluster } from '#engine';\nconsole.log('${pod}');\nawait new Cluster().kubectl('run ${pod} --image nginx');`;
 const request = (text: string, title = 'a.ts'): RunRequest => ({
   program: programOf(text),
-  trigger: 'button',
+  purpose: 'button',
+  origin: APPROVED,
   title,
 });
 const kubectl = (store: PageStore, line: string) => store.command({ kind: 'kubectl', line });
@@ -31,7 +34,7 @@ test('PageStore marks a run as pending, and only shows it once its program has e
   const ended = store.start(request(creating('ann')));
   expect([store.isPending.value, store.run.value]).toEqual([true, undefined]);
   const run = await ended;
-  expect(run).toMatchObject({ status: 'done', trigger: 'button', outputs: [{ text: 'ann' }] });
+  expect(run).toMatchObject({ status: 'done', purpose: 'button', outputs: [{ text: 'ann' }] });
   expect([store.isPending.value, store.run.value]).toEqual([false, run]);
   expect(run.programEvents).toBe(run.events.length);
 });
@@ -73,7 +76,11 @@ test('a command sees the cluster at the selected moment, and a write there forks
   expect(store.run.value?.typed).toEqual([]);
   await kubectl(store, 'run bea --image nginx');
   expect(started[1]?.rewound).toEqual({ cluster: 1, stretches: [{ commands: [], position: 1 }] });
-  expect(store.run.value).toMatchObject({ trigger: 'terminal', title: 'a.ts, changed at 0 ms' });
+  expect(store.run.value).toMatchObject({
+    purpose: 'terminal',
+    origin: APPROVED,
+    title: 'a.ts, changed at 0 ms',
+  });
   expect(store.moment.value).toBeUndefined();
 });
 
@@ -138,10 +145,10 @@ test('a new cluster uses BOOK_RUN_TIMEOUT_MS, even after a reload', async () => 
 });
 
 test('if the sandbox can’t start, a command says why', async () => {
-  const { store } = nodeStore();
   const failure = { reason: 'download', path: '/first-run.json', status: 503 } as const;
   const runtime = createSandbox({ load: () => Promise.reject(new SandboxError(failure)) });
-  store.setClusterSource({ firstRun: () => ({ ...request(creating('ann')), runtime }) });
+  const store = new PageStore(new Runtimes(async () => '', 'sandbox', runtime));
+  store.setClusterSource({ firstRun: () => request(creating('ann')) });
   expect((await kubectl(store, 'get pods')).stderr).toBe(`${failureMessage(failure)}\n`);
 });
 

@@ -1,8 +1,10 @@
 // @module-tag slow
 /** Tests terminal commands at an earlier moment of a run, as shown by a step's picture or the cluster map. */
+
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#engine';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
 import type { ClusterStorage, SavedCluster } from '../../../../src/browser/state/run/saved-cluster.ts';
 import { runText } from '../../../content/run-cell.ts';
 import { nodeStore } from './node-sandbox.ts';
@@ -13,7 +15,8 @@ await cluster.kubectl('run nginx --image nginx');
 await cluster.sleep('3s');`;
 const firstRun: RunRequest = {
   program: { files: { 'a.ts': PROGRAM }, entry: 'a.ts' },
-  trigger: 'page',
+  purpose: 'page',
+  origin: APPROVED,
   title: 'a.ts',
 };
 

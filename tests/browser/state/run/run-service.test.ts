@@ -1,7 +1,6 @@
 /** Tests the run service with a fake clock, and jobs that only wait. */
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { downloadError } from '../../../../src/browser/state/run/outcome.ts';
 import { type Job, RunService } from '../../../../src/browser/state/run/run-service.ts';
 import { SandboxError } from '../../../../src/runtime/failure.ts';
 
@@ -142,7 +141,7 @@ test('a job recovers by itself when the network is back, and hides the earlier r
   const key = signal('a');
   const slot = service.want('verdict', () => job(key.value));
   await pass(500);
-  failure = downloadError('engine.js');
+  failure = new SandboxError({ reason: 'download', path: 'engine.js' });
   key.value = 'b';
   await pass(60_000);
   expect([slot.lastResult.value, slot.failure.value?.reason]).toEqual([undefined, 'download']);

@@ -1,5 +1,7 @@
 /** Tests a terminal that inspects a card's runs, with the card of "Your first day". */
+
 import { expect, onTestFinished, test } from 'vitest';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
 import { Terminal } from '../../../../src/browser/state/terminal/terminal.ts';
 import { readProgress } from '../../../../src/explain/first-day/progress.ts';
 import { programOfText, withFile, yamlFilesOf } from '../../../../src/runtime/card-text.ts';
@@ -10,7 +12,7 @@ async function runCard({ store }: Terminal, puzzle: string): Promise<void> {
   const text = withFile(cardAt(puzzle), 'company.ts', Object.values(card.beside ?? {}).join());
   const program = programOfText(text, 'intranet.ts');
   store.cardFiles.value = yamlFilesOf(program.files);
-  await store.start({ program, trigger: 'typing', title: 'the card' });
+  await store.start({ program, purpose: 'typing', origin: APPROVED, title: 'the card' });
 }
 
 async function terminalAt(puzzle: string): Promise<Terminal> {

@@ -103,7 +103,7 @@ test('skipping the wait for a WebContainer falls back to a simulated node:http s
   expect(noticeText()).toContain('This server is simulated');
 });
 
-test('after Run, edits also run in the WebContainer, but never trigger an npm install', async () => {
+test('after Run, edits also run in the WebContainer, but never purpose an npm install', async () => {
   const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
   const type = async (text: string) => {
     cell.draft.write(text, 'typed');

@@ -113,7 +113,7 @@ test.each([
   for (const [name = '', who = ''] of steps.split(', ').map((step) => step.split(' ')))
     await (actions[name] ?? expect.unreachable)(who);
   runs = 0;
-  await cell.run({ trigger: 'typing' });
+  await cell.run({ purpose: 'typing' });
   expect(runs ? runtimeChoiceFor(cell) : 'nowhere').toBe(expected);
 });
 

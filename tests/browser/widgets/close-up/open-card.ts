@@ -19,7 +19,7 @@ export async function openCard(step: number, ...edits: readonly TextEdit[]) {
   const closeUp = await closeUpOf(stepAt(step).name);
   stubEmptyWork();
   const cell = new Cell({ key: closeUp.program, original: editCard(step) }, store, async () => {});
-  await store.start({ ...buildBookRunRequest(cell.source, editCard(step, ...edits)), trigger: 'button' });
+  await store.start({ ...buildBookRunRequest(cell.source, editCard(step, ...edits)), purpose: 'button' });
   const runs = new StepRuns(closeUp, cell, { subjects: [] }, []);
   store.setClusterSource(runs);
   const scrollTo = (to: PagePart): void =>

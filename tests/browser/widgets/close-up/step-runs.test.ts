@@ -13,14 +13,13 @@ import { Cell, type CellRunner } from '../../../../src/browser/widgets/cell/cell
 import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
 import { nameOfRun } from '../../../../src/browser/widgets/close-up/run-name.ts';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
-import * as warming from '../../../../src/browser/widgets/close-up/warm-program.ts';
 import { programOf } from '../../pictures/close-ups/play.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 // Stub preloading, because Node.js has no web worker and no idle callback.
 // Test files share their modules, so `vi.mock` would miss any that an earlier file has loaded.
-vi.spyOn(warming, 'warmProgram').mockResolvedValue();
+vi.spyOn(Cell.prototype, 'warmUp').mockResolvedValue();
 vi.spyOn(interaction, 'idle').mockReturnValue(new Promise(() => {}));
 afterAll(() => vi.restoreAllMocks());
 
@@ -31,7 +30,7 @@ function openStep() {
   const { store } = nodeStore();
   const original = programOf(closeUp);
   const run: CellRunner = async ({ source, text }) =>
-    void (await store.start({ ...buildBookRunRequest(source, text.peek()), trigger: 'control' }));
+    void (await store.start({ ...buildBookRunRequest(source, text.peek()), purpose: 'control' }));
   stubEmptyWork();
   const cell = new Cell({ key: closeUp.program, original }, store, run);
   vi.spyOn(cell, 'whenOpen').mockResolvedValue(undefined);

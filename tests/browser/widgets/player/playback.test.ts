@@ -1,9 +1,11 @@
 /** Tests the run player against a real PageStore: what it plays, and which moment of the run commands see. */
+
 import { signal } from '@preact/signals';
 import { afterEach, expect, test } from 'vitest';
 import type { Display } from '../../../../src/browser/pictures/clock/clock.ts';
 import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import type { PageRun } from '../../../../src/browser/state/run/run.ts';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
 import { positionsMatching } from '../../../../src/browser/widgets/player/event-list.tsx';
 import { PlayerPlayback } from '../../../../src/browser/widgets/player/playback.ts';
 import { EVENTS_UNASKED } from '../../../../src/runtime/host/trace-sender.ts';
@@ -22,7 +24,8 @@ await cluster.until({ pod: '${name}', phase: 'Running' });`,
 const run = (store: PageStore) =>
   store.start({
     program: programOf('mine'),
-    trigger: 'button',
+    purpose: 'button',
+    origin: APPROVED,
     title: 'a.ts',
     cell: { key: 'a.ts', code: '', original: programOf('theirs') },
   });
@@ -186,7 +189,7 @@ const [{ actor, kind, data }] = cluster.trace.ofKind('watch.sent');
 const emit = cluster.trace.emitter(actor, 'a.ts');
 for (let count = 0; count < ${EVENTS_UNASKED}; count++) emit(kind, data, { aside: true });`;
   const program = { entry: 'a.ts', files: { 'a.ts': text } };
-  const { events } = await store.start({ program, trigger: 'button', title: 'a.ts' });
+  const { events } = await store.start({ program, purpose: 'button', origin: APPROVED, title: 'a.ts' });
   expect(events.length).toBe(EVENTS_UNASKED);
   await store.command({ kind: 'kubectl', line: 'run late --image nginx' });
   await expect.poll(() => podsOf(playback), { timeout: 30_000 }).toHaveLength(2);

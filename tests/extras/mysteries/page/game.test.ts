@@ -1,7 +1,9 @@
 /** Tests a mystery's game on the real engine, when the reader starts over while a command is still running. */
+
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Micros } from '#engine';
 import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
 import { Game } from '../../../../src/extras/mysteries/page/game.ts';
 import { checkGoal } from '../../../../src/extras/mysteries/page/mystery-run.ts';
 import { bookMystery } from '../../../../src/generator/content/mysteries.ts';
@@ -12,7 +14,12 @@ import { nodeStore } from '../../../browser/state/run/node-sandbox.ts';
 vi.mock('../../../../src/extras/mysteries/page/mystery-run.ts', () => ({
   async startCluster(store: PageStore) {
     const files = { 'main.ts': "import { Cluster } from '#engine';\nnew Cluster();" };
-    await store.start({ program: { files, entry: 'main.ts' }, trigger: 'page', title: 'the mystery' });
+    await store.start({
+      program: { files, entry: 'main.ts' },
+      purpose: 'page',
+      origin: APPROVED,
+      title: 'the mystery',
+    });
     return [];
   },
   checkGoal: vi.fn(async () => ({ solved: false, waited: 0, goals: [] })),

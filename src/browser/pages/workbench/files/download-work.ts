@@ -89,6 +89,6 @@ async function downloadAdmission(cell: Cell, code: Files, fileName: string): Pro
 }
 
 async function freshRun(cell: Cell): Promise<PageRun | undefined> {
-  await cell.run({ trigger: 'typing' });
+  await cell.run({ purpose: 'typing' });
   return cell.store.latest.peek();
 }

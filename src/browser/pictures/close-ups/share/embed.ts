@@ -6,10 +6,10 @@
 import { signal } from '@preact/signals';
 import { createAssetLoader } from '../../../../runtime/assets.ts';
 import { programOfText } from '../../../../runtime/card-text.ts';
-import { BOOK_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
 import { whileOpening } from '../../../base/dom/opening.ts';
 import { PageStore } from '../../../state/run/page-store.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
+import { APPROVED } from '../../../state/run/run.ts';
 import { runtimeFolder } from '../../../state/run/runtime-folder.ts';
 import { Runtimes } from '../../../state/run/runtimes.ts';
 import { browserDisplay } from '../../clock/clock.ts';
@@ -29,9 +29,10 @@ export function startEmbed(
   const original = programOf('');
   const store = new PageStore(new Runtimes(createAssetLoader(runtimeFolder)));
   let code = original;
-  const request = (timeoutMs = BOOK_RUN_TIMEOUT_MS): RunRequest => ({
+  const request = (timeoutMs?: number): RunRequest => ({
     program: programOfText(code),
-    trigger: 'control',
+    purpose: 'copy',
+    origin: APPROVED,
     title: 'the book’s program',
     cell: { key: closeUp.program, code },
     timeoutMs,

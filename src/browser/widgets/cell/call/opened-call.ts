@@ -4,7 +4,7 @@
 import { batch, effect, signal, untracked } from '@preact/signals';
 import type { CallDetails, LoggingCall, RecordedCalls } from '../../../../runtime/protocol.ts';
 import type { Cell } from '../cell.ts';
-import { CallSource } from './call-source.ts';
+import { askForCalls } from './call-source.ts';
 import {
   type CallRound,
   findCall,
@@ -41,12 +41,10 @@ export class OpenedCall {
   /** Whether the reader opened a call, as opposed to the panel only opening after a failure. */
   wasOpenedByReader = false;
   readonly #cell: Cell;
-  readonly #source: CallSource;
   #latestRequestId = 0;
 
   constructor(cell: Cell) {
     this.#cell = cell;
-    this.#source = new CallSource(cell);
   }
 
   showLogging(call: LoggingCall): void {
@@ -79,12 +77,11 @@ export class OpenedCall {
     });
     return () => {
       stop();
-      this.#source.dispose();
     };
   }
 
   async #load(code: string, run?: number, day?: number, wanted?: RequestedCall): Promise<ShownCall> {
-    const { list } = await this.#source.ask(code, run, { day });
+    const { list } = await askForCalls(this.#cell, code, run, { day });
     const rounds = groupIntoRounds(list?.calls ?? []);
     const before = this.shown.peek();
     const hasNoFailureOrLog = !list?.calls.some((call) => hasFailed(call) || hasLogs(call));
@@ -101,7 +98,7 @@ export class OpenedCall {
       mayMove && defaultCall && (!match || (hasFailed(defaultCall) && !hasFailed(match)))
         ? defaultCall
         : match;
-    const { details } = call ? await this.#source.ask(code, run, { day, index: call.index }) : {};
+    const { details } = call ? await askForCalls(this.#cell, code, run, { day, index: call.index }) : {};
     return { code, list, rounds, wanted, call, details };
   }
 }

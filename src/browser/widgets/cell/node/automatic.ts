@@ -44,7 +44,7 @@ export async function retryContainer(runtimes: Runtimes): Promise<void> {
  * is in `runtimes.automatic` and `runtimes.failure`.
  */
 export async function tryContainer(runtimes: Runtimes): Promise<void> {
-  const { automatic, sandbox } = runtimes;
+  const [{ automatic }, { sandbox }] = [runtimes, runtimes.runner];
   if (automatic.peek() !== 'untried' || runtimes.kind.peek() !== 'automatic') return;
   automatic.value = 'trying';
   runtimes.failure.value = undefined;

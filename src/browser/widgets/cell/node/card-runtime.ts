@@ -4,6 +4,7 @@ import { withFile } from '../../../../runtime/card-text.ts';
 import type { CellRuntime } from '../../../../runtime/protocol.ts';
 import { load } from '../../../base/loading/load.ts';
 import { type RuntimeChoice, shouldTryWebContainer } from '../../../state/run/chosen-runtime.ts';
+import type { Consent } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
 
 /**
@@ -12,6 +13,11 @@ import type { Cell } from '../cell.ts';
  */
 export const needsConsent = ({ source, text, origin }: Cell): boolean =>
   !origin.value.mayUseNetwork && (source.isFromOutside === true || text.value !== source.original);
+
+export const originOfRun = (cell: Cell): Consent => ({
+  ...cell.origin.value,
+  mayUseNetwork: !needsConsent(cell),
+});
 
 /** Whether the card is part of a chapter's or a step's lesson, as opposed to an exercise or a workbench. */
 export const isLessonCard = ({ step, source }: Cell): boolean =>

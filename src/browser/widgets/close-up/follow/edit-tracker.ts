@@ -3,7 +3,6 @@ import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/si
 import type { AffectedStep } from '../../../../explain/change/later-steps/edit-summary.ts';
 import { hasErrors, hasFailedRule } from '../../../../explain/questions/half-typed.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
-import type { CellRuntime } from '../../../../runtime/protocol.ts';
 import { VIEW_SEPARATOR } from '../../../pictures/close-ups/close-up.ts';
 import type { CloseUpState } from '../../../pictures/close-ups/close-up-state.ts';
 import { type Edit, type FollowedEdit, followEdit } from '../../../state/run/follow-edit.ts';
@@ -70,7 +69,7 @@ export class EditTracker {
     const { earlier = [], later = [], replacesSubject } = this.edit.value ?? {};
     const [number, own] = [this.#selectedStep.value, this.#cell.step];
     // Don't replace the picture unasked while one of its controls is in use.
-    const mayReplace = this.#run.value?.trigger !== 'control' || this.#picked.value !== undefined;
+    const mayReplace = this.#run.value?.purpose !== 'control' || this.#picked.value !== undefined;
     const ofOtherPod =
       replacesSubject && mayReplace ? { step: own, lastStep: own, title: '', summary: '' } : undefined;
     if (number !== undefined)
@@ -83,7 +82,7 @@ export class EditTracker {
     return (isReplaced ? earlier.find(({ isFailure }) => isFailure) : undefined) ?? ofOtherPod;
   });
 
-  constructor(cell: Cell, card: CloseUpState, sandbox: CellRuntime) {
+  constructor(cell: Cell, card: CloseUpState) {
     this.#cell = cell;
     this.#check = cell.store.service.want('verdict', () => {
       const [run, subject, picked] = [this.#run.value, this.#subject.value, this.#picked.value];
@@ -96,7 +95,7 @@ export class EditTracker {
           run,
           subject,
           picked,
-          edit: await this.#follow(run, { subject, picked }, sandbox, ticket),
+          edit: await this.#follow(run, { subject, picked }, ticket),
         }),
       };
     });
@@ -124,7 +123,7 @@ export class EditTracker {
       if (!this.#run.peek()) this.#check.clear();
       // Clear a selected step that's no longer affected. Otherwise, its picture could come back while the
       // reader drags a slider.
-      if (!isEdited || (run.trigger === 'control' && !this.selected.peek()))
+      if (!isEdited || (run.purpose === 'control' && !this.selected.peek()))
         this.#selectedStep.value = undefined;
     });
   }
@@ -132,13 +131,12 @@ export class EditTracker {
   #follow(
     run: PageRun,
     choice: Pick<Edit, 'subject' | 'picked'>,
-    sandbox: CellRuntime,
     ticket: Ticket,
   ): Promise<FollowedEdit | undefined> {
-    const { step, source } = this.#cell;
+    const { step, source, store } = this.#cell;
     const { program, cell, events, programEvents, untraced } = run;
     const original = cell?.original ?? buildCardProgram(source, source.original);
     const withoutCommands = { events: events.slice(0, programEvents), untraced };
-    return followEdit({ step, program, original, run: withoutCommands, ...choice }, sandbox, ticket);
+    return followEdit({ step, program, original, run: withoutCommands, ...choice }, store.runner, ticket);
   }
 }
