@@ -54,7 +54,6 @@ export function mirrorCard(cell: Cell): void {
 function applySnapshot(cell: Cell, { text, tab, isUnfolded, waitsForRun }: CardSnapshot): void {
   if (text !== cell.text.peek() || waitsForRun !== cell.origin.peek().waitsForRun) {
     cell.draft.show(text, { ...SUBMITTED, waitsForRun });
-    cell.runs.rerunAfterPause();
   }
   cell.tabs.pick(tab);
   cell.tabs.unfold(isUnfolded);

@@ -8,9 +8,9 @@ import type { Display } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../browser/pictures/close-ups/close-up-state.ts';
 import { createPlayback, type Playback } from '../../browser/pictures/close-ups/playback.ts';
+import { connectCopy, createProgramModel } from '../../browser/pictures/close-ups/program-runs.ts';
 import { type Setting, withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import type { PageStore } from '../../browser/state/run/page-store.ts';
-import { APPROVED } from '../../browser/state/run/run.ts';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import { programOfText } from '../../runtime/card-text.ts';
 import type { Slide } from '../agenda/slides.ts';
@@ -71,23 +71,8 @@ export class StepPictureController {
   #createState(whatIf: BuiltWhatIf | undefined): CloseUpState {
     const [{ closeUp }, store, key] = [this, this.#store, `#slide-${++this.#copies}`];
     const original = withSettings(this.#built.program, whatIf?.set ?? {}, closeUp.settings);
-    let code = original;
-    return new CloseUpState(closeUp, (whatIf ?? this.#built).scene, store, {
-      key,
-      original,
-      change: async (change) => void (code = change(code)),
-      run(timeoutMs) {
-        void store.runtimes.warmParts(closeUp.program);
-        const [program, cell] = [programOfText(code), { key, code }];
-        return store.start({
-          program,
-          purpose: 'copy',
-          origin: APPROVED,
-          title: 'the book’s program',
-          cell,
-          timeoutMs,
-        });
-      },
-    });
+    const source = { name: closeUp.program, title: 'the book’s program', build: programOfText };
+    const program = connectCopy(createProgramModel(key, original), store, source);
+    return new CloseUpState(closeUp, (whatIf ?? this.#built).scene, program);
   }
 }

@@ -1,6 +1,7 @@
 /** Checks that the card, the row of later steps, Mutate, the story and `why` name the same cause. */
 
 import { objectsAt } from '@one-pod/simulator/history/history.ts';
+import { signal } from '@preact/signals';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
@@ -164,7 +165,7 @@ const askWhy = ({ edited: { life } }: FollowedEdit): Promise<Cause> =>
 /** Expects `kubectl get pods` at step 7's card to show the broken Pod of the verdict. */
 async function expectTerminalToAgree(change: TextEdit, { edited: { life } }: FollowedEdit): Promise<void> {
   const card = await openCard(7, change);
-  card.runs.judgedLife.value = life;
+  card.runs.followed.value = { life: signal(life) };
   const [, ready, status = '', restarts] = (await card.type('get pods --no-headers')).split(/ +/);
   expect({ ready, status }).toEqual(columnsOf(life.last as Pod, life.run.outcome.at));
   expect([ready, status, restarts]).not.toEqual(['1/1', 'Running', '0']);

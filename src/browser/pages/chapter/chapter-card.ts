@@ -50,10 +50,11 @@ export class ChapterCard {
     this.isOpening = cell.draft.isOpening;
     this.bookFiles = filesIn(cell.source.original, chapter.number);
     cell.extensions.add({ ...QUICK_RERUNS, resetAction: () => this.#resetAction() });
-    // The text also changes without an edit: when saved work opens, or another browser tab edits it.
-    cell.text.subscribe((text) => {
-      if (cell.runs.hasBegun || text !== cell.source.original) cell.runs.rerunAfterPause();
-    });
+    void cell
+      .whenOpen()
+      .then(
+        () => cell.text.peek() !== cell.source.original && !cell.runs.hasBegun && cell.runs.rerunAfterPause(),
+      );
     let previous = this.bookFiles;
     this.files.subscribe((files) => {
       // A saved draft changes several files at once, but the reader only changes the one in the open tab.

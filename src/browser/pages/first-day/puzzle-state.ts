@@ -6,7 +6,7 @@ import { type Puzzle, puzzleKey, puzzles } from '../../../explain/first-day/puzz
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
 import { throwIfNotRun, wasNotRun } from '../../state/run/outcome.ts';
-import { readMarker } from '../../state/saved-work/marker.ts';
+import { isCurrent } from '../../state/run/run.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
@@ -15,7 +15,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 
 /** How the reader's files differ from the story when the page opens. `caught up` and `behind` can take turns. */
-type Arrival = 'behind' | 'caught up' | 'early' | 'solved before';
+type Arrival = 'behind' | 'caught up' | 'past';
 
 export class PuzzleState {
   readonly cell: Cell;
@@ -37,8 +37,10 @@ export class PuzzleState {
     this.puzzle = puzzles[index] as Puzzle;
     this.start.value = bookStart;
     computed(() => cell.runs.result.value?.run).subscribe((id) => this.#judge(id));
+    // Next to other files that aren't about to run, such as a link's, the verdict would mislead.
     effect(() => {
-      if (cell.origin.value.waitsForRun) this.progress.value = undefined;
+      const isOld = !isCurrent(cell.runs.result.value, cell.text.value) && !cell.runs.isBusy.value;
+      if (isOld || cell.origin.value.waitsForRun) this.progress.value = undefined;
     });
   }
 
@@ -58,15 +60,13 @@ export class PuzzleState {
     if (passed < index && (isFirst || (arrival === 'caught up' && !mistake && !nearMiss)))
       this.arrival.value = 'behind';
     else if (passed >= index && arrival === 'behind') this.arrival.value = 'caught up';
-    else if (passed > index && isFirst)
-      this.arrival.value = key in readMarker().solved ? 'solved before' : 'early';
+    else if (passed > index && isFirst && !cell.runs.wasUsedByReader) this.arrival.value = 'past';
     // Once the reader has met the fault again, the next win is their own.
-    else if (passed <= index && (arrival === 'early' || arrival === 'solved before'))
-      this.arrival.value = undefined;
+    else if (passed <= index && arrival === 'past') this.arrival.value = undefined;
     if (isForeign(cell.draft.originOf(run.cell.code))) return;
     // A repair that the book applied on a later page doesn't count, until the reader has met the fault.
     const wasSkipped =
-      this.arrival.peek() === 'early' &&
+      this.arrival.peek() === 'past' &&
       !this.#hasOwnStart &&
       pageProgress().usedSolutions.peek().includes(key);
     if (passed > index && !wasSkipped) noteSolved(key, 0);

@@ -70,7 +70,6 @@ export function PuzzleVerdict({
       <div>
         {passed > index && (
           <>
-            {arrival === 'early' && <p>Your files repaired this fault before it could show. </p>}
             <div dangerouslySetInnerHTML={{ __html: explanation }} />{' '}
             {fillsNode && state.puzzle.id === 'pending' && (
               <p>
@@ -78,7 +77,11 @@ export function PuzzleVerdict({
               </p>
             )}
             {passed > index + 1 && <p>Your files already get past the next fault, too. </p>}
-            {arrival?.match(/early|solved/) && <p>To try this puzzle with the book’s files, press Reset. </p>}
+            {arrival === 'past' && (
+              <p>
+                Your files already have this repair. To try this puzzle with the book’s files, press Reset.{' '}
+              </p>
+            )}
           </>
         )}
         {setback && (

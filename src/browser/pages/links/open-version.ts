@@ -1,4 +1,4 @@
-/** Opens a saved version from the "Your work" page. The card shows it without running or saving it. */
+/** Opens a saved version from the "Your work" page. The card shows it without saving it. */
 import { reveal } from '../../base/dom/reveal.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import { reachCard } from '../../widgets/cell/reach-card.ts';

@@ -117,12 +117,6 @@ export class ClusterCard {
         message:
           'Opened from a file, Firefox doesn’t let this page read your answers. Paste them into their tabs.',
       });
-    this.cell.origin.subscribe(() => {
-      // Rerun the reader's own code when they come back from viewing a link or a submission.
-      queueMicrotask(
-        () => this.#isStale && !this.cell.runs.running.peek() && this.cell.runs.rerunAfterPause(),
-      );
-    });
     computed(() => this.offered.join()).subscribe(() => this.#offerAnswers());
   }
 

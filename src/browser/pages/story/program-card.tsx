@@ -1,7 +1,7 @@
 /**
  * The editor card for the story's webhook or scoring plugin. Running the card reruns the story with its code.
  */
-import { computed, effect } from '@preact/signals';
+import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
@@ -60,33 +60,24 @@ async function rerunStory(cell: Cell, page: StoryPage, name: SwitchName): Promis
   else cell.showStatusText('Done', 'done');
 }
 
-/**
- * Syncs the card's list of webhook or plugin calls with the story, and highlights the call that the picture
- * is playing. Returns a cleanup function.
- */
-function syncCallsWithStory(cell: Cell, page: StoryPage, name: SwitchName): () => void {
-  const { storyStore, script, clock } = page;
+/** Gives the card the story's calls of its webhook or plugin, and the one that the picture is playing. */
+function followStory(cell: Cell, { storyStore, script, clock }: StoryPage, name: SwitchName): void {
   const kinds: readonly ReaderCall['kind'][] = name === 'webhook' ? ['webhook'] : ['filter', 'score'];
-  const stopListing = effect(() => {
-    const calls =
-      storyStore.story.value.calls
-        ?.filter(({ kind }) => kinds.includes(kind))
-        .map((call, id) => ({ ...call, id })) ?? [];
-    cell.playback.setCalls(calls, textOfStoryFile(storyStore.premise.value.programs[name] ?? ''));
-  });
-  const stopLighting = effect(() => {
+  const listed = computed(() => ({
+    calls: (storyStore.story.value.calls ?? [])
+      .filter(({ kind }) => kinds.includes(kind))
+      .map((call, id) => ({ ...call, id })),
+    code: textOfStoryFile(storyStore.premise.value.programs[name] ?? ''),
+  }));
+  const playingCall = computed(() => {
     const { timeline, pod } = script.value;
     const share = instantOf(timeline, storyStore.scene.value, clock.time.value).share(
       name === 'plugin' ? 'score' : 'hook',
     );
-    const podCalls = cell.playback.calls.value.filter(({ object }) => object === pod?.name);
-    cell.playback.playCall(share > 0 ? podCalls[Math.floor(share * podCalls.length)]?.id : undefined);
+    const podCalls = listed.value.calls.filter(({ object }) => object === pod?.name);
+    return share > 0 ? podCalls[Math.floor(share * podCalls.length)]?.id : undefined;
   });
-  return () => {
-    stopListing();
-    stopLighting();
-    cell.runs.cancelRerun();
-  };
+  cell.playback.follow({ listed, playingCall });
 }
 
 type Props = PageProps & { readonly name: SwitchName };
@@ -98,7 +89,8 @@ export function ProgramCard({ page, name }: Props): ComponentChildren {
   useLayoutEffect(() => {
     const created = createCell(page, name, element.current as Element);
     setCell(created);
-    return syncCallsWithStory(created, page, name);
+    followStory(created, page, name);
+    return created.runs.stopFollowingDraft;
   }, []);
   useLayoutEffect(() => cell && offerOwnProgram(cell, name), [cell]);
   return (

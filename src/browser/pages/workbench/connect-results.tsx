@@ -1,4 +1,5 @@
 /** Connects a workbench's card to the views of its run: the result picture and the list of problems. */
+
 import { computed, effect } from '@preact/signals';
 import type { VNode } from 'preact';
 import { nameOf } from '../../../explain/questions/run.ts';
@@ -13,9 +14,9 @@ import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { renderOverStaticHtml } from '../../pictures/close-ups/take-over.ts';
 import { firstError } from '../../state/run/run.ts';
 import { CardControls } from '../../widgets/cell/card-controls.ts';
+import { connectCard } from '../../widgets/cell/card-program.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
-import { createStepProgram } from '../../widgets/close-up/programs.ts';
 import { withReport } from './days/with-report.ts';
 import { trackLastGoodScene } from './good-scene.ts';
 import { editAt, showFindings } from './live-findings.tsx';
@@ -34,14 +35,9 @@ export async function connectResults(element: CellElement): Promise<void> {
   if (!closeUp) return;
   // Don't highlight the `favorite` setting in the code, because only the lesson has a control for it.
   cell.extensions.add({ controls: new CardControls(closeUp.settings, ['favorite']) });
-  const programWarmedUp = waitUntilReading().then(() => cell.warmUp());
+  void waitUntilReading().then(() => cell.warmUp());
   void waitUntilReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
-  const state = new CloseUpState(
-    withReport(closeUp),
-    built.scene,
-    store,
-    createStepProgram(cell, programWarmedUp),
-  );
+  const state = new CloseUpState(withReport(closeUp), built.scene, connectCard(cell));
   const playback = createPlayback(
     closeUp,
     trackLastGoodScene(
@@ -59,10 +55,12 @@ export async function connectResults(element: CellElement): Promise<void> {
     (scene) => (workbenchFactsOf(scene).table || state.isFillingIn.peek()) && clock.seek(clock.end.peek()),
   );
   cell.extensions.add({ outputs: computed(() => allOutputs(cell) ?? built.outputs) });
-  effect(() => {
-    if (state.isFillingIn.value) return;
-    const scene = state.scene.value;
-    cell.playback.setDrawnPod(scene.subject && nameOf(scene.subject), workbenchFactsOf(scene).day?.number);
+  // Keep the last whole scene's Pod and day while a comparison fills in.
+  let whole = built.scene;
+  const drawn = computed(() => (whole = state.isFillingIn.value ? whole : state.scene.value));
+  cell.playback.follow({
+    drawnPod: computed(() => drawn.value.subject && nameOf(drawn.value.subject)),
+    drawnDay: computed(() => workbenchFactsOf(drawn.value).day?.number),
   });
   const picture = document.getElementById('picture') as HTMLElement;
   showFindings(picture, { cell, workbench, state, playback, status });

@@ -1,9 +1,10 @@
 /** Tracks how the last run of a workbench's card ended, and whether the picture shows that run. */
+
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import { firstError } from '../../state/run/run.ts';
+import { firstError, isCurrent } from '../../state/run/run.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { readHookFailure } from './hook-failure.ts';
 import { debounceRunError } from './run-error.ts';
@@ -37,8 +38,10 @@ export function createRunStatus(
   });
   const runError = debounceRunError(text, runs.result, isSetAside);
   const finalRun = computed(() =>
-    !runs.running.value && runs.result.value?.code === text.value && store.latest.value?.status !== 'stopped'
-      ? runs.result.value.run
+    !runs.running.value &&
+    isCurrent(runs.result.value, text.value) &&
+    store.latest.value?.status !== 'stopped'
+      ? runs.result.value?.run
       : undefined,
   );
   const failed = computed(() =>

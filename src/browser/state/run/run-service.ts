@@ -88,7 +88,7 @@ export class RunSlot<Result> {
 
   /** Whether a job is waiting behind the one that's running. */
   get hasNext(): boolean {
-    return this.#waiting.peek() !== undefined;
+    return this.#waiting.value !== undefined;
   }
 
   /** Whether a job has ever started in this slot. */

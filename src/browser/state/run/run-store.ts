@@ -5,7 +5,7 @@
  * picture draws and the terminal talks to. So after a syntax error, `latest` has the error and `run` is unchanged.
  * A program with checkpoints becomes `run` at the first one, while it's still pending.
  */
-import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { hasUnreadableFile, isHalfTyped } from '../../../explain/questions/half-typed.ts';
 import type { RunMessage, RunningProgram, TraceAnswer, TraceQuestion } from '../../../runtime/protocol.ts';
 import type { LiveRun, Replay } from './live-run.ts';
@@ -54,7 +54,18 @@ export class RunStore {
       const isUnproven = run?.status === 'pending' && (run.purpose === 'page' || run.purpose === 'terminal');
       if (!isUnproven && !wasNotRun(run)) slot.stopRetrying();
     });
+    // A run that fills in its picture can take seconds, so don't let a moving control wait for it.
+    effect(() => {
+      const { status, purpose } = this.run.value ?? {};
+      if (status === 'pending' && (purpose === 'control' || purpose === 'copy') && slot.hasNext)
+        queueMicrotask(() => this.stopFillingIn());
+    });
     return slot;
+  }
+
+  /** Stops a run that's still streaming results. Its partial picture stays. */
+  stopFillingIn(): void {
+    if (this.run.peek()?.status === 'pending') this.shownLive.peek()?.kill();
   }
 
   /** Runs a program in place of the last one. Resolves when it has ended, and never rejects. */
@@ -149,7 +160,7 @@ export class RunStore {
       title: time ? `${titleBeforeFork}, changed at ${time}` : title,
       titleBeforeFork,
       isClusterTitle,
-      cell: cell && { key: cell.key, code: cell.code },
+      cell: cell && { key: cell.key, code: cell.code, isOld: cell.isOld },
       timeoutMs,
       runtime,
       isTemporary,

@@ -1,6 +1,6 @@
 /**
- * The model of one editable program. A cell connects the parts of a card: an edit is stored in `draft`, may
- * switch `tabs`, and starts one of the `runs`. `card.tsx` draws the cell, and pages customize it with
+ * The model of one editable program. A cell connects the parts of a card: an edit is stored in `draft`, and may
+ * switch `tabs`. The `runs` follow the draft. `card.tsx` draws the cell, and pages customize it with
  * `extensions`.
  */
 
@@ -158,17 +158,16 @@ export class Cell {
   }
 
   /**
-   * Replaces the text, saves it, and schedules a debounced run. A card that's still opening takes no edit.
+   * Replaces the text, and saves it. A card that's still opening takes no edit.
    * @param from the origin of the added code, such as a link
    */
   write(text: string, reason: RevisionReason, from?: Origin): void {
     if (this.draft.isOpening.peek()) return;
     if (reason !== 'typed') this.tabs.pickRuleIfNewlyUsed(text);
     const before = this.text.peek();
+    this.runs.followsPress = this.runs.wasUsedByReader = true;
     this.draft.write(text, reason, from);
     if (this.text.peek() === this.source.original) this.draft.allowRuns();
-    this.runs.followsPress = true;
-    this.runs.rerunAfterPause();
     this.#onEdit?.(this, before);
   }
 
@@ -192,6 +191,6 @@ export class Cell {
     this.showStatus(undefined);
     // Discard the editors, so that Undo can't bring back the previous text.
     this.editors.close();
-    this.playback.setCalls([]);
+    this.playback.setCalls([], '');
   }
 }

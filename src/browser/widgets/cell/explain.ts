@@ -8,13 +8,13 @@ import { signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { readCalls } from '../../../explain/questions/calls.ts';
-import { hasBrokenYaml, hasErrors } from '../../../explain/questions/half-typed.ts';
+import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml, namesFile } from '../../../runtime/card-text.ts';
 import { load } from '../../base/loading/load.ts';
 import { outcomeOf, wasNotRun } from '../../state/run/outcome.ts';
-import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
+import { firstError, isCurrent, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { saveRun } from '../../state/saved-work/last-runs.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
@@ -76,8 +76,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const edited = editedResult.peek();
   const { outputs = run.outputs, ...mistakes } =
     edited?.explainMistakes(cell.source, code, run, cell.places) ?? {};
-  const shown = cell.store.run.peek();
-  const hasCluster = shown?.id === id;
+  const hasCluster = cell.store.run.peek()?.id === id;
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   if (hasError) cell.playback.revealCalls();
@@ -97,20 +96,13 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     outputs: run.purpose === 'typing' && hasError ? firstErrorAndLogs(outputs) : outputs,
     run: id,
     wasAskedFor,
-    note:
-      (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
-        ? describeStaleRun(shown)
-        : describeSwapped(swapped),
+    hasBrokenYaml: hasBrokenYaml(run.events),
+    note: describeSwapped(swapped),
   });
   const isOwnEdit =
     run.purpose !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
   const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
   if (isWorthSaving) void saveRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs });
-}
-
-export function describeStaleRun(shown: PageRun | undefined): string {
-  if (shown && hasErrors(shown)) return 'kubectl still shows an earlier run, which also had an error.';
-  return `The picture and kubectl still show ${shown ? 'your last run that worked' : 'the book’s program'}.`;
 }
 
 /**
@@ -202,8 +194,8 @@ export function compareWithBook(cell: Cell, run: PageRun): void {
   const showsMarks = (): boolean => runs.result.peek()?.lines !== undefined;
   const isWanted = (): boolean => {
     if (!isComparable(run, cell) || store.run.peek()?.id !== run.id) return false;
-    const isCurrent = run.purpose === 'typing' && cell.text.peek() === run.cell?.code;
-    return wasAskedFor || (isCurrent && showsMarks() && !runs.result.peek()?.authored && run.kept === 0);
+    const isTyped = run.purpose === 'typing' && isCurrent(run.cell, cell.text.peek());
+    return wasAskedFor || (isTyped && showsMarks() && !runs.result.peek()?.authored && run.kept === 0);
   };
   async function compare(): Promise<void> {
     if (!isWanted()) return;

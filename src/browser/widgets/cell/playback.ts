@@ -2,7 +2,7 @@
  * State shared between a card and the page's picture, such as the run's plugin and hook calls, and which one
  * is playing.
  */
-import { type ReadonlySignal, signal } from '@preact/signals';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import type { RecordedCall } from '../../../runtime/protocol.ts';
@@ -20,22 +20,35 @@ interface CalledRun {
   readonly calls?: readonly ReaderCall[] | undefined;
 }
 
+/** A list of calls, and the card's code that made them. */
+export interface ListedCalls {
+  readonly calls: readonly ReaderCall[];
+  readonly code: string;
+}
+
+/** What a page's picture knows about the card's run. */
+export interface PictureFacts {
+  /** The calls to list instead of the last result's. */
+  readonly listed?: ReadonlySignal<ListedCalls | undefined>;
+  readonly drawnDay?: CardPlayback['drawnDay'];
+  readonly drawnPod?: CardPlayback['drawnPod'];
+  readonly playingCall?: CardPlayback['playingCall'];
+  readonly ending?: CardPlayback['ending'];
+}
+
 export class CardPlayback {
-  readonly #calls = signal<readonly ReaderCall[]>([]);
-  readonly #callsCode = signal('');
+  readonly #picture = signal<PictureFacts>({});
+  readonly #ofResult = signal<ListedCalls>({ calls: [], code: '' });
+  readonly #listed = computed(() => this.#picture.value.listed?.value ?? this.#ofResult.value);
   readonly #calledRun = signal<CalledRun | undefined>(undefined);
   readonly #areCallsRevealed = signal(false);
   readonly #showsCall = signal(false);
   readonly #openedCall = signal<RecordedCall | undefined>(undefined);
-  readonly #drawnDay = signal<number | undefined>(undefined);
-  readonly #drawnPod = signal<string | undefined>(undefined);
-  readonly #playingCall = signal<number | undefined>(undefined);
-  readonly #ending = signal<ComponentChildren>(undefined);
 
   /** The calls to the reader's functions in the last run that was shown. */
-  readonly calls: ReadonlySignal<readonly ReaderCall[]> = this.#calls;
+  readonly calls: ReadonlySignal<readonly ReaderCall[]> = computed(() => this.#listed.value.calls);
   /** The card's code at the time of `calls`. */
-  readonly callsCode: ReadonlySignal<string> = this.#callsCode;
+  readonly callsCode: ReadonlySignal<string> = computed(() => this.#listed.value.code);
   /** The run that made the calls, or undefined while they come from the build-time run. */
   readonly calledRun: ReadonlySignal<CalledRun | undefined> = this.#calledRun;
   /** Whether the reader has met an error or typed in a rule's file. Until then, a step's card lists no calls. */
@@ -44,18 +57,23 @@ export class CardPlayback {
   readonly showsCall: ReadonlySignal<boolean> = this.#showsCall;
   readonly openedCall: ReadonlySignal<RecordedCall | undefined> = this.#openedCall;
   /** The busy day that a workbench's picture shows. */
-  readonly drawnDay: ReadonlySignal<number | undefined> = this.#drawnDay;
+  readonly drawnDay: ReadonlySignal<number | undefined> = computed(() => this.#picture.value.drawnDay?.value);
   /** The name of the Pod that the picture draws, such as `web-2`. */
-  readonly drawnPod: ReadonlySignal<string | undefined> = this.#drawnPod;
+  readonly drawnPod: ReadonlySignal<string | undefined> = computed(() => this.#picture.value.drawnPod?.value);
   /** The id of the call that the picture is playing. */
-  readonly playingCall: ReadonlySignal<number | undefined> = this.#playingCall;
+  readonly playingCall: ReadonlySignal<number | undefined> = computed(
+    () => this.#picture.value.playingCall?.value,
+  );
   /** The final caption of a step's picture, or `'playing'` until playback has reached it. */
-  readonly ending: ReadonlySignal<ComponentChildren> = this.#ending;
+  readonly ending: ReadonlySignal<ComponentChildren> = computed(() => this.#picture.value.ending?.value);
 
-  /** Sets the calls that the card lists. Pass `code` if they came from different code than before. */
-  setCalls(calls: readonly ReaderCall[], code = this.#callsCode.peek()): void {
-    this.#calls.value = calls;
-    this.#callsCode.value = code;
+  follow(picture: PictureFacts): void {
+    this.#picture.value = picture;
+  }
+
+  /** Lists the calls of the last result. */
+  setCalls(calls: readonly ReaderCall[], code: string): void {
+    this.#ofResult.value = { calls, code };
   }
 
   revealCalls(): void {
@@ -75,18 +93,5 @@ export class CardPlayback {
   closeCall(): void {
     this.#showsCall.value = false;
     this.#openedCall.value = undefined;
-  }
-
-  setDrawnPod(pod: string | undefined, day?: number): void {
-    this.#drawnPod.value = pod;
-    this.#drawnDay.value = day;
-  }
-
-  playCall(id: number | undefined): void {
-    this.#playingCall.value = id;
-  }
-
-  showEnding(caption: ComponentChildren): void {
-    this.#ending.value = caption;
   }
 }

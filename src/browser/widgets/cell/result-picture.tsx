@@ -1,4 +1,5 @@
 /** Draws the step's picture inside a card's result, for programs that set a `subject`, such as exercises. */
+
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
@@ -8,6 +9,7 @@ import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
 import { SubjectPicker } from '../../pictures/close-ups/menu.tsx';
 import { createPlayback } from '../../pictures/close-ups/playback.ts';
 import { Caption, Stage } from '../../pictures/close-ups/stage.tsx';
+import { connectCard } from './card-program.ts';
 import type { Cell } from './cell.ts';
 
 /** Loads the close-up of the page's step. */
@@ -20,14 +22,8 @@ export async function loadResultPicture(): Promise<{
 
 function Picture({ cell, closeUp }: { readonly cell: Cell; readonly closeUp: CloseUp }): VNode | undefined {
   const { state, playback } = useMemo(() => {
-    const { key, original, subject = closeUp.subject } = cell.source;
-    const program = {
-      key,
-      original,
-      change: async () => {},
-      run: async () => void (cell.origin.peek().waitsForRun || (await cell.run())),
-    };
-    const state = new CloseUpState({ ...closeUp, subject }, { subjects: [] }, cell.store, program);
+    const { subject = closeUp.subject } = cell.source;
+    const state = new CloseUpState({ ...closeUp, subject }, { subjects: [] }, connectCard(cell));
     const playback = createPlayback(closeUp, state.scene);
     // Jump to the end of each run, because that's the state that an exercise's verdict describes.
     state.scene.subscribe(() => playback.show(undefined, 'cut'));

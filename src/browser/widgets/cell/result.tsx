@@ -1,4 +1,5 @@
 /** Draws a program's result: a summary sentence, an exercise's checks and picture, and the output. */
+
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { chooseFeedback } from '../../../explain/change/run-feedback.ts';
@@ -12,8 +13,10 @@ import { useLazyModule } from '../../base/loading/use-lazy-module.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
 import { outcomeOf } from '../../state/run/outcome.ts';
+import { isCurrent } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 import { cursorIn } from './cursor.ts';
+import { describeStaleRun } from './describe-stale-run.ts';
 import { editedResult } from './explain.ts';
 import { OfferButton } from './offer-button.tsx';
 import type { CardResultData } from './runs.ts';
@@ -46,11 +49,10 @@ export function ResultView({
   const hasSwitch = originalRun !== undefined && !hasFrame;
   const outputs = showsOriginal ? originalRun.outputs : result.outputs;
   const sentence = showsOriginal ? feedback.without : feedback.sentence;
-  const isOld = cell.text.value !== result.code || cell.runs.didNotStart.value;
+  const isOld = !isCurrent(result, cell.text.value) || cell.runs.didNotStart.value;
   const outdated = isOld ? undefined : cell.extensions.get('findOutdatedCopy')?.();
   const looksOld = isOld || !!outdated || cell.runs.running.value !== undefined;
   const isLasting = useDelayedFlag(looksOld);
-  const waits = cell.origin.value.waitsForRun || cell.runs.didNotStart.value;
   const { followsPress, wasUsedByReader } = cell.runs;
   const ending = followsPress && result.run === store.run.value?.id && cell.playback.ending.value;
   const isFinal = !isOld && !cell.runs.running.value && !feedback.isPending;
@@ -80,6 +82,12 @@ export function ResultView({
     </>
   );
 
+  // Read the store here, because the terminal or the picture can replace its run later.
+  const isHeldBack = (result.run ?? 0) > 0 && !isCurrent(store.run.value?.cell, result.code) && !hasLog;
+  const note =
+    isHeldBack && (outcomeOf(result).kind === 'failed' || result.hasBrokenYaml)
+      ? describeStaleRun(store.run.value)
+      : result.note;
   const edited = editedResult.value;
   const lines = !showsOriginal && result.lines?.some(({ change }) => change) ? result.lines : undefined;
   // Shorten the output while typing, and for plugins and hooks, whose code is never folded, so that both fit
@@ -133,15 +141,14 @@ export function ResultView({
         {outdated && <span>This result is from {outdated.description}.</span>}
         {outdated?.update && <OfferButton {...outdated.update} />}
         {isOld &&
-          waits &&
-          !cell.runs.running.value &&
+          !cell.runs.isBusy.value &&
           (cell.runs.didNotStart.value
             ? 'From an earlier run.'
             : 'From before your last change. Run it again.')}
         {!isOld &&
           !outdated &&
           result.run === undefined &&
-          `From your last visit.${cell.source.driver || cell.runs.running.value || cell.store.run.value?.cell?.code === result.code ? '' : ' Run it again to see it in the picture.'}`}
+          `From your last visit.${cell.source.driver || cell.runs.running.value || isCurrent(store.run.value?.cell, result.code) ? '' : ' Run it again to see it in the picture.'}`}
       </p>
       <p class="sentence" data-done={(task?.isDone && !showsOriginal) || undefined}>
         {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}
@@ -184,7 +191,7 @@ export function ResultView({
         {!hasError && advice}
         {lines || outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}
         {hasError && advice}
-        {result.note && !showsOriginal && <p class="caption">{result.note}</p>}
+        {note && !showsOriginal && <p class="caption">{note}</p>}
       </div>
       {picture && <picture.View cell={cell} />}
     </section>

@@ -1,6 +1,6 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 
-import { batch } from '@preact/signals';
+import { batch, computed } from '@preact/signals';
 import { codeIn, fileIn, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
@@ -9,6 +9,7 @@ import { idle } from '../../base/dom/first-interaction.ts';
 import { load } from '../../base/loading/load.ts';
 import { throwIfNotRun } from '../../state/run/outcome.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
+import { isCurrent } from '../../state/run/run.ts';
 import type { Ticket } from '../../state/run/run-service.ts';
 import type { Cell } from './cell.ts';
 import { loadScanner, scanner } from './load-scanner.ts';
@@ -70,8 +71,12 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
  */
 async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Promise<PageRun | undefined> {
   const { store } = cell;
-  if (!scanner.peek()) {
-    await load('the output', loadScanner);
+  if (!scanner.peek() || options.purpose === 'control') {
+    // A control doesn't compete with the warm-up, whose worker it's going to use.
+    await Promise.all([
+      scanner.peek() ?? load('the output', loadScanner),
+      options.purpose === 'control' && store.runner.warmedUp,
+    ]);
     // In the meantime, the reader may have pressed Stop, or opened a link.
     if (signal.aborted || cell.origin.peek().waitsForRun) {
       if (cell.runs.running.peek()?.signal === signal) cell.showStatus(undefined);
@@ -172,6 +177,7 @@ function buildRunRequest(cell: Cell, { from, purpose = 'button' }: RunOptions): 
     cell: {
       key: source.key,
       code,
+      isOld: computed(() => !isCurrent({ code }, cell.text.value) && !cell.runs.isBusy.value),
       original: isEdited ? seeded(source.original) : undefined,
       runFrom: canFork(cell) ? (position) => void cell.run({ from: position }) : undefined,
     },

@@ -1,10 +1,12 @@
-/** Asks the run service to run a card's program, and holds the last result. */
-import { computed, type ReadonlySignal, signal } from '@preact/signals';
+/** Runs a card's program whenever its draft changes, or the reader asks, and holds the last result. */
+
+import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { MarkedLine } from '../../../explain/change/output-changes.ts';
 import type { FeedbackFacts } from '../../../explain/change/run-feedback.ts';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { CellRuntime, Output } from '../../../runtime/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { Purpose } from '../../state/run/purposes.ts';
 import type { RunSlot, Ticket } from '../../state/run/run-service.ts';
 import type { RunStore } from '../../state/run/run-store.ts';
@@ -30,7 +32,8 @@ interface RunOutput {
   readonly run?: number;
   /** Whether the reader pressed Run, as opposed to typing or using a control in the picture. */
   readonly wasAskedFor?: boolean;
-  /** An extra note to show below the output. */
+  readonly hasBrokenYaml?: boolean;
+  /** Which built-in plugins the program has replaced. */
   readonly note?: string | undefined;
 }
 
@@ -57,6 +60,7 @@ const QUICK_RUN_MS = 100;
 
 export class Runs {
   readonly #seed = signal<number | undefined>(undefined);
+  readonly #purpose = signal<Purpose | undefined>(undefined);
   readonly #progress = signal('');
   readonly #output = signal<RunOutput | undefined>(undefined);
   /** The facts by run ID. The picture can report on a run before the card shows that run's output. */
@@ -72,6 +76,10 @@ export class Runs {
   readonly seed: ReadonlySignal<number | undefined> = this.#seed;
   /** The ticket of the run in progress, if any. Aborting it stops the run. */
   readonly running: ReadonlySignal<Ticket | undefined> = computed(() => this.#slot.running.value);
+  /** Whether a run is planned, or under way. */
+  readonly isBusy: ReadonlySignal<boolean> = computed(() => this.#slot.isBusy.value);
+  /** The purpose of the run that was asked for last. */
+  readonly purpose: ReadonlySignal<Purpose | undefined> = this.#purpose;
   /** A progress message for a long run, giving the time simulated so far. */
   readonly progress: ReadonlySignal<string> = this.#progress;
   /** The last run's output, and the facts about that run so far. */
@@ -96,12 +104,17 @@ export class Runs {
    * run. They stay quiet during typing, and read the picture's caption after one of its controls.
    */
   followsPress = false;
+  /** Whether the reader has edited the card or pressed Run on this visit. Opening saved work doesn't count. */
+  wasUsedByReader = false;
+  /** Ends the automatic runs, for a card that's removed while its draft lives on. */
+  readonly stopFollowingDraft: () => void;
   readonly #draft: Draft;
   readonly #extensions: Extensions;
   readonly #store: RunStore;
   readonly #slot: RunSlot<void>;
   readonly #run: (options: RunOptions, ticket: Ticket) => Promise<void>;
-  #wasUsedByReader = false;
+  /** The text that needs no new run, because it has been asked for, or the card opened with it. */
+  #handledText: string | undefined;
   #lastRunMs = Number.POSITIVE_INFINITY;
 
   constructor(
@@ -116,6 +129,28 @@ export class Runs {
     this.#slot = store.createSlot();
     this.comparison = store.service.createSlot('extra');
     this.#run = run;
+    this.stopFollowingDraft = this.#followDraft();
+  }
+
+  /** Runs each new text, whether it comes from typing, Undo, an import or another tab. */
+  #followDraft(): () => void {
+    const { text, origin, isOpening } = this.#draft;
+    // A hidden tab would compete with the one in which the reader types.
+    const isHidden = signal(document.hidden);
+    document.addEventListener('visibilitychange', () => (isHidden.value = document.hidden));
+    let wasOpening = true;
+    const stop = effect(() => {
+      // Each page decides for itself whether to run the text that its card opens with.
+      if (wasOpening) this.#handledText = text.value;
+      wasOpening = isOpening.value;
+      const isNew = text.value !== this.#handledText;
+      if (origin.value.waitsForRun) untracked(() => this.cancelRerun());
+      else if (isNew && !isHidden.value) untracked(() => this.rerunAfterPause());
+    });
+    return () => {
+      stop();
+      this.cancelRerun();
+    };
   }
 
   /** Whether any run has begun on this visit. */
@@ -123,21 +158,22 @@ export class Runs {
     return this.#slot.hasBegun;
   }
 
-  /** Whether the reader has edited the card or pressed Run on this visit. Opening saved work doesn't count. */
-  get wasUsedByReader(): boolean {
-    return this.#wasUsedByReader;
-  }
-
   async start(options: RunOptions, pauseMs = 0): Promise<void> {
     const { purpose = 'button', timeoutMs = this.extendedTimeoutMs } = options;
-    this.#wasUsedByReader ||= purpose === 'button';
+    this.wasUsedByReader ||= purpose === 'button';
     if (purpose !== 'typing') this.followsPress = purpose === 'button';
     // Pressing Run approves outside code. The button for more time doesn't, because the text may have changed
     // since it appeared.
     if (purpose === 'button' && !options.timeoutMs) this.#draft.allowRuns();
     if (this.#draft.origin.peek().waitsForRun) return this.cancelRerun();
     this.extendedTimeoutMs = timeoutMs;
-    const graceMs = (purpose === 'typing' && this.#extensions.get('graceMs')) || 0;
+    this.#handledText = this.#draft.text.peek();
+    this.#purpose.value = purpose;
+    // Let a control's run end, so that a dragged slider skips values, but keeps the warmed-up worker.
+    const graceMs =
+      purpose === 'control'
+        ? BOOK_RUN_TIMEOUT_MS
+        : (purpose === 'typing' && this.#extensions.get('graceMs')) || 0;
     const ended = this.#slot.request({ pauseMs, graceMs, run: (ticket) => this.#runNow(options, ticket) });
     if (purpose === 'button') this.#store.service.retry();
     await ended;
@@ -162,7 +198,6 @@ export class Runs {
   }
 
   rerunAfterPause(): void {
-    this.#wasUsedByReader = true;
     const usualMs = this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS;
     void this.start({ purpose: 'typing' }, this.#extensions.get('pauseMs') ?? usualMs);
   }
@@ -219,6 +254,7 @@ export class Runs {
   /** Stops the run that's under way or planned, and forgets the last result. */
   clear(): void {
     this.#slot.clear();
+    this.#handledText = undefined;
     this.#output.value = undefined;
     this.#checks.value = [];
   }

@@ -2,7 +2,9 @@
  * Draws what Kubernetes does about a plugin or hook that throws, once the reader has left the editor. While
  * they type, the store keeps the last run that worked.
  */
+
 import { hasFailedRule } from '../../../explain/questions/half-typed.ts';
+import { isCurrent } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
 
 /** The debounce delay, which lets the focus settle, as when the reader switches to another file. */
@@ -18,7 +20,7 @@ export function drawFailedRuleOnLeave(cell: Cell): void {
   const check = (): void => {
     const [run, card] = [store.latest.peek(), document.getElementById(source.key)];
     const isHeldBack = run?.purpose === 'typing' && run.id !== store.run.peek()?.id;
-    if (!isHeldBack || run.cell?.code !== cell.text.peek() || !hasFailedRule(run.events)) return;
+    if (!isHeldBack || !isCurrent(run.cell, cell.text.peek()) || !hasFailedRule(run.events)) return;
     // An open call belongs to this run, so don't replace the run while the reader inspects it.
     if (runs.running.peek() || cell.playback.showsCall.peek()) return;
     const editor = document.activeElement?.closest('.editor, textarea');

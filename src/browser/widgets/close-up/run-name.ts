@@ -1,6 +1,8 @@
 /** Builds the label above a step's picture, such as "Your nginx", and its button or switch. */
+
 import { bookRunName, whatIfName } from '../../base/words/run-names.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
+import { readSettings } from '../../pictures/close-ups/settings.ts';
 import type { RunName } from '../../pictures/close-ups/step-top.tsx';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../cell/cell.ts';
@@ -10,10 +12,10 @@ import type { StepRuns } from './step-runs.ts';
 export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
   const book = bookRunName(card.closeUp);
   if (!copy.value) {
-    const name = card.label.value ?? nameOfCardsRun(cell, book, card.program.value, card.hasRun.value);
+    const name = card.label.value ?? nameOfCardsRun(cell, book, card);
     return { ...name, sides: buildSideSwitch(cell, card) };
   }
-  const { state, button, dropped } = copy.value;
+  const { state, button } = copy.value;
   const changed =
     state.label.value ??
     (state.program.value === state.original
@@ -23,20 +25,21 @@ export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
     return button ? { ...changed, text: `${whatIfName(button)} ${changed.text}`, of: 'what-if' } : changed;
   if (part.value === '#ending' && card.program.value !== card.original)
     return { text: `${book}, without your changes in the card`, of: 'book' };
-  const settings = dropped.value;
-  const action = settings && { label: 'Undo reset', press: () => state.set(settings) };
+  const dropped = state.select((program) => program.dropped).value;
+  const action = dropped
+    ? { label: 'Undo reset', press: () => state.set(readSettings(dropped, card.closeUp.settings)) }
+    : undefined;
   return button ? { text: whatIfName(button), of: 'what-if', action } : { text: book, of: 'book', action };
 }
 
-function nameOfCardsRun(cell: Cell, book: string, drawn: string, hasRun: boolean): RunName {
+function nameOfCardsRun(cell: Cell, book: string, { program, hasRun, isOld }: CloseUpState): RunName {
   const { original } = cell.source;
-  const origin = cell.origin.value;
-  if (drawn !== original && origin.waitsForRun)
+  const [origin, drawn] = [cell.origin.value, program.value];
+  if (drawn !== original && isOld.value)
     return { text: 'Showing an earlier run. Press Run to see the card’s.' };
   if (drawn !== original) return { text: isForeign(origin) ? 'Showing the code in the card.' : '' };
-  if (cell.text.value !== original && origin.waitsForRun)
-    return { text: `${book}. Press Run to see the card’s program.` };
-  if (hasRun && cell.runs.seed.value !== undefined)
+  if (isOld.value) return { text: `${book}. Press Run to see the card’s program.` };
+  if (hasRun.value && cell.runs.seed.value !== undefined)
     return { text: `${book}, with seed ${cell.runs.seed.value}` };
   return { text: book, of: 'book' };
 }

@@ -1,7 +1,7 @@
 /**
- * Manages the runs on a step's page, one for each section: the opening, each what-if, the card and the
- * ending. Their scenes are prebuilt, so scrolling never starts a program. Only the card's program is saved.
- * In other sections, the controls edit a temporary copy.
+ * Holds a step's model (step-model.ts), and starts the runs that it wants. Each section has a program: the opening,
+ * each what-if, the card and the ending. Their scenes are prebuilt, so scrolling never starts a program. Only the
+ * card's program is saved. In other sections, the controls edit a temporary copy.
  */
 
 import { batch, computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
@@ -9,9 +9,10 @@ import type { Micros } from '#engine';
 import type { PodLife } from '../../../explain/questions/pod-life.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import { idle } from '../../base/dom/first-interaction.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
+import { connectCopy, type ProgramModel } from '../../pictures/close-ups/program-runs.ts';
+import { createProgramState, type ProgramState } from '../../pictures/close-ups/program-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import {
   isSameSetting,
@@ -23,10 +24,11 @@ import * as shownRun from '../../pictures/close-ups/shown-run.ts';
 import type { ClusterSource } from '../../state/run/page-store.ts';
 import type { PageRun, PictureMoment, RunRequest } from '../../state/run/run.ts';
 import { APPROVED } from '../../state/run/run.ts';
+import { connectCard } from '../cell/card-program.ts';
 import type { Cell } from '../cell/cell.ts';
-import { buildCardProgram } from '../cell/source.ts';
+import { buildCardProgram, fileNameOf } from '../cell/source.ts';
 import { buildBookRunRequest } from './book-request.ts';
-import { createStepProgram } from './programs.ts';
+import { reduceStep, type StepAction, type StepState } from './step-model.ts';
 
 const CONTINUED_TITLE = 'the program in the picture';
 
@@ -43,8 +45,6 @@ interface ProgramCopy {
   readonly state: CloseUpState;
   /** The label of a what-if's button. */
   readonly button: string | undefined;
-  /** The settings that Reset discarded, so that it can be undone until the next change. */
-  readonly dropped: Signal<Settings | undefined>;
 }
 
 /** A later step's picture of the card's run. */
@@ -62,11 +62,19 @@ export interface LaterPicture {
   readonly excerpt: readonly string[] | undefined;
 }
 
+/** What the page has found out by following the card's edit through the other steps. */
+export interface FollowedEdits {
+  /** The Pod's life that the verdict on the card's last run describes. Undefined if that run gets no verdict. */
+  readonly life: ReadonlySignal<PodLife | 'checking' | undefined>;
+  /** The later step's picture that covers this step's own, while the reader is at the card. */
+  readonly picture?: ReadonlySignal<LaterPicture | undefined>;
+}
+
 export class StepRuns implements ClusterSource {
   readonly card: CloseUpState;
   readonly #cell: Cell;
-  readonly #engineWarmedUp: Promise<void>;
-  readonly #shown = signal(shownRun.INITIAL_SHOWN_RUN);
+  readonly #model: Signal<StepState>;
+  readonly #shown = computed(() => this.#model.value.shown);
   readonly #copies = new Map<string | undefined, ProgramCopy>();
   readonly part: ReadonlySignal<shownRun.PagePart> = computed(() => shownRun.shownPart(this.#shown.value));
   readonly used: ReadonlySignal<shownRun.PagePart | undefined> = computed(() => this.#shown.value.used?.part);
@@ -82,66 +90,61 @@ export class StepRuns implements ClusterSource {
   );
   /** What the picture draws. */
   readonly state: ReadonlySignal<CloseUpState> = computed(() => this.copy.value?.state ?? this.card);
-  /** The later step's picture that covers this step's own, while the reader is at the card. */
-  readonly laterPicture: Signal<LaterPicture | undefined> = signal(undefined);
-  /** The Pod's life that the verdict on the card's last run describes. Undefined if that run gets no verdict. */
-  readonly judgedLife: Signal<PodLife | 'checking' | undefined> = signal(undefined);
+  readonly chosenStep: ReadonlySignal<number | undefined> = computed(() => this.#model.value.chosenStep);
+  /** Set once the code that follows an edit is on its way. */
+  readonly followed: Signal<FollowedEdits | undefined> = signal(undefined);
+  readonly laterPicture: ReadonlySignal<LaterPicture | undefined> = computed(
+    () => this.followed.value?.picture?.value,
+  );
+  readonly judgedLife: FollowedEdits['life'] = computed(() => this.followed.value?.life.value);
 
   /** @param scene the prebuilt scene of the unedited program */
   constructor(closeUp: CloseUp, cell: Cell, scene: Scene, whatIfs: readonly BuiltWhatIf[]) {
-    this.#cell = cell;
-    this.#engineWarmedUp = cell.warmUp();
-    this.card = new CloseUpState(closeUp, scene, cell.store, createStepProgram(cell, this.#engineWarmedUp));
-    for (const part of ['#opening', '#ending'] as const) this.#addCopy(part, scene);
-    for (const [at, whatIf] of whatIfs.entries())
-      this.#addCopy(shownRun.whatIfPart(at), whatIf.scene, whatIf);
-    cell.store.isAtPicture.subscribe((isAtPicture) => isAtPicture && this.dispatch({ type: 'returned' }));
-    cell.store.answer.subscribe((answer) => {
-      const part = this.#partOf(cell.store.run.peek());
-      if (answer && part && !cell.store.isAtPicture.peek()) this.dispatch({ type: 'answered', part });
+    const { store, source } = (this.#cell = cell);
+    const copies = new Map<shownRun.PagePart, Partial<BuiltWhatIf>>([
+      ['#opening', {}],
+      ['#ending', {}],
+      ...whatIfs.map((whatIf, at) => [shownRun.whatIfPart(at), whatIf] as const),
+    ]);
+    const programs = Object.fromEntries([
+      ['card', createProgramState(source.key, source.original)],
+      ...[...copies].map(([part, { set = {} }]) => [
+        part,
+        createProgramState(part, withSettings(source.original, set, closeUp.settings)),
+      ]),
+    ]);
+    this.#model = signal({ shown: shownRun.INITIAL_SHOWN_RUN, programs });
+    this.card = new CloseUpState(closeUp, scene, connectCard(cell, this.#modelOf('card')));
+    const book = {
+      name: source.key,
+      title: fileNameOf(source.key),
+      build: (text: string) => buildCardProgram(source, text),
+    };
+    for (const [part, copy] of copies) {
+      const showsCommands = computed(() => shownRun.showsCommandsOf(this.#shown.value, part));
+      const program = connectCopy(this.#modelOf(part), store, book);
+      this.#copies.set(part, {
+        state: new CloseUpState(closeUp, copy.scene ?? scene, program, showsCommands),
+        button: copy.button,
+      });
+    }
+    void cell.warmUp();
+    store.isAtPicture.subscribe((isAtPicture) => isAtPicture && this.dispatch({ type: 'returned' }));
+    store.answer.subscribe((answer) => {
+      const part = this.#partOf(store.run.peek());
+      if (answer && part && !store.isAtPicture.peek()) this.dispatch({ type: 'answered', part });
     });
   }
 
-  #addCopy(key: shownRun.PagePart, scene: Scene, whatIf?: WhatIf): void {
-    const [{ closeUp }, { store, source }] = [this.card, this.#cell];
-    const original = withSettings(source.original, whatIf?.set ?? {}, closeUp.settings);
-    const dropped = signal<Settings | undefined>(undefined);
-    let text = original;
-    const state = new CloseUpState(closeUp, scene, store, {
-      key,
-      original,
-      showsCommands: computed(() => shownRun.showsCommandsOf(this.#shown.value, key)),
-      async change(change, reason, shown) {
-        dropped.value = reason === 'reset' ? readSettings(shown, closeUp.settings) : undefined;
-        text = change(shown);
-      },
-      run: async (timeoutMs) => {
-        await this.#engineWarmedUp;
-        // End the previous run to reuse its warmed-up worker. That's safe, because this program always yields
-        // a new cluster.
-        store.end();
-        void store.runtimes.warmParts(source.key);
-        const run = await store.start({
-          ...buildBookRunRequest(source, text, key),
-          purpose: 'copy',
-          timeoutMs,
-        });
-        // Preload the rest of the engine when idle, in case the reader goes offline.
-        void idle().then(() => Promise.allSettled([store.runtimes.warmEngine()]));
-        return run;
-      },
-    });
-    this.#copies.set(key, { state, button: whatIf?.button, dropped });
+  #modelOf(part: shownRun.PagePart): ProgramModel {
+    return {
+      state: computed(() => this.#model.value.programs[part] as ProgramState),
+      dispatch: (action) => this.dispatch({ type: 'program', part, action }),
+    };
   }
 
-  dispatch(action: shownRun.ShownRunAction): void {
-    this.#shown.value = shownRun.reduce(this.#shown.peek(), action);
-  }
-
-  /** Undoes what the controls have changed in the current section's copy of the program. */
-  resetCopy(): void {
-    const state = this.copy.peek()?.state;
-    if (state && state.program.peek() !== state.original) void state.reset();
+  dispatch(action: StepAction): void {
+    this.#model.value = reduceStep(this.#model.peek(), action);
   }
 
   /** Applies a control's new settings to the current section's program. */

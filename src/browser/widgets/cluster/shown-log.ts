@@ -2,9 +2,11 @@
  * Decides which log "Your cluster" or a chapter shows. Errors are delayed until the reader pauses, because
  * half-typed code usually has some.
  */
+
 import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { Command, StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
+import { isCurrent } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
 import { TYPING_PAUSE_MS } from '../cell/extensions.ts';
 import type { CardResultData } from '../cell/runs.ts';
@@ -113,7 +115,7 @@ export function followLog<Log extends StoreLog>(
       if (text === cell.source.original) shown.value = { log: built };
       else if (result?.run === undefined && !cell.editors.current.peek())
         shown.value = { ...shown.peek(), isOld: true, isStarting: !hasFailedToStart() };
-    } else if (result?.code === text && result.run === cell.store.latest.peek()?.id)
+    } else if (result && isCurrent(result, text) && result.run === cell.store.latest.peek()?.id)
       return untracked(() => show(result));
     return undefined;
   });

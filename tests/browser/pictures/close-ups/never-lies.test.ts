@@ -4,6 +4,7 @@
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
+import { connectCopy, createProgramModel } from '../../../../src/browser/pictures/close-ups/program-runs.ts';
 import { buildScene, meetsGoal } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
@@ -12,7 +13,7 @@ import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/s
 import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
 import { APPROVED } from '../../../../src/browser/state/run/run.ts';
-import { describeStaleRun } from '../../../../src/browser/widgets/cell/explain.ts';
+import { describeStaleRun } from '../../../../src/browser/widgets/cell/describe-stale-run.ts';
 import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-text.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
@@ -23,7 +24,6 @@ const NODE_3_WINS = { favorite: 'node-3', yourWeight: 4 };
 async function openStep(closeUp: CloseUp) {
   const { store } = nodeStore();
   const original = programOf(closeUp);
-  let text = original;
   const request = (code: string): RunRequest => ({
     program: programOfText(code, 'a.ts'),
     purpose: 'button',
@@ -33,16 +33,21 @@ async function openStep(closeUp: CloseUp) {
   });
   store.setClusterSource({ firstRun: () => request(original) });
   const bookScene = buildScene(closeUp, await runText(original));
-  const state = new CloseUpState(closeUp, bookScene, store, {
-    original,
-    change: async (change) => void (text = change(text)),
-    run: () => store.start(request(text)),
-  });
+  const source = {
+    name: closeUp.program,
+    title: 'a.ts',
+    build: (text: string) => programOfText(text, 'a.ts'),
+  };
+  const program = connectCopy(createProgramModel(closeUp.program, original), store, source);
+  const state = new CloseUpState(closeUp, bookScene, program);
   return {
     store,
     state,
     bookScene,
-    edit: (code: string, more: Partial<RunRequest> = {}) => store.start({ ...request(code), ...more }),
+    edit(text: string, more: Partial<RunRequest> = {}) {
+      if (!more.cell) program.dispatch({ type: 'drafted', text, waitsForRun: false, isTyped: true });
+      return store.start({ ...request(text), ...more });
+    },
   };
 }
 

@@ -33,7 +33,7 @@ test.each(SEEDS)(
     const runs = new StepRuns(closeUp, cell, bookScene, []);
     store.setClusterSource(runs);
     const { card } = runs;
-    const tracker = new EditTracker(cell, card);
+    const tracker = new EditTracker(cell, runs);
 
     function check(): void {
       const [label, result] = [card.label.value?.text ?? '', cell.runs.result.value];

@@ -13,7 +13,7 @@ import { editCard, stepAt, type TextEdit } from '../../../explain/change/follow-
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
-/** Runs the edited card. To give the run a verdict, set `runs.judgedLife`. */
+/** Runs the edited card. To give the run a verdict, set `runs.followed`. */
 export async function openCard(step: number, ...edits: readonly TextEdit[]) {
   const { store } = nodeStore();
   const closeUp = await closeUpOf(stepAt(step).name);

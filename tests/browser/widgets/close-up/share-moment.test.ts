@@ -1,5 +1,6 @@
 // @module-tag slow
 /** Tests which moment the terminal shows at a step's card, and what it says about that. */
+import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import { followEdit, inWebhook } from '../../../explain/change/follow-edit.ts';
 import { openCard } from './open-card.ts';
@@ -11,7 +12,7 @@ const AT_VERDICT = 'Commands answer later than the picture, 2 minutes after the 
 async function openJudgedCard(edit = READ_ONLY): ReturnType<typeof openCard> {
   const followed = await followEdit(7, edit);
   const card = await openCard(7, edit);
-  card.runs.judgedLife.value = followed?.edited.life;
+  card.runs.followed.value = { life: signal(followed?.edited.life) };
   return card;
 }
 
@@ -30,7 +31,7 @@ test('the terminal doesn’t claim to be later than a picture that shows the end
 test('the terminal names the verdict’s moment while the next run is checked, but not for the original', async () => {
   const { store, runs, note } = await openJudgedCard();
   expect(note()).toBe(AT_VERDICT);
-  runs.judgedLife.value = 'checking';
+  runs.followed.value = { life: signal('checking') };
   expect(note()).toBe(AT_VERDICT);
   store.side.value = 'without';
   expect(note()).toBe('Commands answer later than the picture, at the end of the program.');
@@ -40,9 +41,9 @@ test('a command waits for the verdict, and earlier commands keep their effects',
   const followed = await followEdit(7, READ_ONLY);
   const { runs, type } = await openCard(7, READ_ONLY);
   await type('label pod nginx shift=late');
-  runs.judgedLife.value = 'checking';
+  runs.followed.value = { life: signal('checking') };
   const answer = type('get pods -l shift');
-  setTimeout(() => (runs.judgedLife.value = followed?.edited.life));
+  setTimeout(() => (runs.followed.value = { life: signal(followed?.edited.life) }));
   expect(await answer).toMatch(CRASHED);
 });
 

@@ -2,7 +2,9 @@
  * While the "Use it on your cluster" section is open, keeps its command and note in sync with the plugin's
  * last run.
  */
+
 import { effect, signal } from '@preact/signals';
+import { isCurrent } from '../../../state/run/run.ts';
 import type { CellElement } from '../../../widgets/cell/cell-element.tsx';
 import { buildExtenderAdvice, type ExtenderAdvice, PLUGIN_FILE } from './advice.ts';
 
@@ -15,7 +17,7 @@ export async function connectExtender(details: HTMLDetailsElement, note: HTMLEle
   effect(() => {
     if (!isOpen.value) return;
     const text = cell.text.value;
-    const run = [cell.store.run.value, cell.store.latest.value].find((each) => each?.cell?.code === text);
+    const run = [cell.store.run.value, cell.store.latest.value].find((each) => isCurrent(each?.cell, text));
     const advice: ExtenderAdvice = text === cell.source.original ? {} : buildExtenderAdvice(text, run);
     const { message = '', flags = '', isRefused = false } = advice;
     note.toggleAttribute('data-refused', isRefused);

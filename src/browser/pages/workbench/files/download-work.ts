@@ -7,7 +7,7 @@ import type { Files } from '../../../../runtime/card-text.ts';
 import { parseCard } from '../../../../runtime/parse-card.ts';
 import { downloadAs } from '../../../base/dom/download.ts';
 import { hasEditedCode } from '../../../pictures/close-ups/settings.ts';
-import { longerMsOf, type PageRun } from '../../../state/run/run.ts';
+import { isCurrent, longerMsOf, type PageRun } from '../../../state/run/run.ts';
 import type { Cell } from '../../../widgets/cell/cell.ts';
 import { collectRuleFiles } from './rule-files.ts';
 import { PROFILE_LINE } from './with-rule.ts';
@@ -46,7 +46,7 @@ function describeImports(code: Files): string {
 async function downloadScheduling(cell: Cell, code: Files, isEdited: boolean): Promise<string> {
   const { CONFIGURATION_FILE, configurationOf } = await import('./download-configuration.ts');
   const [text, run] = [cell.text.peek(), cell.store.run.peek()];
-  const comparison = run?.cell?.code === text ? readComparison(run) : undefined;
+  const comparison = run && isCurrent(run.cell, text) ? readComparison(run) : undefined;
   const hasPlugin = isEdited || (comparison?.days.some((day) => day.with.hasPluginActed) ?? true);
   let configuration: string | undefined;
   try {

@@ -8,8 +8,6 @@ import { createAssetLoader } from '../../../../runtime/assets.ts';
 import { programOfText } from '../../../../runtime/card-text.ts';
 import { whileOpening } from '../../../base/dom/opening.ts';
 import { PageStore } from '../../../state/run/page-store.ts';
-import type { RunRequest } from '../../../state/run/run.ts';
-import { APPROVED } from '../../../state/run/run.ts';
 import { runtimeFolder } from '../../../state/run/runtime-folder.ts';
 import { Runtimes } from '../../../state/run/runtimes.ts';
 import { browserDisplay } from '../../clock/clock.ts';
@@ -17,8 +15,8 @@ import type { CloseUp } from '../close-up.ts';
 import { CloseUpState } from '../close-up-state.ts';
 import { replayEarlyPresses } from '../early-presses.ts';
 import { mountLiveCloseUp } from '../live-close-up.tsx';
+import { connectCopy, createProgramModel } from '../program-runs.ts';
 import type { Scene } from '../scene.ts';
-import { readSettings } from '../settings.ts';
 
 export function startEmbed(
   figure: HTMLElement,
@@ -28,23 +26,9 @@ export function startEmbed(
 ): void {
   const original = programOf('');
   const store = new PageStore(new Runtimes(createAssetLoader(runtimeFolder)));
-  let code = original;
-  const request = (timeoutMs?: number): RunRequest => ({
-    program: programOfText(code),
-    purpose: 'copy',
-    origin: APPROVED,
-    title: 'the book’s program',
-    cell: { key: closeUp.program, code },
-    timeoutMs,
-  });
-  const state = new CloseUpState(closeUp, scene, store, {
-    original,
-    change: async (change) => void (code = change(code)),
-    run(timeoutMs) {
-      void store.runtimes.warmParts(closeUp.program);
-      return store.start(request(timeoutMs));
-    },
-  });
+  const source = { name: closeUp.program, title: 'the book’s program', build: programOfText };
+  const program = connectCopy(createProgramModel(closeUp.program, original), store, source);
+  const state = new CloseUpState(closeUp, scene, program);
   const playback = mountLiveCloseUp(figure, {
     state: signal(state),
     set: (settings) => state.set(settings),
@@ -53,8 +37,7 @@ export function startEmbed(
   // Preload the runtime on hover. Errors can be ignored here, because the first run reports them.
   figure.addEventListener('pointerover', () => store.runtimes.warm().catch(() => {}), { once: true });
   const readFragment = (): void => {
-    code = programOf(location.hash);
-    void whileOpening(state.set(readSettings(code, closeUp.settings)).then(playback.finish));
+    void whileOpening(program.edit(() => programOf(location.hash)).then(playback.finish));
   };
   addEventListener('hashchange', readFragment);
   if (location.hash) readFragment();

@@ -9,6 +9,7 @@ import { count } from '../../../../explain/words.ts';
 import type { LoggingCall } from '../../../../runtime/protocol.ts';
 import { unbroken } from '../../../base/dom/unbroken.tsx';
 import { useDelayedFlag } from '../../../base/dom/use-delayed-flag.ts';
+import { isCurrent } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
 // Import the CSS as a string. With a plain import, the build would link it from every page.
 import styles from './call.css?inline';
@@ -36,7 +37,7 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
   const outputs = cell.extensions.get('outputs')?.value;
   const hasNoCalls = list?.calls.length === 0;
   const showsOutput = outputs && (wantsOutput || hasNoCalls);
-  const isOld = useDelayedFlag(shown !== undefined && shown.code !== cell.text.value);
+  const isOld = useDelayedFlag(shown !== undefined && !isCurrent(shown, cell.text.value));
   const result = cell.runs.result.value;
   const errors = result?.outputs.filter(({ kind }) => kind === 'error') ?? [];
   // If the panel shows the run's only error, the card hides its own copy. A panel below the code may be out
