@@ -1,21 +1,20 @@
 /**
  * Checks that the code in the workshop's hints works when pasted. finale.test.ts runs the contest's hints.
  */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../src/browser/pictures/close-ups/load-close-up.ts';
-import type { PageRun } from '../../src/browser/state/run/run.ts';
 import { readWorkshopHints } from '../../src/generator/content/task-hints.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
-import { computeGoalVerdict } from '../../src/workshop/participant/verdict.ts';
-import { runText } from '../content/run-cell.ts';
+import { judgeText } from './participant/judge-text.ts';
 import { pasteHint } from './paste-hint.ts';
 
 test.for([
-  { name: 'mutate', file: 'webhook.ts', expected: [/init/, /^Reached goal/] },
-  { name: 'validate', file: 'policy.yaml', expected: [/init/, /^Reached goal/] },
-  { name: 'filter', file: 'plugin.ts', expected: [/^Reached goal/] },
+  { name: 'mutate', file: 'webhook.ts', expected: [/init/, /^Solved/] },
+  { name: 'validate', file: 'policy.yaml', expected: [/init/, /^Solved/] },
+  { name: 'filter', file: 'plugin.ts', expected: [/^Solved/] },
 ])(
   'pasting the hints for $name in order reaches the goal',
   { tags: ['slow'] },
@@ -25,8 +24,7 @@ test.for([
     let text = readCardText(closeUp.program);
     for (const hint of readWorkshopHints(name).filter(({ text }) => /paste this/i.test(text))) {
       text = pasteHint(text, file, hint);
-      const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
-      verdicts.push(computeGoalVerdict(name, closeUp, run).verdict);
+      verdicts.push((await judgeText(name, closeUp, text))?.verdict);
     }
     expect(verdicts).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
   },

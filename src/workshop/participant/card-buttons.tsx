@@ -2,7 +2,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { shareCard } from '../../browser/widgets/cell/share-card.ts';
 import { fileNameOf } from '../../browser/widgets/cell/source.ts';
@@ -23,7 +22,6 @@ import { computeEntryVerdict, computeVerdict, findSolvedTask, sendWithVerdict } 
 
 export interface ParticipantProps {
   readonly cell: Cell;
-  readonly ownRun: ReadonlySignal<PageRun | undefined>;
   /** The participant's contest bills. Undefined except on the contest's card. */
   readonly practice: Practice | undefined;
   readonly membership: Membership;
@@ -58,16 +56,17 @@ const handoutKeyOf = ({ source, tabs }: Cell): string =>
   chapterOfCard(source.key) ? chapterCardKey(fileNameOf(tabs.file)) : classKeyOf(source);
 
 export function ParticipantButtons(props: ParticipantProps): VNode {
-  const { cell, ownRun, practice, membership, seat, isInBar } = props;
+  const { cell, practice, membership, seat, isInBar } = props;
   const key = classKeyOf(cell.source);
   const handout = pageLesson().value?.handouts.findLast((each) => each.cell === handoutKeyOf(cell));
   const [enteredText, setEnteredText] = useState<string>();
   const hasEditedEntry = enteredText !== undefined && enteredText !== cell.text.value;
 
   const sendCode = (text: string, post: Post, purpose: SubmissionPurpose): Promise<Response | undefined> => {
-    const moment = seat.peek()?.moment;
-    const assigned = moment?.kind === 'task' ? moment.id : undefined;
-    const pendingVerdict = computeVerdict(cell, text, ownRun, practice, { assigned, purpose });
+    const pendingVerdict = computeVerdict(cell, text, practice, {
+      preferred: [seat.peek()?.link?.key],
+      purpose,
+    });
     latestVerdicts.set(cell, pendingVerdict);
     noteSentText(cell, text);
     // Don't resend code that has changed since.
@@ -78,7 +77,7 @@ export function ParticipantButtons(props: ParticipantProps): VNode {
     latestVerdicts.delete(cell);
     // Turn on the reminder now, because an edit during the check cancels this entry.
     setEnteredText((entered) => entered ?? '');
-    const verdict = practice && (await computeEntryVerdict(cell, text, ownRun, practice));
+    const verdict = practice && (await computeEntryVerdict(cell, text, practice));
     if (!verdict) return 'refused';
     const response = await post(verdict);
     if (response?.ok) setEnteredText(text);
@@ -137,7 +136,7 @@ export function ParticipantButtons(props: ParticipantProps): VNode {
   );
 }
 
-export function InstructorButtons({ cell, ownRun }: Pick<ParticipantProps, 'cell' | 'ownRun'>): VNode {
+export function InstructorButtons({ cell }: Pick<ParticipantProps, 'cell'>): VNode {
   const key = handoutKeyOf(cell);
   const file = chapterOfCard(key)?.file;
   const send: Send = async (fullText, onSending, asksAgain) => {
@@ -147,7 +146,7 @@ export function InstructorButtons({ cell, ownRun }: Pick<ParticipantProps, 'cell
     return shareCard({ way: 'handout', source: cell.source, text, asksAgain }, async (cleared, leftOut) => {
       onSending(leftOut);
       // The contest has no solution, and its handout is a plugin or a cluster to start from.
-      const solves = key === CONTEST_CELL ? null : await findSolvedTask(cell, ownRun);
+      const solves = key === CONTEST_CELL ? null : await findSolvedTask(cell);
       const except =
         leftOut.length > 0 ? ` They get the book’s ${leftOut.join(' and ')} instead of yours.` : '';
       return (

@@ -12,7 +12,6 @@ import { isInstructor } from '../client/instructor-key.ts';
 import { subscribeToLesson } from '../client/lesson.ts';
 import { Membership } from '../client/membership.ts';
 import { InstructorButtons, ParticipantButtons, type ParticipantProps } from './card-buttons.tsx';
-import { trackCardRun } from './card-run.ts';
 import { CONTEST_CELL } from './contest.ts';
 import { AllHandouts, HandoutOffer, openLinkedHandout } from './handouts.tsx';
 import { createChoiceApplier } from './hidden-steps.tsx';
@@ -25,7 +24,7 @@ export async function mountClassWidgets(): Promise<void> {
   if (await isInstructor()) {
     for (const { cell } of await findClassCards()) {
       if (cell.source.key === CONTEST_CELL) showPracticeBills(cell);
-      cell.extensions.add({ classButtons: <InstructorButtons cell={cell} ownRun={trackCardRun(cell)} /> });
+      cell.extensions.add({ classButtons: <InstructorButtons cell={cell} /> });
     }
     return;
   }
@@ -48,9 +47,8 @@ export async function mountClassWidgets(): Promise<void> {
   const classTask = computed(() => (seat.value?.moment.kind === 'task' ? seat.value.moment.id : undefined));
   const cards = await findClassCards();
   buttons.value = cards.map(({ cell }) => {
-    const ownRun = trackCardRun(cell);
-    const practice = cell.source.key === CONTEST_CELL ? showPracticeBills(cell, ownRun) : undefined;
-    const props = { cell, ownRun, practice, membership, seat };
+    const practice = cell.source.key === CONTEST_CELL ? showPracticeBills(cell) : undefined;
+    const props = { cell, practice, membership, seat };
     cell.extensions.add({ classButtons: <ParticipantButtons {...props} />, classTask });
     return props;
   });

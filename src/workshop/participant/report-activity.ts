@@ -1,9 +1,7 @@
 /** Tells the server that a participant is online, and whether they're trying the current task or have an error in it. */
 import type { ReadonlySignal } from '@preact/signals';
-import { outcomeOf } from '../../browser/state/run/outcome.ts';
 import { unfinishedSeeds } from '../../browser/state/saved-work/mystery-attempts.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
-import { tabsOf } from '../../browser/widgets/cell/source.ts';
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { sendClassRequest } from '../client/class-api.ts';
 import { chapterOfCard, classKeyOf } from '../protocol/chapter-cards.ts';
@@ -25,30 +23,23 @@ export const noteSentText = (cell: Cell, text: string): void => void sentTexts.s
 export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefined>): () => void {
   /** Each card's text at the previous check. */
   const texts = new WeakMap<object, string>();
-  /** The keys of the cards that the reader has worked on. They still count as `trying` after Reset. */
-  const tried = new Set<string>();
   let last = { report: '{}', at: performance.now() };
 
   const activityOn = ({ key = '', cell: program }: RowLink): 'trying' | 'error' | undefined => {
     if (!program) return unfinishedSeeds().has(key) ? 'trying' : undefined;
     const cell = findCard(program);
     if (!cell || (cell.source.stage && classKeyOf(cell.source) !== program)) return undefined;
-    const [text, result] = [cell.text.peek(), cell.runs.result.peek()];
-    const isSettled = texts.get(cell) === text && result?.code === text;
-    const isEdited = text !== (cell.extensions.get('resetText')?.peek() ?? cell.source.original);
+    const text = cell.text.peek();
+    const isSettled = texts.get(cell) === text && cell.tasks.code.peek() === text;
     texts.set(cell, text);
-    if (result && !sentTexts.has(cell)) noteSentText(cell, text);
-    const hasError = isEdited && result && outcomeOf(result).kind === 'failed';
-    const isStuck = isSettled && (hasError || cell.extensions.get('chapterState')?.().brokenFile);
+    if (cell.runs.result.peek() && !sentTexts.has(cell)) noteSentText(cell, text);
+    const own = cell.tasks.statusOf(key);
     // An error in an earlier chapter also breaks the task's, but other work there isn't a start on the task.
     const [open, assigned] = [chapterOfCard(classKeyOf(cell.source)), chapterOfCard(program)];
     if (open && assigned && open.number > assigned.number) return undefined;
-    // A terminal command (`store.answer`) also counts, because some exercises are solved in the terminal.
-    const hasStarted =
-      (open ? hasEditedChapter(cell) : isEdited) || result?.wasAskedFor || cell.store.answer.peek();
-    if (isStuck || (hasStarted && open === assigned)) tried.add(program);
-    if (isStuck) return 'error';
-    return tried.has(program) ? 'trying' : undefined;
+    const { state = 'not started' } = own ?? cell.tasks.all.peek()[0] ?? {};
+    if (state === 'has an error' && isSettled) return 'error';
+    return state !== 'not started' && open === assigned ? 'trying' : undefined;
   };
 
   const checkActivity = (): void => {
@@ -69,12 +60,6 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
   };
   const timer = setInterval(checkActivity, CHECK_INTERVAL_MS);
   return () => clearInterval(timer);
-}
-
-/** Whether the reader has edited a chapter's own file, or typed a command there. */
-function hasEditedChapter({ source, text }: Cell): boolean {
-  const [own, book] = [tabsOf(source, text.peek()), tabsOf(source, source.original)];
-  return [source.tab, source.hiddenFile].some((name = '') => own[name] !== book[name]);
 }
 
 function hasEditedSinceSending(link: RowLink): boolean {

@@ -2,12 +2,12 @@
  * Tests `Practice`, which shows a participant their plugin's bill (node costs plus fines) on each of the
  * contest's three clusters. The runs are fake.
  */
+
 import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
-import type { PageRun } from '../../../src/browser/state/run/run.ts';
+import { OWN } from '../../../src/browser/state/saved-work/origin.ts';
 import type { Cell } from '../../../src/browser/widgets/cell/cell.ts';
-import { Extensions } from '../../../src/browser/widgets/cell/extensions.ts';
 import { fileIn, withFile } from '../../../src/runtime/card-text.ts';
 import {
   CONTEST_CELL,
@@ -131,9 +131,12 @@ test.for([
   );
   // Don't wait for the bills, as if the participant had pressed the button at once.
   void practice.update(billedText, cardResult);
-  const cell = { runs: { running: signal(false) }, extensions: new Extensions() } as unknown as Cell;
-  const ownRun = signal({ status: 'done', cell: { code: text }, outputs: [] } as unknown as PageRun);
-  expect(await computeEntryVerdict(cell, text, ownRun, practice)).toEqual(
+  const cell = {
+    origin: signal(OWN),
+    runs: { result: signal({ code: text, outputs: [], run: 1 }) },
+    tasks: { isPending: signal(false) },
+  } as unknown as Cell;
+  expect(await computeEntryVerdict(cell, text, practice)).toEqual(
     isEntered ? { task: '', verdict: 'It pays no fines.' } : undefined,
   );
 });

@@ -1,22 +1,16 @@
-/** Tests the verdict that's sent with a participant's code: a one-line result, such as "Reached goal 2." */
-import { signal } from '@preact/signals';
+/** Tests the verdict that's sent with a participant's code: a one-line result, such as "Solved." */
+
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { CloseUp } from '../../../src/browser/pictures/close-ups/close-up.ts';
 import { closeUp } from '../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as score } from '../../../src/browser/pictures/close-ups/workbench/score.tsx';
-import type { PageRun } from '../../../src/browser/state/run/run.ts';
-import type { Cell } from '../../../src/browser/widgets/cell/cell.ts';
-import { Extensions } from '../../../src/browser/widgets/cell/extensions.ts';
+import type { TaskVerdict } from '../../../src/explain/exercise/task-verdict.ts';
+import type { TaskStatus } from '../../../src/explain/task-status.ts';
 import { workbenchSolutions } from '../../../src/generator/content/workshop/goal-solutions.ts';
 import { readCardText } from '../../../src/generator/programs/card-files.ts';
-import {
-  computeChapterVerdict,
-  computeGoalVerdict,
-  computeVerdict,
-  sendWithVerdict,
-} from '../../../src/workshop/participant/verdict.ts';
-import { runText } from '../../content/run-cell.ts';
+import { chooseVerdict, sendWithVerdict } from '../../../src/workshop/participant/verdict.ts';
 import { withScoreBody } from '../instructor/plugins.ts';
+import { judgeText } from './judge-text.ts';
 
 const step = 'mutating-admission';
 const original = readCardText(closeUp.program);
@@ -24,53 +18,41 @@ const solve = workbenchSolutions.mutate[0];
 const solved = typeof solve === 'function' ? solve(original, closeUp.settings) : '';
 const task = `goals/${step}/2`;
 
-async function verdictOn(text: string, outputs: PageRun['outputs'] = []) {
-  return computeGoalVerdict(
-    step,
-    closeUp as CloseUp,
-    { ...(await runText(text)), outputs } as unknown as PageRun,
-  );
-}
+const verdictOn = (text: string) => judgeText(step, closeUp as CloseUp, text);
 
-test('a correct, an incomplete, an unchanged and a broken webhook each get their own verdict', {
+test('a correct, an incomplete and an unchanged webhook each get their own verdict', {
   tags: ['slow'],
 }, async () => {
-  expect(await verdictOn(solved)).toEqual({ task, verdict: 'Reached goal 2.' });
+  expect(await verdictOn(solved)).toEqual({ task, verdict: 'Solved.' });
   expect(await verdictOn(solved.replace('...(spec.initContainers ?? []), ', ''))).toEqual({
     task,
     verdict: expect.stringMatching(/init/i),
   });
-  expect(await verdictOn(original)).toEqual({ task: '', verdict: 'Not close to a goal yet.' });
-  const error = {
-    kind: 'error',
-    error: { name: 'SyntaxError', message: 'Unexpected token', line: 3 },
-  } as const;
-  expect(await verdictOn('', [error])).toEqual({ task: '', verdict: 'Error: Unexpected token' });
+  expect(await verdictOn(original)).toEqual({ task, verdict: 'Not close to a goal yet.' });
 });
 
 test.for([
-  [{ assigned: 'chapter-3-rush', purpose: 'help' }, 'chapter-3-rush', 'Not yet: chapter-3-rush'],
-  [{ assigned: 'chapter-3', purpose: 'help' }, 'chapter-3-label', 'Not yet: chapter-3-label'],
-  [{ assigned: 'chapter-4', purpose: 'help' }, 'chapter-3-label', 'Not yet: chapter-3-label'],
-  [{ assigned: 'chapter-3', purpose: 'answer' }, 'chapter-3', 'Solved.'],
-] as const)('after chapter 3’s warm-up, the verdict for %o is about %s', ([focus, id, verdict]) => {
-  const state = {
-    done: ['chapter-3'],
-    open: ['chapter-3-label', 'chapter-3-rush'],
-    isPending: false,
-    describeProblem: (task: string) => `Not yet: \`${task}\``,
-    brokenFile: undefined,
-  };
-  expect(computeChapterVerdict(state, focus)).toEqual({ task: `goals/${id}`, verdict });
-});
+  ['rush', 'help', 'rush', 'Not yet: rush'],
+  ['warm', 'help', 'label', 'Not yet: label'],
+  ['other', 'help', 'label', 'Not yet: label'],
+  ['warm', 'answer', 'warm', 'Solved.'],
+] as const)(
+  'after one task, while the room is at %s, a verdict for %s is about %s',
+  ([assigned, purpose, task, verdict]) => {
+    const statuses: TaskStatus[] = [
+      { key: 'warm', state: 'done', sentence: 'Well done.' },
+      ...['label', 'rush'].map((key) => ({ key, state: 'trying' as const, sentence: `Not yet: \`${key}\`` })),
+    ];
+    expect(chooseVerdict(statuses, { preferred: [assigned], purpose })).toEqual({ task, verdict });
+  },
+);
 
 test('plugins with the same problem get the same verdict', { tags: ['slow'] }, async () => {
   const verdicts = [];
   // The first rule meets the goal on no busy day, and the second on three.
   for (const rule of ["node.name <= 'node-4'", 'node.allocatable.milliCpu >= 6000']) {
     const text = withScoreBody(`return ${rule} ? 100 : 0;`);
-    const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
-    verdicts.push(computeGoalVerdict('score', score as CloseUp, run));
+    verdicts.push(await judgeText('score', score as CloseUp, text));
   }
   const same = { task: 'goals/score/2', verdict: 'On a busy day, there’s no node for 1 Pod.' };
   expect(verdicts).toEqual([same, same]);
@@ -85,22 +67,16 @@ test.for([
   async ([seconds, isNewest, wanted]) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
-    const [running, checks, ownRun] = [signal(true), signal([{ passed: false }]), signal<PageRun>()];
-    const cell = {
-      source: { key: 'small/update.ts' },
-      runs: { running, checks },
-      extensions: new Extensions(),
-    } as unknown as Cell;
+    const judged = new Promise<TaskVerdict>((resolve) =>
+      setTimeout(resolve, seconds * 1000, { task: '', verdict: 'Solved.' }),
+    );
     const sent: string[] = [];
     void sendWithVerdict(
-      computeVerdict(cell, 'code', ownRun),
+      judged,
       async ({ verdict }) => sent.push(verdict),
       () => isNewest,
     );
     await vi.advanceTimersByTimeAsync(seconds * 1000);
-    ownRun.value = { status: 'done', outputs: [], cell: { code: 'code' } } as unknown as PageRun;
-    await vi.advanceTimersByTimeAsync(1);
-    [checks.value, running.value] = [[{ passed: true }], false];
     await vi.advanceTimersByTimeAsync(1);
     expect(sent).toEqual(wanted);
   },

@@ -16,7 +16,7 @@ import { wasReset } from '../../widgets/cell/reset.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import { PuzzleState } from './puzzle-state.ts';
-import { describeSetback, PuzzleVerdict, spokenTextOf, WelcomePage } from './puzzle-views.tsx';
+import { PuzzleVerdict, spokenTextOf, WelcomePage } from './puzzle-views.tsx';
 
 const CLUSTER = { title: 'the company’s cluster', isClusterTitle: true } as const;
 /** Longer than other cards' pause, because a half-typed value often gets a verdict of its own. */
@@ -43,14 +43,6 @@ export async function connectPuzzle(): Promise<void> {
       ...CLUSTER,
       timeoutMs: request.timeoutMs ?? BOOK_RUN_TIMEOUT_MS,
     }),
-    async lastVerdict() {
-      await cell.runs.settled();
-      const progress = state.progress.peek();
-      if (!progress) return undefined;
-      const setback = progress.mistake ?? describeSetback(progress, state.index)?.replaceAll('`', '');
-      const problem = setback ?? `kubectl says: ${progress.symptom}`;
-      return { task: puzzleKey(state.puzzle), verdict: state.isSolved.peek() ? 'Solved.' : problem };
-    },
   });
   cell.store.setClusterSource({
     async firstRun() {

@@ -3,6 +3,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import { type Progress, readProgress } from '../../../explain/first-day/progress.ts';
 import { type Puzzle, puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
+import type { TaskStatus } from '../../../explain/task-status.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
 import { throwIfNotRun, wasNotRun } from '../../state/run/outcome.ts';
@@ -17,6 +18,15 @@ import { buildCardProgram } from '../../widgets/cell/source.ts';
 /** How the reader's files differ from the story when the page opens. `caught up` and `behind` can take turns. */
 type Arrival = 'behind' | 'caught up' | 'past';
 
+/** Says why a run doesn't solve the puzzle at `index`. Returns undefined if that puzzle's own fault is the reason. */
+export function describeSetback(progress: Progress, index: number): string | undefined {
+  if (progress.passed > index) return undefined;
+  if (progress.mistake) return 'A mistake in your files is in the way.';
+  if (progress.nearMiss) return `Not quite. ${progress.nearMiss}`;
+  if (progress.passed === index) return undefined;
+  return `intranet is stuck before this puzzle, on the way to “${puzzles[progress.passed]?.station}.”`;
+}
+
 export class PuzzleState {
   readonly cell: Cell;
   readonly index: number;
@@ -28,6 +38,7 @@ export class PuzzleState {
   readonly isRepairing = signal(false);
   /** The text that Reset restores: the reader's own files when they reached this puzzle, or else the book's. */
   readonly start = signal('');
+  readonly #judgedRun = signal<number | undefined>(undefined);
   #hasArrived = false;
   #hasOwnStart = false;
 
@@ -36,7 +47,16 @@ export class PuzzleState {
     this.index = index;
     this.puzzle = puzzles[index] as Puzzle;
     this.start.value = bookStart;
-    computed(() => cell.runs.result.value?.run).subscribe((id) => this.#judge(id));
+    computed(() => cell.runs.result.value?.run).subscribe((id) => {
+      this.#judge(id);
+      this.#judgedRun.value = id;
+    });
+    cell.tasks.judgeWith({
+      keys: [puzzleKey(this.puzzle)],
+      judge: (result) => (result && result.run === this.#judgedRun.value ? this.#status() : undefined),
+      hasStarted: () => cell.text.value !== this.start.value && cell.runs.wasUsedByReader,
+      saveMark: (key) => this.#wasSkipped(key) || noteSolved(key, 0),
+    });
     // Next to other files that aren't about to run, such as a link's, the verdict would mislead.
     effect(() => {
       const isOld = !isCurrent(cell.runs.result.value, cell.text.value) && !cell.runs.isBusy.value;
@@ -53,7 +73,6 @@ export class PuzzleState {
     this.progress.value = progress;
     if (!progress || !run?.cell) return;
     const { passed, nearMiss, mistake } = progress;
-    const key = puzzleKey(this.puzzle);
     const arrival = this.arrival.peek();
     const isFirst = !this.#hasArrived;
     this.#hasArrived = true;
@@ -64,15 +83,31 @@ export class PuzzleState {
     // Once the reader has met the fault again, the next win is their own.
     else if (passed <= index && arrival === 'past') this.arrival.value = undefined;
     if (isForeign(cell.draft.originOf(run.cell.code))) return;
-    // A repair that the book applied on a later page doesn't count, until the reader has met the fault.
-    const wasSkipped =
-      this.arrival.peek() === 'past' &&
-      !this.#hasOwnStart &&
-      pageProgress().usedSolutions.peek().includes(key);
-    if (passed > index && !wasSkipped) noteSolved(key, 0);
     if (passed !== index || nearMiss || mistake || this.#hasOwnStart) return;
     this.#hasOwnStart = true;
     this.start.value = run.cell.code;
+  }
+
+  #status(): TaskStatus[] | undefined {
+    const progress = this.progress.value;
+    if (!progress) return undefined;
+    const key = puzzleKey(this.puzzle);
+    const { passed, mistake, nearMiss, isHalfway, symptom } = progress;
+    if (passed > this.index) return [{ key, state: 'done', sentence: 'Solved.' }];
+    if (mistake) return [{ key, state: 'has an error', sentence: mistake }];
+    const sentence = describeSetback(progress, this.index) ?? `kubectl says: ${symptom}`;
+    return [
+      { key, state: passed === this.index && (nearMiss || isHalfway) ? 'near miss' : 'trying', sentence },
+    ];
+  }
+
+  /** Whether the book repaired this fault on a later page. That doesn't count, until the reader has met the fault. */
+  #wasSkipped(key: string): boolean {
+    return (
+      this.arrival.peek() === 'past' &&
+      !this.#hasOwnStart &&
+      pageProgress().usedSolutions.peek().includes(key)
+    );
   }
 
   /** Repairs the earlier puzzles, keeps the reader's other edits, and runs the card. */

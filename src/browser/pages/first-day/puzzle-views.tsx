@@ -1,23 +1,12 @@
 /** What a puzzle's page says about the reader's run: in the card's result, and after the last win. */
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { Progress } from '../../../explain/first-day/progress.ts';
-import { puzzles } from '../../../explain/first-day/puzzles.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useAnnouncement } from '../../base/dom/announce.ts';
-import type { PuzzleState } from './puzzle-state.ts';
+import { describeSetback, type PuzzleState } from './puzzle-state.ts';
 
 interface Props {
   readonly state: PuzzleState;
-}
-
-/** Says why a run doesn't solve the puzzle at `index`. Returns undefined if that puzzle's own fault is the reason. */
-export function describeSetback(progress: Progress, index: number): string | undefined {
-  if (progress.passed > index) return undefined;
-  if (progress.mistake) return 'A mistake in your files is in the way.';
-  if (progress.nearMiss) return `Not quite. ${progress.nearMiss}`;
-  if (progress.passed === index) return undefined;
-  return `intranet is stuck before this puzzle, on the way to “${puzzles[progress.passed]?.station}.”`;
 }
 
 /** Returns an element's text, without the marks that link to evidence. */

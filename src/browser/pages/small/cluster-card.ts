@@ -2,8 +2,13 @@
  * Controls the editor card of the "Your cluster" page. It imports the reader's exercise answers into the
  * tabs, and saves the commands that they type.
  */
+
 import { computed, signal } from '@preact/signals';
-import type { TaskVerdict } from '../../../explain/exercise/task-verdict.ts';
+import { challenges } from '../../../../content/cells/small/challenges/texts.ts';
+import { challengeKey } from '../../../explain/course.ts';
+import type { TaskStatus } from '../../../explain/task-status.ts';
+import { outcomeOf } from '../../state/run/outcome.ts';
+import { isCurrent } from '../../state/run/run.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
@@ -25,9 +30,9 @@ import { ClusterWork, mayHaveIsolatedStorage, whenWorkChanges } from './cluster-
 export class ClusterCard {
   readonly cell: Cell;
   /** The result of the last challenge check, with the card's text at that time. */
-  readonly checked = signal<(TaskVerdict & { readonly text: string }) | undefined>(undefined);
-  /** Resolves when the check that's under way has set `checked`. */
-  checking: Promise<void> | undefined;
+  readonly checked = signal<(TaskStatus & { readonly text: string }) | undefined>(undefined);
+  /** How many checks are under way. */
+  readonly checking = signal(0);
   readonly #work = signal<ClusterWork | undefined>(undefined);
 
   constructor(cell: Cell) {
@@ -36,8 +41,15 @@ export class ClusterCard {
       noteOn: (tab) => this.#labelFor(tab),
       resetAction: () => this.#resetAction(),
       readWork: (work) => this.#loadWork(work),
-      lastVerdict: () => this.#lastVerdict(),
       ...QUICK_RERUNS,
+    });
+    const keys = challenges.map(({ id }) => challengeKey(id));
+    cell.tasks.judgeWith({
+      keys,
+      judge: (result) => (result && outcomeOf(result).kind === 'failed' ? undefined : this.#judge(keys)),
+      isPending: () => this.checking.value > 0,
+      hasStarted: () => this.checked.value !== undefined || cell.text.value !== cell.source.original,
+      focus: () => this.checked.value?.key ?? '',
     });
   }
 
@@ -57,11 +69,13 @@ export class ClusterCard {
     return this.cell.origin.value.kind === 'link' ? 'from the link' : 'sent in';
   }
 
-  async #lastVerdict(): Promise<TaskVerdict | undefined> {
-    await this.checking;
-    const checked = this.checked.value;
-    const isCurrent = checked && withCommands(checked.text, []) === withCommands(this.cell.text.value, []);
-    return isCurrent ? { task: checked.task, verdict: checked.verdict } : undefined;
+  /** A challenge is only judged when the reader presses Check. That holds until they change more than commands. */
+  #judge(keys: readonly string[]): TaskStatus[] {
+    const { text = '', ...checked } = this.checked.value ?? { key: '', state: 'trying', sentence: '' };
+    const isChecked = isCurrent({ code: withCommands(text, []) }, withCommands(this.cell.text.value, []));
+    return keys.map((key) =>
+      isChecked && key === checked.key ? checked : { key, state: 'trying', sentence: 'Not checked yet.' },
+    );
   }
 
   /**

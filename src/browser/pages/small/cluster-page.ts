@@ -8,7 +8,6 @@ import { type Challenge, challenges } from '../../../../content/cells/small/chal
 import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import { challengeKey } from '../../../explain/course.ts';
 import { load } from '../../base/loading/load.ts';
-import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
@@ -142,7 +141,9 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
   }
 
   check(challenge: Challenge): void {
-    this.#card.checking = this.#check(challenge);
+    const { checking } = this.#card;
+    checking.value++;
+    void this.#check(challenge).finally(() => checking.value--);
   }
 
   async #check(challenge: Challenge): Promise<void> {
@@ -156,14 +157,14 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     const program = programs.buildChallengeProgram(text, challenge.id);
     const { log, error } = readLogOrError(await cell.store.runner.run({ program, purpose: 'test', origin }));
     const { isSolved, words } = readChallengeVerdict({ log, error });
+    const wasAllSolved = this.#isAllSolved;
     if (!error?.failure) {
-      this.#card.checked.value = { text, task, verdict: words };
+      const state = isSolved ? 'done' : error ? 'has an error' : 'near miss';
+      this.#card.checked.value = { text, key: task, state, sentence: words };
       this.failing.value = challenges.filter((each) =>
         each === challenge ? !isSolved : this.failing.peek().includes(each),
       );
     }
-    const wasAllSolved = this.#isAllSolved;
-    if (isSolved && !isForeign(origin)) noteSolved(task, 0);
     const Ending = this.#isAllSolved && !wasAllSolved ? await this.#loadEnding() : undefined;
     if (this.sheet.peek() === pending)
       this.sheet.value = { ...pending, Ending, outcome: { log: log && this.#markEditedColumns(log), error } };

@@ -1,6 +1,3 @@
-/**
- * Renders a workbench's result from the card's current run, and connects the result's buttons to the card.
- */
 import { computed } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { Workbench } from '../../../explain/workbenches.ts';
@@ -10,8 +7,9 @@ import { createFrameActions } from '../../pictures/close-ups/live-close-up.tsx';
 import type { createPlayback } from '../../pictures/close-ups/playback.ts';
 import { StartupsContext } from '../../pictures/close-ups/steps/admission/startups.ts';
 import { renderOverStaticHtml } from '../../pictures/close-ups/take-over.ts';
+import { pageProgress } from '../../state/saved-work/progress.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
-import { saveGoals } from '../../widgets/close-up/save-goals.ts';
+import { createGoalJudge, goalKeysOf } from '../../widgets/close-up/goal-tasks.ts';
 import { classTask } from './class-task.ts';
 import { withExampleMetric } from './example-metric.ts';
 import { Findings } from './findings.tsx';
@@ -57,7 +55,9 @@ export function showFindings(
     { state: computed(() => state), set: (settings) => state.set(settings) },
     playback,
   );
-  const reached = saveGoals(workbench.step, state, cell.origin);
+  cell.tasks.judgeWith(createGoalJudge(workbench.step, cell, state));
+  const keys = goalKeysOf(workbench.step, state.closeUp);
+  const reached = computed(() => keys.map((key) => key in pageProgress().marker.value.solved));
   const canAddFigure = computed(() => withExampleMetric(cell.runs.result.value?.code ?? '') !== undefined);
   const startups = checkStartups(
     store.service,

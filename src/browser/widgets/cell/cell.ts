@@ -16,6 +16,7 @@ import type { Origin } from '../../state/saved-work/origin.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import type { RevisionReason } from '../../state/saved-work/revision.ts';
 import type { EditorProblem, LineSpan } from '../editor/editor.ts';
+import { CardTasks } from './card-tasks.ts';
 import { watchDraft } from './draft-notices.ts';
 import { Editors } from './editors.ts';
 import { Extensions } from './extensions.ts';
@@ -49,6 +50,7 @@ export class Cell {
   readonly tabs: Tabs;
   readonly editors: Editors;
   readonly runs: Runs;
+  readonly tasks: CardTasks;
   readonly playback = new CardPlayback();
   readonly notices = new Notices();
   readonly extensions = new Extensions();
@@ -87,6 +89,7 @@ export class Cell {
     this.runs = new Runs(this.draft, this.extensions, store, (options, ticket) =>
       runner(this, options, ticket),
     );
+    this.tasks = new CardTasks(this);
     this.editors = new Editors(this);
     // Close the Node.js notice for code that may not use the network. Its buttons would run that code in a
     // WebContainer.

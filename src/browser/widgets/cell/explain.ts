@@ -158,28 +158,21 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
 }
 
 /**
- * Runs an exercise's checks, shows the verdict, and saves a success. Checks only see the trace and the
+ * Runs an exercise's checks, and shows the verdict. Checks only see the trace and the
  * output, never the code.
  */
 export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   const { check: file } = cell.source;
-  if (!file || run.status === 'stopped' || run.outputs.some(({ kind }) => kind === 'error')) {
-    cell.runs.showChecks([]);
-    return;
-  }
+  if (!file || run.status === 'stopped' || firstError(run)) return;
   const shownRun = cell.runs.result.peek()?.run;
-  const [check, { describeExerciseResult, saveSolved }] = await load('the exercise’s checks', () =>
+  const [check, { describeExerciseResult }] = await load('the exercise’s checks', () =>
     Promise.all([checksOf(file), loadEditedResult()]),
   );
   const results = check(await fetchAllEvents(cell, run), run.outputs);
   if (cell.runs.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);
-  cell.runs.showChecks(results);
   cell.showStatusText(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
-  cell.runs.addFacts(run.id, { exercise: describeExerciseResult(results) });
-  if (!isSolved || isForeign(cell.origin.peek())) return;
-  cell.runs.markSolved();
-  await saveSolved(cell, run.cell?.code ?? '');
+  cell.runs.addFacts(run.id, { checks: results, exercise: describeExerciseResult(results) });
 }
 
 async function fetchAllEvents({ store }: Cell, { events, kept }: PageRun): Promise<readonly TraceEvent[]> {

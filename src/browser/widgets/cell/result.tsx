@@ -62,7 +62,7 @@ export function ResultView({
     isFinal && isNews && ending !== 'playing' && (() => readAloud(element.current)),
     followsPress ? result.run : undefined,
   );
-  const checks = cell.runs.checks.value;
+  const { checks = [] } = result;
   const picture = useLazyModule('the picture', loadPicture, cell.source.subject !== undefined);
   const hasLog = cell.source.driver !== undefined;
   const log = useLazyModule('the picture', loadLog, hasLog);

@@ -18,6 +18,8 @@ import type { Extensions } from './extensions.ts';
 interface ResultFacts extends FeedbackFacts {
   /** A line diff between the outputs of a step's edited program and the original. */
   readonly lines?: readonly MarkedLine[] | undefined;
+  /** An exercise's checks. */
+  readonly checks?: readonly CheckResult[] | undefined;
   /** A label that the card's plugin reads, but that no Pod has. */
   readonly missingLabel?: string | undefined;
   /** Mistakes in the YAML files that didn't stop the program. */
@@ -68,8 +70,6 @@ export class Runs {
   readonly #shownFacts = computed(() => this.#facts.value.get(this.#output.value?.run));
   readonly #ranIn = signal<CellRuntime['kind'] | undefined>(undefined);
   readonly #didNotStart = signal(false);
-  readonly #checks = signal<readonly CheckResult[]>([]);
-  readonly #isSolved = signal(false);
   readonly #panel = signal<ComponentChildren>(undefined);
 
   /** The random seed that the reader chose, or undefined for the default. */
@@ -90,9 +90,6 @@ export class Runs {
   readonly ranIn: ReadonlySignal<CellRuntime['kind'] | undefined> = this.#ranIn;
   /** Whether the last run couldn't start, so that the result is from an earlier one. */
   readonly didNotStart: ReadonlySignal<boolean> = this.#didNotStart;
-  /** An exercise's checks of the last run. */
-  readonly checks: ReadonlySignal<readonly CheckResult[]> = this.#checks;
-  readonly isSolved: ReadonlySignal<boolean> = this.#isSolved;
   /** The panel that a run has opened below the buttons, such as a shell. */
   readonly panel: ReadonlySignal<ComponentChildren> = this.#panel;
   /** The slot for comparing a typed edit with the original, which waits until the page has nothing else to run. */
@@ -238,14 +235,6 @@ export class Runs {
     this.#facts.value = current.set(run, { ...current.get(run), ...facts });
   }
 
-  showChecks(checks: readonly CheckResult[]): void {
-    this.#checks.value = checks;
-  }
-
-  markSolved(): void {
-    this.#isSolved.value = true;
-  }
-
   /** Shows a panel below the buttons. Pass undefined to close it. */
   showPanel(panel: ComponentChildren): void {
     this.#panel.value = panel;
@@ -256,6 +245,5 @@ export class Runs {
     this.#slot.clear();
     this.#handledText = undefined;
     this.#output.value = undefined;
-    this.#checks.value = [];
   }
 }

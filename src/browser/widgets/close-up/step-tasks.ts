@@ -1,13 +1,8 @@
 /** A step's tasks: the card's suggested change, called the warm-up, and the close-up's goals. */
-import { computed } from '@preact/signals';
-import { goalKey } from '../../../explain/progress-keys.ts';
-import type { Goal } from '../../pictures/close-ups/close-up.ts';
-import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
-import { noteWarmUp } from '../../state/saved-work/note-progress.ts';
-import { isForeign } from '../../state/saved-work/origin.ts';
+import { WARM_UP } from '../../../explain/task-status.ts';
+import type { CloseUp, Goal } from '../../pictures/close-ups/close-up.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
-import type { Cell } from '../cell/cell.ts';
-import { saveGoals } from './save-goals.ts';
+import { goalKeysOf } from './goal-tasks.ts';
 
 export interface GoalHelp {
   /** A hint that the reader can ask for. Backticks mark code. */
@@ -21,37 +16,25 @@ export interface StepTask extends GoalHelp {
   readonly id: string;
   /** Undefined for the warm-up, whose text is in the page. */
   readonly goal?: Goal<unknown>;
-  /** Whether the card's current run does the task. */
-  isMet(): boolean;
   /** Whether the reader's own code has ever done the task. */
   isSaved(): boolean;
 }
 
-/** Lists the tasks of the step `name`, and saves each one that gets done, even if the card shows another. */
-export function trackTasks(
+/** Lists the tasks of the step `name`, starting with the warm-up. */
+export function listTasks(
   name: string,
-  { step, origin }: Cell,
-  card: CloseUpState,
+  step: number,
+  closeUp: CloseUp,
   help: readonly GoalHelp[],
 ): StepTask[] {
-  const { closeUp, judgedText, scene, metGoals } = card;
-  const savedGoals = saveGoals(name, card, origin);
-  const isWarmUpMet = computed(
-    () => !!judgedText.value && !!scene.value.facts && !!closeUp.isWarmUpDone?.(scene.value.facts),
-  );
-  isWarmUpMet.subscribe((isMet) => isMet && !isForeign(origin.peek()) && noteWarmUp(step));
+  const { marker } = pageProgress();
   return [
-    {
-      id: 'warm-up',
-      isMet: () => isWarmUpMet.value,
-      isSaved: () => !!pageProgress().marker.value.warmUps?.includes(step),
-    },
-    ...closeUp.goals.map((goal, index) => ({
-      id: goalKey(name, goal.number ?? index + 1),
-      goal,
+    { id: WARM_UP, isSaved: () => !!marker.value.warmUps?.includes(step) },
+    ...goalKeysOf(name, closeUp).map((id, index) => ({
+      id,
+      goal: closeUp.goals[index] as Goal<unknown>,
       ...help[index],
-      isMet: () => !!metGoals.value[index],
-      isSaved: () => !!savedGoals.value[index],
+      isSaved: () => id in marker.value.solved,
     })),
   ];
 }

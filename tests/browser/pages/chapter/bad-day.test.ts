@@ -1,4 +1,5 @@
 /** Mixes edits, commands, scrolling, slow runs and failed downloads in chapter 3, and checks each state of the page. */
+
 import { expect, test, vi } from 'vitest';
 import { ChapterCard } from '../../../../src/browser/pages/chapter/chapter-card.ts';
 import { describeRun } from '../../../../src/browser/pages/chapter/chapter-picture.tsx';
@@ -14,11 +15,9 @@ import { readLogOrError } from '../../../../src/browser/widgets/cluster/log-or-e
 import type { StoreLog } from '../../../../src/compact/driver/store-log.ts';
 import { applyEdits, type ChapterFiles, withFiles } from '../../../../src/explain/chapters/files.ts';
 import { prerenderChapter } from '../../../../src/generator/programs/chapter-card.ts';
-import { runAtBuild } from '../../../../src/generator/programs/prerender.ts';
-import type { CellRuntime, Output, Program } from '../../../../src/runtime/protocol.ts';
-import { createRunState } from '../../../../src/runtime/run/run-state.ts';
 import { chapterNumbered, readBookFiles } from '../../../explain/chapters/run-edit.ts';
 import { BadDay, SEEDS } from '../../state/run/bad-day.ts';
+import { builtSandbox, resultOf } from '../../state/run/built-sandbox.ts';
 import { SECTIONS, scrollTo } from './open-page.ts';
 
 // `BadDay` waits for all imports, so forget any that an earlier file has left unfinished.
@@ -35,33 +34,6 @@ const EDITS: readonly ChapterFiles[] = [
   { 'admission.ts': `${book['admission.ts']}\n// Mine.` },
 ];
 
-const results: Record<string, Promise<readonly Output[]>> = {};
-const outputsOf = (program: Program): Promise<readonly Output[]> =>
-  (results[JSON.stringify(program)] ??= runAtBuild(program.entry, { program }).then(
-    ({ outputs }) => outputs,
-    ({ message }: Error) => [
-      { kind: 'error', error: { name: 'SyntaxError', message, file: 'scheduler.ts' } },
-    ],
-  ));
-
-const sandbox: CellRuntime = {
-  kind: 'sandbox',
-  async boot() {},
-  dispose() {},
-  run(program, options) {
-    const state = createRunState(program, options, {
-      command: (id) => state.message({ type: 'answer', id, answer: { events: [] } }),
-      stop() {},
-      end() {},
-    });
-    void outputsOf(program).then((outputs) => {
-      for (const output of outputs) state.message({ type: 'output', output });
-      state.message({ type: 'ended', exitCode: outputs.some(({ kind }) => kind === 'error') ? 1 : 0 });
-    });
-    return state.run;
-  },
-};
-
 const eventsOf = (log: StoreLog | undefined): unknown =>
   log?.commands.map(({ line, printed, rows }) => [line, printed, rows.map(({ words }) => words)]);
 
@@ -70,7 +42,7 @@ test.each(SEEDS)(
   { tags: ['slow'] },
   async (seed) => {
     const { source, log, without } = await prerenderChapter(chapter);
-    const day = new BadDay(seed, sandbox);
+    const day = new BadDay(seed, builtSandbox);
     const { pick, store } = day;
     const cell = new Cell(source, store, runCell);
     const card = new ChapterCard(cell, chapter);
@@ -92,9 +64,7 @@ test.each(SEEDS)(
 
       // The picture and the log come from the files that the page says they do.
       if (shown.kind === 'card' && shown.code && !shown.isOld) {
-        const { log: expected } = readLogOrError({
-          outputs: await outputsOf(buildCardProgram(source, shown.code)),
-        });
+        const { log: expected } = readLogOrError(await resultOf(buildCardProgram(source, shown.code)));
         expect(eventsOf(shown.log)).toEqual(eventsOf(expected));
         expect(withFiles(shown.code, shown.files ?? {})).toBe(shown.code);
       }
@@ -146,7 +116,7 @@ test.each(SEEDS)(
 async function openChapter(number: number) {
   const [chapter, files] = [chapterNumbered(number), readBookFiles(number)];
   const { source, log, without } = await prerenderChapter(chapter);
-  const day = Object.assign(new BadDay(1, sandbox), { isBusy: false });
+  const day = Object.assign(new BadDay(1, builtSandbox), { isBusy: false });
   const card = new ChapterCard(new Cell(source, day.store, runCell), chapter);
   const model = new PageModel({
     chapter,

@@ -31,7 +31,7 @@ async function editOffline() {
   const wait = (ms = 1_000): Promise<void> => day.pass(ms, () => {});
   cell.write(EDITED, 'typed');
   await wait();
-  return { day, cell, wait };
+  return { cell, wait };
 }
 
 test('our failure shows without advice, and isn’t saved as the card’s output', async () => {
@@ -42,8 +42,9 @@ test('our failure shows without advice, and isn’t saved as the card’s output
 });
 
 test('a class gets neither a verdict nor “has an error” from our failure', async () => {
-  const { day, cell, wait } = await editOffline();
-  const judged = expect(computeVerdict(cell, EDITED, day.store.latest)).rejects.toThrow('Couldn’t load');
+  const { cell, wait } = await editOffline();
+  cell.tasks.judgeWith({ keys: ['task'], judge: () => undefined });
+  const judged = expect(computeVerdict(cell, EDITED)).rejects.toThrow('Couldn’t load');
   await wait();
   await judged;
 

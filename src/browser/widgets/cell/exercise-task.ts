@@ -1,0 +1,19 @@
+/** Judges an exercise by its checks, which explain.ts runs. */
+import type { TaskJudge } from './card-tasks.ts';
+import type { Cell } from './cell.ts';
+import { saveSolved } from './save-solved.ts';
+
+export function createExerciseJudge(cell: Cell): TaskJudge {
+  const { key } = cell.source;
+  return {
+    keys: [key],
+    judge(result) {
+      if (!result?.checks) return undefined;
+      const failed = result.checks.find(({ passed }) => !passed);
+      if (!failed) return [{ key, state: 'done', sentence: 'Solved.' }];
+      const isClose = result.checks.some(({ passed }) => passed);
+      return [{ key, state: isClose ? 'near miss' : 'trying', sentence: failed.words }];
+    },
+    saveMark: (_key, text) => void saveSolved(cell, text),
+  };
+}
