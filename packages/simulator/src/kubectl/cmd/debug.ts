@@ -1,24 +1,22 @@
 /**
  * `kubectl debug` adds a debug container to a running Pod or to a copy of it, or creates a Pod with access to
- * a node. Source: k8s.io/kubectl/pkg/cmd/debug/debug.go and profiles.go.
+ * a node. Source: k8s.io/kubectl/pkg/cmd/debug/debug.go.
  */
 
-import type { Container, Pod, PodSpec } from '../../api/generated/core-v1.ts';
+import type { Container, ContainerState, Pod, PodSpec } from '../../api/generated/core-v1.ts';
 import { imageReference } from '../../api/image-reference.ts';
-import type { KubeObject } from '../../api/object.ts';
-import { applyMergePatch } from '../../api/patch/json-patch.ts';
+import { deepCopy, type KubeObject } from '../../api/object.ts';
 import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { WAIT_LIMIT_MICROS } from '../errors/wait-limit.ts';
 import { hasFileFlags, readFileTargets } from '../resource/builder.ts';
-import { parseDocuments } from '../resource/documents.ts';
-import { readFileOrStdin } from '../resource/manifests.ts';
 import { fetchTargetObject } from '../resource/pod-targets.ts';
 import { waitForPod } from '../resource/wait-for-pod.ts';
 import { accept } from '../rest/media-types.ts';
 import { escapePathSegment } from '../rest/path-segment.ts';
 import type { Session } from '../session.ts';
+import { applyProfiles, profiles, warnAboutUser } from './debug-profiles.ts';
 import { ATTACH_NOTICE, attachTo } from './exec.ts';
 import { omitEmpty } from './records.ts';
 import { sendDelete, sendGet, sendPost } from './requests.ts';
@@ -126,47 +124,26 @@ function debuggerName(session: Session): string {
   return name;
 }
 
-/** Builds the debug container from the flags. */
-function containerFrom(session: Session, name: string, program: readonly string[]): Container {
-  const { flags } = session;
-  const env = listFlag(flags, 'env').map(parseEnv);
-  const imagePullPolicy = flags.get('image-pull-policy');
+/** Builds the debug container from the flags. `original` is the container that it replaces in a Pod's copy. */
+function containerFrom(
+  { flags }: Session,
+  name: string,
+  program: readonly string[],
+  original: Container = { name, resources: {}, terminationMessagePolicy: 'File' },
+): Container {
+  const { args, stdin: _, tty: __, ...kept } = original;
   return {
-    name,
-    image: flags.get('image'),
-    ...omitEmpty({ [flags.on('arguments-only') ? 'args' : 'command']: [...program], env }),
-    resources: {},
-    terminationMessagePolicy: 'File',
-    ...omitEmpty({ imagePullPolicy, stdin: flags.on('stdin'), tty: flags.on('tty') }),
+    ...kept,
+    ...omitEmpty({ args: program.length === 0 && args }),
+    ...omitEmpty({
+      image: flags.get('image'),
+      [flags.on('arguments-only') ? 'args' : 'command']: [...program],
+      env: listFlag(flags, 'env').map(parseEnv),
+      imagePullPolicy: flags.get('image-pull-policy'),
+      stdin: flags.on('stdin'),
+      tty: flags.on('tty'),
+    }),
   };
-}
-
-/** The security context for each `--profile`. The default, `general`, allows tracing other processes. */
-const profiles: Readonly<Record<string, object | undefined>> = {
-  legacy: undefined,
-  baseline: undefined,
-  general: { capabilities: { add: ['SYS_PTRACE'] } },
-  netadmin: { capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } },
-  sysadmin: { privileged: true },
-  restricted: {
-    capabilities: { drop: ['ALL'] },
-    runAsNonRoot: true,
-    allowPrivilegeEscalation: false,
-    seccompProfile: { type: 'RuntimeDefault' },
-  },
-};
-
-/** The fields of the container that `--profile` and `--custom` set. */
-function profileOf(session: Session, isInPod: boolean): Partial<Container> {
-  const [name, file] = [session.flags.get('profile'), session.flags.get('custom')];
-  const securityContext = (isInPod || name !== 'general') && profiles[name];
-  const [custom] = file ? parseDocuments(file, readFileOrStdin(session, file)) : [];
-  const fields = applyMergePatch(omitEmpty({ securityContext }), Object(custom)) as Partial<Container>;
-  if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => field in fields))
-    throw new CommandError(
-      'name, command, image, lifecycle and volume devices are not modifiable via custom profile',
-    );
-  return fields;
 }
 
 async function debugByEphemeralContainer(
@@ -177,10 +154,10 @@ async function debugByEphemeralContainer(
   const target = session.flags.get('target');
   const container = debuggerName(session);
   const added = {
-    ...containerFrom(session, container, program),
-    ...profileOf(session, true),
+    ...applyProfiles(session, containerFrom(session, container, program)),
     ...(target && { targetContainerName: target }),
   };
+  warnAboutUser(session, added, spec.securityContext?.runAsUser);
   // Without an explicit order, the new container would come first.
   const earlier = spec.ephemeralContainers?.map(({ name }) => ({ name }));
   const order = earlier && { '$setElementOrder/ephemeralContainers': [...earlier, { name: container }] };
@@ -197,9 +174,11 @@ async function debugByEphemeralContainer(
 async function debugByCopy(session: Session, { metadata, spec }: Pod, program: readonly string[]) {
   const { flags } = session;
   const requestedName = flags.get('container');
+  const named = [...spec.containers, ...(spec.initContainers ?? [])].find(
+    ({ name }) => name === requestedName,
+  );
   // kubectl removes labels and probes from the Pod's copy, but only if there's a debug container.
-  const hasDebugContainer =
-    flags.get('image') !== '' || spec.containers.some(({ name }) => name === requestedName);
+  const hasDebugContainer = flags.get('image') !== '' || named !== undefined;
   if (!hasDebugContainer && !flags.changed('set-image'))
     throw new CommandError('you must specify image when creating new container');
   const isLegacy = flags.get('profile') === 'legacy';
@@ -217,33 +196,26 @@ async function debugByCopy(session: Session, { metadata, spec }: Pod, program: r
       ...(image && { image }),
     };
   });
-  const at = containers.findIndex((each) => each.name === requestedName);
-  let container = '';
-  if (at >= 0) {
-    container = requestedName;
-    const fromFlags = containerFrom(session, requestedName, program);
-    const { image, resources: _, terminationMessagePolicy: __, ...changes } = fromFlags;
-    const { args, ...before } = containers[at] as Container;
-    containers[at] = {
-      ...before,
-      ...(args && !changes.command && { args }),
-      ...changes,
-      ...(image && { image }),
-      ...profileOf(session, true),
-    };
-  } else if (flags.get('image')) {
-    container = debuggerName(session);
-    containers.push({ ...containerFrom(session, container, program), ...profileOf(session, true) });
+  const { ephemeralContainers: _, initContainers = [], nodeName, ...kept } = deepCopy<PodSpec>(spec);
+  const container = hasDebugContainer ? debuggerName(session) : '';
+  if (hasDebugContainer) {
+    const isInit = initContainers.some(({ name }) => name === container);
+    if (isInit && flags.get('custom'))
+      throw new CommandError(`unable to find the ${container} container in the pod ${flags.get('copy-to')}`);
+    const list: Container[] = isInit ? initContainers : containers;
+    const at = named ? list.findIndex(({ name }) => name === container) : list.length;
+    list[at] = applyProfiles(session, containerFrom(session, container, program, list[at]));
+    if (!isInit) warnAboutUser(session, list[at], spec.securityContext?.runAsUser);
   }
-  const { ephemeralContainers: _, initContainers, nodeName, ...kept } = spec;
   const copy: PodSpec = {
+    ...(hasDebugContainer && !isLegacy && { shareProcessNamespace: true }),
     ...kept,
     containers,
-    ...(initContainers && keeps('init-containers') && { initContainers }),
-    ...(nodeName && flags.on('same-node') && { nodeName }),
-    ...((flags.changed('share-processes') || (hasDebugContainer && !isLegacy)) && {
-      shareProcessNamespace: flags.on('share-processes'),
+    ...omitEmpty({
+      initContainers: keeps('init-containers') && initContainers,
+      nodeName: flags.on('same-node') && nodeName,
     }),
+    ...(flags.changed('share-processes') && { shareProcessNamespace: flags.on('share-processes') }),
   };
   const { labels, annotations } = metadata;
   const pod = await createPod(session, copy, {
@@ -269,16 +241,17 @@ async function debugNode(session: Session, node: string, program: readonly strin
   if (!flags.on('quiet'))
     session.stdout += `Creating debugging pod ${name} with container ${container} on node ${node}.\n`;
   const root = 'host-root';
-  const seesProcesses = !['baseline', 'restricted'].includes(flags.get('profile'));
-  const seesFiles = seesProcesses && flags.get('profile') !== 'netadmin';
+  const profile = flags.get('profile');
+  const seesProcesses = !['baseline', 'restricted'].includes(profile);
+  const seesFiles = seesProcesses && profile !== 'netadmin';
   const debugContainer = {
     ...containerFrom(session, container, program),
     ...(seesFiles && { volumeMounts: [{ name: root, mountPath: '/host' }] }),
-    ...profileOf(session, false),
   };
   const spec: PodSpec = {
     ...(seesFiles && { volumes: [{ name: root, hostPath: { path: '/' } }] }),
-    containers: [debugContainer],
+    // On a node, `general` adds no capability.
+    containers: [applyProfiles(session, debugContainer, profile === 'general' ? 'baseline' : profile)],
     restartPolicy: 'Never',
     nodeName: node,
     ...(seesProcesses && { hostNetwork: true, hostPID: true, hostIPC: true }),
@@ -295,11 +268,16 @@ function createPod(session: Session, spec: PodSpec, metadata: KubeObject['metada
 
 /** Attaches to the container once it runs. If it has already exited, prints its log. */
 async function attachWhenStarted(session: Session, { metadata }: Pod, container: string): Promise<void> {
-  const stateOf = ({ status }: Pod) =>
-    [...(status.ephemeralContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
-      ({ name }) => name === container,
-    )?.state;
-  const hasStarted = (now: Pod) => Boolean(stateOf(now)?.running || stateOf(now)?.terminated);
+  const stateOf = ({ status }: Pod): ContainerState | undefined =>
+    [status.initContainerStatuses, status.containerStatuses, status.ephemeralContainerStatuses]
+      .flat()
+      .find((each) => each?.name === container)?.state;
+  const hasStarted = (now: Pod): boolean => {
+    const { running, terminated, waiting } = stateOf(now) ?? {};
+    if (waiting?.message && !session.flags.on('quiet'))
+      session.stderr += `Warning: container ${container}: ${waiting.message}\n`;
+    return Boolean(running || terminated);
+  };
   const pod = await waitForPod(session, metadata, hasStarted, WAIT_LIMIT_MICROS);
   const before = session.stdout;
   try {

@@ -123,8 +123,10 @@ function forwardTypedInput(session: Session, stream: ProcessStream): void {
 
 /** Attaches to a container's main process, and shows its output until it exits. */
 export async function attachTo(session: Session, pod: Pod, container: string): Promise<void> {
-  const { containers, ephemeralContainers = [] } = pod.spec;
-  const hasTty = [...containers, ...ephemeralContainers].some(({ name, tty }) => name === container && tty);
+  const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
+  const hasTty = [...containers, ...initContainers, ...ephemeralContainers].some(
+    ({ name, tty }) => name === container && tty,
+  );
   if (session.flags.on('tty') && !hasTty && !session.flags.on('quiet'))
     session.stderr += `error: Unable to use a TTY - container ${container} did not allocate one\n`;
   else if (lacksTerminal(session)) session.stderr += NO_TTY;
