@@ -32,11 +32,11 @@ export function readBase64(text: string): { readonly bare: string; readonly erro
 }
 
 /** The index at which Go reports illegal base64 data, or undefined if the data is valid. */
-function illegalBase64(bare: string): number | undefined {
+export function illegalBase64(bare: string, isPadded = true): number | undefined {
   const end = /[^A-Za-z0-9+/]/.exec(bare)?.index ?? bare.length;
   const digits = end % 4;
-  if (end === bare.length) return digits === 0 ? undefined : end - digits;
-  if (bare[end] !== '=' || digits < 2) return end;
+  if (end === bare.length) return digits === 0 || (digits > 1 && !isPadded) ? undefined : end - digits;
+  if (!isPadded || bare[end] !== '=' || digits < 2) return end;
   if (digits === 2 && bare[end + 1] !== '=') return end + 1 === bare.length ? bare.length : end;
   const padded = end + 4 - digits;
   return padded < bare.length ? padded : undefined;

@@ -9,6 +9,7 @@ import type { ReadonlyContainer } from '../../plugin-api/scheduling/readonly-pod
 import { formatDuration, micros } from '../../sim/time.ts';
 import { Mutex } from '../mutex.ts';
 import type { Worker, WorkerContext } from '../worker-context.ts';
+import type { Keyring } from './pull-credentials.ts';
 
 export class ImageManager {
   /** The credentials that each private image was pulled with, by the image's id. A real kubelet stores them on disk. */
@@ -38,19 +39,18 @@ export class ImageManager {
       events.record(pod, type, reason, message, container.name);
     const failures = () => sim.load(() => import('./image-failures.ts'));
     if (!imageReference.test(name)) throw (await failures()).reportInvalidName(name, event);
-    const keyring =
-      pod.spec.imagePullSecrets || this.pulledWith.size > 0
-        ? await (await sim.load(() => import('./pull-credentials.ts'))).buildKeyring(this.#context, pod, name)
-        : undefined;
+    const loadKeyring = async (): Promise<Keyring> =>
+      (await sim.load(() => import('./pull-credentials.ts'))).buildKeyring(this.#context, pod, name);
     if (container.imagePullPolicy !== 'Always') {
       const present = (await cri.call('ImageStatus', { image })).image;
-      if (present && (keyring?.mayUse(present.id) ?? true)) {
+      if (present && (!this.pulledWith.has(present.id) || (await loadKeyring()).mayUse(present.id))) {
         const message = `Container image "${name}" already present on machine and can be accessed by the pod`;
         event('Normal', 'Pulled', message);
         return present.id;
       }
       if (container.imagePullPolicy === 'Never') throw (await failures()).reportNeverPull(name, event);
     }
+    const keyring = pod.spec.imagePullSecrets || this.pulledWith.size > 0 ? await loadKeyring() : undefined;
     const backoff = pullBackOffs.get(name);
     if (backoff && sim.now < backoff.until) throw (await failures()).reportPullBackOff(name, backoff, event);
     event('Normal', 'Pulling', `Pulling image "${name}"`);

@@ -3,13 +3,15 @@
  * that the image was pulled with. Otherwise, it has to pull the image again.
  * Source: pkg/credentialprovider, pkg/kubelet/images/pullmanager, 1.36.4.
  */
-import { fromBase64 } from '../../api/encoding/base64-text.ts';
 import type { Secret } from '../../api/generated/core-v1.ts';
+import { DecodeError } from '../../api/go-json/decode-error.ts';
 import { fullImageName } from '../../api/image-reference.ts';
 import { StatusError } from '../../api/status.ts';
 import { CriError, type CriRequest, type CriResponse } from '../../api/types/cri-v1.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import { StartError } from '../containers/start-error.ts';
 import type { WorkerContext } from '../worker-context.ts';
+import { decodeLogins } from './docker-config.ts';
 
 interface Credential {
   readonly auth: { readonly username: string; readonly password: string };
@@ -24,6 +26,7 @@ export interface Keyring {
   pull(request: CriRequest<'PullImage'>): Promise<CriResponse<'PullImage'>>;
 }
 
+/** Rejects with a StartError if one of the Pod's pull Secrets is malformed, whichever registry it's for. */
 export async function buildKeyring(
   context: WorkerContext,
   pod: ReadonlyPod,
@@ -36,7 +39,7 @@ export async function buildKeyring(
   return {
     mayUse(imageId) {
       const known = images.pulledWith.get(imageId);
-      return !known || credentials.some(({ marks }) => marks.some((mark) => known.has(mark)));
+      return credentials.some(({ marks }) => marks.some((mark) => known?.has(mark)));
     },
     async pull(request) {
       const before = (await cri.poll('ImageStatus', request)).image?.id;
@@ -84,23 +87,20 @@ export async function checkPullSecrets(context: WorkerContext, pod: ReadonlyPod)
   context.events.record(pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
 }
 
-type DockerConfig = Record<string, { username?: string; password?: string; auth?: string }>;
-
-function credentialsIn({ metadata, type, data = {} }: Secret, image: string): Credential[] {
-  const read = (key: string) =>
-    type === `kubernetes.io/${key}` ? JSON.parse(fromBase64(data[`.${key}`] ?? '')) : {};
+function credentialsIn(secret: Secret, image: string): Credential[] {
   try {
-    const servers: DockerConfig = read('dockerconfigjson').auths ?? read('dockercfg');
-    return Object.entries(servers)
+    return decodeLogins(secret)
       .filter(([server]) => matchesImage(server, fullImageName(image)))
-      .map(([, entry]) => {
-        const pair = entry.auth ? fromBase64(entry.auth) : `${entry.username ?? ''}:${entry.password ?? ''}`;
-        const [username = '', ...rest] = pair.split(':');
-        return { auth: { username, password: rest.join(':') }, marks: [pair, metadata.uid ?? ''] };
+      .map(([, login]) => {
+        const [username = '', ...rest] = login.split(':');
+        return { auth: { username, password: rest.join(':') }, marks: [login, secret.metadata.uid ?? ''] };
       });
-  } catch {
-    // A Secret that isn't a Docker configuration has no credentials.
-    return [];
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error;
+    // An entry has its own decoder in Go, so an error in one of its fields names the outer struct.
+    const message = error.message.replace('dockerConfigEntryWithAuth.auths', 'DockerConfigJSON.auths');
+    // The error's text is also the container's waiting reason.
+    throw new StartError(message, message);
   }
 }
 
