@@ -102,3 +102,24 @@ test('a cached private image still needs credentials, even after a kubelet resta
   expect(await run('never', undefined, 'Never')).toBe('ErrImageNeverPull');
   expect(await run('second', 'right', 'Never')).toBe('started');
 });
+
+test.each([
+  [
+    [{ configMap: { name: 'colors' } }, { secret: { name: 'passwords' } }],
+    '[configmap "colors" not found, secret "passwords" not found]',
+  ],
+  [
+    [
+      { configMap: { name: 'kube-root-ca.crt', items: ['a', 'b'].map((key) => ({ key, path: key })) } },
+      { secret: { name: 'extras', optional: true } },
+      { secret: { name: 'passwords' } },
+    ],
+    '[configmap references non-existent config key: a, secret "passwords" not found]',
+  ],
+  [[{ secret: { name: 'passwords' } }, { secret: { name: 'passwords' } }], 'secret "passwords" not found'],
+])('a projected volume’s Event has each source’s error once: %#', async (sources, message) => {
+  const cluster = new Cluster({ nodes: 1 });
+  await createPod(cluster, 'web', { ...mounting, volumes: [{ name: 'data', projected: { sources } }] });
+  await cluster.sleep('3s');
+  expect(await output(cluster, 'events --for pod/web')).toContain(`for volume "data" : ${message}\n`);
+});

@@ -7,7 +7,7 @@
 
 import type { Volume } from '../../api/generated/core-v1.ts';
 import { type DeepReadonly, objectKey } from '../../api/object.ts';
-import { succeeds } from '../../api/status.ts';
+import { joinErrors, succeeds } from '../../api/status.ts';
 import { tokenIn } from '../../api/token-volume.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { millis } from '../../sim/time.ts';
@@ -44,8 +44,7 @@ export function checkObjectsWatched(
     .filter((name) => !watched.includes(name))
     .map((name) => `object "${namespace}"/"${name}" not registered`);
   if (errors.length === 0) return true;
-  const why = errors.length > 1 ? `[${errors.join(', ')}]` : errors[0];
-  const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${why}`;
+  const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${joinErrors(errors)}`;
   events.record(pod, 'Warning', 'FailedMount', message);
   return false;
 }

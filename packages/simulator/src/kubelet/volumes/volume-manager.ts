@@ -7,6 +7,7 @@
 
 import type { ServiceAccountTokenProjection, Volume } from '../../api/generated/core-v1.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../api/object.ts';
+import { StatusError } from '../../api/status.ts';
 import { tokenIn } from '../../api/token-volume.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { millis } from '../../sim/time.ts';
@@ -84,7 +85,7 @@ export class VolumeManager {
   ): Promise<IssuedToken> {
     const { namespace, name, uid } = pod.metadata;
     const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${pod.spec.serviceAccountName}/token`;
-    const { status } = await this.#context.client.create<TokenRequest>(path, {
+    const request = this.#context.client.create<TokenRequest>(path, {
       kind: 'TokenRequest',
       apiVersion: 'authentication.k8s.io/v1',
       metadata: {},
@@ -94,6 +95,10 @@ export class VolumeManager {
         boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name, uid },
       },
       status: { token: '', expirationTimestamp: null },
+    });
+    const { status } = await request.catch((error: unknown) => {
+      if (error instanceof StatusError) error.message = `failed to fetch token: ${error.message}`;
+      throw error;
     });
     return status;
   }

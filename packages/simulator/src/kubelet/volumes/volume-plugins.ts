@@ -3,12 +3,12 @@
  * Source: pkg/volume/{configmap,secret,projected,downwardapi,emptydir,csi,util/atomic_writer.go}, 1.36.4.
  */
 
-import type { KeyToPath, Volume, VolumeProjection } from '../../api/generated/core-v1.ts';
+import type { ConfigMapProjection, Volume, VolumeProjection } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { ownValue } from '../../api/own-value.ts';
 import { wholePodTotals } from '../../api/pod-totals.ts';
 import { quantityValue } from '../../api/quantities.ts';
-import { StatusError } from '../../api/status.ts';
+import { isNotFound, joinErrors, StatusError } from '../../api/status.ts';
 import {
   type Directory,
   directory,
@@ -114,64 +114,64 @@ function sourcesOf(volume: DeepReadonly<Volume>): Source[] | undefined {
 
 type Files = Map<string, FileNode>;
 
+/** Fetches the files of all sources. If any fail, throws one MountError with all of their messages. */
 async function fetchFiles(
   context: WorkerContext,
   pod: ReadonlyPod,
   sources: readonly Source[],
 ): Promise<Files> {
   const files: Files = new Map();
-  const errors = new Set<string>();
+  const errors: Error[] = [];
   const { namespace } = pod.metadata;
   for (const source of sources) {
     const { projection, mode } = source;
     const { configMap, secret, downwardAPI, serviceAccountToken } = projection;
     const add = (path: string, text: string, fileMode = mode): unknown =>
       files.set(path, file(text, fileMode));
-    if (configMap) {
-      const { data, binaryData } = await fetchObjectData(context, 'ConfigMap', namespace, configMap);
-      addKeys('configmap', { ...data, ...binaryData }, configMap.items, configMap.optional === true, add);
-    }
-    if (secret) {
-      const { data } = await fetchObjectData(context, 'Secret', namespace, secret);
-      addKeys('secret', data, secret.items, secret.optional === true, add);
-    }
-    if (serviceAccountToken) {
-      const at = context.sim.now;
-      if (!source.issued || requiresRefresh(at - source.issued.at, serviceAccountToken.expirationSeconds))
-        source.issued = { token: (await context.volumes.requestToken(pod, serviceAccountToken)).token, at };
-      files.set(serviceAccountToken.path, tokenFile(pod, source.issued.token, mode));
+    try {
+      if (configMap) {
+        const { data, binaryData } = await fetchObjectData(context, 'ConfigMap', namespace, configMap);
+        addKeys('configmap references non-existent config key', { ...data, ...binaryData }, configMap, add);
+      }
+      if (secret) {
+        const { data } = await fetchObjectData(context, 'Secret', namespace, secret);
+        addKeys('references non-existent secret key', data, secret, add);
+      }
+      if (serviceAccountToken) {
+        const at = context.sim.now;
+        if (!source.issued || requiresRefresh(at - source.issued.at, serviceAccountToken.expirationSeconds))
+          source.issued = { token: (await context.volumes.requestToken(pod, serviceAccountToken)).token, at };
+        files.set(serviceAccountToken.path, tokenFile(pod, source.issued.token, mode));
+      }
+    } catch (error) {
+      if (!(error instanceof MountError || error instanceof StatusError)) throw error;
+      errors.push(error);
     }
     for (const { path, fieldRef, resourceFieldRef, mode: fileMode } of downwardAPI?.items ?? []) {
       const text = resourceFieldRef
         ? resourceFile(pod, resourceFieldRef, context.node)
         : fieldValue(pod, fieldRef?.fieldPath ?? '', { podIP: '', hostIP: '' });
       if (text !== undefined) add(path, text, fileMode);
-      else if (resourceFieldRef) errors.add(containerNotFound(resourceFieldRef));
+      else if (resourceFieldRef) errors.push(new MountError(containerNotFound(resourceFieldRef)));
     }
   }
-  const message = [...errors].join(', ');
-  if (message) throw new MountError(errors.size > 1 ? `[${message}]` : message);
-  return files;
+  if (errors.length === 0) return files;
+  const outage = errors.find((error) => error instanceof StatusError && !isNotFound(error));
+  throw new MountError(joinErrors(errors.map(({ message }) => message)), { cause: outage });
 }
 
 /** Calls `add` for each key in `items`, with the item's path. Without `items`, adds every key in `data`. */
 function addKeys(
-  kind: string,
+  missingKeyMessage: string,
   data: Readonly<Record<string, string>>,
-  items: readonly DeepReadonly<KeyToPath>[] | undefined,
-  optional: boolean,
+  { items, optional }: DeepReadonly<ConfigMapProjection>,
   add: (path: string, text: string, mode?: number) => unknown,
 ): void {
   if (!items) for (const [key, text] of Object.entries(data)) add(key, text);
   for (const { key, path, mode } of items ?? []) {
     const text = ownValue(data, key);
     if (text !== undefined) add(path, text, mode);
-    else if (!optional)
-      throw new MountError(
-        kind === 'secret'
-          ? `references non-existent secret key: ${key}`
-          : `configmap references non-existent config key: ${key}`,
-      );
+    else if (!optional) throw new MountError(`${missingKeyMessage}: ${key}`);
   }
 }
 
@@ -199,7 +199,7 @@ async function setUpProjectedVolume(
       return true;
     } catch (error) {
       // A real kubelet reads from its cache, so an API server outage isn't a mount failure.
-      if (error instanceof StatusError && error.status.code !== 404) return true;
+      if (error instanceof MountError && error.cause) return true;
       // Report the failure, and keep the old files.
       handleMountError(context, current, volume, error);
       return false;
