@@ -133,7 +133,7 @@ function findDirectiveError(
   if (name === 'location' && !/^[~@]/.test(first) && directivesNamed(block, name).find(isSame) !== directive)
     return `duplicate location "${values.at(-1)}"`;
   if (
-    [...singleValueDirectives, 'events', 'http', 'user'].includes(name) &&
+    (singleValueDirectives.includes(name) || /^(events|http|user|.*_temp_path)$/.test(name)) &&
     directivesNamed(block, name)[0] !== directive
   )
     return `"${name}" directive is duplicate`;

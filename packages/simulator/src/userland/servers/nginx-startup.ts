@@ -4,9 +4,12 @@
  */
 import { checkSystemCall, superuser, type User } from '../../linux/credentials.ts';
 import { errnoOf } from '../../linux/errno.ts';
+import { absolutePath } from '../../linux/files.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind } from '../../linux/sockets.ts';
 import { optionOf } from '../options.ts';
+import type { NginxConfiguration } from './nginx-configuration.ts';
+import { type Directive, valuesOf } from './nginx-directives.ts';
 
 const NGINX_ID = 101;
 const BIND_TRIES = 5;
@@ -51,12 +54,25 @@ export const switchUser = ({ user }: LinuxProcess): string | undefined =>
       trySystemCall(`setuid(${NGINX_ID})`, () => checkSystemCall(user, 'setuid', 'SETUID')))
     : undefined;
 
-/** Makes the folders for temporary files, and hands them to the workers' user. */
-export function makeFolders(process: LinuxProcess): string | undefined {
-  const { user, files } = process;
-  for (const name of ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']) {
-    const path =
-      readMainSetting(process, `${name}_temp_path`) ?? `/var/cache/nginx/${name.replace('_body', '')}_temp`;
+/** The folders that the directives in a block name, in the order in which they're written. */
+const namedFolders = (block: readonly Directive[]): string[] =>
+  block.flatMap(({ name, values: [path = ''], block: inner = [] }) =>
+    /_(temp|cache)_path$/.test(name) ? absolutePath(path, '/etc/nginx') : namedFolders(inner),
+  );
+
+/** The default folders that a server needs, because neither it nor the `http` block names others. */
+const defaultFolders = (directives: readonly Directive[]): string[] =>
+  ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
+    .filter((name) => !valuesOf(directives, `${name}_temp_path`))
+    .map((name) => `/var/cache/nginx/${name.replace('_body', '')}_temp`);
+
+/** Makes the folders for temporary files, and hands them to the workers' user. Source: `ngx_create_paths`. */
+export function makeFolders(
+  { user, files }: LinuxProcess,
+  { http, servers }: NginxConfiguration,
+): string | undefined {
+  const defaults = servers.flatMap(({ block }) => defaultFolders([...http, ...block]));
+  for (const path of [...namedFolders(http), ...defaults]) {
     const why =
       trySystemCall(`mkdir() "${path}"`, () => files.makeDirectory(path, user, files.exists(path))) ??
       trySystemCall(`chown("${path}", ${NGINX_ID})`, () => {

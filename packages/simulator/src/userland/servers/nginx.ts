@@ -55,13 +55,13 @@ export const nginx: Program = async (process, args) => {
     );
   const configuration = await readConfiguration(process, file);
   if (typeof configuration === 'string') return fail(configuration);
+  if (isTest) await process.printError(`nginx: the configuration file ${file} syntax is ok`);
   const setupError =
-    makeFolders(process) ??
-    logs.open(configuration.main) ??
-    (isTest ? writePidFile(process, true) : undefined);
+    (isTest ? writePidFile(process, true) : undefined) ??
+    makeFolders(process, configuration) ??
+    logs.open(configuration.main);
   if (setupError) return fail(setupError);
   if (isTest) {
-    await process.printError(`nginx: the configuration file ${file} syntax is ok`);
     await process.printError(`nginx: configuration file ${file} test is successful`);
     const dump = (path: string): string =>
       `# configuration file ${path}:\n${process.files.read(path, process.user)}\n`;
@@ -171,7 +171,8 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
       }
       if (signal !== SIGHUP) return 0;
       const read = await readConfiguration(process, mainConfigPath(process));
-      const next = typeof read === 'string' ? read : (logs.open(read.main) ?? read);
+      const next =
+        typeof read === 'string' ? read : (makeFolders(process, read) ?? logs.open(read.main) ?? read);
       if (typeof next === 'string') await logs.log('emerg', next);
       else {
         close();
