@@ -7,6 +7,7 @@ const files = {
   '~/.kube/config': '',
   [`${folder}/token`]: token.stdout,
   [`${folder}/namespace`]: 'default',
+  [`${folder}/ca.crt`]: 'subject=CN=kubernetes',
 };
 const env = {
   KUBERNETES_SERVICE_HOST: '10.96.0.1',

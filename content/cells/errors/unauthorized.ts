@@ -3,7 +3,9 @@ import { Cluster, display } from '#engine';
 const kubeconfig = `
 clusters:
 - name: here
-  cluster: { server: 'https://172.18.0.2:6443' }
+  cluster:
+    server: https://172.18.0.2:6443
+    certificate-authority: ca.crt
 users:
 - name: me
   user: { token: expired }
@@ -14,5 +16,8 @@ current-context: here
 `;
 
 const cluster = new Cluster();
-const files = { '~/.kube/config': kubeconfig };
+const files = {
+  '~/.kube/config': kubeconfig,
+  '~/.kube/ca.crt': 'subject=CN=kubernetes',
+};
 display((await cluster.kubectl('get pods', { files })).stderr);

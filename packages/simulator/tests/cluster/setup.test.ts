@@ -31,6 +31,7 @@ test('endSetup rejects a misspelled option', () => {
 test.each([
   ['subject=CN=other', 1],
   ['subject=CN=kubernetes', 0],
+  ['subject=CN=other\nsubject=CN=kubernetes', 0],
 ])('without a CA in the kubeconfig, kubectl trusts SSL_CERT_FILE, with %s', async (roots, exitCode) => {
   const env = { KUBECONFIG: 'work.yaml', SSL_CERT_FILE: 'roots.crt' };
   const result = await new Cluster().kubectl('auth whoami', { files: { ...files, 'roots.crt': roots }, env });

@@ -183,3 +183,18 @@ test('kubectl run fills the discovery cache in KUBECACHEDIR', async () => {
     '/apis?timeout=32s',
   );
 });
+
+test.each([
+  ['kubectl get namespaces --cluster bare', true],
+  ['kubectl proxy --cluster bare; curl -s localhost:8001/healthz', true],
+  ['kubectl get namespaces --cluster bare --insecure-skip-tls-verify', false],
+  [`kubectl get namespaces --server ${server}`, false],
+  ['kubectl proxy; curl -s localhost:8001/healthz', false],
+])('%s only gets a note if it connects without a CA', async (line, hasNote) => {
+  const cluster = new Cluster({ nodes: 1 });
+  await cluster.kubectl(`config set-cluster bare --server ${server}`);
+  expect(await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')).toMatchObject({
+    exitCode: 0,
+    stderr: (hasNote ? expect : expect.not).stringContaining('certificate signed by unknown authority'),
+  });
+});

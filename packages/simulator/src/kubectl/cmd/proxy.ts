@@ -50,7 +50,7 @@ export async function proxy(session: Session): Promise<void> {
     if (!allows(request)) return { status: 403, headers: {}, body: 'Forbidden\n' };
     try {
       const { certificate = config.certificate, headers } = (await config.credentials?.()) ?? {};
-      if (!connected) await checkServer(session);
+      if (!connected && session.clientConfig) await checkServer(session);
       connected ??= await environment.connect({ ...config, ...(certificate && { certificate }) });
       const path = prefix.startsWith('/api') ? request.path : request.path.slice(prefix.length);
       const allHeaders = { ...request.headers, ...config.headers, ...headers };

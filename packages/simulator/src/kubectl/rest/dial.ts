@@ -6,6 +6,7 @@
 import type { ApiResponse } from '../../api/client/client.ts';
 import { TransportError } from '../../api/client/transport-error.ts';
 import { ownValue } from '../../api/own-value.ts';
+import { notesOf } from '../../sim/notes.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import { isPem, subjectOf } from '../clientcmd/certificate-text.ts';
 import { quote } from '../command-line/flags.ts';
@@ -17,6 +18,8 @@ import { machineOf } from './local-machine.ts';
 import { addressOf, parseServer, type ServerUrl } from './server-url.ts';
 
 const DIAL_TIMEOUT = '30s';
+/** The simulated machine trusts the cluster's CA, because readers' saved programs have kubeconfigs without one. */
+const NO_CA_NOTE = `Your kubeconfig has no certificate-authority for this cluster. That works here, but a real machine doesn't trust the cluster's CA, so kubectl would fail with "x509: certificate signed by unknown authority".`;
 
 const isIpAddress = (host: string): boolean => /^\d+(\.\d+){3}$/.test(host);
 
@@ -91,9 +94,11 @@ function certificateError(
   if (!alike.includes(host.toLowerCase())) return `certificate is valid for ${alike.join(', ')}, not ${host}`;
   // Only the simulator's plain-text certificates (`subject=CN=…`) are parsed. For real PEM, use the root CAs
   // that the simulated machine trusts.
-  const { env, files } = session.environment;
+  const { env, files, sim } = session.environment;
   // Without a CA in the kubeconfig, Go trusts the system's, which SSL_CERT_FILE replaces.
   const text = authority || ownValue(files ?? {}, env?.SSL_CERT_FILE ?? '');
-  const trusted = text && !isPem(text) ? [subjectOf(text)] : machineOf(session).roots;
-  return trusted.includes(issuer) ? undefined : 'certificate signed by unknown authority';
+  const trusted = text && !isPem(text) ? text.split('\n').map(subjectOf) : machineOf(session).roots;
+  if (!trusted.includes(issuer)) return 'certificate signed by unknown authority';
+  if (!text) notesOf(sim).add(NO_CA_NOTE, `the CA of ${session.config.cluster} in ${session.config.path}`);
+  return undefined;
 }
