@@ -1,5 +1,5 @@
 /** Says which lines of a card an edit has changed, for readers who can't see the marks in the code. */
-import { commonSubsequence } from '@one-pod/simulator/trace/common-subsequence.ts';
+import { diffArrays } from 'diff/lib/diff/array.js';
 import { fileIn, splitFiles } from '../../runtime/card-text.ts';
 
 /** New code is only read aloud if it has at most this many lines. */
@@ -16,15 +16,18 @@ export function describeChangedLines(before: string, after: string, firstFile: s
     .join('\n');
 }
 
-function describeHunks(before: readonly string[], after: readonly string[]): string[] {
-  const unchanged: [number, number][] = [...commonSubsequence(before, after), [before.length, after.length]];
-  return unchanged.flatMap(([oldEnd, newEnd], index) => {
-    const [oldStart = 0, newStart = 0] = unchanged[index - 1]?.map((line) => line + 1) ?? [];
-    const code = after.slice(newStart, newEnd).map((line) => line.trim());
-    const isInsertion = oldStart === oldEnd;
-    if (code.length === 0) return isInsertion ? [] : `removed ${formatRange(oldStart, oldEnd)}.`;
-    const change = `${isInsertion ? 'added' : 'changed'} ${formatRange(newStart, newEnd)}`;
-    return code.length > SPOKEN_LINES_MAX ? `${change}.` : `${change}: ${code.join(' ')}`;
+function describeHunks(before: string[], after: string[]): string[] {
+  const changes = diffArrays(before, after);
+  let [oldEnd, newEnd] = [0, 0];
+  return changes.flatMap(({ added, removed, count, value }, index) => {
+    if (!added) oldEnd += count;
+    if (!removed) newEnd += count;
+    if (removed && !changes[index + 1]?.added) return `removed ${formatRange(oldEnd - count, oldEnd)}.`;
+    if (!added) return [];
+    const change = `${changes[index - 1]?.removed ? 'changed' : 'added'} ${formatRange(newEnd - count, newEnd)}`;
+    return count > SPOKEN_LINES_MAX
+      ? `${change}.`
+      : `${change}: ${value.map((line) => line.trim()).join(' ')}`;
   });
 }
 

@@ -3,7 +3,7 @@
  * agenda changes. Instructors don't write IDs for their rows.
  */
 
-import { commonSubsequence } from '@one-pod/simulator/trace/common-subsequence.ts';
+import { diffArrays } from 'diff/lib/diff/array.js';
 import { shortHash } from '../../browser/base/dom/short-hash.ts';
 import type { AgendaRow } from './agenda.ts';
 import { isCustom } from './questions.ts';
@@ -68,8 +68,10 @@ export function matchRows(before: readonly AgendaRow[], after: readonly AgendaRo
   };
 
   // First match the unchanged rows in order, and then the rows that have moved or have other settings.
-  for (const [from, to] of commonSubsequence(before.map(fingerprintOf), after.map(fingerprintOf)))
-    match(before[from], after[to]);
+  const [oldRows, newRows] = [[...before], [...after]];
+  for (const { added, removed, count } of diffArrays(before.map(fingerprintOf), after.map(fingerprintOf)))
+    for (let row = 0; row < count; row++)
+      match(added ? undefined : oldRows.shift(), removed ? undefined : newRows.shift());
   for (const identify of [fingerprintOf, subjectOf]) {
     const candidates = [...unmatched].map((row) => ({ row, identity: identify(row) }));
     for (const old of before) {

@@ -1,8 +1,8 @@
 /** `display` turns any value into a View. The page draws the View, and Node.js prints it as text. */
 
+import { diffArrays } from 'diff/lib/diff/array.js';
 import type { PatchOperation } from '../api/patch/json-patch.ts';
 import { host } from '../sim/host.ts';
-import { commonSubsequence } from '../trace/common-subsequence.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { formatEvent } from '../trace/text.ts';
 
@@ -192,14 +192,7 @@ export interface DiffLine {
 
 /** Compares two lists of lines like `diff`, and marks each line as the same, added or removed. */
 export function diffLines(before: readonly string[], after: readonly string[]): DiffLine[] {
-  const lines: DiffLine[] = [];
-  let [i, j] = [0, 0];
-  const ends = [before.length, after.length] as const;
-  for (const [inBefore, inAfter] of [...commonSubsequence(before, after), ends]) {
-    for (const text of before.slice(i, inBefore)) lines.push({ change: 'removed', text });
-    for (const text of after.slice(j, inAfter)) lines.push({ change: 'added', text });
-    if (inBefore < before.length) lines.push({ change: 'same', text: before[inBefore] ?? '' });
-    [i, j] = [inBefore + 1, inAfter + 1];
-  }
-  return lines;
+  return diffArrays([...before], [...after]).flatMap(({ added, removed, value }) =>
+    value.map((text): DiffLine => ({ change: added ? 'added' : removed ? 'removed' : 'same', text })),
+  );
 }
