@@ -243,7 +243,7 @@ export class Terminal {
     for (const [name, text] of Object.entries(result.files ?? {}))
       if (!this.#isCardFile(name)) this.files[shouldSave ? 'write' : 'addFromCommand'](name, text);
     for (const name of result.removed ?? []) if (!this.#isCardFile(name)) this.files.remove(name);
-    running.finish(result);
+    running.finish(this.#refuseCardFiles(result));
     this.running.value = undefined;
     this.login.value = result.login;
     this.message.value = '';
@@ -254,6 +254,14 @@ export class Terminal {
     if (result.hasPassedTime) this.log.addNote(BACK_AT_MOMENT);
     this.#followRealTime();
     return !running.isInterrupted;
+  }
+
+  /** A change to a card's file is discarded, so it mustn't look like a success, unless the cluster changed too. */
+  #refuseCardFiles(result: CommandResult): CommandResult {
+    const file = Object.keys(result.files ?? {}).find((name) => this.#isCardFile(name));
+    if (!file || result.hasChangedCluster) return result;
+    const stderr = `error: open ${file}: permission denied\n`;
+    return { ...result, stdout: '', stderr, screen: stderr, exitCode: exitCodes.failed };
   }
 
   async #open(options: FileOptions): Promise<EditorResult> {
