@@ -1,6 +1,7 @@
 /**
  * Serves the book's static files. Each is compressed on its first request and then cached, so a laptop can
- * serve a whole class. Uses gzip, because browsers don't accept brotli over plain HTTP.
+ * serve a whole class. Uses gzip, because browsers don't accept brotli over plain HTTP. A library such as
+ * sirv only serves a folder, and the book's files can also come from an archive, or be generated.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { posix } from 'node:path';

@@ -2,6 +2,7 @@
  * Packs the data of a link to a program, a story, a rehearsal or a mystery. In `#story2.d.…`, the format's prefix and
  * version come first, then `d` (deflated) or `p` (plain), and then base64url data.
  */
+import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 
 export interface LinkFormat {
   /** What comes before the version, such as `#story`. */
@@ -34,7 +35,7 @@ export async function pack(format: LinkFormat, data: string | object): Promise<s
   const isJson = typeof data !== 'string';
   const encodeBytes = async (bytes: Uint8Array<ArrayBuffer>): Promise<string> => {
     const stream = new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-    return `d.${toBase64Url(new Uint8Array(await new Response(stream).arrayBuffer()))}`;
+    return `d.${toBase64url(new Uint8Array(await new Response(stream).arrayBuffer()))}`;
   };
   for (let text = isJson ? JSON.stringify(data) : data; ; text += ' ') {
     const bytes = new TextEncoder().encode(text);
@@ -92,9 +93,9 @@ async function decodeText(
   packing: string,
   letters: string,
 ): Promise<string | undefined> {
-  const bytes = fromBase64Url(letters);
-  if (!bytes || (packing !== 'd' && packing !== 'p')) return undefined;
+  if (packing !== 'd' && packing !== 'p') return undefined;
   try {
+    const bytes = fromBase64url(letters);
     const text = packing === 'd' ? await inflate(bytes, bytesMax) : bytes;
     if (text && text.length <= bytesMax) return new TextDecoder('utf-8', { fatal: true }).decode(text);
   } catch {
@@ -119,21 +120,5 @@ async function inflate(bytes: Uint8Array<ArrayBuffer>, bytesMax: number): Promis
     }
     whole.set(value, length);
     length += value.length;
-  }
-}
-
-function toBase64Url(bytes: Uint8Array): string {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-}
-
-function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | undefined {
-  try {
-    return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (char) =>
-      char.charCodeAt(0),
-    );
-  } catch {
-    return undefined;
   }
 }
