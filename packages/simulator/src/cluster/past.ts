@@ -16,6 +16,7 @@ import { type Kubeconfig, kubeconfig } from '../kubectl/clientcmd/kubeconfig.ts'
 import { CommandError } from '../kubectl/errors/errors.ts';
 import { type CommandResult, kubectl } from '../kubectl/kubectl.ts';
 import type { KubectlEnvironment } from '../kubectl/session.ts';
+import { withNotes } from '../kubectl/terminal/command-notes.ts';
 import { localPorts } from '../kubectl/terminal/local-ports.ts';
 import type { CommandOptions, Terminal } from '../kubectl/terminal/terminal.ts';
 import { ConnectionError } from '../linux/network.ts';
@@ -73,6 +74,7 @@ export async function kubectlInThePast(
       trace,
       kubeconfig,
       connect,
+      notesHiddenErrors: true,
       shell: (script) => runInShell(script, environment),
     };
     // Containers and proxies need a running cluster, so note whether the command tries to reach one.
@@ -98,11 +100,6 @@ export async function kubectlInThePast(
 }
 
 /** Adds the simulator's own notes below a command's output. */
-export function withNotes<Result extends CommandResult>(result: Result, notes: readonly string[]): Result {
-  const text = notes.map((note) => `${note}\n`).join('');
-  return { ...result, stderr: result.stderr + text, ...(result.screen && { screen: result.screen + text }) };
-}
-
 /** Fills etcd with the objects as they were after `position` events, each at its original revision. */
 async function restoreObjects(server: ApiServer, etcd: Etcd, record: Run, position: number): Promise<void> {
   const state = etcdAt(record, position);

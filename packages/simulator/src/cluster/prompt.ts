@@ -2,6 +2,7 @@
 
 import type { Completions } from '../kubectl/cmd/completion.ts';
 import type { CommandResult } from '../kubectl/kubectl.ts';
+import { withNotes } from '../kubectl/terminal/command-notes.ts';
 import { backgroundErrors } from '../kubectl/terminal/local-ports.ts';
 import type { CommandOptions, CommandProgress, Terminal } from '../kubectl/terminal/terminal.ts';
 import { componentPrograms } from '../linux/component-programs.ts';
@@ -179,7 +180,7 @@ async function answerInThePast(
   { trace, now }: PromptCluster,
   context: CompletionContext,
 ): Promise<PromptAnswer> {
-  const { kubectlInThePast, withNotes } = await import('./past.ts');
+  const { kubectlInThePast } = await import('./past.ts');
   const result = await kubectlInThePast(line, position, trace, {
     ...(stdin !== undefined && { stdin }),
     files: { ...context.files, ...files },

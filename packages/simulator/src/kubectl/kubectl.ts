@@ -27,6 +27,13 @@ const EXIT_MICROS = millis(22);
  * returns an exit code and stderr. Only bugs in the engine throw.
  */
 export async function kubectl(line: string, environment: KubectlEnvironment): Promise<CommandResult> {
+  const result = await runLine(line, environment);
+  if (!environment.notesHiddenErrors || !/[^\0-~]/.test(line)) return result;
+  const { withPastedNote } = await environment.sim.load(() => import('./terminal/command-notes.ts'));
+  return withPastedNote(result, line);
+}
+
+async function runLine(line: string, environment: KubectlEnvironment): Promise<CommandResult> {
   const emit = environment.trace.emitter('kubectl');
   const trimmed = line.trim();
   const whole = /^kubectl(\s|$)/.test(trimmed) ? trimmed : `kubectl ${trimmed}`.trim();

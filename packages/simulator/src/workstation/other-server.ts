@@ -37,6 +37,7 @@ export async function runAgainst(
   const environment: KubectlEnvironment = {
     files,
     interruptAfter: '1m',
+    notesHiddenErrors: true,
     sim,
     trace: new Trace(sim),
     kubeconfig: { ...kubeconfig, server },

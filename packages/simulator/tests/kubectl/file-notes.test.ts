@@ -9,7 +9,6 @@ const run = (line: string, a: string) => new Cluster().kubectl(line, { files: { 
 const damaged: [string, (text: string) => string][] = [
   ['line 1 is a Markdown code fence', (text) => `\`\`\`yaml\n${text}\`\`\`\n`],
   ['line 1 is a // comment', (text) => `// mine\n${text}`],
-  ['line 2 has a no-break space', (text) => text.replace('kind: ', 'kind:\u00a0')],
   ['line 1 looks like UTF-16', (text) => Buffer.from(text, 'utf16le').toString()],
   ['line 1 looks like UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le').toString()],
 ];
@@ -57,4 +56,24 @@ test('a note names the line of a character that wasn’t UTF-8', async () => {
     stdout: 'configmap/one created\n',
     stderr: "Note: line 5 of a has a character that couldn't be read. Save the file as UTF-8.\n",
   });
+});
+
+test.each([
+  ['apply -f a', map('one').replace('  ', '\u00a0\u00a0'), 'line 4 of a has a no-break space (U+00A0)'],
+  ['apply -f a', map('o\u200bne'), 'line 4 of a has a zero-width space (U+200B)'],
+  ['config view --kubeconfig a', config.replace('kind: ', 'kind:\u00a0'), 'line 2 of a has a no-break space'],
+  ['get pods –A', '', 'this command has an en dash (U+2013)'],
+  ['run web --image=nginx —dry-run', '', 'this command has an em dash (U+2014)'],
+  ['get pods -l “app=web”', '', 'this command has a curly quote (U+201C)'],
+  ['get pod we\u200bb', '', 'this command has a zero-width space (U+200B)'],
+  ['kubectl get\u00a0pods', '', 'this command has a no-break space (U+00A0)'],
+  ['kubectl get pods –A | wc -l', '', 'this command has an en dash (U+2013)'],
+  ['kubectl get nodes | grep ‘node’', '', 'this command has a curly quote (U+2018)'],
+])('%j gets one note that names the pasted character: %#', async (line, text, note) => {
+  const { stderr } = await run(line, text);
+  expect(stderr.match(/^Note: .*/gm)).toEqual([expect.stringContaining(note)]);
+});
+
+test('prose in a command’s quotes gets no note', async () => {
+  expect((await run('annotate node node-1 note="It’s “new” – mostly"', '')).stderr).toBe('');
 });

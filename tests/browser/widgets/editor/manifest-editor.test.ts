@@ -46,6 +46,11 @@ describe.each([
       9,
       '“restartPolicy” can’t be “always”. Use one of these: Always, Never, OnFailure.',
     ],
+    [
+      `${pod}\u00a0\u00a0hostname: web\n`,
+      9,
+      'This line has a no-break space (U+00A0), which often comes from a web page or a chat. Replace each one with an ordinary space.',
+    ],
     [`${pod}    args: [sleep, 5]\n`, 9, '“args” needs text here. Put 5 in quotes.'],
     [
       `${pod}    env:\n    - { name: DEBUG, value: yes }\n`,

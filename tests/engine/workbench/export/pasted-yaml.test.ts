@@ -95,6 +95,7 @@ describe.each(Object.entries(readers))('the parser for %s', (_, read) => {
   test.for<[string, string, number]>([
     ['Line 4 is indented with a tab', a.replace('  name: a', '\tname: a'), 4],
     ['Line 4 has a no-break space (U+00A0)', a.replace('  name: a', '\u00a0\u00a0name: a'), 4],
+    ['Line 4 has a zero-width space (U+200B)', a.replace('name: a', 'name: a\u200bb'), 4],
     ['Line 1 has a no-break space', a.replaceAll(' ', '\u00a0'), 1],
     ['Line 9 has a no-break space', fenced(a.replace('image: ', 'image:\u00a0')), 9],
     ['Helm template', a.replace('spec:', '{{- include "labels" . }}\nspec:'), expect.any(Number)],

@@ -8,7 +8,7 @@ import { goType } from '../../api/go-types/go-types.ts';
 import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { noteSkippedConfig, withLikelyCause } from '../resource/file-notes.ts';
+import { noteOddCharacters, noteSkippedConfig, withLikelyCause } from '../resource/file-notes.ts';
 import type { Session } from '../session.ts';
 import type { AuthInfo, ClusterEntry, Config, ContextEntry } from './config-file.ts';
 
@@ -17,6 +17,7 @@ type Json = Readonly<Record<string, unknown>>;
 /** Parses a kubeconfig. If it's invalid, throws a CommandError with kubectl's message. */
 export async function parseConfig(session: Session, path: string, text: string): Promise<Config> {
   try {
+    noteOddCharacters(session, path, text);
     noteSkippedConfig(session, path, text);
     return decodeConfig(await readValue(text.replace(/^\ufeff/, '')));
   } catch (error) {

@@ -66,9 +66,7 @@ export async function* visitManifests(
   const selector = await selectorOf(session);
   const { parseDocuments } = await sim.load(() => import('./documents.ts'));
   const { checkKind, checkMetadata, checkFields } = await sim.load(() => import('./manifest-checks.ts'));
-  const { noteReplacedBytes, noteSkippedDocuments, withLikelyCause } = await sim.load(
-    () => import('./file-notes.ts'),
-  );
+  const { noteOddCharacters, withLikelyCause } = await sim.load(() => import('./file-notes.ts'));
   const collected: Error[] = [];
   const collectError = (error: unknown): undefined => {
     if (!(error instanceof CommandError)) throw error;
@@ -80,8 +78,7 @@ export async function* visitManifests(
     return resolveManifest(session, source, object as KubeObject, namespace);
   };
   for (const { source, text } of sources) {
-    noteSkippedDocuments(session, source, text);
-    noteReplacedBytes(session, source, text);
+    noteOddCharacters(session, source, text);
     try {
       for (const value of parseDocuments(source, text)) {
         if (value === null) continue;

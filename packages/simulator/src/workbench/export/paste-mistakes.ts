@@ -1,4 +1,5 @@
 /** Says why pasted text can't be read: it's a template, it has a stray line or character, or it isn't YAML. */
+import { findPastedInYaml } from '../../api/encoding/pasted-characters.ts';
 import { InputError } from './shape.ts';
 
 /** An error in pasted text. Its message marks code with backticks, and never quotes the text. */
@@ -28,7 +29,7 @@ export function syntaxError({ text, firstLine }: Document, parserMessage: string
   const inner = Number(/line (\d+)/.exec(parserMessage)?.[1] ?? 1);
   const line = firstLine - 1 + inner;
   const quote = parserMessage.replace(/line \d+/, `line ${line}`);
-  const cause = findInvalidSpace(text, firstLine, inner) ?? findStrayLine(text, firstLine);
+  const cause = findInvalidCharacter(text, firstLine, inner) ?? findStrayLine(text, firstLine);
   if (cause) return new PasteError(cause.message, cause.line, quote);
   const isTemplate = withoutBlockStrings(text).split('\n').some(isTemplateLine);
   return new PasteError(
@@ -43,8 +44,8 @@ export function checkValue({ text, firstLine }: Document, value: unknown, whole:
   // ytt's templates have their values in comments.
   if (/^#@ load\(/m.test(text)) throw new PasteError(templateAdvice(whole), firstLine);
   // YAML takes a no-break space for a letter, so it can end up in a key without an error.
-  const isOdd = ODD_SPACE.test(text) && (typeof value === 'string' || hasOddKey(value));
-  const space = isOdd && findInvalidSpace(text, firstLine);
+  const isOdd = ODD_SPACE.test(text) && (typeof value === 'string' || hasOddName(value));
+  const space = isOdd && findInvalidCharacter(text, firstLine);
   if (space) throw new PasteError(space.message, space.line);
 }
 
@@ -84,35 +85,32 @@ function findStrayLine(part: string, firstLine: number): { message: string; line
 
 const ODD_SPACE = /[\u00a0\u2000-\u200b\u202f\u3000]/;
 
-const hasOddKey = (value: unknown): boolean =>
+/** Whether a key or a name has a special space. Other values may have one on purpose. */
+const hasOddName = (value: unknown): boolean =>
   typeof value === 'object' &&
-  Object.entries(value ?? {}).some(([key, inner]) => ODD_SPACE.test(key) || hasOddKey(inner));
+  Object.entries(value ?? {}).some(
+    ([key, inner]) =>
+      ODD_SPACE.test(/^(name|namespace|image)$/.test(key) ? String(inner) : key) || hasOddName(inner),
+  );
 
 /**
- * Finds a tab or a Unicode space where YAML needs an ordinary space. Tabs are valid in an embedded script, so
- * they only count within a line of `errorLine`.
+ * Finds a pasted character, or a tab where YAML needs a space. Tabs are valid in an embedded script, so they
+ * only count within a line of `errorLine`.
  */
-export function findInvalidSpace(
+export function findInvalidCharacter(
   part: string,
   firstLine: number,
   errorLine = Number.NaN,
 ): { message: string; line: number } | undefined {
-  for (const [index, line] of part.split('\n').entries()) {
-    const problem = (what: string) => ({
-      message: `Line ${firstLine + index} ${what}`,
-      line: firstLine + index,
-    });
-    if (Math.abs(index + 1 - errorLine) <= 1 && /^[ -]*\t/.test(line))
-      return problem(`is indented with a tab, which YAML doesn't allow. Replace each tab with spaces.`);
-    const start = /^[ -]*(?:[\w./-]+:)?./.exec(line)?.[0] ?? '';
-    const code = ODD_SPACE.exec(start)?.[0].charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
-    if (!code) continue;
-    const name = { '00A0': 'a no-break space', '202F': 'a no-break space', '200B': 'a zero-width space' }[
-      code
-    ];
-    return problem(
-      `has ${name ?? 'a special space'} (U+${code}), which often comes from a web page or a chat. YAML doesn't count it as a space. Replace each one with an ordinary space.`,
-    );
-  }
-  return undefined;
+  const tab = part
+    .split('\n')
+    .findIndex((text, at) => Math.abs(at + 1 - errorLine) <= 1 && /^[ -]*\t/.test(text));
+  const pasted = findPastedInYaml(part);
+  if (tab < 0 && !pasted) return undefined;
+  const line = firstLine + (tab < 0 && pasted ? pasted.line - 1 : tab);
+  const what =
+    tab < 0
+      ? `has ${pasted?.description}`
+      : "is indented with a tab, which YAML doesn't allow. Replace each tab with spaces.";
+  return { message: `Line ${line} ${what}`, line };
 }

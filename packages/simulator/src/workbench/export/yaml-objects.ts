@@ -2,7 +2,7 @@
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import type { Kinds } from './fields.ts';
 import { indentOf, isBlankOrComment, isDash, readKubectlYaml } from './kubectl-yaml.ts';
-import { findInvalidSpace } from './paste-mistakes.ts';
+import { findInvalidCharacter } from './paste-mistakes.ts';
 import { InputError } from './shape.ts';
 
 /** Receives the parsed objects of a file, each with the line that it starts on. */
@@ -87,7 +87,8 @@ export class YamlObjectReader {
     } catch (error) {
       // Only use the line number, because the rest of the parser's message can quote the file.
       const inner = Number(/^yaml: line (\d+)/.exec((error as Error).message)?.[1] ?? 1);
-      const cause = findInvalidSpace(text, firstLine, inner)?.message ?? 'Was the file edited or cut off?';
+      const cause =
+        findInvalidCharacter(text, firstLine, inner)?.message ?? 'Was the file edited or cut off?';
       throw new InputError(`The YAML isn't valid near line ${firstLine - 1 + inner}. ${cause}`);
     }
   }

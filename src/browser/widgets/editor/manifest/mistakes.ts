@@ -1,5 +1,6 @@
 /** Finds syntax and schema errors in a file of manifests. Other validation is left to the API server. */
 
+import { findPastedInYaml } from '@one-pod/simulator/api/encoding/pasted-characters.ts';
 import { ParseError } from '@one-pod/simulator/api/go-json/json-values.ts';
 import type { GoStruct, GoType } from '@one-pod/simulator/api/go-types/go-types.ts';
 import { readYaml } from '@one-pod/simulator/api/go-yaml/read-yaml.ts';
@@ -30,7 +31,7 @@ export async function findManifestMistakes(file: string): Promise<ManifestMistak
   // Several JSON objects in a row are fine for kubectl, but they aren't YAML.
   if (file.length > CHARACTERS_MAX || /^\s*\{/.test(file)) return [];
   const lists = parseManifests(file).map(async (manifest) => {
-    const mistakes = syntaxMistake(manifest) ?? (await fieldMistakes(manifest));
+    const mistakes = pastedMistake(manifest) ?? syntaxMistake(manifest) ?? (await fieldMistakes(manifest));
     return mistakes.map(({ from, to, message }) => ({
       from: from + manifest.offset,
       to: to + manifest.offset,
@@ -44,6 +45,11 @@ const mistakeAt = (node: unknown, message: string): ManifestMistake => {
   const [from = 0, to = from] = (isNode(node) && node.range) || [];
   return { from, to, message };
 };
+
+function pastedMistake({ text }: Manifest): ManifestMistake[] | undefined {
+  const found = findPastedInYaml(text);
+  return found && [{ from: found.index, to: found.index + 1, message: `This line has ${found.description}` }];
+}
 
 const syntaxMessages: Readonly<Record<string, string>> = {
   BAD_INDENT: 'Check the indentation here, and that each [ and { above is closed.',
@@ -74,12 +80,9 @@ function syntaxMistake({ text, document }: Manifest): ManifestMistake[] | undefi
     const markRestOfLine = (start: number, explanation: string): ManifestMistake[] => [
       { from: start, to: start + text.slice(start).search(/$/m), message: explanation },
     ];
-    const tab = /^ *[\t\u00a0]/m.exec(text);
+    const tab = /^ *\t/m.exec(text);
     if (tab && tab.index <= Math.max(from, reported))
-      return markRestOfLine(
-        tab.index,
-        `This line is indented with ${tab[0].endsWith('\t') ? 'a tab' : 'no-break spaces'}. YAML needs ordinary spaces.`,
-      );
+      return markRestOfLine(tab.index, 'This line is indented with a tab. YAML needs ordinary spaces.');
     const quote = /(?<=: |- |\[|, )(?:"[^"\n]*|'[^'\n]*)$/m.exec(text);
     if (quote && first?.message.includes('quote'))
       return markRestOfLine(quote.index, 'This quote isn’t closed.');
