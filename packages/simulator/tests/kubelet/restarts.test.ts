@@ -126,6 +126,18 @@ test('logs --previous fails once the restarted container has exited too', async 
   expect(await output(cluster, 'logs crash --previous')).toMatch(/^unable to retrieve container logs for /);
 });
 
+test('in a quick crash loop, logs --previous fails during Error, and works during CrashLoopBackOff', async () => {
+  // As on a real node, CrashLoopBackOff only lasts once the back-off is longer than the time between syncs.
+  const cluster = new Cluster({ nodes: 1 });
+  await createPod(cluster, 'crash', { containers: [shellContainer('app', 'echo oops; exit 1')] });
+  await cluster.sleep('70s');
+  expect(await output(cluster, 'get pod crash')).toContain(' Error ');
+  expect(await output(cluster, 'logs crash --previous')).toMatch(/^unable to retrieve container logs for /);
+  await cluster.sleep('230s');
+  expect(await output(cluster, 'get pod crash')).toContain(' CrashLoopBackOff ');
+  expect(await output(cluster, 'logs crash --previous')).toBe('oops\n');
+});
+
 test('with --maximum-dead-containers-per-container=2, logs --previous works after a second exit', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const flags = 'KUBELET_KUBEADM_ARGS=--maximum-dead-containers-per-container=2';
