@@ -13,7 +13,7 @@ type Named = { readonly name?: string; readonly secretName?: string } | undefine
 export function secretNamesOf({ spec }: DeepReadonly<Pod>): string[] {
   return names([
     ...(spec.imagePullSecrets ?? []),
-    ...containersOf(spec).flatMap(({ envFrom = [], env = [] }) => [
+    ...allContainers(spec).flatMap(({ envFrom = [], env = [] }) => [
       ...envFrom.map(({ secretRef }) => secretRef),
       ...env.map(({ valueFrom }) => valueFrom?.secretKeyRef),
     ]),
@@ -36,7 +36,7 @@ export function secretNamesOf({ spec }: DeepReadonly<Pod>): string[] {
 /** The names of all ConfigMaps that a Pod uses in volumes or environment variables. */
 export function configMapNamesOf({ spec }: DeepReadonly<Pod>): string[] {
   return names([
-    ...containersOf(spec).flatMap(({ envFrom = [], env = [] }) => [
+    ...allContainers(spec).flatMap(({ envFrom = [], env = [] }) => [
       ...envFrom.map(({ configMapRef }) => configMapRef),
       ...env.map(({ valueFrom }) => valueFrom?.configMapKeyRef),
     ]),
@@ -47,7 +47,8 @@ export function configMapNamesOf({ spec }: DeepReadonly<Pod>): string[] {
   ]);
 }
 
-function containersOf(spec: Spec): readonly DeepReadonly<Pick<Container, 'env' | 'envFrom'>>[] {
+/** A Pod's init containers, regular containers and ephemeral containers, in that order. */
+export function allContainers(spec: Spec): readonly DeepReadonly<Container>[] {
   const { initContainers = [], containers, ephemeralContainers = [] } = spec;
   return [...initContainers, ...containers, ...ephemeralContainers];
 }

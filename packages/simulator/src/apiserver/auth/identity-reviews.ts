@@ -3,7 +3,7 @@
  * Source: pkg/registry/authorization/selfsubjectrulesreview, pkg/registry/authentication/tokenreview, 1.36.4.
  */
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
-import { badRequest } from '../../api/status.ts';
+import { badRequest, joinErrors } from '../../api/status.ts';
 import { withGroup } from '../authentication.ts';
 import { userOfToken } from '../authenticators/service-account-token.ts';
 import type { RequestContext } from '../request/request-context.ts';
@@ -46,9 +46,7 @@ export function answerRulesReview(
         .filter(({ nonResourceURLs }) => nonResourceURLs && nonResourceURLs.length > 0)
         .map(({ verbs, nonResourceURLs }) => ({ verbs, nonResourceURLs })),
       incomplete: answers.some((answer) => answer.incomplete),
-      ...(errors.length > 0 && {
-        evaluationError: errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`,
-      }),
+      ...(errors.length > 0 && { evaluationError: joinErrors(errors) }),
     },
   } as KubeObject;
 }

@@ -13,6 +13,7 @@ import {
   rulesGranted,
   type Subject,
 } from '#engine';
+import { joinErrors } from '../../api/status.ts';
 
 export const RBAC = {
   name: 'RBAC',
@@ -48,9 +49,3 @@ function describeBinding({ kind, metadata, roleRef }: RoleBinding, subject: Subj
 
 const notFound = ({ kind, name }: RoleRef): string =>
   `${kind.toLowerCase()}.rbac.authorization.k8s.io "${name}" not found`;
-
-/** Combines several errors into one. Source: k8s.io/apimachinery/pkg/util/errors `NewAggregate`. */
-function joinErrors(errors: readonly string[]): string {
-  const distinct = [...new Set(errors)];
-  return distinct.length === 1 ? (distinct[0] as string) : `[${distinct.join(', ')}]`;
-}

@@ -5,7 +5,8 @@
 
 import type { Container, ContainerState, Pod, PodSpec } from '../../api/generated/core-v1.ts';
 import { imageReference } from '../../api/image-reference.ts';
-import { deepCopy, type KubeObject } from '../../api/object.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { allContainers } from '../../api/pod-references.ts';
 import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -173,12 +174,10 @@ async function debugByEphemeralContainer(
 
 async function debugByCopy(session: Session, { metadata, spec }: Pod, program: readonly string[]) {
   const { flags } = session;
-  const requestedName = flags.get('container');
-  const named = [...spec.containers, ...(spec.initContainers ?? [])].find(
-    ({ name }) => name === requestedName,
-  );
+  const { ephemeralContainers: _, nodeName, ...kept } = spec;
+  const exists = allContainers(kept).some(({ name }) => name === flags.get('container'));
   // kubectl removes labels and probes from the Pod's copy, but only if there's a debug container.
-  const hasDebugContainer = flags.get('image') !== '' || named !== undefined;
+  const hasDebugContainer = flags.get('image') !== '' || exists;
   if (!hasDebugContainer && !flags.changed('set-image'))
     throw new CommandError('you must specify image when creating new container');
   const isLegacy = flags.get('profile') === 'legacy';
@@ -196,14 +195,14 @@ async function debugByCopy(session: Session, { metadata, spec }: Pod, program: r
       ...(image && { image }),
     };
   });
-  const { ephemeralContainers: _, initContainers = [], nodeName, ...kept } = deepCopy<PodSpec>(spec);
+  const initContainers = [...(spec.initContainers ?? [])];
   const container = hasDebugContainer ? debuggerName(session) : '';
   if (hasDebugContainer) {
     const isInit = initContainers.some(({ name }) => name === container);
     if (isInit && flags.get('custom'))
       throw new CommandError(`unable to find the ${container} container in the pod ${flags.get('copy-to')}`);
     const list: Container[] = isInit ? initContainers : containers;
-    const at = named ? list.findIndex(({ name }) => name === container) : list.length;
+    const at = exists ? list.findIndex(({ name }) => name === container) : list.length;
     list[at] = applyProfiles(session, containerFrom(session, container, program, list[at]));
     if (!isInit) warnAboutUser(session, list[at], spec.securityContext?.runAsUser);
   }
@@ -211,10 +210,8 @@ async function debugByCopy(session: Session, { metadata, spec }: Pod, program: r
     ...(hasDebugContainer && !isLegacy && { shareProcessNamespace: true }),
     ...kept,
     containers,
-    ...omitEmpty({
-      initContainers: keeps('init-containers') && initContainers,
-      nodeName: flags.on('same-node') && nodeName,
-    }),
+    ...(spec.initContainers && { initContainers: keeps('init-containers') ? initContainers : [] }),
+    ...(nodeName && flags.on('same-node') && { nodeName }),
     ...(flags.changed('share-processes') && { shareProcessNamespace: flags.on('share-processes') }),
   };
   const { labels, annotations } = metadata;

@@ -2,6 +2,7 @@
 
 import type { ProcessStream } from '../../api/client/pod-streams.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { allContainers } from '../../api/pod-references.ts';
 import { isTerminal } from '../../api/pod-state.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError, ExitError, usageError } from '../errors/errors.ts';
@@ -123,10 +124,7 @@ function forwardTypedInput(session: Session, stream: ProcessStream): void {
 
 /** Attaches to a container's main process, and shows its output until it exits. */
 export async function attachTo(session: Session, pod: Pod, container: string): Promise<void> {
-  const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
-  const hasTty = [...containers, ...initContainers, ...ephemeralContainers].some(
-    ({ name, tty }) => name === container && tty,
-  );
+  const hasTty = allContainers(pod.spec).some(({ name, tty }) => name === container && tty);
   if (session.flags.on('tty') && !hasTty && !session.flags.on('quiet'))
     session.stderr += `error: Unable to use a TTY - container ${container} did not allocate one\n`;
   else if (lacksTerminal(session)) session.stderr += NO_TTY;

@@ -3,6 +3,7 @@
 import type { OutputStream } from '../../api/client/pod-streams.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeList } from '../../api/object.ts';
+import { allContainers } from '../../api/pod-references.ts';
 import { StatusError } from '../../api/status.ts';
 import { EPOCH_SECONDS, type Micros, parseDuration, parseRfc3339, rfc3339, seconds } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
@@ -64,9 +65,7 @@ export async function logs(session: Session): Promise<void> {
   const found = pods.flatMap((pod): Log[] => {
     if (!flags.on('all-containers'))
       return [{ pod, container: pickContainer(session, pod, container, flags.on('all-pods')) }];
-    const { initContainers = [], containers, ephemeralContainers = [] } = pod.spec;
-    const all = [...initContainers, ...containers, ...ephemeralContainers];
-    return all.map(({ name }) => ({ pod, container: name }));
+    return allContainers(pod.spec).map(({ name }) => ({ pod, container: name }));
   });
   if (!flags.on('follow')) {
     for (const log of found) await print(session, log, query);

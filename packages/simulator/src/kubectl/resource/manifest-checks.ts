@@ -8,6 +8,7 @@ import { DecodeError, decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts
 import { goType } from '../../api/go-types/go-types.ts';
 import { groupVersion } from '../../api/group-version.ts';
 import type { KubeList, KubeObject } from '../../api/object.ts';
+import { joinErrors } from '../../api/status.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { klog } from '../errors/klog.ts';
@@ -37,10 +38,9 @@ export function checkKind(source: string, value: unknown, validates: boolean): v
 }
 
 /** Throws a CommandError if there are any errors. */
-function throwIfInvalid(source: string, all: readonly string[]): void {
-  const errors = [...new Set(all)];
+function throwIfInvalid(source: string, errors: readonly string[]): void {
   if (errors.length === 0) return;
-  const what = errors.length > 1 ? `[${errors.join(', ')}]` : errors[0];
+  const what = joinErrors(errors);
   throw new CommandError(`error validating ${quote(source)}: error validating data: ${what}; ${hint}`);
 }
 

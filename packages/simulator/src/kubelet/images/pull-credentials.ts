@@ -97,7 +97,7 @@ function credentialsIn(secret: Secret, image: string): Credential[] {
       });
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    // An entry has its own decoder in Go, so an error in one of its fields names the outer struct.
+    // An entry has its own decoder, so Go 1.26 names the outer struct in an error about an entry's field.
     const message = error.message.replace('dockerConfigEntryWithAuth.auths', 'DockerConfigJSON.auths');
     // The error's text is also the container's waiting reason.
     throw new StartError(message, message);
