@@ -1,12 +1,4 @@
-/** Formats objects as kubectl-style YAML, and diffs two texts. */
-import { type DiffLine, diffLines } from '@one-pod/simulator/display/display.ts';
-
-export type Line = DiffLine;
-
-/** Diffs two texts, and marks each line as unchanged, removed or added. */
-export function lineDiff(before: string, after: string): Line[] {
-  return diffLines(before.split('\n'), after.split('\n'));
-}
+/** Formats objects as kubectl-style YAML. */
 
 /**
  * Formats a JSON value as YAML that reads back the same. It keeps the order of keys, and doesn't fold lines.

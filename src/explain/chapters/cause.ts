@@ -1,6 +1,5 @@
 /** Finds the reader's lines that caused a row of a chapter's log. */
 import type { ChapterRow } from '../../compact/chapters/chapter-log.ts';
-import { lineDiff } from '../object-text.ts';
 import { CHAPTER_FILES, type ChapterFile } from './chapters.ts';
 import { findFunctionBody, findStatement, type LineRange } from './code-ranges.ts';
 import type { ChapterFiles } from './files.ts';
@@ -35,16 +34,9 @@ export interface CauseLines {
   readonly lines: readonly CodeLine[];
 }
 
-const hasCode = ({ text }: CodeLine): boolean => !/^\s*(\/\/|$)/.test(text);
-const listLines = (code = ''): CodeLine[] =>
+export const hasCode = ({ text }: CodeLine): boolean => !/^\s*(\/\/|$)/.test(text);
+export const listLines = (code = ''): CodeLine[] =>
   code.split(/\r?\n/).map((text, at) => ({ number: at + 1, text }));
-
-/** Returns the lines of `code` that `original` lacks. Indentation doesn't count. */
-export function listWrittenLines(original = '', code = ''): CodeLine[] {
-  const trim = (text: string): string => text.replace(/^[ \t]+|[ \t\r]+$/gm, '');
-  const diff = lineDiff(trim(original), trim(code)).filter(({ change }) => change !== 'removed');
-  return listLines(code).filter((line, at) => diff[at]?.change === 'added' && hasCode(line));
-}
 
 /** Returns the reader's code that caused a row. */
 export function quoteCause(row: ChapterRow | undefined, files: ChapterFiles): CauseLines | undefined {

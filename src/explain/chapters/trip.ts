@@ -3,7 +3,7 @@
  * row for each, with the file's contribution, such as "chooses node-1", and the lines that made it.
  */
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
-import { type CauseLines, type CodeLine, listWrittenLines, quoteCause } from './cause.ts';
+import { type CauseLines, type CodeLine, quoteCause } from './cause.ts';
 import { CHAPTER_FILES, type ChapterFile, chapterOfFile } from './chapters.ts';
 import { clusterAt, firstCommands, rowsOf } from './cluster-at.ts';
 import type { Contribution } from './definitions/definition.ts';
@@ -90,7 +90,10 @@ export async function runTrip(workspace: Workspace): Promise<Trip> {
     if (!contribution) continue;
     const bookLog =
       contribution.results && edited.includes(file) ? await run({ ...files, [file]: book[file] }) : log;
-    const [written, isReplaced] = [listWrittenLines(book[file], own[file]), replaced.includes(file)];
+    // A chapter opens without the diff library, which only an edited file needs.
+    const differ = own[file] === book[file] ? undefined : await import('./written-lines.ts');
+    const written = differ?.listWrittenLines(book[file], own[file]) ?? [];
+    const isReplaced = replaced.includes(file);
     // An admission.ts that changes nothing has no event of its own.
     const lines =
       contribution.row.file === file

@@ -1,7 +1,7 @@
 /** Shows a file with its added and removed lines marked. */
 import './changed-file.css';
 import type { VNode } from 'preact';
-import { lineDiff } from '../../explain/object-text.ts';
+import { lineDiff } from '../../explain/line-diff.ts';
 import { isYaml } from '../../runtime/card-text.ts';
 
 /** How many unchanged lines a folded file shows above and below each change. */

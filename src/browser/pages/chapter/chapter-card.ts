@@ -1,4 +1,5 @@
 /** Adapts a card to the draft that the five chapters share: its Reset, its warm-up, and the reader's commands. */
+
 import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import {
   type ChapterFile,
@@ -14,9 +15,9 @@ import {
   nameInText,
 } from '../../../explain/chapters/files.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
+import { load } from '../../base/loading/load.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
-import { announceChange } from '../../widgets/cell/announce-change.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
 import type { CardAction } from '../../widgets/cell/notices.tsx';
@@ -101,8 +102,11 @@ export class ChapterCard {
     if (!task.typed.every((line) => typed.includes(line)))
       text = this.withTyped(text, [...typed, ...task.typed]);
     cell.tabs.pick(name);
-    announceChange(cell.source, cell.text.peek(), text);
+    const before = cell.text.peek();
     cell.write(text, 'restored');
+    void load('the captions', () => import('./explain-edits.ts')).then(({ announceChange }) =>
+      announceChange(cell.source, before, text),
+    );
     await this.#runQuietly();
   }
 

@@ -1,6 +1,7 @@
 /** Shows a YAML diff of two versions of an object: the changed lines, with their parent keys. */
 import type { VNode } from 'preact';
-import { lineDiff, toYaml } from '../../../explain/object-text.ts';
+import { lineDiff } from '../../../explain/line-diff.ts';
+import { toYaml } from '../../../explain/object-text.ts';
 import type { IndentedLine } from '../../base/code/lines.tsx';
 import { FoldedLines } from './folded.tsx';
 

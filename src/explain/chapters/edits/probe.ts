@@ -5,9 +5,9 @@
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import { findNodes, parse } from '../../../runtime/scan-code.ts';
 import { viewEdit } from '../card-view.ts';
-import { listWrittenLines } from '../cause.ts';
 import { chapterOfFile } from '../chapters.ts';
 import type { TestRunner } from '../tasks.ts';
+import { listWrittenLines } from '../written-lines.ts';
 import { type Comparison, compareRuns, type Probe } from './comparison.ts';
 import { findDifferences } from './differences.ts';
 

@@ -1,5 +1,5 @@
 /** Prepares one file of a workshop task's solution for the slides, which highlight its changed lines. */
-import { lineDiff } from '../../../explain/object-text.ts';
+import { lineDiff } from '../../../explain/line-diff.ts';
 import { isYaml } from '../../../runtime/card-text.ts';
 import { ANSWER_ROWS } from '../../../workshop/agenda/answer-pages.ts';
 import type { AnswerFile } from '../../../workshop/agenda/catalog.ts';

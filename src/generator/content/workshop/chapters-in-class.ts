@@ -10,7 +10,7 @@ import { applyEdits, filesIn } from '../../../explain/chapters/files.ts';
 import { functionAtLine, listFunctions } from '../../../explain/chapters/functions.ts';
 import { readPlaces } from '../../../explain/chapters/places.ts';
 import { CHAPTERS_FOLDER } from '../../../explain/chapters/program.ts';
-import { lineDiff } from '../../../explain/object-text.ts';
+import { lineDiff } from '../../../explain/line-diff.ts';
 import { chapterTaskKey, questionKey } from '../../../explain/progress-keys.ts';
 import type {
   CatalogChapter,

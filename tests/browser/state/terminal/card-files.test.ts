@@ -1,5 +1,7 @@
 /** Tests what a puzzle's terminal prints for a command that writes to one of the card's files. */
+
 import { expect, onTestFinished, test } from 'vitest';
+import { APPROVED } from '../../../../src/browser/state/run/run.ts';
 import { Terminal } from '../../../../src/browser/state/terminal/terminal.ts';
 import { programOfText, withFile, yamlFilesOf } from '../../../../src/runtime/card-text.ts';
 import { card, cardAt } from '../../../explain/first-day/card.ts';
@@ -12,7 +14,7 @@ test('a change to a card’s kubeconfig fails, and doesn’t also claim success'
   const text = withFile(cardAt('forbidden'), 'company.ts', Object.values(card.beside ?? {}).join());
   const program = programOfText(text, 'intranet.ts');
   store.cardFiles.value = yamlFilesOf(program.files);
-  await store.start({ program, trigger: 'typing', title: 'the card' });
+  await store.start({ program, purpose: 'page', origin: APPROVED, title: 'the card' });
 
   await terminal.submit('kubectl config delete-cluster staging');
   await terminal.submit('echo saved | tee notes.txt');
