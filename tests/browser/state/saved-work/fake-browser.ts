@@ -2,6 +2,10 @@
 
 import { signal } from '@preact/signals';
 import { refusedTexts, reportWrite } from '../../../../src/browser/base/dom/unsaved-edits.ts';
+import { marksOf } from '../../../../src/browser/state/saved-work/file-origins.ts';
+import { importRevisions } from '../../../../src/browser/state/saved-work/import-revisions.ts';
+import { FROM_OUTSIDE } from '../../../../src/browser/state/saved-work/origin.ts';
+import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { type IDBPDatabase, openDB } from 'idb';
@@ -79,10 +83,49 @@ export function stubEmptyWork(overrides: Partial<PageWork> = {}): void {
     isLate: signal(false),
     history: async () => [],
     async saveRevision() {},
+    async saveProgress() {},
     listen() {},
   };
   onTestFinished(() => void vi.unstubAllGlobals());
   vi.stubGlobal('document', { work: { ...work, ...overrides }, addEventListener() {}, getElementById() {} });
+}
+
+/** Gives a test's cards a page whose storage is in memory, so that it works with a fake clock, and a second tab. */
+export function shareFakeWork(): { otherTab: PageWork; importText(cell: string, text: string): void } {
+  let saved: Revision[] = [];
+  const listeners: [tab: string, listener: Parameters<PageWork['listen']>[0]][] = [];
+  const workOf = (tab: string): Partial<PageWork> => ({
+    tab,
+    history: async () => saved,
+    async saveRevision(revision) {
+      saved = mergeHistories(saved, [revision]);
+      for (const [other, listener] of listeners)
+        if (other !== tab) setTimeout(() => listener({ type: 'revision', revision }), 5);
+    },
+    listen(listener) {
+      listeners.push([tab, listener]);
+      return () => {};
+    },
+  });
+  openBrowser();
+  stubEmptyWork(workOf('this'));
+  return {
+    otherTab: workOf('other') as PageWork,
+    importText(cell, text) {
+      const at = (saved.at(-1)?.at ?? 0) + 1;
+      const theirs = {
+        cell,
+        text,
+        at,
+        began: at,
+        tab: 'file',
+        reason: 'typed',
+        ...marksOf(FROM_OUTSIDE),
+      } as const;
+      saved = mergeHistories(saved, importRevisions(saved, [...saved, theirs]).revisions);
+      for (const [, listener] of listeners) listener({ type: 'replaced' });
+    },
+  };
 }
 
 /** Opens another tab, which is also what a reload looks like. */

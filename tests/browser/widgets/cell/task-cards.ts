@@ -19,7 +19,7 @@ import { createGoalJudge } from '../../../../src/browser/widgets/close-up/goal-t
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
 import { applyEdits } from '../../../../src/explain/chapters/files.ts';
 import { challengeKey } from '../../../../src/explain/course.ts';
-import { FIRST_DAY_KEY } from '../../../../src/explain/first-day/puzzles.ts';
+import { FIRST_DAY_KEY, puzzleKey } from '../../../../src/explain/first-day/puzzles.ts';
 import { bookTextAfter } from '../../../../src/explain/first-day/repairs.ts';
 import { chapterTaskKey } from '../../../../src/explain/progress-keys.ts';
 import { readCard } from '../../../../src/generator/programs/card-files.ts';
@@ -70,11 +70,14 @@ export async function openStep(store: PageStore): Promise<TaskCard & { readonly 
   return { cell, key: 'goals/command-line/1', solved, runs };
 }
 
-export async function openPuzzle(store: PageStore): Promise<TaskCard & { readonly state: PuzzleState }> {
+export async function openPuzzle(
+  store: PageStore,
+  index = 0,
+): Promise<TaskCard & { readonly state: PuzzleState }> {
   const cell = new Cell({ ...readCard(FIRST_DAY_KEY), startsBroken: true }, store, runCell);
   const { original } = cell.source;
-  const state = new PuzzleState(cell, 0, original);
-  return { cell, key: 'goals/first-day-connect', solved: bookTextAfter(original, 1), state };
+  const state = new PuzzleState(cell, index, bookTextAfter(original, index));
+  return { cell, key: puzzleKey(state.puzzle), solved: bookTextAfter(original, index + 1), state };
 }
 
 async function openExercise(store: PageStore): Promise<TaskCard> {
