@@ -40,3 +40,7 @@ export const nameOf = (key: string): string => key.slice(key.indexOf('/') + 1);
 
 /** The prefix of Pods' keys in etcd, as in `/registry/pods/default/nginx`. */
 export const PODS = '/registry/pods/';
+
+/** Returns the trace position at which a program's setup ends, or 0 if it has none. */
+export const endOfSetup = ({ events }: Pick<Run, 'events'>): number =>
+  events.findIndex(({ kind }) => kind === 'setup.ended') + 1;

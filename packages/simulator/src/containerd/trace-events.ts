@@ -19,6 +19,8 @@ export interface ContainerdEvents {
     readonly id: string;
     readonly state: 'created' | 'running' | 'exited';
     readonly exitCode?: number;
+    /** The last line in the log of a container that has failed. */
+    readonly lastLine?: string;
     /** The command line of a container that was just created. `image` is set at the same time. */
     readonly args?: readonly string[];
     readonly image?: {

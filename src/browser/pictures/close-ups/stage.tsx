@@ -39,13 +39,18 @@ function sizeFor(box: Size, { canBeTall }: CloseUp): Size {
   return canBeTall && box.height >= TALL_FROM && box.width < TALL_RATIO * box.height ? tall : wide;
 }
 
-export interface StageProps {
+/** What it takes to draw one moment. */
+interface MomentProps {
   readonly closeUp: CloseUp;
   readonly scene: Scene;
+  readonly clock: Pick<Clock, 'time'>;
+}
+
+export interface StageProps extends MomentProps {
   readonly clock: Clock;
 }
 
-interface Props extends StageProps {
+interface Props extends MomentProps {
   /** Selects another subject to draw. Undefined in a static picture. */
   readonly pick?: ((subject: string) => void) | undefined;
   /**
@@ -123,7 +128,7 @@ export const formatSubject = (subject: string): string =>
 
 const CANNOT_DRAW = 'Couldn’t draw this run. The full map still shows it.';
 
-export function Drawing({ closeUp, scene, clock, width, height }: StageProps & Size): ComponentChildren {
+export function Drawing({ closeUp, scene, clock, width, height }: MomentProps & Size): ComponentChildren {
   // Catch errors in the drawing, because a reader's program can put anything into its trace.
   const failed = useRef<Scene | undefined>(undefined);
   useErrorBoundary(() => {
@@ -163,7 +168,7 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
 }
 
 /** Shows the caption of the current stop (keyframe), as soon as the animation starts moving to it. */
-export function Caption({ closeUp, scene, clock }: StageProps): ComponentChildren {
+export function Caption({ closeUp, scene, clock }: MomentProps): ComponentChildren {
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
   if (scene.facts === undefined)
     return scene.isSkipped ? 'This run skips this step.' : 'This run didn’t get far enough for this picture.';

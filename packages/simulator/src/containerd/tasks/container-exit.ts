@@ -39,7 +39,8 @@ export function recordExit(node: Node, task: Task, exitCode: number): void {
   task.state = 'CONTAINER_EXITED';
   const { reason = exitCode === 0 ? 'Completed' : 'Error', message } = task;
   task.end = { finishedAt: nanos(sim.now), exitCode, reason, ...(message && { message }) };
-  emit('container.state', { ...identityOf(task), state: 'exited', exitCode });
+  const lastLine = exitCode === 0 ? undefined : task.log?.lastLine;
+  emit('container.state', { ...identityOf(task), state: 'exited', exitCode, ...(lastLine && { lastLine }) });
   endIdleShim(node, task.sandbox);
 }
 

@@ -27,6 +27,8 @@ const BUFFER_BYTES = 4_096;
 /** The capacity of the two pipes between a container and containerd. When they're full, the writer blocks. */
 const UNREAD_LENGTH_MAX = 2 * 65_536;
 
+const LAST_LINE_MAX = 200;
+
 type Stream = 'stdout' | 'stderr';
 
 export const logPathOf = ({ sandbox, config }: Task): string =>
@@ -36,6 +38,8 @@ export const logFileOf = (node: Node, task: Task): RegularFile | undefined =>
   logFileAt(diskOf(node.sim, nodeNameOf(node)), logPathOf(task));
 
 export class ContainerLog {
+  /** The start of the last finished line. */
+  lastLine = '';
   readonly #node: Node;
   readonly #task: Task;
   #file: RegularFile = file('');
@@ -83,6 +87,7 @@ export class ContainerLog {
     }
     const lines = (this.#rest[stream] + text).split('\n');
     const unfinished = lines.pop() ?? '';
+    this.lastLine = lines.at(-1)?.slice(0, LAST_LINE_MAX) ?? this.lastLine;
     const entries = lines.flatMap((line) => entriesOf(line.replace(/\r$/, ''), 'F'));
     const { parts, rest } = splitLine(unfinished, LINE_BYTES_MAX + BUFFER_BYTES - 1);
     this.#rest[stream] = rest;

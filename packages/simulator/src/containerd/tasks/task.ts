@@ -74,7 +74,7 @@ export interface Task {
   /** The container's processes. Undefined until the simulator needs to run them (see deferred-program.ts). */
   processes?: ProcessGroup;
   /** The writer of the container's log. It's undefined until the container's command runs. */
-  log?: { reopen(): void; resume(): void };
+  log?: { readonly lastLine: string; reopen(): void; resume(): void };
   /** Measures the container's writable layer. It's undefined until the container's command runs. */
   writtenBytes?: () => number;
   startedAt?: Micros;

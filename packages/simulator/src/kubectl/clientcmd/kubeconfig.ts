@@ -40,7 +40,8 @@ export interface KubeconfigFile {
   readonly path: string;
   readonly currentContext: string;
   readonly contexts: readonly { readonly name: string; readonly cluster: string; readonly user: string }[];
-  readonly clusters: readonly { readonly name: string; readonly server: string }[];
+  /** `ca` is the path in `certificate-authority`. */
+  readonly clusters: readonly { readonly name: string; readonly server: string; readonly ca?: string }[];
 }
 
 export type Credentials = Pick<Kubeconfig, 'certificate' | 'headers'> & {

@@ -92,7 +92,11 @@ const filesOf = ({ names, configs }: LoadedKubeconfig): KubeconfigFile[] =>
     path: names[index] ?? '',
     currentContext,
     contexts: [...contexts].map(([name, { cluster = '', user = '' }]) => ({ name, cluster, user })),
-    clusters: [...clusters].map(([name, { server = '' }]) => ({ name, server })),
+    clusters: [...clusters].map(([name, { server = '', 'certificate-authority': ca }]) => ({
+      name,
+      server,
+      ...(ca && { ca }),
+    })),
   }));
 
 function missingEntryError(session: Session, config: Config): CommandError | undefined {

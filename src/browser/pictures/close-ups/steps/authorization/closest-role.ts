@@ -27,6 +27,8 @@ export interface BoundRole {
   readonly subjects: WordList;
   readonly verbs: WordList;
   readonly resources: WordList;
+  /** The binding's namespace, if the request or the binding isn't in `default`. */
+  readonly namespace?: WordList;
 }
 
 export type ClosestRole =
@@ -39,14 +41,21 @@ const isCustom = ({ metadata }: RoleBinding): boolean => !/^(?:system|kubeadm):/
 
 export function findClosestRole(run: Run, before: number, request: AuthorizerAttributes): ClosestRole {
   const objects = createLister(run, before);
-  const granted = [...rulesGranted(request.user, request.namespace, objects)].flatMap((each) =>
-    'rule' in each && isCustom(each.binding) ? each : [],
-  );
-  const [closest] = granted
-    .map((each) =>
+  const findIn = (namespace: string): BoundRole[] => {
+    const granted = [...rulesGranted(request.user, namespace, objects)].flatMap((each) =>
+      'rule' in each && isCustom(each.binding) ? each : [],
+    );
+    return granted.map((each) =>
       compareRule(each, request, granted.filter(({ binding }) => binding === each.binding).length),
-    )
-    .toSorted((a, b) => matchScore(b) - matchScore(a));
+    );
+  };
+  // A role that only lacks the right namespace comes closer than one that lacks a verb.
+  const elsewhere = objectsOf<RoleBinding>(run, 'RoleBinding', before)
+    .flatMap(({ metadata }) => findIn(metadata.namespace ?? ''))
+    .filter((role) => request.namespace && matchScore(role) === FULL_MATCH);
+  const [closest] = [...findIn(request.namespace), ...elsewhere].toSorted(
+    (a, b) => matchScore(b) - matchScore(a),
+  );
   if (closest) return closest;
   const binding = objects.list<RoleBinding>('', 'rolebindings', request.namespace).findLast(isCustom);
   if (!binding) return { flaw: 'no binding' };
@@ -61,6 +70,8 @@ export const roleAllows = (run: Run, before: number, request: AuthorizerAttribut
   [...rulesGranted(request.user, request.namespace, createLister(run, before))].some(
     (each) => 'rule' in each && ruleAllows(request, each.rule),
   );
+
+const FULL_MATCH = 3;
 
 /** Scores how close a rule is. A matching resource counts for more than a matching verb. */
 const matchScore = ({ verbs, resources }: BoundRole): number =>
@@ -82,7 +93,12 @@ function compareRule(
     ...resources.map((resource) => ({ word: resource + limits, resources: [resource], nonResourceURLs: [] })),
     ...nonResourceURLs.map((url) => ({ word: url, resources: [], nonResourceURLs: [url] })),
   ];
+  const { namespace } = binding.metadata;
+  const hasNamespace = namespace && [namespace, request.namespace].some((each) => each !== 'default');
   return {
+    ...(hasNamespace && {
+      namespace: { words: [namespace], match: namespace === request.namespace ? namespace : undefined },
+    }),
     flaw: 'other rules',
     role: binding.roleRef.name,
     rules,

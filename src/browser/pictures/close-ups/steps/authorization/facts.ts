@@ -21,6 +21,9 @@ export interface AccessCheck {
   readonly verb: string;
   /** The requested resource, such as `pods/log`, or a path such as `/version`. */
   readonly resource: string;
+  readonly namespace: string;
+  /** The name of the Pod that the request would create, or else `resource`. */
+  readonly object: string;
   readonly answers: readonly AuthorizerDecision[];
   readonly isAllowed: boolean;
   /** False if the response is an error. An allowed request can still fail, for example with an invalid Pod. */
@@ -176,6 +179,8 @@ function readAccessCheck(run: Run, request: TracedRequest | undefined): AccessCh
     node: nodeOf(user),
     verb,
     resource,
+    namespace: info.namespace,
+    object: JSON.parse(podJsonOf(run, request) || '{}').metadata?.name ?? resource,
     answers,
     isAllowed: event.data.allowed,
     hasSucceeded: ofKind(request.events, 'response.sent').every(({ data }) => data.status < 400),

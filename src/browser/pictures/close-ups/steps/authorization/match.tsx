@@ -53,25 +53,32 @@ export function Match({ trip, left, width }: Props): ComponentChildren {
       </>
     );
   if (!bound) return null;
+  const [who, verb, resource] = words;
+  const { namespace } = bound;
+  // The namespace takes the place of the role's title.
   const rows = [
-    ['binding', bound.subjects, 254],
-    ['verbs', bound.verbs, 303],
-    ['resources', bound.resources, 325],
+    ['binding', bound.subjects, 254, who],
+    ...(namespace
+      ? [['only in', namespace, 276, resource && { ...resource, word: question.namespace }] as const]
+      : []),
+    ['verbs', bound.verbs, namespace ? 305 : 303, verb],
+    ['resources', bound.resources, 325, resource],
   ] as const;
   return (
     <g data-tone={toneOf(question)}>
-      {sheet(241, 26)}
-      {sheet(271, 67)}
-      {title(283, `Role ${bound.role}${bound.rules > 1 ? `, closest of ${bound.rules} rules` : ''}`)}
-      {rows.map(([label, list, y], index) => (
+      {sheet(241, namespace ? 48 : 26)}
+      {namespace ? sheet(293, 45) : sheet(271, 67)}
+      {!namespace &&
+        title(283, `Role ${bound.role}${bound.rules > 1 ? `, closest of ${bound.rules} rules` : ''}`)}
+      {rows.map(([label, list, y, asked], index) => (
         <Row
           key={label}
           label={label}
           list={list}
-          asked={words[index]}
+          asked={asked}
           span={[left, right]}
           y={y}
-          share={between(3 * judged, index, index + 1)}
+          share={between(rows.length * judged, index, index + 1)}
         />
       ))}
     </g>

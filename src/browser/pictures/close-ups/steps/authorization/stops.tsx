@@ -50,7 +50,7 @@ export function stops(facts: Facts): Stop[] {
       name: 'Ask',
       caption: (
         <>
-          <Who of={asked} /> asks to {asked.verb} {asked.resource}.
+          May <Who of={asked} /> {asked.verb} {asked.resource}?
         </>
       ),
       shows: [asked.user, asked.verb, asked.resource],
@@ -74,7 +74,7 @@ function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
   if (kubelet?.hasSucceeded && !asked.isAllowed && asked.resource === 'secrets')
     return (
       <>
-        <Who of={asked} /> is refused. <Who of={kubelet} />
+        The API server refuses <Who of={asked} />. <Who of={kubelet} />
         ’s kubelet read the Secret with its own permissions.
       </>
     );
@@ -96,10 +96,15 @@ function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
       )}
       {asked.closest && (
         <>
-          <Who of={asked} /> is refused.{' '}
+          The API server refuses <Who of={asked} />.{' '}
         </>
       )}
-      {asked.isAllowed && asked.bound && !kubelet && create?.isAllowed !== false && 'All three words match. '}
+      {asked.isAllowed &&
+        asked.bound &&
+        !asked.bound.namespace &&
+        !kubelet &&
+        create?.isAllowed !== false &&
+        'All three words match. '}
       {describeDecision(asked)}
       {asked.isAllowed &&
         asked.resource === 'secrets' &&
@@ -110,10 +115,22 @@ function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
 }
 
 function describeDecision(question: AccessCheck): ComponentChildren {
-  const { node, verb, resource, role, closest } = question;
+  const { node, verb, resource, namespace, object, role, closest, bound } = question;
   const { authorizer, decision } = deciderOf(question) ?? {};
   const who = <Who of={question} />;
   const isKubeletsSecret = node !== undefined && resource === 'secrets';
+  if (bound?.namespace && (role || !bound.namespace.match))
+    return (
+      <>
+        The role {bound.role} lets {who} {verb} {object} in <Name tone="good">{bound.namespace.words}</Name>
+        {!role && (
+          <>
+            , but not in <Name tone="bad">{namespace}</Name>
+          </>
+        )}
+        .
+      </>
+    );
   if (closest) return isKubeletsSecret ? <>No Pod on {who} uses this Secret.</> : describeMismatch(closest);
   if (decision === 'Error') return `${authorizer} fails, so the request ends with an error.`;
   if (decision === 'Deny') return `${authorizer} says no, so no other authorizer is asked.`;

@@ -11,7 +11,7 @@ const decisions: Readonly<Record<string, string>> = {
 
 export function table({ asked: { user, verb, resource, answers, bound } }: Facts): FactTable {
   const rule = bound
-    ? `. The role ${bound.role} lets ${bound.subjects.words.join(', ')} ${bound.verbs.words.join(', ')} ${bound.resources.words.join(', ')}`
+    ? `. The role ${bound.role} lets ${bound.subjects.words.join(', ')} ${bound.verbs.words.join(', ')} ${bound.resources.words.join(', ')}${bound.namespace ? ` in ${bound.namespace.words}` : ''}`
     : '';
   return [
     ['Authorizer', `May ${user} ${verb} ${resource}?`],

@@ -155,10 +155,16 @@ function describeResult(facts: Facts): ComponentChildren {
     );
   }
   const stoppers = new Set(facts.lanes.map(({ stoppedBy }) => stoppedBy));
+  if (left === 0 && stoppers.size > 1 && stoppers.size === countNodes(facts))
+    return `Each node failed a different filter for ${pod}. Only its first failure counts.`;
+  const last = facts.plugins.findLast(({ name }) => stoppers.has(name));
+  const stopped = facts.lanes.filter(({ stoppedBy }) => stoppedBy === last?.name);
   if (left === 0)
-    return stoppers.size > 1 && stoppers.size === countNodes(facts)
-      ? `Each node failed a different filter for ${pod}. Only its first failure counts.`
-      : `No node is left for ${facts.pod}. Only each one’s first failure counts.`;
+    return (
+      <>
+        {last && describePluginResult(last, stopped, facts)} No node is left for {pod}.
+      </>
+    );
   return (
     <>
       <Name tone="good">

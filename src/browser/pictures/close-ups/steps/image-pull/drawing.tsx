@@ -8,7 +8,7 @@ import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
 import { ErrorBox, errorBoxHeight } from '../../kit/basic-shapes.tsx';
 import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
-import { Text, truncateToWidth } from '../../kit/text.tsx';
+import { Text, truncateToWidth, widthOf } from '../../kit/text.tsx';
 import {
   GEAR,
   IMAGE,
@@ -52,6 +52,8 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   const hasLayers = downloads.length < layers.length || downloading > 0.4;
   const triesLeft = toScreen(camera, GEAR)[0] + 44;
   const reasonWidth = registry[0] - 10 - (width === WIDE ? toScreen(camera, GEAR, 26)[0] : 102);
+  const serverWidth = width === WIDE ? 220 : 116;
+  const hasRoom = widthOf(server) < serverWidth - 26;
   const spotOf = (layer: ImageLayer, index: number): Spot | undefined => {
     if (isLayerCached(layer)) return store;
     const turn = downloads.indexOf(layer) / downloads.length;
@@ -114,7 +116,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         </Part>
       </At>
       <At spot={[width / 2, 24]}>
-        <FullName name={facts.name} width={width - 28} completed={between(progress('Name'), 0, 0.8)} />
+        <FullName name={facts.name} width={width - 22} completed={between(progress('Name'), 0, 0.8)} />
       </At>
       <Label
         at={[EDGE, store[1] - 42]}
@@ -143,10 +145,10 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         at={[width - EDGE - 4, store[1] + 50]}
         anchor="end"
         to={[registry[0], registry[1] + 24 * camera.zoom]}
-        title={named > 0 ? server : 'Which server?'}
+        title={named > 0 ? (hasRoom ? server : 'the server') : 'Which server?'}
         note={named > 0 ? (server === 'docker.io' ? 'Docker Hub' : 'a registry') : undefined}
         tone={named > 0 ? 'runtime' : 'quiet'}
-        maxWidth={width === WIDE ? 220 : 116}
+        maxWidth={serverWidth}
         isMain={named > 0 && asks}
       />
       <Fade to={eased(downloading, 0.85, 1)}>

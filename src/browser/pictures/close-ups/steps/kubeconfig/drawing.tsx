@@ -71,7 +71,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     eased(progress('Cluster'), 0, 0.7),
     eased(progress('Call'), 0, 0.8),
   ];
-  const tone = isMisled ? 'bad' : 'kubectl';
+  const tone = isMisled || facts.hasWrongCa ? 'bad' : 'kubectl';
   const [headX, headY] =
     called > 0
       ? pointAlong(toServer, called)
@@ -155,9 +155,13 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             entry={file.cluster}
             tone={tone}
             reached={eased(progress('Cluster'), 0.6, 1)}
-            lines={[`cluster ${file.cluster?.name}`, `→ ${file.cluster?.host}`]}
+            lines={[
+              `cluster ${file.cluster?.name}`,
+              `→ ${file.cluster?.host}`,
+              ...(file.cluster?.ca ? [`→ CA ${file.cluster.ca}`] : []),
+            ]}
           />
-          {file.cluster && (
+          {file.cluster && (file === target || file.cluster.host !== target?.cluster?.host) && (
             <At spot={[0, ROWS.server + 30]}>
               <At spot={[0, -21]} scale={0.55} opacity={file === target ? 1 : 1 - 0.6 * called}>
                 <ApiServer />

@@ -21,7 +21,7 @@ export interface KubeconfigFileFacts {
   readonly position: number;
   readonly current: KubeconfigEntry | undefined;
   readonly context: (KubeconfigEntry & { readonly cluster: string; readonly user: string }) | undefined;
-  readonly cluster: (KubeconfigEntry & { readonly host: string }) | undefined;
+  readonly cluster: (KubeconfigEntry & { readonly host: string; readonly ca?: string }) | undefined;
 }
 
 export interface Facts {
@@ -42,6 +42,8 @@ export interface Facts {
   readonly isMisled: boolean;
   readonly lacksCredentials: boolean;
   readonly hasConnected: boolean;
+  /** Whether kubectl hung up, because the cluster's CA hadn't signed the server's certificate. */
+  readonly hasWrongCa: boolean;
   readonly hasFailed: boolean;
   /** Whether the command failed because the API server answered its last request with an error. */
   readonly isRejected: boolean;
@@ -54,11 +56,13 @@ export const [PROD, STAGING] = ['10.0.9.5', '10.0.7.2'];
 export const isUnsimulated = ({ host }: Facts): boolean => host === PROD || host === STAGING;
 
 /**
- * Returns the label for a file's server. Clusters often share a name, so it prefers the context's name,
- * unless that has the form `user@cluster`.
+ * Returns the label for a file's server. kubeadm calls every cluster `kubernetes`, so such a cluster goes by its
+ * context's name, unless that has the form `user@cluster`.
  */
 export const serverNameOf = ({ context, cluster }: KubeconfigFileFacts): string | undefined =>
-  context && context.cluster === cluster?.name && !context.name.includes('@') ? context.name : cluster?.name;
+  cluster?.name === 'kubernetes' && context?.cluster === cluster.name && !context.name.includes('@')
+    ? context.name
+    : cluster?.name;
 
 const KINDS = ['kubeconfig.loaded', 'context.missing', 'credentials.missing'] as const;
 
@@ -103,6 +107,9 @@ export function read(run: Run, subject: string): Facts | undefined {
       intendedCluster.host !== host,
     lacksCredentials: ofKind(command.events, 'credentials.missing').length > 0,
     hasConnected: ofKind(command.events, 'connection.opened').length > 0,
+    hasWrongCa: ofKind(command.events, 'handshake.failed').some(({ data }) =>
+      data.reason.includes('unknown authority'),
+    ),
     hasFailed,
     isRejected: hasFailed && (ofKind(command.events, 'response.received').at(-1)?.data.status ?? 0) >= 400,
   };
@@ -152,6 +159,7 @@ function summarizeFile(
     cluster: cluster && {
       name: cluster.name,
       host: hostOf(cluster.server),
+      ...(cluster.ca && { ca: cluster.ca.split('/').at(-1) ?? '' }),
       use: usage(isTaken('clusters', cluster.name), cluster.name === loaded.cluster),
     },
   };

@@ -49,7 +49,7 @@ export function stops(facts: Facts): Stop[] {
     {
       name: 'Call',
       caption: describeCall(facts),
-      shows: [host, facts.isRejected],
+      shows: [host, facts.isRejected, facts.hasWrongCa],
       isMissed: isContextMissing || facts.lacksCredentials,
       seconds: 1.2,
     },
@@ -65,6 +65,19 @@ function describeCall(facts: Facts): ComponentChildren {
     return (
       <>
         You picked {context}, but {verb} {server}: the first file’s entry wins.
+      </>
+    );
+  const ca = source?.cluster?.ca;
+  if (ca && facts.hasWrongCa)
+    return (
+      <>
+        kubectl checks the server with <Name tone="bad">{ca}</Name> from {source.path}, and hangs up.
+      </>
+    );
+  if (ca && hasConnected && !hasFailed)
+    return (
+      <>
+        kubectl checks the server with <Name tone="good">{ca}</Name> from {source.path}, and connects.
       </>
     );
   if (facts.isRejected && facts.namespace)

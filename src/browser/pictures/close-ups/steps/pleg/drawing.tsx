@@ -59,6 +59,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   const seat = toScreen(camera, seatAt(0, backdrop.trays), -4, 12);
   const isWaiting = wait !== undefined && moment.waiting > 0;
   const isBetweenChecks = moment.found === 'unnoticed' && moment.noticed === 0 && !exit?.wasStopped;
+  const isDenied = facts.deniedFolder !== undefined && (moment.life > 0 || moment.exited > 0);
   const describeActivity = (): string => {
     if (outage) return `${outage.component} is down`;
     if (isWaiting) return `kubelet waits ${wait.seconds} s`;
@@ -100,6 +101,17 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         </At>
       )}
       <Container facts={facts} moment={moment} spot={seat} />
+      {!facts.probe && (facts.user !== undefined || facts.deniedFolder) && (
+        <Label
+          at={[width - EDGE, width === WIDE ? 238 + 0.8 * extraHeight : 198]}
+          anchor="end"
+          to={[seat[0] + 12, seat[1] - 8]}
+          title={facts.user === undefined ? container : `user ${facts.user}`}
+          note={isDenied ? `can’t write to ${facts.deniedFolder}` : undefined}
+          tone={isDenied ? 'bad' : 'runtime'}
+          maxWidth={220}
+        />
+      )}
       {facts.probe && (
         <ProbeResults
           name={facts.probe}

@@ -59,6 +59,10 @@ export interface StatusReport {
 export interface Facts {
   readonly backdrop: Backdrop;
   readonly container: string;
+  /** The container's `runAsUser`. */
+  readonly user: number | undefined;
+  /** The folder that the container's last words say it may not use. */
+  readonly deniedFolder: string | undefined;
   readonly restartPolicy: string | undefined;
   /**
    * The kind of probe to show: one that got the container stopped, else one that failed, else any in the
@@ -133,6 +137,8 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
     isDeleted: wasDeleted(run, pod),
     seenAt: seen && msOf(seen),
     container: spec.name,
+    user: spec.securityContext?.runAsUser ?? stored?.spec.securityContext?.runAsUser,
+    deniedFolder: findDeniedFolder(states.findLast(({ data }) => data.state === 'exited')?.data.lastLine),
     restartPolicy: stored?.spec.restartPolicy,
     probe,
     lives,
@@ -140,6 +146,9 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
     end,
   };
 }
+
+const findDeniedFolder = (line = ''): string | undefined =>
+  /(\/[\w./-]+)\/[\w.-]+[^/]*(?:Permission denied|Read-only file system)/.exec(line)?.[1];
 
 function readExit(
   run: Run,

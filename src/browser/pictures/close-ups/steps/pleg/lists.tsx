@@ -1,10 +1,11 @@
 /** Draws the two container lists that the kubelet's PLEG compares, and the event that results. */
+
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { Sheet } from '../../kit/basic-shapes.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
-import { Text, truncateToWidth } from '../../kit/text.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
 import { EDGE, Label } from '../node/labels.tsx';
 import { Outline } from '../node/stage.tsx';
 
@@ -36,7 +37,7 @@ export const PlegLists = memo<{ container: string; found: PlegFinding; isWide: b
           {title}
         </Text>
         <Text x={6} y={31} anchor="start" color={entry && 'var(--ink)'}>
-          {entry?.replace('*', truncateToWidth(container, width - 60)) ?? 'not here yet'}
+          {entry ? formatEntry(entry, container, width - 10) : 'not here yet'}
         </Text>
       </At>
     );
@@ -61,3 +62,9 @@ export const PlegLists = memo<{ container: string; found: PlegFinding; isWide: b
     );
   },
 );
+
+/** Puts the container's name into an entry, or leaves it out if it doesn't fit. */
+function formatEntry(entry: string, container: string, room: number): string {
+  const whole = entry.replace('*', () => container);
+  return widthOf(whole) <= room ? whole : entry.replace('* ', '').replace('*', 'entry');
+}

@@ -115,6 +115,8 @@ export function stops(facts: Facts): StopWithBeats<PlegBeat>[] {
 
 function describeOutcome({
   container,
+  user,
+  deniedFolder,
   restartPolicy,
   probe,
   lives,
@@ -148,6 +150,14 @@ function describeOutcome({
         The <Name tone="bad">{failedProbe} probe</Name> ends every container{skippedWait || '.'}
       </>
     );
+  const asUser = user === undefined ? '' : ` as user ${user}`;
+  if (deniedFolder && lives.some(({ wait }) => wait))
+    return (
+      <>
+        {container} can’t write to <Name tone="bad">{deniedFolder}</Name>
+        {asUser}, so each new container crashes.
+      </>
+    );
   if (lives.some(({ wait }) => wait)) {
     const loop = `${lives[0]?.exit?.code ? 'Each crash' : 'With Always, even a success'} brings a new container, after a longer wait`;
     // Only name the status if the picture shows it. For part of each wait, kubectl says Error or Completed.
@@ -174,7 +184,7 @@ function describeOutcome({
     return `The ${failedProbe} probe got ${container} restarted, and it applies to the new container, too.`;
   if (lives.length > 1) return 'The new container is still running when this run ends.';
   if (answers[0]?.works !== false)
-    return `${container} keeps running, and PLEG keeps checking, once a second.`;
+    return `${container} keeps running${asUser}, and PLEG keeps checking, once a second.`;
   if (probe === 'readiness') return `The Pod got no requests until ${container} had loaded.`;
   return probe ? `${container} loaded just in time.` : `Requests failed until ${container} had loaded.`;
 }

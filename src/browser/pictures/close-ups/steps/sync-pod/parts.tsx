@@ -105,12 +105,14 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
 }
 
 /**
- * Returns the image's short name, such as `redis` for `redis:8`, if the Pod's only container has a different
- * name.
+ * Returns the image's short name, such as `redis` for `redis:8`, if the Pod's only container is still called
+ * nginx.
  */
 export function differingImageNameOf({ containers, images: [image = ''] }: Facts): string | undefined {
   const program = parseReference(image).repository.split('/').at(-1);
-  return containers.length === 1 && program !== containers[0]?.name ? program : undefined;
+  return containers.length === 1 && containers[0]?.name === 'nginx' && program !== 'nginx'
+    ? program
+    : undefined;
 }
 
 /** Returns a note such as "2 shown" if the drawing has no room for all the volumes or containers. */

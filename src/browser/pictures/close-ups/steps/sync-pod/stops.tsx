@@ -94,7 +94,7 @@ const volumesLabel = ({ volumes }: Facts): string =>
 function volumesCaption(facts: Facts, time: string): string {
   const mountMillis = mountMillisOf(facts);
   if (mountMillis !== undefined)
-    return `The ${facts.volumes.length > 1 ? 'volumes are' : 'volume is'} ready at ${formatMillis(mountMillis)}, but the kubelet doesn’t check again until ${time}.`;
+    return `${facts.volumes.length > 1 ? `${facts.pod}’s ${facts.volumes.length} volumes are` : 'The volume is'} ready at ${formatMillis(mountMillis)}, but the kubelet doesn’t check again until ${time}.`;
   return facts.volumes.some(({ state }) => state === 'there')
     ? `First, it waits ${time} for ${volumesLabel(facts)}.`
     : 'With no volume, there’s nothing to wait for.';
@@ -120,7 +120,7 @@ function describeIncompletePhase(facts: Facts, gap: StartupPhase['name']): Compo
   if (mountError)
     return (
       <>
-        The Pod is stuck: <Name tone="bad">{mountError}</Name>.
+        {facts.pod} is stuck: <Name tone="bad">{mountError}</Name>.
       </>
     );
   if (gap === 'volumes') return 'The kubelet is still waiting for a volume.';

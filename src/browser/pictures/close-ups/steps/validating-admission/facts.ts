@@ -15,7 +15,7 @@ import {
   warningsOf,
 } from '../../../../../explain/questions/requests.ts';
 import { authorOf, RESULTS } from '../../../../../explain/questions/rule-verdicts.ts';
-import { isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { endOfSetup, isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 
 /** A field of the Pod's spec or metadata, such as `containers` or `labels`. */
@@ -83,7 +83,8 @@ export function read(run: Run, pod: string): Facts | undefined {
   const facts = readPod(run, pod);
   const pods = podsOf(run);
   const key = pods[pods.indexOf(pod) - 1];
-  const before = facts && key !== undefined ? readPod(run, key) : undefined;
+  const isAfterSetup = key !== undefined && (podCreationEventsOf(run, key)[0]?.id ?? 0) > endOfSetup(run);
+  const before = facts && isAfterSetup ? readPod(run, key) : undefined;
   if (!facts || !before) return facts;
   // Only draw the earlier Pod too if the same checks apply to both.
   const namesOf = ({ gates }: Facts): string => gates.map(({ name }) => name).join();

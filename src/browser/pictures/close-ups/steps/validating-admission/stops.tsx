@@ -108,7 +108,11 @@ function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
       </>
     );
   }
-  const reading = kind === 'policy' && reads?.length ? `reads ${formatFieldNames(reads)}, and ` : '';
+  const [last, , third] = kind === 'policy' ? (reads ?? []) : [];
+  // Too many fields to name say less than the one that decided.
+  const finding =
+    third && isClosed(gate) ? `finds “${last?.content}”` : `reads ${formatFieldNames(reads ?? [])}`;
+  const reading = last ? `${finding}, and ` : '';
   const action = {
     allowed: `${reading}allows ${pod}`,
     warned: `only warns about ${pod}`,
