@@ -10,7 +10,6 @@
  * Along the way, interventions/ applies the reader's actions, such as stopping a component.
  */
 
-import { objectKey } from '@one-pod/simulator/api/object.ts';
 import { Cluster, host, type MutatingHook, type PluginOrFactory } from '#engine';
 import { adaptManifest } from '../manifest/adapt.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
@@ -19,8 +18,6 @@ import { createAssumedObjects, fitCluster } from '../manifest/fit.ts';
 import { findMismatches } from '../manifest/mismatches.ts';
 import { readManifest } from '../manifest/read.ts';
 import { desiredPodCount, isHelmHook, makesPods, type Workload } from '../manifest/workloads.ts';
-import { readCalls } from '../questions/calls.ts';
-import { decisionsOf } from '../questions/scheduling.ts';
 import { normalizeCommand, stubObjectsFor } from './command.ts';
 import type { StoryInput } from './input.ts';
 import { runAftermath } from './interventions/aftermath.ts';
@@ -31,16 +28,11 @@ import { generateProgram } from './interventions/program.ts';
 import { judgeWithInterventions } from './interventions/verdict.ts';
 import { judgeOutcome } from './judge/judge.ts';
 import { buildNotes } from './notes.ts';
-import { type DocumentOutcome, runToOutcome } from './outcome.ts';
+import { runToOutcome } from './outcome.ts';
 import { builtObjects, type CreateAttempt, readAttempts } from './read/documents.ts';
-import { ownersOf } from './read/family.ts';
-import { buildYamlLines } from './read/lines.ts';
-import { readStoryNodes } from './read/nodes.ts';
-import { readPassage } from './read/passage.ts';
-import { definedOnly, formatPodTable, readStoryPod, statusesOf } from './read/pods.ts';
-import { RunIndex, type StoredObject } from './read/run.ts';
-import { buildScenes } from './read/scenes.ts';
-import { readStoryWrites, readWatchers } from './read/writes.ts';
+import { formatPodTable } from './read/pods.ts';
+import { RunIndex } from './read/run.ts';
+import { ETCD_MEMBERS, readStory } from './read/whole-story.ts';
 import { PLUGIN_WEIGHT, type Story } from './story.ts';
 import { type Ending, summarizeManifest } from './summarize.ts';
 
@@ -55,9 +47,6 @@ export interface ReaderCode {
   readonly interventions?: readonly Intervention[] | undefined;
 }
 
-const ETCD_MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'];
-const PODS_MAX = 60;
-const PODS_WITH_WRITES = 12;
 const GAPS_MAX = 3;
 
 /**
@@ -99,6 +88,7 @@ async function runStory(input: StoryInput, code: ReaderCode, gaps: readonly stri
     ...(plugin && { scheduler: { plugins: [{ plugin, weight }] } }),
   });
   const run = new RunIndex(cluster.trace);
+  cluster.trace.subscribe((event) => run.add(event));
   await createAssumedObjects(cluster, fit);
   const runner = new InterventionRunner(cluster, code.interventions);
   const text = manifest ? resetExportedPods(manifest) : '';
@@ -145,7 +135,7 @@ async function runStory(input: StoryInput, code: ReaderCode, gaps: readonly stri
   const facts = readStory(
     outcome,
     { command: invocation.command, printed, notes, ...(verdict && { verdict }), table },
-    code,
+    { webhook: code.webhook?.name, plugin: code.plugin?.name },
   );
   const { interventions } = runner;
   const ended = { ...facts, ...(olderPod && { olderPod }), ...(await runAftermath(runner, outcome, facts)) };
@@ -194,63 +184,3 @@ const pickDocumentToFollow = (attempts: readonly CreateAttempt[]): CreateAttempt
   attempts.find(({ makesPods }) => makesPods) ??
   attempts.find(({ outcome }) => outcome !== 'created') ??
   attempts[0];
-
-function readStory(
-  { run, attempts, followed, family, podSent, service, request }: DocumentOutcome,
-  baseFields: Pick<Story, 'command' | 'printed' | 'notes' | 'verdict' | 'table'>,
-  code: ReaderCode,
-): Story {
-  const [pod] = family.pods;
-  const webhook = code.webhook?.name;
-  const arrivals = family.pods.map((each) => statusesOf(each).at(-1)?.at ?? 0);
-  const endsAt = baseFields.verdict?.at ?? request?.endedAt ?? Math.max(baseFields.printed.at, ...arrivals);
-  const passage = followed.sent && readPassage(run, followed.sent, followed.stored?.first, webhook);
-  const podPassage = podSent && readPassage(run, podSent, pod?.first, webhook);
-  const nodes = readStoryNodes(run, pod && objectKey(pod.last), code.plugin?.name);
-  const objects = [...family.owners, ...family.pods.slice(0, PODS_WITH_WRITES)];
-  const writes = readStoryWrites(
-    run,
-    objects.length > 0 ? objects : followed.stored ? [followed.stored] : [],
-    endsAt,
-  );
-  const versions = (stored: StoredObject | undefined) =>
-    stored?.versions.filter(({ at }) => at <= endsAt) ?? [];
-  const documentLines =
-    followed.sent &&
-    buildYamlLines(run, followed.sent, versions(followed.stored).slice(0, podSent && 1), webhook);
-  const owners = ownersOf(family);
-  const decisions = decisionsOf(run.trace);
-  const facts = definedOnly({
-    ...baseFields,
-    documents: attempts.map(({ object, sent, stored, ...document }) => document),
-    followed: attempts.indexOf(followed),
-    passage,
-    podPassage,
-    etcd: ETCD_MEMBERS.map((name) => ({ name })),
-    owners,
-    nodes,
-    watchers: readWatchers(
-      run,
-      owners.map(({ kind }) => kind),
-      nodes,
-      writes,
-    ),
-    pods: family.pods
-      .slice(0, PODS_MAX)
-      .map((each) =>
-        readStoryPod(
-          run,
-          each,
-          decisions.get(objectKey(each.last)),
-          (podPassage ?? passage)?.webhook?.added ?? [],
-        ),
-      ),
-    writes: writes.map(({ version, ...write }) => write),
-    lines: podSent ? buildYamlLines(run, podSent, versions(pod), webhook) : (documentLines ?? []),
-    ownerLines: podSent && documentLines,
-    request,
-    calls: (code.webhook ?? code.plugin) && readCalls(run.trace),
-    endsAt,
-  });
-  return { ...facts, scenes: buildScenes(facts, service !== undefined) };
-}

@@ -27,7 +27,8 @@ export function buildYamlLines(
     ...admittedVersions(request),
     ...stored.map(({ put }) => storedVersion(run.trace, put)),
   ];
-  const timeOf = (version: number): number => run.timeOf(run.trace.event(versions[version]?.event ?? 0)) ?? 0;
+  const timeOf = (version: number): number =>
+    run.timeOf(run.trace.events[(versions[version]?.event ?? 0) - 1]) ?? 0;
   const shown = versions.map(({ object, author }) => ({ object: asKubectlShowsIt(object), author }));
   const lines = everyLineOf(shown, LINES_MAX).map(({ text, author, from, until }) => ({
     text: text.length > LINE_CHARS_MAX ? `${text.slice(0, LINE_CHARS_MAX)}…` : text,

@@ -5,8 +5,8 @@
 
 import type { KubeObject } from '@one-pod/simulator/api/object.ts';
 import { etcdAt } from '@one-pod/simulator/history/history.ts';
-import type { EventKind, Trace, TraceEvent } from '#engine';
-import { causesOf } from '../../questions/run.ts';
+import type { EventKind, TraceEvent } from '#engine';
+import { causesOf, type Run } from '../../questions/run.ts';
 
 export interface ObjectVersion<T = KubeObject> {
   readonly object: T;
@@ -23,7 +23,7 @@ export interface StoredObject<T = KubeObject> {
 }
 
 export class RunIndex {
-  readonly trace: Trace;
+  readonly trace: Run;
   /** The objects by UID, in order of creation. */
   readonly #objects = new Map<string, StoredObject>();
   readonly #byKey = new Map<string, StoredObject>();
@@ -32,10 +32,9 @@ export class RunIndex {
   readonly #kinds = new Map<EventKind, TraceEvent[]>();
   #commandStartedAt = 0;
 
-  /** Subscribes to the trace, and indexes every event from now on. */
-  constructor(trace: Trace) {
+  /** Starts empty. `add` each of the trace's events that matter. */
+  constructor(trace: Run) {
     this.trace = trace;
-    trace.subscribe((event) => this.#add(event));
   }
 
   /**
@@ -92,7 +91,7 @@ export class RunIndex {
     return [...etcdAt(this.trace).keys.values()].map(({ value }) => value as KubeObject);
   }
 
-  #add(event: TraceEvent): void {
+  add(event: TraceEvent): void {
     append(this.#kinds, event.kind, event);
     if ('request' in event.data && typeof event.data.request === 'number')
       append(this.#requests, event.data.request, event);
