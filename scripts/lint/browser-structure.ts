@@ -8,7 +8,7 @@ const BROWSER = 'src/browser/';
 const layers: Readonly<Record<string, readonly string[]>> = {
   base: ['styles', 'words', 'dom', 'loading', 'code', 'from-file'],
   state: ['change', 'run', 'terminal', 'saved-work'],
-  pictures: ['clock', 'shapes', 'world', 'output', 'byte-viewer', 'close-ups', 'fleet'],
+  pictures: ['clock', 'shapes', 'world', 'output', 'byte-viewer', 'close-ups', 'fleet', 'first-day'],
   widgets: [
     'editor',
     'shell',

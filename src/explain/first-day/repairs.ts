@@ -74,8 +74,11 @@ const leaveRoot = editPod((pod, { spec }) => {
         remove(pod, 'spec', list, at, 'securityContext', 'runAsUser');
 });
 
-const fitSharedNode = editPod((pod) => {
+const allowAnyNode = editPod((pod) => {
   for (const field of ['nodeName', 'nodeSelector', 'tolerations', 'affinity']) remove(pod, 'spec', field);
+});
+
+const lowerCpu = editPod((pod) => {
   remove(pod, ...APP, 'resources', 'requests', 'cpu');
   pod.setIn([...APP, 'resources', 'limits', 'cpu'], '500m');
 });
@@ -93,17 +96,13 @@ const logIn = editPod((pod) => {
   pod.setIn(['spec', 'imagePullSecrets'], pod.createNode([{ name: 'company-registry' }]));
 });
 
-const addFolders = editPod((pod, { spec }) => {
-  for (const field of ['command', 'args']) remove(pod, ...APP, field);
-  for (const [name, mountPath] of Object.entries({
-    'nginx-cache': '/var/cache/nginx',
-    'nginx-run': '/run',
-  })) {
-    if (spec.containers[0]?.volumeMounts?.some((each) => each.mountPath === mountPath)) continue;
+const addFolder = (name: string, mountPath: string): Repair =>
+  editPod((pod, { spec }) => {
+    for (const field of ['command', 'args']) remove(pod, ...APP, field);
+    if (spec.containers[0]?.volumeMounts?.some((each) => each.mountPath === mountPath)) return;
     append(pod, [...APP, 'volumeMounts'], { name, mountPath });
     append(pod, ['spec', 'volumes'], { name, emptyDir: {} });
-  }
-});
+  });
 
 /** Each puzzle's repairs, and the files that can cause its fault, with the likeliest first. */
 const puzzleRepairs: readonly { readonly repairs: readonly Repair[]; readonly files: readonly FileName[] }[] =
@@ -111,10 +110,13 @@ const puzzleRepairs: readonly { readonly repairs: readonly Repair[]; readonly fi
     { repairs: [removeOldCluster, checkServer], files: ['config.yaml', 'work.yaml', 'pod.yaml'] },
     { repairs: [useWeb, nameThePod], files: ['pod.yaml', 'work.yaml', 'config.yaml'] },
     { repairs: [leaveRoot], files: ['pod.yaml', 'webhook.ts'] },
-    { repairs: [fitSharedNode], files: ['pod.yaml', 'webhook.ts'] },
+    { repairs: [allowAnyNode, lowerCpu], files: ['pod.yaml', 'webhook.ts'] },
     { repairs: [renameConfigMap], files: ['webhook.ts', 'pod.yaml'] },
     { repairs: [logIn], files: ['pod.yaml', 'webhook.ts'] },
-    { repairs: [leaveRoot, addFolders], files: ['pod.yaml', 'webhook.ts'] },
+    {
+      repairs: [leaveRoot, addFolder('nginx-cache', '/var/cache/nginx'), addFolder('nginx-run', '/run')],
+      files: ['pod.yaml', 'webhook.ts'],
+    },
   ];
 
 const applyRepairs = (text: string, from: number, to: number): string =>
@@ -125,6 +127,13 @@ const applyRepairs = (text: string, from: number, to: number): string =>
 
 /** Returns the book's own card, with its first `count` puzzles repaired. */
 export const bookTextAfter = (original: string, count: number): string => applyRepairs(original, 0, count);
+
+/** Returns the book's card at the start of the puzzle at `index`, and after each edit that repairs it. */
+export function bookTextsOf(original: string, index: number): string[] {
+  const texts = [bookTextAfter(original, index)];
+  for (const repair of puzzleRepairs[index]?.repairs ?? []) texts.push(repair(texts.at(-1) ?? ''));
+  return [...new Set(texts)];
+}
 
 export interface RepairOptions {
   /** The card's text as the book has it. */

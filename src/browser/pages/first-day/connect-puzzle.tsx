@@ -1,11 +1,11 @@
 /** Connects a puzzle's page (components/Puzzle.astro) to its card's runs. */
 
 import { computed, effect, signal } from '@preact/signals';
+import { readOpeningCommands } from '../../../explain/first-day/opening-commands.ts';
 import type { Progress } from '../../../explain/first-day/progress.ts';
 import { puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { announce } from '../../base/dom/announce.ts';
-import { mount } from '../../base/dom/mount.ts';
 import { load } from '../../base/loading/load.ts';
 import { APPROVED } from '../../state/run/run.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
@@ -15,8 +15,9 @@ import { loadEditedResult } from '../../widgets/cell/explain.ts';
 import { wasReset } from '../../widgets/cell/reset.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
+import { connectPictureButtons } from './open-picture.ts';
 import { PuzzleState } from './puzzle-state.ts';
-import { PuzzleVerdict, spokenTextOf, WelcomePage } from './puzzle-views.tsx';
+import { PuzzleVerdict, spokenTextOf } from './puzzle-views.tsx';
 
 const CLUSTER = { title: 'the company’s cluster', isClusterTitle: true } as const;
 /** Longer than other cards' pause, because a half-typed value often gets a verdict of its own. */
@@ -56,8 +57,7 @@ export async function connectPuzzle(): Promise<void> {
   });
 
   warnAfterReset(state);
-  if (state.index === puzzles.length - 1)
-    mount(<WelcomePage state={state} />, (host) => find('.explanation').after(host));
+  connectPictureButtons(section, state);
   find('.hint .hint').addEventListener('toggle', () => noteUsedSolution(puzzleKey(state.puzzle)));
   // Orca's arrow keys don't leave a hint's button, so they can't reach its text.
   for (const hint of section.querySelectorAll<HTMLDetailsElement>('.hint'))
@@ -66,14 +66,22 @@ export async function connectPuzzle(): Promise<void> {
   state.isSolved.subscribe((isSolved) => {
     section.toggleAttribute('data-solved', isSolved);
     find('.afterward').toggleAttribute('open', isSolved);
-    find('.onward a').classList.toggle('main-button', isSolved);
-    find('.bar [rel="next"]').classList.toggle('earned', isSolved);
+    // The day's replay comes before the page after the last puzzle.
+    const isLast = state.index === puzzles.length - 1;
+    find('#puzzle > .onward a').classList.toggle('main-button', isSolved && !isLast);
+    find('.bar [rel="next"]').classList.toggle('earned', isSolved && !isLast);
   });
 
-  void (find('one-pod-terminal') as TerminalElement).load();
+  const terminal = (find('one-pod-terminal') as TerminalElement).load();
   await cell.whenOpen();
   // A permalink's code and moment wait for Run.
   if (!/^#v\d+\./.test(location.hash)) await cell.run({ purpose: 'page' });
+  const run = cell.store.run.peek();
+  const opening = run ? readOpeningCommands(run) : [];
+  void terminal.then((loaded) => {
+    if (loaded.log.entries.peek().length > 0) return;
+    for (const { line, output, exitCode } of opening) loaded.showEarlier(line, output, exitCode);
+  });
   // That module docks the result, so that the verdict stays in view.
   await load('the output', loadEditedResult);
 }

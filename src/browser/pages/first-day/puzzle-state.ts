@@ -1,13 +1,14 @@
 /** Judges the card's runs for one puzzle, and applies the book's repairs for the puzzles before it. */
 
 import { computed, effect, signal } from '@preact/signals';
+import { findReason, type Reason } from '../../../explain/first-day/faults.ts';
 import { type Progress, readProgress } from '../../../explain/first-day/progress.ts';
 import { type Puzzle, puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import type { TaskStatus } from '../../../explain/task-status.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
 import { throwIfNotRun, wasNotRun } from '../../state/run/outcome.ts';
-import { isCurrent } from '../../state/run/run.ts';
+import { type Consent, isCurrent, type PageRun } from '../../state/run/run.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
@@ -34,11 +35,19 @@ export class PuzzleState {
   /** The progress of the run that the card shows. */
   readonly progress = signal<Progress | undefined>(undefined);
   readonly isSolved = computed(() => (this.progress.value?.passed ?? 0) > this.index);
+  /** The first run for each reason that has stopped intranet at this puzzle, in the order that the reader met them. */
+  readonly stuckRuns = new Map<Reason, PageRun>();
+  /** The run that `progress` is about, without the terminal's commands, if it gets as far as this puzzle. */
+  readonly drawnRun = computed(() => {
+    const { passed = -1, mistake } = this.progress.value ?? {};
+    return passed > this.index || (passed === this.index && !mistake) ? this.#run : undefined;
+  });
   readonly arrival = signal<Arrival | undefined>(undefined);
   readonly isRepairing = signal(false);
   /** The text that Reset restores: the reader's own files when they reached this puzzle, or else the book's. */
   readonly start = signal('');
   readonly #judgedRun = signal<number | undefined>(undefined);
+  #run: PageRun | undefined;
   #hasArrived = false;
   #hasOwnStart = false;
 
@@ -70,6 +79,9 @@ export class PuzzleState {
     const run = [cell.store.latest.peek(), cell.store.run.peek()].find((each) => each && each.id === id);
     const hasEnded = run?.status === 'done' || run?.status === 'failed';
     const progress = hasEnded && !wasNotRun(run) ? readProgress(run) : undefined;
+    this.#run = run && { ...run, events: run.events.slice(0, run.programEvents) };
+    const reason = this.#run && progress?.passed === index && findReason(index, this.#run);
+    if (reason && !this.stuckRuns.has(reason)) this.stuckRuns.set(reason, this.#run as PageRun);
     this.progress.value = progress;
     if (!progress || !run?.cell) return;
     const { passed, nearMiss, mistake } = progress;
@@ -110,24 +122,23 @@ export class PuzzleState {
     );
   }
 
+  /** Runs other files than the card's. Rejects if we couldn't. */
+  async runAside(text: string, origin: Consent): Promise<PageRun> {
+    const { source, store } = this.cell;
+    const program = buildCardProgram(source, text);
+    const run = await store.runner.run({ program, purpose: 'test', origin, timeoutMs: BOOK_RUN_TIMEOUT_MS });
+    throwIfNotRun(run);
+    return run;
+  }
+
   /** Repairs the earlier puzzles, keeps the reader's other edits, and runs the card. */
   async catchUp(): Promise<void> {
     const { cell, index } = this;
     const [before, { original }] = [cell.text.peek(), cell.source];
     this.isRepairing.value = true;
     const skipped = puzzles.slice(this.progress.peek()?.passed, index);
-    const judge = async (text: string): Promise<Progress> => {
-      const program = buildCardProgram(cell.source, text);
-      const origin = cell.origin.peek();
-      const run = await cell.store.runner.run({
-        program,
-        purpose: 'test',
-        origin,
-        timeoutMs: BOOK_RUN_TIMEOUT_MS,
-      });
-      throwIfNotRun(run);
-      return readProgress(run);
-    };
+    const judge = async (text: string): Promise<Progress> =>
+      readProgress(await this.runAside(text, cell.origin.peek()));
     const { withBookRepairs } = await load(
       'the repairs',
       () => import('../../../explain/first-day/repairs.ts'),

@@ -1,4 +1,4 @@
-/** What a puzzle's page says about the reader's run: in the card's result, and after the last win. */
+/** What a puzzle's page says about the reader's run, in the card's result. */
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
@@ -94,22 +94,3 @@ export function PuzzleVerdict({
 
 /** Shortens one of kubectl's errors to its last part, such as "certificate signed by unknown authority". */
 const lastWordsOf = (symptom: string): string => symptom.replace(/^.*: |;.*/gs, '');
-
-/** Draws the page that intranet served. Only its text is shown, because the reader's files decide what it is. */
-export function WelcomePage({ state }: Props): VNode | undefined {
-  const welcome = state.progress.value?.welcome;
-  if (!welcome) return undefined;
-  const { body } = new DOMParser().parseFromString(
-    welcome.body.replace(/<style.*?<\/style>/gs, ''),
-    'text/html',
-  );
-  const heading = body.querySelector('h1');
-  heading?.remove();
-  return (
-    <figure class="served-page" aria-label="The page that intranet serves">
-      <figcaption>{welcome.address}</figcaption>
-      <b>{heading?.textContent}</b>
-      <p>{(body.querySelector('p') ?? body).textContent}</p>
-    </figure>
-  );
-}
