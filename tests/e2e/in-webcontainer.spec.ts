@@ -379,7 +379,7 @@ test('a manually chosen WebContainer without worker threads runs a step’s YAML
   await runBy(card, () => chooseRuntime(card, 'WebContainer'));
   await expectChoice(card, 'WebContainer');
   await expect(page.locator('.close-up-stage')).toContainText('redis');
-  await expect(card).not.toContainText('Comparing with');
+  await expect(card).toContainText('Your Pod runs redis');
   const inNode = await answerOf(card);
   await kubectl(page, 'get -f pod.yaml -o jsonpath={.spec.containers[0].image}');
   await expect(page.locator('#terminal')).toContainText('redis');

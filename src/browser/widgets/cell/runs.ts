@@ -140,6 +140,8 @@ export class Runs {
       // Each page decides for itself whether to run the text that its card opens with.
       if (wasOpening) this.#handledText = text.value;
       wasOpening = isOpening.value;
+      // After someone else's code, even the text from before it is new.
+      if (origin.value.waitsForRun) this.#handledText = undefined;
       const isNew = text.value !== this.#handledText;
       if (origin.value.waitsForRun) untracked(() => this.cancelRerun());
       else if (isNew && !isHidden.value) untracked(() => this.rerunAfterPause());
