@@ -1,6 +1,9 @@
 /** The pages of "Your first day". tests/explain/first-day has the other repairs and near misses. */
+
 import type { Locator, Page } from '@playwright/test';
+import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { faults } from '../../src/explain/first-day/faults.ts';
 import { FIRST_DAY_KEY, puzzlePath, puzzles } from '../../src/explain/first-day/puzzles.ts';
 import { bookTextAfter } from '../../src/explain/first-day/repairs.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
@@ -8,10 +11,12 @@ import { cell, codeOf, editorOf, outputOf } from './cell-card.ts';
 import { expect, findAxeViolations, firstVisit, overflow, smallest, test } from './fixtures.ts';
 import { kubectl, lastAnswer, terminalOf } from './terminal.ts';
 
-test.use({ ...firstVisit, viewport: { width: 1366, height: 768 } });
+test.use({ ...firstVisit, viewport: { width: 1280, height: 720 } });
 
 const cardOf = (page: Page): Locator => cell(page, FIRST_DAY_KEY);
 const verdictOf = (page: Page): Locator => page.locator('.verdict');
+const pictureOf = (page: Page): Locator => page.locator('.puzzle-picture');
+const stopsOf = (page: Page): Locator => pictureOf(page).locator('.clock-track > span');
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true }).first();
 
 /** Selects the text of the first line that has `old`, apart from its indentation, and types over it. */
@@ -75,7 +80,19 @@ const day: readonly (readonly [symptom: string, edits: [string, string, string][
   ],
 ];
 
-test('a reader repairs all seven faults by typing, and finds them in Your work', async ({ page }) => {
+const reasons = [
+  ['Wrong CA'],
+  ['In default'],
+  ['Rule 1'],
+  ['Selector', 'CPU'],
+  ['Volume'],
+  ['No login'],
+  ['Root', '/var/cache'],
+];
+
+test('a reader repairs all seven faults by typing, watches the replay, and finds them in Your work', async ({
+  page,
+}) => {
   test.slow();
   for (const [index, [symptom, edits, win]] of day.entries())
     await test.step(symptom, async () => {
@@ -83,16 +100,42 @@ test('a reader repairs all seven faults by typing, and finds them in Your work',
       await expect(verdictOf(page)).toContainText(new RegExp(`^Not solved yet.*${symptom}`));
       await expect(verdictOf(page)).toBeInViewport({ ratio: 1 });
       await expect(cardOf(page).getByRole('tab')).toHaveCount(index < 4 ? 3 : 4);
-      for (const edit of edits) await retype(page, ...edit);
+      await expect(terminalOf(page)).toContainText(symptom);
+      await expect(cardOf(page).locator('.code .line').nth(11)).toBeInViewport({ ratio: 1 });
+      for (const edit of edits) {
+        await retype(page, ...edit);
+        await cardOf(page).evaluate(({ cell }: CellElement) => cell.runs.settled());
+      }
       await expect(verdictOf(page)).toContainText(win);
-      for (const part of [page.locator('.goal'), verdictOf(page), page.locator('#run-map'), terminalOf(page)])
+      await expect(stopsOf(page)).toHaveText([...(reasons[index] ?? []), 'Your repair']);
+      await expect(pictureOf(page)).toContainText('This is your own run.');
+      for (const part of [page.locator('.goal'), verdictOf(page), pictureOf(page)])
         await expect(part).toBeInViewport();
       await expect(page.getByRole('link', { name: ': passed' })).toHaveCount(index + 1);
-      await expect(page.locator('#puzzle .main-button[rel="next"]')).toBeVisible();
+      await button(page, 'Back to the terminal').click();
+      for (const part of [page.locator('#run-map'), terminalOf(page)]) await expect(part).toBeVisible();
+      await expect(page.locator('#puzzle .main-button:visible')).toHaveText(index < 6 ? /^Next/ : /^Replay/);
     });
-  await expect(page.locator('.served-page')).toContainText('Welcome to nginx!');
+  await test.step('under reduced motion, the keyboard steps through the replay', async () => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.locator('#puzzle .main-button:visible').click();
+    const replay = page.getByRole('dialog');
+    await expect(replay.locator('.replay-time')).toHaveText('0 ms');
+    for (const { memory } of faults) {
+      await page.keyboard.press('Enter');
+      await expect(replay).toContainText(memory.replaceAll('`', ''));
+    }
+    await expect(replay.locator('.close-up-caption')).toContainText('as user 101');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await page.keyboard.press('Enter');
+    await expect(replay).toContainText(/Priya.*Welcome to nginx!/s);
+    await replay.getByRole('link', { name: 'See your day in one table' }).click();
+    await expect(page.getByRole('heading', { name: 'Your day in one table' })).toBeInViewport();
+    await expect(terminalOf(page)).toBeVisible();
+  });
   await test.step('only the reader’s lines are marked, although the book’s repairs differ', async () => {
     await page.reload();
+    await expect(pictureOf(page)).toContainText('This is the book’s run');
     await cardOf(page).getByRole('tab', { name: 'pod.yaml' }).click();
     await expect(cardOf(page).locator('.line.own', { hasText: 'pool: shared' })).toBeAttached();
     await expect(cardOf(page).locator('.line.own', { hasText: 'nodeSelector:' })).toHaveCount(0);
@@ -119,6 +162,13 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await expect.poll(() => codeOf(card)).toBe(before);
     await button(page, 'Apply the book’s earlier repairs').click();
     await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
+  });
+  await test.step('the first hint draws the stuck run', async () => {
+    await page.getByText('Hint 1 of 2').click();
+    await button(page, 'Show intranet in step 13’s picture').click();
+    await expect(pictureOf(page)).toContainText('No node is left for intranet.');
+    await button(page, 'Back to the terminal').click();
+    await expect(button(page, 'Show intranet in step 13’s picture')).toBeFocused();
   });
   await test.step('Reset keeps the earlier repairs, also after a reload', async () => {
     const start = await codeOf(card);
@@ -149,6 +199,9 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await plain.goto('first-day/image/', { waitUntil: 'load' });
     await expect(outputOf(cardOf(plain))).toContainText('ImagePullBackOff');
     await expect(plain.locator('#puzzle [rel="next"]')).toBeVisible();
+    await plain.goto('first-day/crash/', { waitUntil: 'load' });
+    await expect(plain.getByText('this is the run with the book’s repairs')).toBeVisible();
+    await expect(plain.locator('.close-up.still')).toHaveCount(puzzles.length);
     await context.close();
   });
 });
