@@ -4,6 +4,7 @@ import sitemap from '@astrojs/sitemap';
 import { defineConfig } from 'astro/config';
 import { sitePackage } from './scripts/site-package.ts';
 import { projectUrls } from './src/cli/project-urls.ts';
+import { fetchBeforeImport } from './src/generator/bundles/fetch-before-import.ts';
 import { buildTargets } from './src/generator/bundles/oldest-browsers.ts';
 import { sharedChunks } from './src/generator/bundles/page-scripts.ts';
 import { claimParagraphs } from './src/generator/content/mdx/claim-paragraphs.ts';
@@ -73,7 +74,7 @@ export default defineConfig({
   logger: { entrypoint: './src/generator/integrations/quiet-logger.ts' },
   devToolbar: { enabled: false },
   vite: {
-    plugins: [sharedChunks, noLazyStyles],
+    plugins: [sharedChunks, noLazyStyles, fetchBeforeImport],
     build: {
       // light-dark() came with Safari 17.5: for these, the style sheets get another way to say the same.
       cssTarget: buildTargets,

@@ -8,6 +8,7 @@ import { cp, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { build, type Plugin } from 'vite';
 import { packagesOf } from '../integrations/third-party-notices.ts';
+import { fetchBeforeImport } from './fetch-before-import.ts';
 import { buildTargets } from './oldest-browsers.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -66,7 +67,7 @@ async function bundle(): Promise<CacheManifest> {
     base: './',
     publicDir: false,
     logLevel: 'warn',
-    plugins: [collectModules()],
+    plugins: [collectModules(), fetchBeforeImport],
     worker: { format: 'es', plugins: () => [collectModules()] },
     build: {
       outDir: tempDir,
@@ -76,7 +77,8 @@ async function bundle(): Promise<CacheManifest> {
       chunkSizeWarningLimit: 10_000,
       rolldownOptions: {
         input: join(root, 'src/browser/widgets/editor/monaco-parts.ts'),
-        preserveEntrySignatures: 'strict',
+        // Keeps Vite's preload helper in the entry. The page fetches only that file before it imports it.
+        preserveEntrySignatures: 'allow-extension',
         checks: { bundlerTimings: false },
         output: {
           entryFileNames: 'editor/monaco.js',
@@ -93,6 +95,7 @@ async function bundle(): Promise<CacheManifest> {
   const inputFiles = [
     ...[...packagesOf(paths), ...bundlers].map((folder) => `${folder}/package.json`),
     'src/generator/bundles/build-monaco.ts',
+    'src/generator/bundles/fetch-before-import.ts',
     'src/generator/bundles/oldest-browsers.ts',
     ...paths.filter((path) => !isPackaged(path)),
   ];

@@ -5,6 +5,7 @@
  */
 
 import { storedItem } from '../../base/dom/browser-storage.ts';
+import { importUnhashed } from '../../base/loading/fetch-first.ts';
 import type { DiffModule, EditorModule } from './editor.ts';
 
 export type EditorKind = 'monaco' | 'codemirror';
@@ -40,21 +41,8 @@ export const loadEditor = async (kind = editorKind()): Promise<EditorModule> =>
 export const loadDiff = async (kind = editorKind()): Promise<DiffModule> =>
   kind === 'monaco' ? (await importMonacoBundle()).loadDiff() : import('./codemirror-diff.ts');
 
-declare global {
-  interface Document {
-    monacoRefreshed?: Promise<unknown>;
-  }
-}
-
 /** Imports Monaco's separate bundle, which src/generator/bundles/build-monaco.ts builds. */
-async function importMonacoBundle(): Promise<typeof import('./monaco-parts.ts')> {
+function importMonacoBundle(): Promise<typeof import('./monaco-parts.ts')> {
   const address = import.meta.env.DEV ? './monaco-parts.ts' : '../editor/monaco.js';
-  const { href } = new URL(address, import.meta.url);
-  // Revalidate the HTTP cache first. The file name has no hash, so a stale copy could refer to deleted
-  // chunks. Errors are left to the import.
-  document.monacoRefreshed ??= fetch(href, { cache: 'no-cache' })
-    .then((answer) => answer.text())
-    .catch(() => undefined);
-  await document.monacoRefreshed;
-  return import(/* @vite-ignore */ href);
+  return importUnhashed(new URL(address, import.meta.url).href);
 }

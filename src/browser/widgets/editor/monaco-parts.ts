@@ -8,14 +8,13 @@ import type { DiffModule, EditorModule } from './editor.ts';
 const TYPES = import.meta.env.DEV ? '/editor/engine-types.json' : '../editor/engine-types.json';
 
 let editor: Promise<EditorModule> | undefined;
-let failedImport: Promise<never> | undefined;
 
 /**
  * Loads Monaco and the engine's types. The promise is cached, so that the preload on hover and the click
  * share one download.
  */
 export function loadEditor(): Promise<EditorModule> {
-  editor ??= Promise.all([unlessFailed(importEditor), fetchEngineTypes()]).then(
+  editor ??= Promise.all([importEditor(), fetchEngineTypes()]).then(
     ([module, types]) => {
       module.addEngineTypes(types);
       return module;
@@ -28,14 +27,7 @@ export function loadEditor(): Promise<EditorModule> {
   return editor;
 }
 
-export const loadDiff = (): Promise<DiffModule> => unlessFailed(() => import('./monaco-diff.ts'));
-
-/**
- * Runs an import, unless an earlier one failed. Vite only tries a style sheet once, so a retry would succeed
- * without its styles.
- */
-const unlessFailed = <Part>(load: () => Promise<Part>): Promise<Part> =>
-  failedImport ?? load().catch((error) => (failedImport = Promise.reject(error)));
+export const loadDiff = (): Promise<DiffModule> => import('./monaco-diff.ts');
 
 const fetchEngineTypes = (): Promise<Files> => fetchJson(new URL(TYPES, import.meta.url));
 

@@ -1,5 +1,6 @@
 /** Searches the Pagefind index that the build made. Each search only downloads the parts that it needs. */
 
+import { importUnhashed } from '../../base/loading/fetch-first.ts';
 import { excerptOf } from './excerpt.ts';
 import { isSignificantWord, kinds, normalizedName, type SearchResultKind, unescapeHtml } from './ranking.ts';
 
@@ -19,6 +20,9 @@ export interface Pagefind {
     words: string | null,
     options: { filters: Filters },
   ): Promise<{ results: { data(): Promise<Result> }[] }>;
+}
+interface PagefindModule {
+  createInstance(options: { noWorker: boolean }): Pagefind;
 }
 type Filters = { name: string } | { kind: SearchResultKind | { none: SearchResultKind[] } };
 interface Result {
@@ -56,7 +60,7 @@ export class SearchIndex {
 
   /** Searches the open index, and closes it if that fails. */
   async #search(question: string): Promise<SearchResult[]> {
-    const loading = (this.#loading ??= load());
+    const loading = (this.#loading ??= openIndex());
     try {
       return await searchIndex(await loading, question);
     } catch (error) {
@@ -141,5 +145,5 @@ function resembles({ content, meta }: Result, words: readonly string[]): boolean
 }
 
 /** Opens the index. A book that's opened from a file can't start workers, so its search page runs Pagefind itself. */
-const load = async (): Promise<Pagefind> =>
-  (await import(/* @vite-ignore */ address)).createInstance({ noWorker: location.protocol === 'file:' });
+const openIndex = async (): Promise<Pagefind> =>
+  (await importUnhashed<PagefindModule>(address)).createInstance({ noWorker: location.protocol === 'file:' });
