@@ -5,15 +5,22 @@ interface Banner {
   hide(): void;
 }
 
-/** @param action the label and the handler of the banner's main button */
-export function createBanner(action?: readonly [label: string, press: () => void]): Banner {
+/**
+ * @param action the label and the handler of the banner's main button
+ * @param kind `reload` offers a reload, so it's no alert, and it's hidden while an edit is unsaved
+ */
+export function createBanner(action?: readonly [label: string, press: () => void], kind?: 'reload'): Banner {
   let banner: HTMLElement | undefined;
   const hide = (): void => banner?.remove();
   return {
     hide,
     show(message) {
       if (!banner) {
-        banner = Object.assign(document.createElement('div'), { className: 'page-banner', role: 'alert' });
+        banner = Object.assign(document.createElement('div'), { className: 'page-banner' });
+        Object.assign(
+          banner,
+          kind ? { className: 'page-banner if-saved', ariaLive: 'polite' } : { role: 'alert' },
+        );
         banner.append(
           document.createElement('span'),
           action ? createButton(...action, 'main-button') : '',
@@ -21,15 +28,22 @@ export function createBanner(action?: readonly [label: string, press: () => void
         );
       }
       banner.firstElementChild?.replaceChildren(message);
-      if (!banner.isConnected) findStack().append(banner);
+      const stack = placeStack();
+      if (!banner.isConnected) stack.append(banner);
     },
   };
 }
 
-function findStack(): Element {
-  const stack = document.querySelector('.page-banners') ?? document.createElement('div');
-  stack.className = 'page-banners';
-  if (!stack.isConnected) document.body.prepend(stack);
+let stack: HTMLElement | undefined;
+
+/** Puts the banners' container into the open modal dialog, if there is one, because the page behind it is inert. */
+function placeStack(): HTMLElement {
+  stack ??= Object.assign(document.createElement('div'), { className: 'page-banners' });
+  const dialog = document.querySelector('dialog:modal');
+  if (stack.parentElement === (dialog ?? document.body)) return stack;
+  if (dialog) dialog.append(stack);
+  else document.body.prepend(stack);
+  dialog?.addEventListener('close', placeStack, { once: true });
   return stack;
 }
 

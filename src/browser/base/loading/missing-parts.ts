@@ -8,7 +8,7 @@ export function showMissingParts(names: readonly string[]): void {
   const advice =
     location.protocol === 'file:'
       ? 'That needs a server. Run node serve.mjs in the workshop pack.'
-      : 'The page will try again when you’re back online.';
+      : 'Check your connection. The page keeps trying.';
   const list = new Intl.ListFormat('en', { type: 'disjunction' }).format(new Set(names));
   banner.show(`Couldn’t load ${list}. ${advice}`);
 }
