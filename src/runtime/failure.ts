@@ -18,7 +18,7 @@ export function failureMessage(failure: SandboxFailure): string {
   switch (failure.reason) {
     case 'download':
       return failure.status
-        ? `Couldn’t load a part of this page: the server answered with ${failure.status}. Reload the page and try again.`
+        ? `Couldn’t load a part of this page: the server answered with ${failure.status}. Try again later.`
         : 'Couldn’t load a part of this page. Check your connection and try again.';
     case 'policy':
       return `Programs can't run here. The server sends a Content-Security-Policy, and its \`${failure.directive}\` blocks them. Remove that header: each page has its own policy.`;

@@ -16,7 +16,7 @@ export interface BootFacts {
 }
 
 const outOfMemoryMessage =
-  'The browser ran out of memory. Close other tabs and reload this page, or open it on a computer with more memory.';
+  'The browser ran out of memory. Close other tabs, or use a computer with more memory. To try again, reload the page.';
 
 export const fromFileMessage =
   'You opened the book from a file, and WebContainers need a web server and an internet connection.';
@@ -38,8 +38,8 @@ export function describeLikelyCause({
     return 'iPhones and iPads often don’t have enough memory for it. Close other tabs, or open this page on a computer.';
   const blocked =
     browser === 'Brave'
-      ? 'Brave’s Shields may be blocking it. Click the Shields icon in the address bar, allow third-party cookies, then reload the page.'
-      : `Your browser${connected ? '' : ' or your network'} may be blocking StackBlitz. Allow third-party cookies for this page, then reload it.`;
+      ? 'Brave’s Shields may be blocking it. Click the Shields icon in the address bar, and allow third-party cookies. Then reload the page.'
+      : `Your browser${connected ? '' : ' or your network'} may be blocking StackBlitz. Allow third-party cookies for this page. Then reload the page.`;
   const keyIsFine = connected || (isLocal(origin) && !hasKey);
   return keyIsFine ? blocked : `${blocked} ${keyAdvice(origin, hasKey)}`;
 }

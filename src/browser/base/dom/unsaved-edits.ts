@@ -13,6 +13,13 @@ export const unsavedEditEvents: EventTarget = new EventTarget();
 /** Whether leaving the page could lose an edit, because neither storage nor a downloaded file has it. */
 export const hasUnsavedEdits = (): boolean => unsavedCount > 0;
 
+/** Whether storage has every edit, so that the page may advise a reload. In markup, use the class `if-saved`. */
+export const isReloadSafe = (): boolean => refused.size === 0;
+
+export function reloadIfSafe(): void {
+  if (isReloadSafe()) location.reload();
+}
+
 function setUnsavedCount(count: number, hasRecovered = false): void {
   const before = hasUnsavedEdits();
   unsavedCount = count;

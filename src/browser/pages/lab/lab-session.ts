@@ -4,6 +4,7 @@ import { computed, type Signal, signal } from '@preact/signals';
 import { createAssetLoader } from '../../../runtime/assets.ts';
 import type { ClusterServer } from '../../../runtime/webcontainer/cluster-server.ts';
 import type { ContainerState } from '../../../runtime/webcontainer/page-container.ts';
+import { reloadIfSafe } from '../../base/dom/unsaved-edits.ts';
 import { load } from '../../base/loading/load.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import { CONFLICT_MESSAGE, Draft } from '../../state/saved-work/draft.ts';
@@ -89,7 +90,7 @@ export class LabSession {
   async changeIsolation(change: () => Promise<void>): Promise<void> {
     try {
       await change();
-      location.reload();
+      reloadIfSafe();
     } catch (error) {
       this.status.value = `Couldn’t add or remove the service worker: ${messageOf(error)}`;
     }
@@ -98,12 +99,12 @@ export class LabSession {
   async start(): Promise<void> {
     this.phase.value = 'starting';
     this.#containerAbort = new AbortController();
+    const draftsOpened = this.#openDrafts();
     try {
-      const [{ Lab }, { followContainer, needsReload }] = await Promise.all([
-        import('./container.ts'),
-        importPageContainer(),
-        this.#openDrafts(),
-      ]);
+      const [{ Lab }, { followContainer, needsReload }] = await load('the Lab', () =>
+        Promise.all([import('./container.ts'), importPageContainer()]),
+      );
+      await draftsOpened;
       followContainer((state) => {
         this.needsReload.value = needsReload();
         this.#handleContainerState(state);

@@ -2,6 +2,8 @@
 
 import { render, type VNode } from 'preact';
 import { whileOpening } from '../../base/dom/opening.ts';
+import { SafeAdvice } from '../../base/dom/reload-advice.tsx';
+import { reloadIfSafe } from '../../base/dom/unsaved-edits.ts';
 import { isolateByWorker, stopIsolating } from '../../widgets/offline/isolation.ts';
 import { Programs, Shell } from './lab-panels.tsx';
 import { LabSession } from './lab-session.ts';
@@ -31,19 +33,23 @@ function LabView({
       <section class="stage" aria-label="Shell">
         <div class="top">
           <p data-part="status" aria-live="polite" aria-atomic="true">
-            {session.status}
+            <SafeAdvice of={session.status.value} />
           </p>
           {isClosed && isolation?.kind === 'isolated' && isolation.byWorker && (
-            <button type="button" class="plain-button" onClick={() => session.changeIsolation(stopIsolating)}>
+            <button
+              type="button"
+              class="plain-button if-saved"
+              onClick={() => session.changeIsolation(stopIsolating)}
+            >
               Remove the service worker
             </button>
           )}
           {isClosed && isolation?.kind === 'isolated' && (
             <button
               type="button"
-              class="main-button"
+              class={`main-button ${needsReload ? 'if-saved' : ''}`}
               disabled={phase !== 'closed' && phase !== 'failed' && !needsReload}
-              onClick={() => (needsReload ? location.reload() : session.start())}
+              onClick={() => (needsReload ? reloadIfSafe() : session.start())}
             >
               {needsReload ? 'Reload' : 'Start the Lab'}
             </button>
@@ -51,7 +57,7 @@ function LabView({
           {isolation?.kind === 'possible' && (
             <button
               type="button"
-              class="main-button"
+              class="main-button if-saved"
               onClick={() => session.changeIsolation(isolateByWorker)}
             >
               Add the headers with a service worker

@@ -1,6 +1,7 @@
 /** Messages at the top of a program's card, such as where its text came from. Each stays until it's closed. */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
+import { SafeAdvice } from '../../base/dom/reload-advice.tsx';
 
 /** The status message next to the Run button. */
 export interface CardStatus {
@@ -20,7 +21,7 @@ export interface Notice {
   readonly message: string;
   readonly tone: 'plain' | 'warning';
   /** The notice's buttons. Pressing one closes the notice, unless the button sets `stays`. */
-  readonly actions?: readonly (CardAction & { readonly stays?: boolean })[];
+  readonly actions?: readonly (CardAction & { readonly stays?: boolean; readonly class?: string })[];
 }
 
 export class Notices {
@@ -73,13 +74,17 @@ export function NoticeView({
 }): VNode | null {
   const notice = notices.byName.value[name];
   if (!notice) return null;
+  const actions: Notice['actions'] = [...(notice.actions ?? []), { label: 'Close', press() {} }];
   return (
     <div class={`notice ${notice.tone}`} data-notice={name}>
-      <p>{notice.message}</p>
-      {[...(notice.actions ?? []), { label: 'Close', stays: false, press() {} }].map((action) => (
+      <p>
+        <SafeAdvice of={notice.message} />
+      </p>
+      {actions.map((action) => (
         <button
           key={action.label}
           type="button"
+          class={action.class}
           onClick={() => {
             if (!action.stays) notices.show(name, undefined);
             action.press();

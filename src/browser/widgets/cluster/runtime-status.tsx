@@ -3,6 +3,8 @@
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { useAnnouncement } from '../../base/dom/announce.ts';
+import { SafeAdvice, withSafeAdvice } from '../../base/dom/reload-advice.tsx';
+import { reloadIfSafe } from '../../base/dom/unsaved-edits.ts';
 import { load } from '../../base/loading/load.ts';
 import { usesWebContainers } from '../../state/run/chosen-runtime.ts';
 import type { Cell } from '../cell/cell.ts';
@@ -23,7 +25,7 @@ export function RuntimeStatus({ cell, run }: Props): VNode | null {
   const isShown = isAutomatic || runtimes.kind.value === 'webcontainer';
   const failure = needsConsent(cell) ? undefined : runtimes.failure.value;
   const [retries, setRetries] = useState(0);
-  const outcome = failure ?? (readyContainerFor(cell) && READY);
+  const outcome = failure ? withSafeAdvice(failure) : readyContainerFor(cell) && READY;
   // A failure is an earlier page's until this page has tried a container. If a failure has switched the page to
   // the sandbox, the card's own notice says so.
   const isNews = runtimes.node !== undefined && runtimes.kind.value !== 'sandbox';
@@ -36,15 +38,19 @@ export function RuntimeStatus({ cell, run }: Props): VNode | null {
     line.current?.focus({ preventScroll: true });
     cell.notices.show('runtime', undefined);
     const automatic = await load('Node.js', () => import('../cell/node/automatic.ts'));
-    await automatic?.retryContainer(runtimes);
+    await automatic.retryContainer(runtimes);
     setRetries(retries + 1);
   };
   return (
     <p ref={line} class="runtime-status" tabIndex={-1}>
       {ranIn && `Ran in ${ranIn === 'sandbox' ? 'a Web Worker' : 'a WebContainer'}. `}
-      {failure ?? (ranIn !== 'webcontainer' && describeContainer(cell))}{' '}
+      {failure ? <SafeAdvice of={failure} /> : ranIn !== 'webcontainer' && describeContainer(cell)}{' '}
       {failure && (
-        <button type="button" onClick={needsReload ? () => location.reload() : retry}>
+        <button
+          type="button"
+          class={needsReload ? 'if-saved' : undefined}
+          onClick={needsReload ? reloadIfSafe : retry}
+        >
           {needsReload ? 'Reload' : 'Try again'}
         </button>
       )}

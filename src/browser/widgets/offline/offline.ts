@@ -5,6 +5,7 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { fetchJson } from '../../base/dom/fetch-json.ts';
+import { reloadIfSafe } from '../../base/dom/unsaved-edits.ts';
 import { requestPersistentStorage } from '../../state/saved-work/persistence.ts';
 import { isPublicHost } from './public-host.ts';
 
@@ -140,10 +141,10 @@ function keepSaving({ installing, waiting, active }: ServiceWorkerRegistration):
   else if (!waiting) active?.postMessage('save');
 }
 
-/** Reloads the page with the new version, unless the book is open in another tab. */
+/** Reloads the page with the new version, unless the book is open in another tab, or an edit is unsaved. */
 export async function openNewEdition(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration(SERVICE_WORKER);
-  navigator.serviceWorker.addEventListener('controllerchange', () => location.reload(), { once: true });
+  navigator.serviceWorker.addEventListener('controllerchange', reloadIfSafe, { once: true });
   registration?.waiting?.postMessage('open the new edition');
 }
 

@@ -349,8 +349,13 @@ async function skipWaitingWithRetry() {
 async function activate() {
   await deleteStaleEntries();
   await self.clients.claim();
+  if (outdated.length === 0) return;
+  // A page holds this lock while it has an unsaved edit (widgets/save-warning).
+  const { held } = await navigator.locks.query();
+  const isUnsaved = ({ id }) =>
+    held.some(({ name, clientId }) => name === 'one-pod.unsaved' && clientId === id);
   // Don't await the reloads. A page only loads once this worker is active, so that would deadlock.
-  for (const page of outdated) reload(page).catch(() => {});
+  for (const page of outdated) if (!isUnsaved(page)) reload(page).catch(() => {});
 }
 
 /**

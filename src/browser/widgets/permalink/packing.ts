@@ -79,10 +79,11 @@ function splitLink(format: LinkFormat, link: string): [packing: string, letters:
   const [packed = '', prefix, version, packing = '', letters = ''] =
     /^(\D*)([1-9]\d*)\.(\w*)\.?([\w-]*)/.exec(unwrapLines(link)) ?? [];
   if (prefix !== format.prefix) throw new LinkError(BROKEN_LINK_MESSAGE);
-  if (Number(version) > format.version)
-    throw new LinkError(
-      'A newer version of the book made this link. Reload the page, or open the link there.',
-    );
+  if (Number(version) > format.version) {
+    // components/frame/ReleaseCheck.astro offers a reload if this site has the newer version.
+    globalThis.dispatchEvent?.(new Event('check-release'));
+    throw new LinkError('A newer version of the book made this link. Open the link there.');
+  }
   if (packed.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. This book didn’t make it.');
   return [packing, letters];
 }

@@ -4,6 +4,7 @@
  * rely on the page's scripts or style sheets.
  */
 const BANNER_ID = 'book-updated';
+const LATER_MS = 60_000;
 const BANNER_STYLE = `position: fixed; inset: 0.5rem 0.5rem auto; z-index: 100; display: flex; gap: 0.5rem;
   align-items: center; inline-size: fit-content; margin: 0 auto; padding: 0.5rem 0.75rem; border-radius: 0.375rem;
   border: 1px solid var(--rule-strong, GrayText); background: var(--paper-raised, Canvas);
@@ -65,11 +66,20 @@ function offerReload(): void {
   const banner = Object.assign(document.createElement('p'), { id: BANNER_ID });
   banner.setAttribute('role', 'alert');
   banner.style.cssText = BANNER_STYLE;
-  banner.append(
-    'The book was updated. Reload the page to continue.',
-    createButton('Reload', () => void reload()),
-    createButton('Later', () => banner.remove()),
-  );
+  const advice = Object.assign(document.createElement('span'), {
+    textContent: 'Reload the page to continue.',
+  });
+  const button = createButton('Reload', () => void reload());
+  // The page's style sheet hides this class while an edit is unsaved.
+  advice.className = button.className = 'if-saved';
+  const message = document.createElement('span');
+  message.append('The book was updated. ', advice);
+  const postpone = (): void => {
+    // A part that's missing asks for a check on each of its tries, which would bring a removed banner back at once.
+    banner.style.display = 'none';
+    setTimeout(() => banner.remove(), LATER_MS);
+  };
+  banner.append(message, button, createButton('Later', postpone));
   document.body.prepend(banner);
 }
 

@@ -52,6 +52,8 @@ export class WorkerHost {
   readonly asked: string[] = [];
   /** The addresses of the other tabs of the same origin. */
   otherTabs: string[] = [];
+  /** The Web Locks that tabs hold. Another tab's ID is its address. */
+  locks: { name: string; clientId: string }[] = [];
   isRegistered = true;
   hasSkippedWaiting = false;
   /** The URLs that the worker has navigated tabs to. */
@@ -159,6 +161,7 @@ export class WorkerHost {
     return {
       self,
       caches: { ...cache, open: async () => cache, delete: async () => saved.clear() },
+      navigator: { locks: { query: async () => ({ held: this.locks }) } },
       fetch: this.#fetch.bind(this),
       Date: { now: () => this.now },
       // Skip the delay between retries.

@@ -296,6 +296,14 @@ test('a class server’s edition replaces the saved book immediately, and reload
   expect(await titleAt(browser, '')).toBe('Newer');
 });
 
+test('a class server’s edition doesn’t reload a tab that has an unsaved edit', async () => {
+  await browser.install(book);
+  browser.otherTabs = ['https://example.org/book/?step=1'];
+  browser.locks = [{ name: 'one-pod.unsaved', clientId: 'this tab' }];
+  await browser.install(await fromClass(await built({ 'index.html': htmlPage('Newer') })));
+  expect(browser.navigated).toEqual(browser.otherTabs);
+});
+
 test('a reload shows the class’s edition even if the browser keeps the older worker active', async () => {
   await browser.install(book);
   await browser.install(await fromClass(await built({ 'index.html': htmlPage('Newer') })), {

@@ -21,7 +21,8 @@ import {
   restartContainer,
 } from '../../../../runtime/webcontainer/page-container.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
-import { load } from '../../../base/loading/load.ts';
+import { reloadIfSafe } from '../../../base/dom/unsaved-edits.ts';
+import { loadForAction } from '../../../base/loading/load.ts';
 import { rememberFailure } from '../../../state/run/container-failure.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
@@ -236,7 +237,7 @@ function notifyIfLate(cell: Cell, runSignal: AbortSignal, runAgain: () => void):
 function notifyIfBroken(cell: Cell, runSignal: AbortSignal): void {
   const restart = (): void =>
     void restartContainer().catch(({ message }: Error) => {
-      const actions = needsReload() ? [{ label: 'Reload', press: () => location.reload() }] : [];
+      const actions = needsReload() ? [{ label: 'Reload', class: 'if-saved', press: reloadIfSafe }] : [];
       cell.notices.show('broken', { message, tone: 'warning', actions });
     });
   followContainer((state) => {
@@ -249,8 +250,8 @@ function notifyIfBroken(cell: Cell, runSignal: AbortSignal): void {
 
 export function offerShell(cell: Cell): void {
   const open = async (): Promise<void> => {
-    const module = await load('the terminal', () => import('./node-shell.tsx'));
-    if (needsConsent(cell) || cell.origin.peek().waitsForRun) return;
+    const module = await loadForAction('the terminal', () => import('./node-shell.tsx'));
+    if (!module || needsConsent(cell) || cell.origin.peek().waitsForRun) return;
     const { runtimes } = cell.store;
     runtimes.shell?.abort();
     const { signal } = (runtimes.shell = new AbortController());

@@ -8,6 +8,8 @@ import { needsNode, outsideImports } from '../../../../runtime/needs-node.ts';
 import { simulatedModule } from '../../../../runtime/sandbox/node/module-names.ts';
 import { untriedNote } from '../../../../runtime/webcontainer/untried-note.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
+import { SafeAdvice } from '../../../base/dom/reload-advice.tsx';
+import { reloadIfSafe } from '../../../base/dom/unsaved-edits.ts';
 import { type RuntimeChoice, shouldTryWebContainer } from '../../../state/run/chosen-runtime.ts';
 import { checkIsolation, type Isolation, isolateByWorker, stopIsolating } from '../../offline/isolation.ts';
 import type { Cell } from '../cell.ts';
@@ -77,9 +79,11 @@ export function RuntimeChoices({ cell, button, close }: RuntimeChoicesProps): VN
         offersWebContainer && crossOriginIsolated,
       )}
       <p>
-        {imported
-          ? `This program imports ${imported}, so it needs Node.js.`
-          : `${describeNextRun(cell)} Your choice applies to all programs.`}
+        {imported ? (
+          `This program imports ${imported}, so it needs Node.js.`
+        ) : (
+          <SafeAdvice of={`${describeNextRun(cell)} Your choice applies to all programs.`} />
+        )}
       </p>
       {offersWebContainer ? (
         isolated && <IsolationControls isolated={isolated} isForAll={!imported} />
@@ -142,7 +146,7 @@ function IsolationControls({
     try {
       await act();
       if (kind) rememberRuntime(kind);
-      location.reload();
+      reloadIfSafe();
     } catch (error) {
       setFailure(
         `Couldn’t add or remove the service worker: ${error instanceof Error ? error.message : error}`,
@@ -157,17 +161,19 @@ function IsolationControls({
         <>
           <p>
             WebContainers need two headers that this server doesn’t send. A service worker can add them in
-            your browser, and you can remove it here. The page reloads, and keeps your changes.
+            your browser, and you can remove it here.{' '}
+            <span class="if-saved">The page reloads, and keeps your changes.</span>
           </p>
           <button
             type="button"
+            class="if-saved"
             onClick={() => change(isolateByWorker, isForAll ? 'webcontainer' : undefined)}
           >
             Add the headers with a service worker
           </button>
         </>
       ) : (
-        <button type="button" onClick={() => change(stopIsolating, 'sandbox')}>
+        <button type="button" class="if-saved" onClick={() => change(stopIsolating, 'sandbox')}>
           Remove the service worker
         </button>
       )}
