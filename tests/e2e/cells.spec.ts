@@ -1,7 +1,7 @@
 /** Tests the output and errors that a card shows after a run. runtime-contract.ts covers more errors. */
 import { cell, outputOf, pageOf, retype, revealCard, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
-import { expect, firstVisit, layoutShift, setRunLimit, test } from './fixtures.ts';
+import { expect, firstVisit, layoutShift, missingPartsOf, setRunLimit, test } from './fixtures.ts';
 import { answerOf, goToEvent, mapButton, openMap, quietNodes, resultOf, scorePage } from './run-column.ts';
 import { kubectl } from './terminal.ts';
 
@@ -118,7 +118,7 @@ test('an endless loop is stopped, and the reader can allow more time', async ({ 
   });
 });
 
-test('a card shows an error if the script that renders its output fails to load', async ({
+test('the page says so if the script that renders a card’s output fails to load', async ({
   page,
   consoleErrors,
 }) => {
@@ -127,12 +127,12 @@ test('a card shows an error if the script that renders its output fails to load'
   const card = cell(page, 'gate/add-team.ts');
   await revealCard(card);
   await card.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(card).toContainText("Couldn't load the output.");
+  await expect(missingPartsOf(page)).toContainText('the output');
 
   await test.step('the output appears by itself once the network is back', async () => {
     await page.unrouteAll();
     await expect(outputOf(card)).toContainText('team');
-    await expect(card).not.toContainText("Couldn't load");
+    await expect(missingPartsOf(page)).toHaveCount(0);
   });
 
   await test.step('so do the picture, the terminal and the run, after a visit without their code', async () => {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { cell, codeOf, outputOf, pasteProgram, run } from './cell-card.ts';
 import { setControl } from './close-up-controls.ts';
-import { expect, firstVisit, test, waitForPrefetches, whenReady } from './fixtures.ts';
+import { expect, firstVisit, missingPartsOf, test, waitForPrefetches, whenReady } from './fixtures.ts';
 import { closeAfterPage } from './runtime-menu.ts';
 import {
   EMBED,
@@ -98,7 +98,14 @@ test('an open step keeps running programs, and offers a reload once it needs a s
 
   await page.getByRole('button', { name: 'Picture menu' }).click();
   await page.getByRole('button', { name: 'Embed' }).click();
-  await expect(page.getByText('Couldn’t load “Embed”')).toBeVisible();
+  await expect(missingPartsOf(page)).toContainText('the code to embed');
+
+  await test.step('the offer is withheld while an edit is unsaved', async () => {
+    await page.evaluate(() => document.documentElement.toggleAttribute('data-unsaved'));
+    await expect(offer(page)).toBeVisible();
+    await expect(page.getByText(/\breload\b/i).filter({ visible: true })).toHaveCount(0);
+    await page.evaluate(() => document.documentElement.toggleAttribute('data-unsaved'));
+  });
   await expectWorkAfterReload(page);
 });
 
@@ -163,10 +170,10 @@ test('an open search finds a word in the new index, and reports a chunk that’s
 
   host.missing = /\.pf_index$/;
   await field.fill('kubelet');
-  await expect(status).toContainText('Couldn’t load the search');
+  await expect(missingPartsOf(page)).toContainText('the search');
   host.missing = undefined;
-  await field.fill('etcd');
   await expect(status).toHaveText(/^\d+ results$/);
+  await expect(missingPartsOf(page)).toHaveCount(0);
 
   host.deploy();
   await field.fill('kube-proxy');

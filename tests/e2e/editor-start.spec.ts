@@ -13,7 +13,7 @@ import { useBrowser } from './browsers/use-browser.ts';
 import { codeOf, editorOf, openEditor } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { holdBackCompiler } from './editors.ts';
-import { expect, firstVisit, holdBack, test } from './fixtures.ts';
+import { expect, firstVisit, holdBack, missingPartsOf, test } from './fixtures.ts';
 
 test.use(firstVisit);
 
@@ -94,9 +94,6 @@ async function expectListingAcceptsKey(card: Locator, key: string): Promise<void
   await expect(editorOf(card)).not.toBeAttached();
 }
 
-const expectNotice = (card: Locator): Promise<void> =>
-  expect(card.locator('[data-notice="load"]')).toContainText("Couldn't load the editor.");
-
 test('Monaco retries a failed download of the engine’s types, and waits for its style sheets', async ({
   page,
   consoleErrors,
@@ -107,30 +104,32 @@ test('Monaco retries a failed download of the engine’s types, and waits for it
   await page.route(TYPES, (route) => route.abort());
   const card = await open(page);
   await lineOf(card).click();
-  await expectNotice(card);
-  await page.unroute(TYPES);
-  await Promise.all([page.waitForResponse(TYPES), lineOf(card).click()]);
+  await expect(missingPartsOf(page)).toContainText('the editor');
+  await Promise.all([page.waitForResponse(TYPES), page.unroute(TYPES)]);
   consoleErrors.length = 0;
   await expectListingAcceptsKey(card, '1');
   release();
   await expect(editorOf(card)).toContainText("'none';1");
 });
 
-test('if a preloaded style sheet fails, the card shows a notice instead of opening Monaco', async ({
+test('if a preloaded style sheet fails, Monaco only opens once that has loaded', async ({
   page,
   consoleErrors,
 }) => {
   await chooseEditor(page, 'monaco');
+  await holdBackCompiler(page);
   await page.route(STYLES, (route) => route.abort());
   const card = await open(page);
-  const preload = await page.evaluateHandle(() => ({
-    failed: new Promise<void>((resolve) => addEventListener('vite:preloadError', () => resolve())),
-  }));
-  await lineOf(card).hover();
-  await preload.evaluate(({ failed }) => failed);
+  await Promise.all([
+    page.waitForEvent('requestfailed', (request) => STYLES.test(request.url())),
+    lineOf(card).hover(),
+  ]);
   await lineOf(card).click();
-  await expectNotice(card);
+  await expect(missingPartsOf(page)).toContainText('the editor');
   await expectListingAcceptsKey(card, '1');
+  await page.unroute(STYLES);
+  await expect(editorOf(card)).toContainText("'none';1");
+  await expect(editorOf(card)).toHaveCSS('position', 'relative');
   consoleErrors.length = 0;
 });
 
@@ -157,9 +156,9 @@ test('if the editor throws, the static listing stays editable, and another click
   for (const [index, [when, repair]] of faults.entries())
     await test.step(`the editor throws when ${when}`, async () => {
       await lineOf(card).click();
-      await expectNotice(card);
+      await expect(card.locator('[data-notice="editor"]')).toContainText('Couldn’t start the editor.');
       await expectListingAcceptsKey(card, String(index));
-      await card.locator('[data-notice="load"]').getByRole('button', { name: 'Close' }).click();
+      await card.locator('[data-notice="editor"]').getByRole('button', { name: 'Close' }).click();
       await repair.evaluate((call) => call());
     });
   await openEditor(card);

@@ -213,6 +213,10 @@ export const removeRepetitiveContent = (page: Page) =>
     .locator('pre .line:nth-child(n + 6), article:nth-of-type(n + 12), li:nth-child(n + 3):has(> .evidence)')
     .evaluateAll((alike) => alike.map((element) => element.remove()));
 
+/** The loader's banner, which names the parts that the page couldn't load. */
+export const missingPartsOf = (page: Page): Locator =>
+  page.getByRole('alert').filter({ hasText: 'Couldn’t load' });
+
 /** How far the page can be scrolled sideways, in pixels. */
 export const overflow = (page: Page) =>
   page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);

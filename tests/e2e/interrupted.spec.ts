@@ -3,7 +3,7 @@
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
 import { cell, outputOf, revealCard, rewrite, run, runBy, statusOf } from './cell-card.ts';
-import { asReader, expect, firstVisit, test, waitForPrefetches } from './fixtures.ts';
+import { asReader, expect, firstVisit, missingPartsOf, test, waitForPrefetches } from './fixtures.ts';
 import { quietNodes, scorePage } from './run-column.ts';
 import { kubectl, lastAnswer, lineOf } from './terminal.ts';
 
@@ -125,7 +125,7 @@ test.describe('as a reader', () => {
       const exercise = cell(page, 'handoff/gather.ts');
       await revealCard(exercise);
       await exercise.locator('.card .code textarea').press('Enter');
-      await expect(exercise.locator('[data-notice="load"]')).toContainText("Couldn't load the editor.");
+      await expect(missingPartsOf(page)).toContainText('the editor');
       await runByKey(exercise);
       await expect(statusOf(exercise)).toHaveText('Not solved yet');
       expect(consoleErrors.splice(0).filter((error) => !error.startsWith('Failed to load resource'))).toEqual(

@@ -1,7 +1,7 @@
 /** Tests the search dialog, the search page, and the tooltips of glossary terms. */
 
 import { openEditor } from './cell-card.ts';
-import { expect, firstVisit, holdBack, overflow, phone, test } from './fixtures.ts';
+import { expect, firstVisit, holdBack, missingPartsOf, overflow, phone, test } from './fixtures.ts';
 
 test('the / key opens the search dialog, which finds a step by its name and opens it', async ({ page }) => {
   await page.goto('1-client/');
@@ -33,7 +33,7 @@ test('the / key opens the search dialog, which finds a step by its name and open
 test.describe(() => {
   test.use(firstVisit);
 
-  test('the search waits for a slow worker, and can be tried again if the worker fails to load', async ({
+  test('the search waits for a slow worker, and tries again if the worker fails to load', async ({
     page,
     consoleErrors,
   }) => {
@@ -43,17 +43,17 @@ test.describe(() => {
     await page.keyboard.press('/');
     const dialog = page.getByRole('dialog', { name: 'Search' });
     await dialog.getByRole('searchbox').fill('Score');
-    await expect(dialog).toContainText('Couldn’t load the search');
+    await expect(dialog.getByRole('alert')).toContainText('Couldn’t load the search');
     expect(consoleErrors.splice(0).filter((error) => !error.includes('ERR_FAILED'))).toEqual([]);
 
     const release = await holdBack(page, /pagefind-worker\.js/);
     const requested = page.waitForRequest(/pagefind-worker\.js/);
-    await dialog.getByRole('button', { name: 'Try again' }).click();
     await requested;
     await page.clock.fastForward(60_000);
     await expect(dialog).toContainText('Searching…');
     release();
     await expect(dialog.getByRole('link').first()).toContainText('Step 14, Score');
+    await expect(missingPartsOf(page)).toHaveCount(0);
   });
 });
 

@@ -23,7 +23,7 @@ const isLeftOut = (path: string): boolean => notBundled.test(basename(path));
  * already is one.
  */
 const fetched =
-  /^(?:runtime\/.*\.json$|traces\/|stories\/|built-ins\/[^/]+\.json$|glossary\.json$|class\/(?:catalog|pictures)\.json$|mysteries\/files\/|pagefind\/(?!.*\.js$))/;
+  /^(?:runtime\/.*\.json$|traces\/|stories\/|built-ins\/[^/]+\.json$|(?:cells|glossary)\.json$|class\/(?:catalog|pictures)\.json$|mysteries\/files\/|pagefind\/(?!.*\.js$))/;
 const isText = /\.(?:js|json)$/;
 
 /**

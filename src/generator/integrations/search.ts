@@ -75,6 +75,8 @@ const patches: readonly (readonly [file: RegExp, code: RegExp, replacement: stri
   // Fail if a chunk of the index can't be loaded. Pagefind only logs that error, and then finds nothing.
   [/\.js$/, /(?<="load_index_chunk"\)\))\.catch\(\(\)=>\{\}\)/, ''],
   [/\.js$/, /(?<="load_filter_chunk"\)\))\.catch\(\(\)=>\{\}\)/, ''],
+  // If the index can't be opened, the search fails with that error. Don't leave it uncaught as well.
+  [/\.js$/, /(?<=this\.init\(options2?\?\.language\))/, '.catch(()=>{})'],
   // Wait for a slow worker, and fail without one. Pagefind would run its WebAssembly in the page, which our
   // Content Security Policy forbids.
   [/^pagefind\.js$/, /,new Promise\([^;]*"Worker initialization timeout"[^\]]*/, ''],

@@ -14,7 +14,9 @@ export function watchContestLink(cell: Cell): void {
     if (location.hash !== '#contest') return;
     removeEventListener('hashchange', open);
     void whileOpening(
-      load('the bills', async () => (await import('./own-bills.tsx')).showPracticeBills(cell)),
+      load('the bills', () => import('./own-bills.tsx')).then(({ showPracticeBills }) =>
+        showPracticeBills(cell),
+      ),
     );
   };
   addEventListener('hashchange', open);

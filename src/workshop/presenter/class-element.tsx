@@ -2,10 +2,11 @@
 
 import { render } from 'preact';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
+import { reloadIfSafe } from '../../browser/base/dom/unsaved-edits.ts';
 import { BOARD_HASH, broadcastBoard, buildBoard } from '../instructor/board.ts';
 import { ReceivedBoard } from '../instructor/board-view.tsx';
 import { connectInstructor } from '../instructor/connect-instructor.ts';
-import { CATALOG_LOAD_ERROR, fetchCatalog } from './fetch-catalog.ts';
+import { fetchCatalog } from './fetch-catalog.ts';
 import { showPresenter } from './presenter.tsx';
 import { TeachingSession } from './teaching.tsx';
 
@@ -16,19 +17,17 @@ export class ClassElement extends HTMLElement {
   }
 
   async #showClass(): Promise<void> {
-    addEventListener('hashchange', () => location.hash === BOARD_HASH && location.reload());
+    addEventListener('hashchange', () => location.hash === BOARD_HASH && reloadIfSafe());
     const instructor = connectInstructor(this.dataset);
     broadcastBoard(() => {
       const current = instructor.value;
       return current?.state.value && buildBoard(current.contestRows, current.ranking.round);
     });
-    const catalog = await fetchCatalog(this);
-    if (catalog) await showPresenter(this, new TeachingSession(catalog, instructor));
-    else this.append(CATALOG_LOAD_ERROR);
+    await showPresenter(this, new TeachingSession(await fetchCatalog(this), instructor));
   }
 
   #showBoard(): void {
-    addEventListener('hashchange', () => location.reload());
+    addEventListener('hashchange', reloadIfSafe);
     this.replaceChildren();
     render(<ReceivedBoard />, this);
   }

@@ -13,8 +13,8 @@ import { loadEditedAgendas } from './saved-state.ts';
 
 export async function showEditedAgendas(host: HTMLElement): Promise<void> {
   const edited = Object.entries(loadEditedAgendas());
-  const bookCatalog = edited.length > 0 && (await fetchCatalog(host));
-  if (!bookCatalog) return;
+  if (edited.length === 0) return;
+  const bookCatalog = await fetchCatalog(host);
   await watchImages();
   const catalog = withMysteries(bookCatalog, await fetchOwnMysteries());
   for (const [id, text] of edited) {

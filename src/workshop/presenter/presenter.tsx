@@ -5,6 +5,7 @@
 import { type Signal, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { clearHash } from '../../browser/base/dom/page-address.ts';
+import { load } from '../../browser/base/loading/load.ts';
 import { watchImages } from '../../browser/state/saved-work/images.ts';
 import { pageWork } from '../../browser/state/saved-work/page-work.ts';
 import { site } from '../../explain/site.ts';
@@ -53,7 +54,8 @@ export async function showPresenter(host: HTMLElement, teaching: TeachingSession
   );
   syncWithHash(show, view);
   view.subscribe(async (shown) => {
-    if (shown === 'edit') Editor.value = (await import('./agenda-editor.tsx')).AgendaEditor;
+    if (shown === 'edit')
+      Editor.value = (await load('the editor', () => import('./agenda-editor.tsx'))).AgendaEditor;
   });
   acceptDrops((dropped) => {
     view.value = 'edit';

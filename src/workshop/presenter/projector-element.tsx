@@ -5,7 +5,7 @@ import { clearHash } from '../../browser/base/dom/page-address.ts';
 import { watchImages } from '../../browser/state/saved-work/images.ts';
 import { connectInstructor } from '../instructor/connect-instructor.ts';
 import { SlideView } from '../slides/slide-view.tsx';
-import { CATALOG_LOAD_ERROR, fetchCatalog } from './fetch-catalog.ts';
+import { fetchCatalog } from './fetch-catalog.ts';
 import { listenToKeys } from './keys.ts';
 import { enterFullScreen, keepScreenAwake, toggleFullScreen } from './screen.ts';
 import { SecondNextPrompt } from './second-next.tsx';
@@ -19,7 +19,6 @@ export class ProjectorElement extends HTMLElement {
 
   async #open(): Promise<void> {
     const [catalog] = await Promise.all([fetchCatalog(this), watchImages()]);
-    if (!catalog) return this.replaceChildren(CATALOG_LOAD_ERROR);
     const teaching = new TeachingSession(catalog, connectInstructor(this.dataset));
     const { show, shared } = teaching;
     const startNamedAgenda = (): void => {

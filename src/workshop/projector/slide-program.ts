@@ -1,4 +1,6 @@
 /** Puts a slide's program into its card: the book's original, or with a what-if question's settings. */
+
+import { load } from '../../browser/base/loading/load.ts';
 import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
 import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
@@ -44,6 +46,8 @@ export async function showSlideProgram(cell: Cell, hash: string): Promise<void> 
 async function applyWhatIf(program: string, index: number): Promise<string> {
   const picture = document.querySelector<HTMLElement>('one-pod-close-up');
   const whatIfs: readonly WhatIf[] = JSON.parse(picture?.dataset['whatIfs'] ?? '[]');
-  const closeUp = await loadCloseUp(picture?.querySelector('figure')?.dataset['closeUp'] ?? '');
+  const closeUp = await load('the picture', () =>
+    loadCloseUp(picture?.querySelector('figure')?.dataset['closeUp']),
+  );
   return withSettings(program, whatIfs[index]?.set ?? {}, closeUp?.settings ?? {});
 }

@@ -1,6 +1,6 @@
 /** Loads the data for the slides' pictures, which is generated at build time. */
-import { useEffect, useState } from 'preact/hooks';
 import { fetchJson } from '../../browser/base/dom/fetch-json.ts';
+import { preload } from '../../browser/base/loading/load.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
 import type { Scene } from '../../browser/pictures/close-ups/scene.ts';
@@ -52,18 +52,6 @@ export async function loadStep(id: string): Promise<BuiltStep & { readonly close
  * that fails to load is skipped.
  */
 export async function loadAllPictures({ steps }: Catalog): Promise<void> {
-  await Promise.allSettled([loadPictures(), loadStory()]);
-  for (const { id } of steps) await Promise.allSettled([loadCloseUp(id)]);
-}
-
-/** Calls `start` once, on mount. Returns `{}` while loading, and then the value or an error message. */
-export function useLoadOnMount<Value>(start: () => Promise<Value>): { value?: Value; error?: string } {
-  const [loaded, setLoaded] = useState<{ value?: Value; error?: string }>({});
-  useEffect(() => {
-    start().then(
-      (value) => setLoaded({ value }),
-      () => setLoaded({ error: 'Couldn’t load the picture. Check your connection and reload.' }),
-    );
-  }, []);
-  return loaded;
+  await preload(loadPictures, loadStory);
+  for (const { id } of steps) await preload(() => loadCloseUp(id));
 }

@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
+import { useLazyModule } from '../../browser/base/loading/use-lazy-module.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
 import { ChapterWorld } from '../../browser/pictures/world/chapter/chapter-world.tsx';
 import { rowDurationMs } from '../../browser/pictures/world/chapter/timing.ts';
@@ -12,7 +13,7 @@ import type { Shot } from '../../explain/chapters/shot.ts';
 import { findStop, type MomentRange } from '../../explain/chapters/stops.ts';
 import type { CatalogChapter, CatalogPassage } from '../agenda/catalog.ts';
 import { letterOf } from '../agenda/questions.ts';
-import { type ChapterLogs, loadPictures, useLoadOnMount } from './built-pictures.ts';
+import { type ChapterLogs, loadPictures } from './built-pictures.ts';
 import { drawCode } from './markdown-slide.tsx';
 import { Scaled } from './scaled.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
@@ -34,15 +35,10 @@ const CLIP_SECONDS_MAX = 15;
 
 export function ChapterSlide(props: Props): VNode {
   const { title, chapter, passage } = props;
-  const { value, error } = useLoadOnMount(loadPictures);
-  const logs = value?.chapters[chapter.number - 1];
+  const logs = useLazyModule('the picture', loadPictures)?.chapters[chapter.number - 1];
   const picture = (
     <div class="slide-picture" data-tone="quiet">
-      {logs ? (
-        <Player {...selectClip(props, logs)} chapter={chapter.number} />
-      ) : (
-        <p class="slide-caption">{error}</p>
-      )}
+      {logs && <Player {...selectClip(props, logs)} chapter={chapter.number} />}
     </div>
   );
   const right = chapter.guess.choices.findIndex(({ isRight }) => isRight);

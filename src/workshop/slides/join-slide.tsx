@@ -1,10 +1,11 @@
 /** The slide for joining: the book's URL, its QR code, and the head count. It can be shown again for latecomers. */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { useLazyModule } from '../../browser/base/loading/use-lazy-module.ts';
 import { buildScript } from '../../browser/pictures/world/story/frame.ts';
 import { site } from '../../explain/site.ts';
 import { audienceUrlOf, formatShortUrl } from './address.ts';
-import { loadStory, useLoadOnMount } from './built-pictures.ts';
+import { loadStory } from './built-pictures.ts';
 import { QrCode } from './qr-code.tsx';
 import { SceneWorld } from './scene-slide.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
@@ -13,7 +14,7 @@ import type { SlideProps } from './slide-props.ts';
 export function JoinSlide(props: SlideProps): VNode {
   const { agendaTitle, joinLine, room } = props;
   const address = audienceUrlOf(props);
-  const { value: story } = useLoadOnMount(loadStory);
+  const story = useLazyModule('the picture', loadStory);
   const script = useMemo(() => story && buildScript(story), [story]);
   const status = room && (
     <p>

@@ -9,6 +9,7 @@ import { MarkdownView } from './markdown-view.tsx';
 import { SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
 import './markdown-slide.css';
+import { loadQuietly } from '../../browser/base/loading/load.ts';
 
 /** A slide with up to this many short lines of text gets the large, centered type of a title slide. */
 const TITLE_LINES_MAX = 3;
@@ -16,9 +17,9 @@ const TITLE_CHARS_MAX = 200;
 
 export const highlighter = signal<typeof import('./highlight-code.ts') | undefined>(undefined);
 
-/** Loads the syntax highlighter. Until it has loaded, or if loading fails, code has no colors. */
+/** Loads the syntax highlighter. Until it has loaded, code has no colors. */
 export async function loadHighlighter(): Promise<void> {
-  highlighter.value = await import('./highlight-code.ts').catch(() => undefined);
+  highlighter.value = await loadQuietly(() => import('./highlight-code.ts'));
 }
 
 export function MarkdownSlide({ markdown, ...props }: SlideProps & { readonly markdown: string }): VNode {

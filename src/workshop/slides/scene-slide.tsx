@@ -4,6 +4,8 @@
  */
 import type { VNode } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
+import { load } from '../../browser/base/loading/load.ts';
+import { useLazyModule } from '../../browser/base/loading/use-lazy-module.ts';
 import { plainPod } from '../../browser/pages/story/examples.ts';
 import { describeInterventionResult } from '../../browser/pages/story/words/interventions.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
@@ -12,7 +14,7 @@ import type { Handle } from '../../browser/pictures/world/story/handles.ts';
 import { StoryWorld, type StoryWorldProps } from '../../browser/pictures/world/story/story-world.tsx';
 import type { Story } from '../../explain/story/story.ts';
 import type { CatalogScene } from '../agenda/catalog.ts';
-import { loadStory, useLoadOnMount } from './built-pictures.ts';
+import { loadStory } from './built-pictures.ts';
 import { Scaled } from './scaled.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
@@ -26,7 +28,7 @@ type Rerun = { readonly scene: string; readonly story?: Story; readonly message?
 export function SceneSlide(props: SlideProps & { readonly scene: CatalogScene }): VNode {
   const { isPreview } = props;
   const { id: scene, title, sentence } = props.scene;
-  const { value: defaultStory, error } = useLoadOnMount(loadStory);
+  const defaultStory = useLazyModule('the picture', loadStory);
   const [lastRerun, setRerun] = useState<Rerun>();
   if (lastRerun && lastRerun.scene !== scene) setRerun(undefined);
   const rerun = lastRerun?.scene === scene ? lastRerun : undefined;
@@ -49,7 +51,6 @@ export function SceneSlide(props: SlideProps & { readonly scene: CatalogScene })
       onClickCapture={blurAfterClick}
     >
       {script && <SceneWorld script={script} scene={scene} onTouch={isPreview ? undefined : handleTouch} />}
-      {error && <p class="slide-caption">{error}</p>}
     </div>
   );
   const result = rerun?.message ?? (rerun?.story && describeSceneResult(rerun.story, scene));
@@ -62,7 +63,10 @@ export function SceneSlide(props: SlideProps & { readonly scene: CatalogScene })
 }
 
 async function runStory(element: Element, interventions: Handle['leadsTo']): Promise<Story | undefined> {
-  const { runInSandbox } = await import('../../browser/pages/story/run-in-sandbox.ts');
+  const { runInSandbox } = await load(
+    'the cluster',
+    () => import('../../browser/pages/story/run-in-sandbox.ts'),
+  );
   const { output } = await runInSandbox(element, { input: plainPod.input, programs: {}, interventions });
   return output && 'story' in output ? output.story : undefined;
 }

@@ -4,6 +4,7 @@
  */
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo } from 'preact/hooks';
+import { useLazyModule } from '../../browser/base/loading/use-lazy-module.ts';
 import { Controls, WithSettings } from '../../browser/pictures/close-ups/frame.tsx';
 import { createFrameActions } from '../../browser/pictures/close-ups/live-close-up.tsx';
 import { ToolButton } from '../../browser/pictures/close-ups/menu.tsx';
@@ -12,7 +13,7 @@ import { PageStore } from '../../browser/state/run/page-store.ts';
 import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
 import { Runtimes } from '../../browser/state/run/runtimes.ts';
 import { createAssetLoader } from '../../runtime/assets.ts';
-import { loadStep, useLoadOnMount } from './built-pictures.ts';
+import { loadStep } from './built-pictures.ts';
 import { Scaled } from './scaled.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
@@ -26,7 +27,7 @@ let runtimes: Runtimes | undefined;
 
 export function StepSlide(props: Props): VNode {
   const { title, slide, isPreview } = props;
-  const { value: built, error } = useLoadOnMount(() => loadStep(slide.step.id));
+  const built = useLazyModule('the picture', () => loadStep(slide.step.id));
   const store = useMemo(
     () => new PageStore((runtimes ??= new Runtimes(createAssetLoader(runtimeFolder)))),
     [],
@@ -42,7 +43,7 @@ export function StepSlide(props: Props): VNode {
 
   const picture = (
     <div class="slide-picture" data-tone={show?.closeUp.ground} data-pointing={isPointing || undefined}>
-      {show ? <Picture {...props} show={show} /> : <p class="slide-caption">{error}</p>}
+      {show && <Picture {...props} show={show} />}
     </div>
   );
   if (slide.kind === 'stop')

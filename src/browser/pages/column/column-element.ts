@@ -5,6 +5,7 @@
 
 import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
+import { load } from '../../base/loading/load.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { APPROVED } from '../../state/run/run.ts';
 import { storeOf } from '../../state/run/store-of.ts';
@@ -24,7 +25,7 @@ export class ColumnElement extends HTMLElement {
     if (opensWith !== 'headline') return;
     store.setClusterSource({
       async firstRun() {
-        const { text } = await import('virtual:headline');
+        const { text } = await load('the terminal', () => import('virtual:headline'));
         const program = { files: { 'headline.ts': text }, entry: 'headline.ts' };
         return { program, purpose: 'page', origin: APPROVED, title: 'the run from the text' };
       },
@@ -73,23 +74,23 @@ export class ColumnElement extends HTMLElement {
     const place = this.querySelector('.player-place') as HTMLElement;
     const root = new URL(this.dataset['rootUrl'] ?? '', document.baseURI).href;
     if (onClose && !store.run.peek()) void store.open();
-    try {
-      if (this.dataset['opensWith'] === 'card')
-        return (await import('../../widgets/player/show-outcome.tsx')).showOutcome(place, store);
-      const [{ showPlayer }, Picture, opening] = await Promise.all([
+    if (this.dataset['opensWith'] === 'card')
+      return (await load('the map', () => import('../../widgets/player/show-outcome.tsx'))).showOutcome(
+        place,
+        store,
+      );
+    const [{ showPlayer }, Picture, opening] = await load('the map', () =>
+      Promise.all([
         import('../../widgets/player/show-player.tsx'),
         document.querySelector('one-pod-playground')
           ? import('../../widgets/player/run-fleet.tsx').then(({ RunFleet }) => RunFleet)
           : import('../../widgets/player/run-world.tsx').then(({ WholeWorld }) => WholeWorld),
         store.run.peek() ? undefined : this.#fetchOpening(root),
-      ]);
-      const step = Number(this.dataset['opensAtStep']);
-      if (store.isMapOpen.peek())
-        this.#removePlayer ??= showPlayer(place, store, opening, { root, step, Picture, onClose });
-    } catch (error) {
-      console.warn(error);
-      place.textContent = "Couldn't load the map. Check your connection and reload.";
-    }
+      ]),
+    );
+    const step = Number(this.dataset['opensAtStep']);
+    if (store.isMapOpen.peek())
+      this.#removePlayer ??= showPlayer(place, store, opening, { root, step, Picture, onClose });
   }
 
   /**

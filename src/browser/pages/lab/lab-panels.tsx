@@ -1,6 +1,7 @@
 /** The parts of the running Lab: a card with its programs and their output, and a shell. */
 import type { VNode } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { load } from '../../base/loading/load.ts';
 import type { Editor } from '../../widgets/editor/editor.ts';
 import { loadEditor } from '../../widgets/editor/load-editor.ts';
 import type { Lab } from './container.ts';
@@ -11,8 +12,11 @@ export function Shell({ session, lab }: { readonly session: LabSession; readonly
   const terminal = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const { containerSignal } = session;
-    void import('../../widgets/shell/shell.ts').then(async ({ openShell }) => {
-      if (terminal.current) (await openShell(terminal.current, lab.container, containerSignal)).focus();
+    const focused = document.activeElement;
+    void load('the terminal', () => import('../../widgets/shell/shell.ts')).then(async ({ openShell }) => {
+      const shell = terminal.current && (await openShell(terminal.current, lab.container, containerSignal));
+      // Don't take the focus if the reader has moved it in the meantime.
+      if (document.activeElement === focused) shell?.focus();
     });
   }, [session, lab]);
   return <div ref={terminal} data-part="terminal" class="terminal" />;
@@ -23,41 +27,35 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
   const needsConsent = session.needsConsent(file);
   const parent = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor | undefined>(undefined);
-  const [hasFailed, setFailed] = useState(false);
 
   useEffect(() => {
-    if (hasFailed) return undefined;
     let isCurrent = true;
     let unsubscribe: (() => void) | undefined;
-    loadEditor().then(
-      ({ createEditor }) => {
-        if (!isCurrent || !parent.current) return;
-        editor.current?.dispose();
-        editor.current = createEditor({
-          parent: parent.current,
-          file: `lab/${file}`,
-          value: session.textOf(file),
-          label: `Editor for ${file}`,
-          onChange: (text) => session.save(file, text),
-          onRun: () => void session.run(),
-        });
-        // Keep the editor in sync with the draft, which another browser tab can change.
-        unsubscribe = session.drafts.get(file)?.text.subscribe((text) => {
-          if (editor.current?.value !== text) editor.current?.setValue(text);
-        });
-      },
-      () => setFailed(true),
-    );
+    void load('the editor', loadEditor).then(({ createEditor }) => {
+      if (!isCurrent || !parent.current) return;
+      editor.current?.dispose();
+      editor.current = createEditor({
+        parent: parent.current,
+        file: `lab/${file}`,
+        value: session.textOf(file),
+        label: `Editor for ${file}`,
+        onChange: (text) => session.save(file, text),
+        onRun: () => void session.run(),
+      });
+      // Keep the editor in sync with the draft, which another browser tab can change.
+      unsubscribe = session.drafts.get(file)?.text.subscribe((text) => {
+        if (editor.current?.value !== text) editor.current?.setValue(text);
+      });
+    });
     return () => {
       isCurrent = false;
       unsubscribe?.();
     };
-  }, [session, file, hasFailed]);
+  }, [session, file]);
 
   const open = (name: string): void => {
     if (name === file) editor.current?.focus();
     session.file.value = name;
-    setFailed(false);
   };
   /** Restores the book's program. The change goes through the editor, so that the reader can undo it. */
   const reset = (): void => {
@@ -76,9 +74,7 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
           </li>
         ))}
       </ul>
-      <div ref={parent} data-part="editor" class="editor">
-        {hasFailed && 'Couldn’t load the editor. Check your connection, and choose a program again.'}
-      </div>
+      <div ref={parent} data-part="editor" class="editor" />
       {needsConsent && (
         <p data-part="consent">
           This program came from a file. If you run it, it can use the internet. Until you allow that, the

@@ -8,6 +8,7 @@ import { effect } from '@preact/signals';
 import { isWorkbench, lessonKey, workbenchOf } from '../../../explain/workbenches.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
+import { load } from '../../base/loading/load.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import { savedOrigin } from '../../state/saved-work/file-origins.ts';
 import { FROM_LINK } from '../../state/saved-work/origin.ts';
@@ -25,7 +26,7 @@ export async function importFromLesson(hash: string): Promise<void> {
   const workbench = cell && workbenchOf(cell.source.key);
   if (!cell || !workbench || !isWorkbench(cell.source.key)) return;
   const { key, original } = cell.source;
-  const [closeUp] = await Promise.all([loadCloseUpOf(key), cell.whenOpen()]);
+  const [closeUp] = await Promise.all([load('the link’s code', () => loadCloseUpOf(key)), cell.whenOpen()]);
   const revisions = await pageWork().history(lessonKey(workbench));
   const stored = revisions.at(-1)?.text;
   const lesson = parseLessonHash(hash) ?? stored;

@@ -5,6 +5,7 @@
 
 import type { Program } from '../../../runtime/protocol.ts';
 import { fetchJson } from '../../base/dom/fetch-json.ts';
+import { loadForAction } from '../../base/loading/load.ts';
 
 export class BuiltInsElement extends HTMLElement {
   connectedCallback(): void {
@@ -16,22 +17,18 @@ export class BuiltInsElement extends HTMLElement {
   async #open(name: string): Promise<void> {
     const status = this.querySelector('[aria-live]') as HTMLElement;
     status.textContent = `Loading ${name}…`;
-    try {
-      const [{ openCard }, program] = await Promise.all([
-        import('../../widgets/cell/custom-card.tsx'),
-        fetchJson<Program>(new URL(`${name}.json`, new URL(this.dataset['url'] ?? '', document.baseURI))),
-      ]);
-      const file =
-        Object.keys(program.files).find((path) => path.startsWith('packages/simulator/src/')) ?? '';
-      status.textContent = '';
-      openCard({
-        program,
-        opens: file.replace('packages/simulator/src/', ''),
-        note: `This is the built-in plugin ${name}. Change it and press Run, and your version replaces it.`,
-      });
-    } catch (error) {
-      console.warn(error);
-      status.textContent = `Couldn't load ${name}. Check your connection and try again.`;
-    }
+    const url = new URL(`${name}.json`, new URL(this.dataset['url'] ?? '', document.baseURI));
+    const loaded = await loadForAction(`the plugin ${name}`, () =>
+      Promise.all([import('../../widgets/cell/custom-card.tsx'), fetchJson<Program>(url)]),
+    );
+    status.textContent = '';
+    if (!loaded) return;
+    const [{ openCard }, program] = loaded;
+    const file = Object.keys(program.files).find((path) => path.startsWith('packages/simulator/src/')) ?? '';
+    openCard({
+      program,
+      opens: file.replace('packages/simulator/src/', ''),
+      note: `This is the built-in plugin ${name}. Change it and press Run, and your version replaces it.`,
+    });
   }
 }

@@ -3,6 +3,7 @@
  * where the reader can see them.
  */
 import { effect, type Signal, signal } from '@preact/signals';
+import { loadForAction } from '../../base/loading/load.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
 import type { Experiment } from './experiments.ts';
@@ -70,8 +71,10 @@ export class PlaygroundController {
   async #runExperiment(experiment: Experiment): Promise<void> {
     const { store, login } = this.#terminal;
     this.problem.value = '';
+    const experiments = await loadForAction('the experiment', () => import('./experiments.ts'));
+    if (!experiments) return;
+    const { commandsFor, findNewestDeployment, readShownCluster } = experiments;
     if (login.value) await this.#terminal.submit('exit');
-    const { commandsFor, findNewestDeployment, readShownCluster } = await import('./experiments.ts');
     await store.open();
     if (this.text.value !== this.#applied || !findNewestDeployment(readShownCluster(store).objects)) {
       await this.apply();

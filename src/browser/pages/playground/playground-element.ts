@@ -3,6 +3,7 @@
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { reveal } from '../../base/dom/reveal.ts';
+import { load } from '../../base/loading/load.ts';
 import { createClusterStorage } from '../../state/run/saved-cluster.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
@@ -28,10 +29,7 @@ export class PlaygroundElement extends HTMLElement {
     // Restore the terminal's session after a reload, so that the map shows the cluster that commands will
     // use.
     if (createClusterStorage(location.pathname).read()) void whileOpening(store.open());
-    whileOpening(this.#start(brought)).catch((error: unknown) => {
-      console.warn(error);
-      this.#part('.problem').textContent = "Couldn't load the editor. Check your connection and reload.";
-    });
+    void whileOpening(this.#start(brought));
   }
 
   async #start(brought: PlaygroundManifest | null | undefined): Promise<void> {
@@ -39,8 +37,8 @@ export class PlaygroundElement extends HTMLElement {
     await customElements.whenDefined('one-pod-terminal');
     const [terminal, { PlaygroundController }, { showManifestEditor }] = await Promise.all([
       (document.querySelector('one-pod-terminal') as TerminalElement).load(),
-      import('./playground-controller.ts'),
-      import('./manifest-editor.ts'),
+      load('the editor', () => import('./playground-controller.ts')),
+      load('the editor', () => import('./manifest-editor.ts')),
     ]);
     const controller = new PlaygroundController(terminal, brought ?? undefined);
     this.#part('#yaml .label code').textContent = controller.name;

@@ -127,7 +127,6 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
 
   async showEnding(challenge: Challenge): Promise<void> {
     const Ending = await this.#loadEnding();
-    if (!Ending) return;
     this.sheet.value = { kind: 'ending', challenge, Ending };
     showSide('result');
   }
@@ -150,7 +149,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     const cell = this.#cell;
     const [programs] = await Promise.all([load('the check', () => import('./programs.ts')), cell.whenOpen()]);
     const [text, origin, task] = [cell.text.peek(), cell.origin.peek(), challengeKey(challenge.id)];
-    if (!programs || origin.waitsForRun) return;
+    if (origin.waitsForRun) return;
     const pending = { kind: 'check', challenge, text } as const;
     this.sheet.value = pending;
     showSide('result');

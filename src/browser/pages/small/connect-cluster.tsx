@@ -5,7 +5,7 @@ import { render, type VNode } from 'preact';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
-import { load } from '../../base/loading/load.ts';
+import { load, loadForAction, loadQuietly, preload } from '../../base/loading/load.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.tsx';
@@ -38,10 +38,10 @@ export function connectCluster(): void {
     .then(() => cell.whenOpen())
     .then(() => cell.warmUp())
     .then(() =>
-      Promise.allSettled([
-        import('./download.tsx').then(({ loadZip }) => loadZip()),
-        import('./try-nginx.ts'),
-      ]),
+      preload(
+        async () => (await import('./download.tsx')).loadZip(),
+        () => import('./try-nginx.ts'),
+      ),
     );
 }
 
@@ -59,7 +59,6 @@ async function loadViews(card: ClusterCard, element: HTMLElement): Promise<void>
   );
   await Promise.race([waitUntilReading(), presses.firstInteraction, hasWork]);
   const views = await load('the cluster', () => import('./cluster-views.tsx'));
-  if (!views) return;
   views.connectViews(card, JSON.parse(element.dataset['built'] ?? ''), () => void openDownload(card));
   presses.release();
 }
@@ -80,7 +79,10 @@ function CardView({ card, colors }: { readonly card: ClusterCard; readonly color
 
 async function openDownload(card: ClusterCard): Promise<void> {
   const { cell } = card;
-  const [loaded] = await Promise.all([load('the download', () => import('./download.tsx')), cell.whenOpen()]);
+  const [loaded] = await Promise.all([
+    loadForAction('the download', () => import('./download.tsx')),
+    cell.whenOpen(),
+  ]);
   if (!loaded) return;
   const [dialog, box] = [part('.cluster-download') as HTMLDialogElement, part('.small-download')];
   const Download = (): VNode => (

@@ -8,6 +8,7 @@ import { createAssetLoader } from '../../../runtime/assets.ts';
 import { importParser } from '../../../runtime/load-parser.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
+import { load, loadForAction, preload } from '../../base/loading/load.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import { withCommands } from '../../widgets/cluster/commands-text.ts';
@@ -51,20 +52,19 @@ export function Download({
   const trial = useNginxTrial(withCommands(text, []));
   // Only include the known tabs. A link could add other files, such as a serve.ts, which the page never runs.
   const tabs = Object.fromEntries(Object.entries(tabsIn(text)).filter(([name]) => name in sources.book));
-  const [hasFailed, setHasFailed] = useState(false);
-  const save = (): void =>
-    void Promise.all([loadZip(), importParser(createAssetLoader(runtimeFolder))]).then(
-      ([{ createClusterZip }, { compileForNode }]) => {
-        const zip = createClusterZip(compileForNode(tabs));
-        downloadAs(new Blob([zip], { type: 'application/zip' }), 'control-plane.zip');
-      },
-      () => setHasFailed(true),
+  const save = async (): Promise<void> => {
+    const loaded = await loadForAction('the download', () =>
+      Promise.all([loadZip(), importParser(createAssetLoader(runtimeFolder))]),
     );
+    if (!loaded) return;
+    const [{ createClusterZip }, { compileForNode }] = loaded;
+    const zip = createClusterZip(compileForNode(tabs));
+    downloadAs(new Blob([zip], { type: 'application/zip' }), 'control-plane.zip');
+  };
   return (
     <>
       <div aria-live="polite" aria-atomic="true">
         {trial?.warning && <p class="warning">{trial.warning}</p>}
-        {hasFailed && <p class="warning">Couldn’t load the files. Check your connection and reload.</p>}
         {storageError && (
           <p class="warning">
             {storageError}, so this download has the book’s files. To get yours, press Download on the page
@@ -113,9 +113,8 @@ function useNginxTrial(text: string): { readonly warning?: string | undefined } 
   );
   useEffect(() => {
     if (warnings.has(text)) return;
-    void import('./try-nginx.ts')
+    void load('the download', () => import('./try-nginx.ts'))
       .then(({ tryNginx }) => tryNginx(text))
-      .catch(() => 'Couldn’t try nginx on this cluster. Check your connection and reload.')
       .then((warning) => setWarnings((known) => new Map(known).set(text, warning)));
   }, [text]);
   return warnings.has(text) ? { warning: warnings.get(text) } : undefined;
@@ -144,5 +143,5 @@ export async function offerDownload(box: HTMLElement): Promise<void> {
   );
   box.replaceChildren();
   render(<SavedDownload />, box);
-  waitUntilReading().then(loadZip).catch(console.warn);
+  void waitUntilReading().then(() => preload(loadZip));
 }

@@ -1,12 +1,13 @@
 /** The "Show as code" dialog. It shows the story's run, with the reader's changes, as an editable program. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
+import { useLazyModule } from '../../base/loading/use-lazy-module.ts';
 import { switchNames } from './examples.ts';
 import type { PageProps } from './page.ts';
 
 export function AsCode({ page }: PageProps): ComponentChildren {
   const { storyStore } = page;
-  const [hasLoadFailed, setLoadFailed] = useState(false);
+  const cards = useLazyModule('the editor', () => import('../../widgets/cell/custom-card.tsx'));
   const { programs } = storyStore.premise.peek();
   const extraFiles = switchNames.flatMap((name) =>
     programs[name] ? [[`${name}.ts`, programs[name].trimEnd()]] : [],
@@ -18,17 +19,16 @@ export function AsCode({ page }: PageProps): ComponentChildren {
     const isFromOutside = switchNames.some(
       (name) => ![undefined, storyStore.originals[name]].includes(programs[name]),
     );
-    import('../../widgets/cell/custom-card.tsx').then(
-      ({ openCard }) =>
-        openCard({ program, isFromOutside, note: 'This is the run that you just saw. You can change it.' }),
-      () => setLoadFailed(true),
-    );
-  }, []);
+    cards?.openCard({
+      program,
+      isFromOutside,
+      note: 'This is the run that you just saw. You can change it.',
+    });
+  }, [cards]);
   return (
     <>
       <h2 id="story-dialog">Your change, as code</h2>
       <div data-own-cards />
-      {hasLoadFailed && <pre>{text}</pre>}
       <form method="dialog" class="actions">
         <button type="submit">Close</button>
       </form>

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
+import { loadForAction } from '../../base/loading/load.ts';
 import type { PageProps } from './page.ts';
 
 interface CopyStatus {
@@ -15,12 +16,12 @@ export function CopyLink({ page: { storyStore } }: PageProps): ComponentChildren
   const [premise, scene] = [storyStore.shownPremise.value, storyStore.scene.value];
   useEffect(() => setStatus(undefined), [premise, scene]);
   const makeLink = async () => {
-    const { shareStory, describeLinkContents } = await import('./link.ts');
-    const encoded = await shareStory({ ...premise, scene }, storyStore.originals);
-    if (!encoded) throw new Error('Nothing was copied.');
+    const links = await loadForAction('the code that makes links', () => import('./link.ts'));
+    const encoded = await links?.shareStory({ ...premise, scene }, storyStore.originals);
+    if (!links || !encoded) throw new Error('Nothing was copied.');
     return {
       address: location.href.replace(/#.*|$/, encoded.fragment),
-      contents: describeLinkContents(premise, storyStore.originals, encoded.hadSecrets),
+      contents: links.describeLinkContents(premise, storyStore.originals, encoded.hadSecrets),
     };
   };
   const copy = async (): Promise<CopyStatus> => {

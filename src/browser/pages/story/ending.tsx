@@ -6,6 +6,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { CodeText } from '../../base/code/code-text.tsx';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
+import { loadForAction } from '../../base/loading/load.ts';
 import { posterLinesOf } from '../../pictures/world/story/poster-lines.ts';
 import { bookAddress } from './book-address.ts';
 import { deployment } from './examples.ts';
@@ -33,13 +34,15 @@ export function Poster({ page }: PageProps): ComponentChildren {
   const story = page.storyStore.story.value;
   const [failure, setFailure] = useState('');
   const isBare = story.pods.length > 0 && !story.pods[0]?.owner && !story.verdict;
-  const fail = (): void => setFailure('Couldn’t draw the poster. Check your connection and try again.');
-  const save = (): Promise<void> =>
-    import('../../pictures/world/story/save-poster.ts')
-      .then(({ savePoster }) => savePoster(story, bookAddress()))
-      .catch(fail);
-  const print = (): Promise<void> =>
-    import('./print-poster.tsx').then(({ printPoster }) => printPoster(story)).catch(fail);
+  const save = async (): Promise<void> => {
+    const poster = await loadForAction(
+      'the poster',
+      () => import('../../pictures/world/story/save-poster.ts'),
+    );
+    await poster?.savePoster(story, bookAddress()).catch(() => setFailure('Couldn’t draw the poster.'));
+  };
+  const print = async (): Promise<void> =>
+    (await loadForAction('the poster', () => import('./print-poster.tsx')))?.printPoster(story);
   return (
     <>
       <h2>

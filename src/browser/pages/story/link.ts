@@ -6,6 +6,7 @@
 import type { StoryInput } from '../../../explain/story/input.ts';
 import { isIntervention } from '../../../explain/story/interventions/intervention.ts';
 import type { RedactedInput } from '../../../explain/story/without-secrets.ts';
+import { load, loadForAction } from '../../base/loading/load.ts';
 import {
   BROKEN_LINK_MESSAGE,
   createTooLongError,
@@ -30,6 +31,9 @@ const FORMAT: LinkFormat = {
  */
 const MANIFEST_CHARS_MAX = 600_000;
 
+const LINK_MAKER = 'the code that makes links';
+const importRedactor = () => import('../../../explain/story/without-secrets.ts');
+
 export interface StoryLink extends Premise {
   readonly scene: string;
 }
@@ -47,11 +51,13 @@ export async function shareStory(
   link: StoryLink,
   originals: StorySources['originals'],
 ): Promise<EncodedLink | undefined> {
-  const [{ confirmAndShare }, { input }] = await Promise.all([
-    import('../../base/dom/confirm-share.ts'),
-    sanitizeInput(link.input),
-  ]);
   const isExample = !!exampleOf(link.input);
+  const loaded = await loadForAction(LINK_MAKER, () =>
+    Promise.all([import('../../base/dom/confirm-share.ts'), isExample || importRedactor()]),
+  );
+  if (!loaded) return undefined;
+  const [{ confirmAndShare }] = loaded;
+  const { input } = await sanitizeInput(link.input);
   const { command, manifest } = input;
   const files = {
     ...(hasOwnCommand(link.input) && { command }),
@@ -89,7 +95,7 @@ export function describeLinkContents(
 }
 
 const removeSecrets = async (input: StoryInput): Promise<RedactedInput> =>
-  (await import('../../../explain/story/without-secrets.ts')).withoutSecrets(input);
+  (await load(LINK_MAKER, importRedactor)).withoutSecrets(input);
 
 async function sanitizeInput(input: StoryInput): Promise<RedactedInput> {
   if ((input.manifest?.length ?? 0) > MANIFEST_CHARS_MAX) throw createTooLongError(FORMAT);

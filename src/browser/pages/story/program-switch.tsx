@@ -4,6 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { useLazyModule } from '../../base/loading/use-lazy-module.ts';
 import { storyFileOf } from '../../state/saved-work/text-keys.ts';
 import type { SwitchName } from './examples.ts';
 import { openDrafts, type PageProps, showLinkedProgram } from './page.ts';
@@ -14,19 +15,17 @@ const labels: Readonly<Record<SwitchName, string>> = {
   plugin: 'Add a scoring plugin that prefers node-3',
 };
 
-type Cards = typeof import('./program-card.tsx');
-
 export function ProgramSwitch({ page, name }: PageProps & { readonly name: SwitchName }): ComponentChildren {
   const { storyStore } = page;
-  const [cards, setCards] = useState<Cards | 'missing' | undefined>(undefined);
-  const isOpen = typeof cards === 'object';
+  const [isOpen, setOpen] = useState(false);
+  const cards = useLazyModule('the editor', () => import('./program-card.tsx'), isOpen);
   const running = (storyStore.pending.value ?? storyStore.premise.value).programs[name];
   const draft = page.drafts[name];
   const source = running ?? storyFileOf(draft.text.value);
   const error = !isOpen && storyStore.errors.value.find(({ program }) => program === name);
   const open = (): void => {
     page.warmUp();
-    import('./program-card.tsx').then(setCards, () => setCards('missing'));
+    setOpen(true);
   };
   const toggle = async (input: HTMLInputElement): Promise<void> => {
     const isOn = input.checked;
@@ -55,11 +54,11 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
         type="button"
         class="link"
         aria-expanded={isOpen}
-        onClick={() => (isOpen ? setCards(undefined) : open())}
+        onClick={() => (isOpen ? setOpen(false) : open())}
       >
         {isOpen ? 'Hide code' : 'Edit code'}
       </button>
-      {isOpen && <cards.ProgramCard page={page} name={name} />}
+      {isOpen && cards && <cards.ProgramCard page={page} name={name} />}
       <ProblemNote
         problem={
           error
@@ -67,9 +66,7 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
                 message: `Your ${name} ${error.summary}${error.line ? ` in line ${error.line}` : ''}.`,
                 quote: error.message,
               }
-            : cards === 'missing'
-              ? { message: "Couldn't load the editor. Check your connection and reload." }
-              : undefined
+            : undefined
         }
       />
     </div>

@@ -9,6 +9,7 @@ import type { Story } from '../../../explain/story/story.ts';
 import { announce } from '../../base/dom/announce.ts';
 import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
+import { load, preload } from '../../base/loading/load.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Dialogs, runFiles } from './dialogs.tsx';
 import { captureEarlyInput } from './early-input.ts';
@@ -42,7 +43,7 @@ export class StoryElement extends HTMLElement {
     const storyStore = new StoryStore(built.story, {
       originals: built.originals,
       fetchPrebuilt: (name) => this.#fetchStory(name),
-      run: async (premise) => (await loadSandbox()).runInSandbox(this, premise),
+      run: async (premise) => (await load('the cluster', importSandbox)).runInSandbox(this, premise),
     });
     const scroller = new SceneScroller(this, storyStore.scene, signal);
     const page: StoryPage = createStoryPage(storyStore, {
@@ -59,10 +60,7 @@ export class StoryElement extends HTMLElement {
         }),
       hasMoreText: scroller.hasMoreText,
       scrollToMoreText: () => scroller.scrollToMoreText(),
-      warmUp: () =>
-        void loadSandbox()
-          .then(({ warmUp }) => warmUp(this))
-          .catch(console.warn),
+      warmUp: () => void preload(async () => (await importSandbox()).warmUp(this)),
     });
     const repeatInput = captureEarlyInput(this.querySelector('[data-part="first-screen"]') as HTMLElement);
     this.#draw(page, sections);
@@ -147,11 +145,9 @@ export class StoryElement extends HTMLElement {
     event.preventDefault();
   }
 
-  async #fetchStory(name: string): Promise<Story> {
+  #fetchStory(name: string): Promise<Story> {
     const folder = new URL(this.dataset['storyUrl'] ?? '', document.baseURI);
-    const story = await fetchJson<Story>(new URL(`${name}.json`, folder)).catch(() => undefined);
-    if (!story) throw new Error("Couldn't load that example. Check your connection and try again.");
-    return story;
+    return load('the example', () => fetchJson<Story>(new URL(`${name}.json`, folder)));
   }
 }
 
@@ -162,10 +158,7 @@ function focusHeading(scene: string): void {
   heading?.focus({ preventScroll: true });
 }
 
-const loadSandbox = (): Promise<typeof import('./run-in-sandbox.ts')> =>
-  import('./run-in-sandbox.ts').catch(() => {
-    throw new Error("Couldn't load the cluster. Check your connection and reload.");
-  });
+const importSandbox = () => import('./run-in-sandbox.ts');
 
 /** Shows the sections of the scenes that the run reaches, and numbers them. */
 function showSections({ scenes }: Story, sections: readonly HTMLElement[]): void {
@@ -184,9 +177,13 @@ function showSections({ scenes }: Story, sections: readonly HTMLElement[]): void
  */
 async function openLink(page: StoryPage): Promise<void> {
   const { storyStore } = page;
-  if (!/^#story\d+\./.test(location.hash)) return;
+  const { hash } = location;
+  if (!/^#story\d+\./.test(hash)) return;
+  const { decodeStoryLink } = await load('the link’s story', () => import('./link.ts'));
+  // The reader may have followed another link in the meantime.
+  if (location.hash !== hash) return;
   try {
-    const link = await (await import('./link.ts')).decodeStoryLink(location.hash, storyStore.originals);
+    const link = await decodeStoryLink(hash, storyStore.originals);
     page.pendingLink.value = storyStore.prebuiltNameOf({ ...link, interventions: [] }) ? undefined : link;
     if (page.pendingLink.peek() || !(await runStoryLink(page, link))) page.goTo('title');
   } catch (error) {

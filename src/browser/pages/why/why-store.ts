@@ -5,6 +5,7 @@
 import { batch, type Signal, signal } from '@preact/signals';
 import type { ListedPod } from '../../../explain/why/analysis.ts';
 import type { PodAnswer } from '../../../explain/why/answer.ts';
+import { load } from '../../base/loading/load.ts';
 import type { RemoteSession } from './remote-session.ts';
 import type { Overview } from './session.ts';
 
@@ -66,12 +67,12 @@ export class WhyStore {
     });
   }
 
-  async #open(load: (session: RemoteSession) => Promise<Overview>): Promise<void> {
+  async #open(read: (session: RemoteSession) => Promise<Overview>): Promise<void> {
     this.error.value = '';
     this.reading.value = {};
     try {
       const session = await this.#connect();
-      const overview = await load(session);
+      const overview = await read(session);
       const list = await listPods(session, '');
       batch(() => {
         this.overview.value = overview;
@@ -99,15 +100,11 @@ export class WhyStore {
   }
 
   #connect(): Promise<RemoteSession> {
-    this.#session ??= import('./remote-session.ts').then(
+    this.#session ??= load('the scheduler', () => import('./remote-session.ts')).then(
       ({ RemoteSession }) =>
         new RemoteSession((share) => {
           this.reading.value = { share };
         }),
-      () => {
-        this.#session = undefined;
-        throw new Error("Couldn't load the scheduler. Check your connection and reload.");
-      },
     );
     return this.#session;
   }

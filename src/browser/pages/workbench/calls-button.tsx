@@ -1,7 +1,7 @@
 /** The button that toggles the panel with each call to the reader's plugin or hook, and its logs. */
 
 import type { VNode } from 'preact';
-import { load } from '../../base/loading/load.ts';
+import { loadForAction } from '../../base/loading/load.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 
 export function CallsButton({ cell }: { readonly cell: Cell }): VNode {
@@ -9,7 +9,7 @@ export function CallsButton({ cell }: { readonly cell: Cell }): VNode {
   const toggle = async (button: HTMLElement): Promise<void> => {
     if (showsCall.peek()) cell.playback.closeCall();
     else
-      (await load('the calls', () => import('../../widgets/cell/call/open-call.tsx'))).openCall(
+      (await loadForAction('the calls', () => import('../../widgets/cell/call/open-call.tsx')))?.openCall(
         cell,
         undefined,
         button,

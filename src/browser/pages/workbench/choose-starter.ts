@@ -2,6 +2,7 @@
 
 import { fileIn, isYaml } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
+import { load } from '../../base/loading/load.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
@@ -12,7 +13,10 @@ import { findEditedFiles, withStarter } from './files/with-rule.ts';
  * that whole program, so a notice asks first.
  */
 export async function chooseStarter(cell: Cell, starter: Starter): Promise<void> {
-  const [closeUp] = await Promise.all([loadCloseUpOf(cell.source.key), cell.whenOpen()]);
+  const [closeUp] = await Promise.all([
+    load('the starter', () => loadCloseUpOf(cell.source.key)),
+    cell.whenOpen(),
+  ]);
   const book = { ...cell.source, places: closeUp?.settings };
   const applyStarter = async (): Promise<void> => {
     cell.notices.show('starter', undefined);

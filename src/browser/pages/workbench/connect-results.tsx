@@ -6,6 +6,7 @@ import { nameOf } from '../../../explain/questions/run.ts';
 import { lessonKey, type Workbench, workbenchOf } from '../../../explain/workbenches.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
+import { load } from '../../base/loading/load.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { replayEarlyPresses } from '../../pictures/close-ups/early-presses.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
@@ -31,7 +32,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   const { store, source } = cell;
   const workbench = workbenchOf(source.key) as Workbench;
   const built: { scene: Scene; outputs: Output[] } = JSON.parse(element.dataset['built'] ?? '');
-  const closeUp = await loadCloseUpOf(source.key);
+  const closeUp = await load('the results', () => loadCloseUpOf(source.key));
   if (!closeUp) return;
   // Don't highlight the `favorite` setting in the code, because only the lesson has a control for it.
   cell.extensions.add({ controls: new CardControls(closeUp.settings, ['favorite']) });

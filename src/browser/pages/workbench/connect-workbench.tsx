@@ -34,7 +34,9 @@ export function connectWorkbench(): Cell {
   connectSides();
   connectTyping();
   void whileOpening(
-    load('the results', async () => (await import('./connect-results.tsx')).connectResults(element)),
+    load('the results', () => import('./connect-results.tsx')).then(({ connectResults }) =>
+      connectResults(element),
+    ),
   );
   return cell;
 }

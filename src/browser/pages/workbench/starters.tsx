@@ -5,15 +5,15 @@
 
 import type { VNode } from 'preact';
 import { fileIn } from '../../../runtime/card-text.ts';
-import { load } from '../../base/loading/load.ts';
+import { loadForAction } from '../../base/loading/load.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
 import { Dropdown } from './dropdown.tsx';
 
 const BUTTONS_MAX = 3;
 
-export const startWith = (cell: Cell, starter: Starter): Promise<void> =>
-  load('the starter', async () => (await import('./choose-starter.ts')).chooseStarter(cell, starter));
+export const startWith = async (cell: Cell, starter: Starter): Promise<void> =>
+  (await loadForAction('the starter', () => import('./choose-starter.ts')))?.chooseStarter(cell, starter);
 
 interface ButtonsProps {
   readonly starters: readonly Starter[];

@@ -4,6 +4,7 @@
  */
 import { computed } from '@preact/signals';
 import { idle } from '../../base/dom/first-interaction.ts';
+import { loadForAction, preload } from '../../base/loading/load.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 
 const loadViewer = () => import('./byte-viewer.tsx');
@@ -18,19 +19,17 @@ function enable(button: HTMLButtonElement): void {
   const runId = computed(() => store.run.value?.id ?? 0);
   let preloadedRunId: number | undefined;
   // Generating a run's bytes is slowest the first time, so start before the click.
-  const preload = (): void => {
+  const prepare = (): void => {
     if (preloadedRunId === runId.peek()) return;
     preloadedRunId = runId.peek();
-    loadViewer()
-      .then(({ findListing }) => findListing(store))
-      .catch(console.warn);
+    void preload(async () => (await loadViewer()).findListing(store));
   };
   button.disabled = false;
   button.addEventListener('click', () => open(button));
-  for (const event of ['pointerenter', 'focus']) button.addEventListener(event, preload);
+  for (const event of ['pointerenter', 'focus']) button.addEventListener(event, prepare);
   // Touch screens have no hover. So after a new run, also preload when the button scrolls into view.
   const inView = new IntersectionObserver((entries) => {
-    if (entries.some(({ isIntersecting }) => isIntersecting)) void idle().then(preload);
+    if (entries.some(({ isIntersecting }) => isIntersecting)) void idle().then(prepare);
   });
   const unsubscribe = runId.subscribe((id) => {
     inView.disconnect();
@@ -42,13 +41,8 @@ function enable(button: HTMLButtonElement): void {
 
 async function open(button: HTMLButtonElement): Promise<void> {
   const { bytes: message, connection } = button.dataset;
-  try {
-    (await loadViewer()).showBytes(storeOf(button), {
-      message,
-      connection: connection ? Number(connection) : undefined,
-    });
-  } catch (error) {
-    console.warn(error);
-    button.textContent = 'Couldn’t load the bytes. Check your connection and reload.';
-  }
+  (await loadForAction('the bytes', loadViewer))?.showBytes(storeOf(button), {
+    message,
+    connection: connection ? Number(connection) : undefined,
+  });
 }

@@ -7,6 +7,7 @@ import type { Listing } from '@one-pod/simulator/internal/wire/capture/listing.t
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { mount } from '../../base/dom/mount.ts';
+import { load } from '../../base/loading/load.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 // Import the CSS as a string. With a plain import, the build would link it from every page.
 import styles from './byte-viewer.css?inline';
@@ -46,29 +47,20 @@ function ByteViewer({ store, message = '', connection: first, onClose }: ByteVie
   const dialog = useRef<HTMLDialogElement>(null);
   const [connection, setConnection] = useState(first);
   const [listing, setListing] = useState<Listing>();
-  const [hasFailed, setFailed] = useState(false);
 
   useLayoutEffect(() => dialog.current?.showModal(), []);
   useLayoutEffect(() => {
     let isLatest = true;
     const wantsBody = connection === undefined && message === 'client DATA';
-    (wantsBody ? findListingWithBody(store) : findListing(store, connection)).then(
-      (loaded) => {
-        if (!isLatest) return;
-        setListing(loaded);
-        setFailed(false);
-      },
-      (error: unknown) => {
-        console.warn(error);
-        if (isLatest) setFailed(true);
-      },
+    const download = () => (wantsBody ? findListingWithBody(store) : findListing(store, connection));
+    void load('the bytes', async () => isLatest && download()).then(
+      (loaded) => isLatest && loaded && setListing(loaded),
     );
     return () => {
       isLatest = false;
     };
   }, [store, connection, message]);
 
-  const shown = hasFailed ? undefined : listing;
   return (
     <>
       <style>{styles}</style>
@@ -100,24 +92,22 @@ function ByteViewer({ store, message = '', connection: first, onClose }: ByteVie
           </button>
         </div>
         <div class="content">
-          {shown ? (
+          {listing ? (
             <ConnectionView
-              key={shown.connection}
-              messages={shown.messages}
-              first={indexOfFirst(shown, [message, ...fallbackMessages])}
+              key={listing.connection}
+              messages={listing.messages}
+              first={indexOfFirst(listing, [message, ...fallbackMessages])}
               takesFocus={connection === first}
             />
           ) : (
             <p aria-live="polite" aria-atomic="true">
-              {hasFailed
-                ? 'Couldn’t load the bytes. Check your connection and try again.'
-                : 'Working out the bytes… If a command is still running, it has to finish first.'}
+              Working out the bytes… If a command is still running, it has to finish first.
             </p>
           )}
         </div>
         <div class="foot">
-          <p>{shown && `Point at a byte or a field to see what it means. ${shown.note}`}</p>
-          {shown && <CaptureLink hex={shown.pcapng} />}
+          <p>{listing && `Point at a byte or a field to see what it means. ${listing.note}`}</p>
+          {listing && <CaptureLink hex={listing.pcapng} />}
         </div>
       </dialog>
     </>

@@ -48,7 +48,7 @@ export function Menu({ items, children }: Props): VNode {
     return () => open.abort();
   }, [isOpen]);
 
-  const choose = async ({ label, press }: MenuItem): Promise<void> => {
+  const choose = async ({ press }: MenuItem): Promise<void> => {
     if (!press) return;
     const answer = press(button.current?.closest('figure') as HTMLElement);
     if (!answer) {
@@ -56,12 +56,7 @@ export function Menu({ items, children }: Props): VNode {
       return close();
     }
     setResult({ message: 'One moment…' });
-    setResult(
-      await answer.catch((error) => {
-        console.warn(error);
-        return { message: `Couldn’t load “${label}”. Check your connection and reload.` };
-      }),
-    );
+    setResult(await answer);
   };
 
   return (

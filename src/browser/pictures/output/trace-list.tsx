@@ -1,7 +1,8 @@
 /** Trace events as a list, with one sentence each. */
 import { createContext, type VNode } from 'preact';
-import { useContext, useEffect, useState } from 'preact/hooks';
+import { useContext } from 'preact/hooks';
 import type { TraceEvent } from '#engine';
+import { useLazyModule } from '../../base/loading/use-lazy-module.ts';
 import { Folded, restClass } from './folded.tsx';
 
 /** The most events to list. The rest are only counted. */
@@ -35,10 +36,11 @@ export function TraceList({ events }: { readonly events: readonly TraceEvent[] }
 
 /** Returns a function that describes an event. Until its module has loaded, it returns the event's kind. */
 function useEventDescriber(): Describe {
-  const [describer, setDescriber] = useState({ describeEvent: useContext(EventDescriberContext) });
-  useEffect(() => {
-    if (!describer.describeEvent)
-      import('../../base/words/describe-event.ts').then(setDescriber, console.warn);
-  }, []);
-  return describer.describeEvent ?? (({ kind }) => kind);
+  const provided = useContext(EventDescriberContext);
+  const loaded = useLazyModule(
+    'the events’ descriptions',
+    () => import('../../base/words/describe-event.ts'),
+    !provided,
+  );
+  return provided ?? loaded?.describeEvent ?? (({ kind }) => kind);
 }

@@ -2,6 +2,8 @@
  * Records the reader's progress. It goes to localStorage (marker.ts) at once, because the reader may be about
  * to leave. If the database write doesn't finish, `PageWork` copies the progress over later.
  */
+
+import { loadQuietly } from '../../base/loading/load.ts';
 import { readMarker } from './marker.ts';
 import type { PageWork } from './page-work.ts';
 import { updateMarker } from './progress.ts';
@@ -34,9 +36,5 @@ export function noteWarmUp(step: number): void {
 }
 
 function writeToDatabase(write: (work: PageWork) => Promise<void>): void {
-  // Ignore a failed import, because the next page copies the marker's progress to the database.
-  void import('./page-work.ts').then(
-    ({ pageWork }) => write(pageWork()),
-    () => {},
-  );
+  void loadQuietly(() => import('./page-work.ts')).then(({ pageWork }) => write(pageWork()));
 }

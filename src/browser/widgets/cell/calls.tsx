@@ -10,7 +10,7 @@ import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import { tickedRulesOf } from '../../../explain/step-rules.ts';
 import { ruleFileOf } from '../../../runtime/parse-card.ts';
 import type { RecordedCall } from '../../../runtime/protocol.ts';
-import { load } from '../../base/loading/load.ts';
+import { loadForAction } from '../../base/loading/load.ts';
 import type { Cell } from './cell.ts';
 import { isStepProgram } from './source.ts';
 
@@ -84,8 +84,8 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
     canOpen(call) ? isSameCall(call, openedCall.value) : call === open;
   const toggle = async (call: ReaderCall, button: HTMLElement): Promise<void> => {
     if (!canOpen(call)) return setOpened(isOpen(call) ? -1 : call.id);
-    const part = await load('the call', () => import('./call/open-call.tsx'));
-    part.openCall(cell, call.result === 'failed' ? undefined : call, button);
+    const part = await loadForAction('the call', () => import('./call/open-call.tsx'));
+    part?.openCall(cell, call.result === 'failed' ? undefined : call, button);
   };
   const hasFailedSince =
     isOld &&

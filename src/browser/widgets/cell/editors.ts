@@ -1,7 +1,7 @@
 /** Loads a card's editors when they're first needed. Each file gets its own, because YAML and TypeScript may need different ones. */
 
 import { type ReadonlySignal, signal } from '@preact/signals';
-import { load } from '../../base/loading/load.ts';
+import { loadForAction, preload } from '../../base/loading/load.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Editor, FileProblem } from '../editor/editor.ts';
 import type { EditedCell, EditorHandoff, EditorPane } from './editor-pane.tsx';
@@ -65,7 +65,10 @@ export class Editors {
    * editor.
    */
   preload(): void {
-    void Promise.allSettled([this.#loadPane(), this.#cell.store.runtimes.warm(this.#cell.source.key)]);
+    void preload(
+      () => this.#loadPane(),
+      () => this.#cell.store.runtimes.warm(this.#cell.source.key),
+    );
   }
 
   async #loadPane(): Promise<() => EditorPane> {
@@ -82,9 +85,14 @@ export class Editors {
     const cell = this.#cell;
     cell.showStatus({ text: 'Loading the editor…', tone: 'running' });
     const tab = cell.tabs.open.peek();
-    const [createPane] = await Promise.all([load('the editor', () => this.#loadPane()), cell.whenOpen()]);
+    // A new editor takes the focus. If it's late and the reader has left the code, their next click opens it.
+    const isTyping = (): boolean => document.activeElement === this.opening?.field;
+    const [createPane] = await Promise.all([
+      loadForAction('the editor', () => this.#loadPane(), isTyping),
+      cell.whenOpen(),
+    ]);
     await this.mouseReleased;
-    if (tab === cell.tabs.open.peek()) {
+    if (createPane && tab === cell.tabs.open.peek()) {
       this.#panes.get(tab)?.dispose();
       this.#panes.set(tab, (this.#pane.value = createPane()));
     }

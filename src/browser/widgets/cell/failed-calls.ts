@@ -7,7 +7,7 @@ import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import { validateCallAnswer } from '../../../runtime/calls/received-calls.ts';
 import { CHECKPOINTS_MAX, type RecordedCall } from '../../../runtime/protocol.ts';
 import { narrow } from '../../base/dom/narrow.ts';
-import { load } from '../../base/loading/load.ts';
+import { loadForAction } from '../../base/loading/load.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 
@@ -37,7 +37,7 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
   });
   const hasRoom = !narrow.matches && !cell.source.key.startsWith('steps/');
   if (run.purpose === 'button' && run.cell?.original && hasRoom)
-    (await load('the call', () => import('./call/open-call.tsx'))).openCall(cell);
+    (await loadForAction('the call', () => import('./call/open-call.tsx')))?.openCall(cell);
 }
 
 function toListedCall({ method, position, ...call }: RecordedCall, id: number): ReaderCall {

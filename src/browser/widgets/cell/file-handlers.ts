@@ -1,7 +1,7 @@
 /** A card's event handlers for dropping, pasting, and remembering each file's scroll position. */
 
 import type { HTMLAttributes } from 'preact';
-import { load } from '../../base/loading/load.ts';
+import { loadForAction } from '../../base/loading/load.ts';
 import type { Cell } from './cell.ts';
 import { fileNameOf } from './source.ts';
 
@@ -32,7 +32,7 @@ function handleFiles(cell: Cell, event: Event, data: DataTransfer | null): void 
     fileNameOf(cell.tabs.file);
   event.preventDefault();
   event.stopPropagation();
-  void load('the code that reads files', () => import('./drop-file.ts')).then(({ dropFiles }) =>
-    dropFiles(cell, name, files),
+  void loadForAction('the code that reads files', () => import('./drop-file.ts')).then((loaded) =>
+    loaded?.dropFiles(cell, name, files),
   );
 }

@@ -4,24 +4,13 @@
  */
 import EditorWorker from 'monaco-editor/editor/editor.worker.js?worker&inline';
 import typeScriptAddress from 'monaco-editor/language/typescript/ts.worker.js?worker&url';
+import { loadQuietly } from '../../base/loading/load.ts';
 
-/** The initial delay before retrying a download. It doubles after each failure. */
-const RETRY_MS = 2_000;
-
-/** Downloads a script, retrying until it succeeds, and returns a blob URL for it. */
+/** Downloads a script, and returns a blob URL for it. */
 async function download(address: string): Promise<string> {
-  for (let pause = RETRY_MS; ; pause *= 2) {
-    try {
-      const response = await fetch(address);
-      if (response.ok) return URL.createObjectURL(await response.blob());
-    } catch {
-      // Retry after a network error.
-    }
-    await new Promise((resolve) => {
-      if (navigator.onLine) setTimeout(resolve, pause);
-      addEventListener('online', resolve, { once: true });
-    });
-  }
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`The server answered ${response.status} for ${address}.`);
+  return URL.createObjectURL(await response.blob());
 }
 
 function workerStarter(): (id: string, label: string) => Worker | Promise<Worker> {
@@ -30,7 +19,9 @@ function workerStarter(): (id: string, label: string) => Worker | Promise<Worker
     if (label !== 'typescript') return new EditorWorker();
     // The large TypeScript worker downloads in the background, and type checking starts once it arrives. In
     // development, use its URL directly, because its imports wouldn't resolve from a blob URL.
-    typeScript ??= import.meta.env.DEV ? Promise.resolve(typeScriptAddress) : download(typeScriptAddress);
+    typeScript ??= import.meta.env.DEV
+      ? Promise.resolve(typeScriptAddress)
+      : loadQuietly(() => download(typeScriptAddress));
     return typeScript.then((address) => new Worker(address, { type: 'module' }));
   };
 }

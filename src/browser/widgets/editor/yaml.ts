@@ -5,6 +5,7 @@ import { Compartment, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin } from '@codemirror/view';
 import { type Highlighter, tagHighlighter, tags } from '@lezer/highlight';
 import type { ReadonlySignal } from '@preact/signals';
+import { loadQuietly } from '../../base/loading/load.ts';
 
 /** Maps YAML tokens to the highlighting classes in src/browser/base/styles/code.css. */
 export const yamlColors: Highlighter = tagHighlighter([
@@ -58,13 +59,13 @@ export const yamlSupport = (options: YamlOptions = {}): Extension => [
  */
 export function manifestSupport(options?: YamlOptions): Extension {
   const fields = new Compartment();
-  const load = async (view: EditorView): Promise<void> => {
-    const { assistance } = await import('./manifest/assistance.ts');
+  const addAssistance = async (view: EditorView): Promise<void> => {
+    const { assistance } = await loadQuietly(() => import('./manifest/assistance.ts'));
     if (fields.get(view.state) === loader) view.dispatch({ effects: fields.reconfigure(assistance()) });
   };
   const loader = EditorView.domEventObservers({
-    focus: (_event, view) => void load(view).catch(console.warn),
-    pointerenter: (_event, view) => void load(view).catch(console.warn),
+    focus: (_event, view) => void addAssistance(view),
+    pointerenter: (_event, view) => void addAssistance(view),
   });
   return [yamlSupport(options), fields.of(loader)];
 }

@@ -1,10 +1,12 @@
 import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { addIndexHtml } from '../../base/dom/page-address.ts';
+import { load } from '../../base/loading/load.ts';
 
 /** Returns the URL of the page that has a program's card, or undefined if the book has no such card. */
 export async function findPageOfCell(key: string): Promise<URL | undefined> {
   const list = new URL(document.body.dataset['cellsUrl'] ?? '', document.baseURI);
-  const path = new Map(Object.entries(await fetchJson<Record<string, string>>(list))).get(key);
+  const pages = await load('the list of programs', () => fetchJson<Record<string, string>>(list));
+  const path = new Map(Object.entries(pages)).get(key);
   return path === undefined ? undefined : addIndexHtml(new URL(path, list));
 }
 

@@ -92,7 +92,7 @@ interface EventProps {
 
 function Source({ event, root }: EventProps): ComponentChildren {
   const [call, setCall] = useState<EmitCall>();
-  useEffect(() => void sourceOf(event).then(setCall, console.warn), [event]);
+  useEffect(() => void sourceOf(event).then(setCall), [event]);
   return (
     <>
       <a href={root + sourcePath(event.source, call?.line)}>{event.source}</a>

@@ -1,6 +1,7 @@
 /** Where an event comes from in the engine's source. */
 import type { TraceEvent } from '#engine';
 import type { EmitCall } from '../../../explain/emit-call.ts';
+import { loadQuietly } from '../../base/loading/load.ts';
 
 /**
  * Finds the call in the engine that emitted an event, or undefined if a program emitted it. The index of
@@ -11,6 +12,6 @@ export async function sourceOf({
   kind,
   call = 0,
 }: Pick<TraceEvent, 'source' | 'kind' | 'call'>): Promise<EmitCall | undefined> {
-  const { default: calls } = await import('virtual:emit-calls');
+  const { default: calls } = await loadQuietly(() => import('virtual:emit-calls'));
   return calls.find((each) => each.file === source && each.kind === kind && each.call === call);
 }

@@ -5,6 +5,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { mount } from '../../base/dom/mount.ts';
+import { load } from '../../base/loading/load.ts';
 
 const NOTE_ID = 'glossary-note';
 /** The space between the note and the word, and between the note and the window's edge. */
@@ -21,7 +22,9 @@ export type ShowDefinition = (word: HTMLAnchorElement, isTapped: boolean) => voi
 
 /** Fetches the glossary and mounts the tooltip. Returns a function that shows the tooltip for a word. */
 export async function mountGlossaryNote({ href }: HTMLAnchorElement): Promise<ShowDefinition> {
-  const meanings = await fetchJson<Record<string, string>>(new URL('../glossary.json', href));
+  const meanings = await load('the glossary', () =>
+    fetchJson<Record<string, string>>(new URL('../glossary.json', href)),
+  );
   const shown = signal<Explained | undefined>(undefined);
   mount(<Note shown={shown} />, (host) => document.body.append(host));
   return (word, isTapped) => {

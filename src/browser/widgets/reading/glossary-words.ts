@@ -2,6 +2,8 @@
  * Glossary words in the text are links to the glossary. Pointing at one, focusing it or tapping it shows what it means.
  * The code for that note loads when it's first needed.
  */
+
+import { load } from '../../base/loading/load.ts';
 import type { ShowDefinition } from './glossary-note.tsx';
 
 const wordAt = ({ target }: Event): HTMLAnchorElement | null | undefined =>
@@ -9,18 +11,20 @@ const wordAt = ({ target }: Event): HTMLAnchorElement | null | undefined =>
 
 function watchGlossaryWords(): void {
   let note: Promise<ShowDefinition> | undefined;
+  let presses = 0;
   const explain = async (word: HTMLAnchorElement, isTapped = false): Promise<void> => {
-    try {
-      note ??= import('./glossary-note.tsx').then(({ mountGlossaryNote }) => mountGlossaryNote(word));
-      (await note)(word, isTapped);
-    } catch {
-      note = undefined; // The link still leads to the glossary, and the next word tries again.
-    }
+    const pressesBefore = presses;
+    note ??= load('the glossary', () => import('./glossary-note.tsx')).then(({ mountGlossaryNote }) =>
+      mountGlossaryNote(word),
+    );
+    // The reader may have touched something else while the note loaded.
+    (await note)(word, isTapped && presses === pressesBefore);
   };
 
   // On iPhones, a click's `pointerType` is missing or `mouse`. The `pointerdown` before it has the right one.
   let isTouch = false;
   document.addEventListener('pointerdown', ({ pointerType }) => {
+    presses++;
     isTouch = pointerType === 'touch';
   });
   document.addEventListener('keydown', () => {

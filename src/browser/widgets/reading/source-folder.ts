@@ -1,9 +1,10 @@
 /** Opens the files on the page of a folder of the engine's source. Each is a `<details>` element, or a link. */
+
+import { load, loadForAction } from '../../base/loading/load.ts';
 import { markLine } from './source-line.ts';
 
-async function colorFile(file: Element): Promise<void> {
-  (await import('./color-source.tsx')).colorSource(file);
-}
+const COLORS = 'the code’s colors';
+const importColors = () => import('./color-source.tsx');
 
 /** Opens the file that the address names, as in `#steps.ts` or `#steps.ts:L27`, and marks the line. */
 async function showLinkedFile(): Promise<void> {
@@ -14,13 +15,16 @@ async function showLinkedFile(): Promise<void> {
   if (!(file instanceof HTMLDetailsElement)) return;
   file.open = true;
   file.scrollIntoView();
-  await colorFile(file);
-  markLine(file);
+  const colors = await loadForAction(COLORS, importColors);
+  colors?.colorSource(file);
+  if (colors) markLine(file);
 }
 
 export function startSourceFolder(): void {
   for (const file of document.querySelectorAll('main details'))
-    file.addEventListener('toggle', () => colorFile(file), { once: true });
+    file.addEventListener('toggle', async () => (await load(COLORS, importColors)).colorSource(file), {
+      once: true,
+    });
   addEventListener('hashchange', showLinkedFile);
   void showLinkedFile();
 }

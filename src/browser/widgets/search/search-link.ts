@@ -2,17 +2,17 @@
  * Opens the search dialog for `/`, Ctrl+K, ⌘K and the link in the header. Without a script, the link goes to
  * the search page.
  */
+import { loadForAction } from '../../base/loading/load.ts';
+
 const link = document.querySelector<HTMLAnchorElement>('a.search');
 const writing = 'input, textarea, select, [contenteditable], [role=textbox]';
 
 async function open(): Promise<void> {
   const page = document.querySelector<HTMLInputElement>('main .book-search input');
   if (page) return page.focus();
-  try {
-    (await import('./search-dialog.tsx')).openSearch();
-  } catch {
-    if (link) location.assign(link.href);
-  }
+  // From a file, only the search page can open the index.
+  if (location.protocol === 'file:') return link ? location.assign(link.href) : undefined;
+  (await loadForAction('the search', () => import('./search-dialog.tsx')))?.openSearch();
 }
 
 link?.addEventListener('click', (event) => {

@@ -2,12 +2,12 @@
 import './search.css';
 import { render, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { load } from '../../base/loading/load.ts';
 import { SearchIndex, type SearchResult } from './index-reader.ts';
 
 interface Results {
   readonly words: string;
-  /** The matches, or undefined if the index couldn't be loaded. */
-  readonly found: readonly SearchResult[] | undefined;
+  readonly found: readonly SearchResult[];
 }
 
 const NO_RESULTS: Results = { words: '', found: [] };
@@ -18,13 +18,7 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
   const list = useRef<HTMLOListElement>(null);
   const [text, setText] = useState(firstWords);
   const [results, setResults] = useState(NO_RESULTS);
-  const [retries, setRetries] = useState(0);
   const words = text.trim();
-  const retry = (): void => {
-    setResults(NO_RESULTS);
-    setRetries(retries + 1);
-    field.current?.focus();
-  };
 
   useLayoutEffect(() => {
     field.current?.focus();
@@ -32,19 +26,18 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
   }, []);
   useEffect(() => {
     let isLatest = true;
-    const finding = words === '' ? Promise.resolve([]) : index.find(words).catch(() => undefined);
+    const finding = load('the search', async () => (isLatest && words !== '' ? index.find(words) : []));
     void finding.then((found) => isLatest && setResults({ words, found }));
     return () => {
       isLatest = false;
     };
-  }, [words, index, retries]);
+  }, [words, index]);
 
   /** The arrow keys move between the field and the results. Enter in the field opens the first result. */
   const onKeyDown = (event: KeyboardEvent): void => {
     const links = [...(list.current?.querySelectorAll('a') ?? [])];
     const at = links.indexOf(document.activeElement as HTMLAnchorElement);
-    if (event.key === 'Enter' && !results.found) retry();
-    else if (event.key === 'Enter' && at === -1) links[0]?.click();
+    if (event.key === 'Enter' && at === -1) links[0]?.click();
     else if (event.key === 'ArrowDown') links[at + 1]?.focus();
     else if (event.key === 'ArrowUp') (links[at - 1] ?? field.current)?.focus();
     else return;
@@ -70,13 +63,8 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
       <p class="label" aria-live="polite" aria-atomic="true">
         {words === '' || words === results.words ? statusOf(results) : 'Searching…'}
       </p>
-      {!results.found && (
-        <button type="button" class="plain-button" onClick={retry}>
-          Try again
-        </button>
-      )}
       <ol ref={list} role="list" onKeyDown={onKeyDown}>
-        {results.found?.map(({ address, title, page, excerpt }) => (
+        {results.found.map(({ address, title, page, excerpt }) => (
           <li key={address}>
             <a href={address}>
               <b>{title}</b> <span>{page}</span>
@@ -93,7 +81,6 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
 
 function statusOf({ words, found }: Results): string | undefined {
   if (words === '') return undefined;
-  if (!found) return 'Couldn’t load the search. Check your connection and try again.';
   if (found.length === 0) return `The book doesn’t mention “${words}”.`;
   return found.length === 1 ? '1 result' : `${found.length} results`;
 }

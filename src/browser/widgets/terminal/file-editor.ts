@@ -72,5 +72,6 @@ export function openFileEditor(
   signal.addEventListener('abort', () => view.destroy());
   if (hasViKeys) startVi(view, file, { onMode, showMessage });
   else onMode('plain');
-  view.focus();
+  // The reader may have moved on while the editor loaded.
+  if (parent.contains(document.activeElement)) view.focus();
 }

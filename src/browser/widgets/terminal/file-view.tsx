@@ -2,13 +2,13 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { load } from '../../base/loading/load.ts';
 import type { OpenFile } from '../../state/terminal/open-file.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
 import type { Mode } from './file-editor.ts';
 
-const hints: Readonly<Record<Mode | 'loading' | 'failed', string>> = {
+const hints: Readonly<Record<Mode | 'loading', string>> = {
   loading: 'Loading the editor…',
-  failed: "Couldn't load the editor. Check your connection and try again.",
   plain: '',
   command: 'vi: to type, press i or click in the text.',
   insert: '-- INSERT --',
@@ -31,18 +31,15 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
     const { signal } = listeners;
     // Keys that are pressed while CodeMirror loads must not reach the page.
     parent.current?.focus({ preventScroll: true });
-    import('./file-editor.ts').then(
-      ({ openFileEditor }) => {
-        if (signal.aborted || !parent.current) return;
-        openFileEditor(file, parent.current, {
-          signal,
-          onMode: (next) => (mode.value = next),
-          onLeave: () => saveButton.current?.focus(),
-          showMessage: (message) => (terminal.message.value = message),
-        });
-      },
-      () => (mode.value = 'failed'),
-    );
+    void load('the editor', () => import('./file-editor.ts')).then(({ openFileEditor }) => {
+      if (signal.aborted || !parent.current) return;
+      openFileEditor(file, parent.current, {
+        signal,
+        onMode: (next) => (mode.value = next),
+        onLeave: () => saveButton.current?.focus(),
+        showMessage: (message) => (terminal.message.value = message),
+      });
+    });
     addEventListener('storage', () => terminal.reloadFile(), { signal });
     addEventListener(
       'beforeunload',

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
+import { loadForAction } from '../../base/loading/load.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
 import { FileView } from './file-view.tsx';
 import { Icon } from './icon.tsx';
@@ -84,7 +85,9 @@ function Tools({ terminal, makesPrograms }: Props): ComponentChildren {
           type="button"
           aria-label="Turn this into a program"
           title="Turn this into a program"
-          onClick={async () => (await import('./open-as-program.ts')).openAsProgram(terminal)}
+          onClick={async () =>
+            (await loadForAction('the editor', () => import('./open-as-program.ts')))?.openAsProgram(terminal)
+          }
         >
           <Icon name="code" />
         </button>

@@ -1,6 +1,7 @@
 /** A step's close-up, drawn from a mystery's run. Its controls belong to the step's program, so they're left out. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { load } from '../../../browser/base/loading/load.ts';
 import { createClock } from '../../../browser/pictures/clock/clock.ts';
 import { ClockBar } from '../../../browser/pictures/clock/clock-bar.tsx';
 import { loadCloseUp } from '../../../browser/pictures/close-ups/load-close-up.ts';
@@ -24,7 +25,7 @@ interface Props {
 async function loadDrawing({ store, name, variant, index }: Props): Promise<StageProps | undefined> {
   const [run, closeUp] = await Promise.all([
     runUntilSymptom(store, variantShowingCause(variant, index)),
-    loadCloseUp(name),
+    load('the picture', () => loadCloseUp(name)),
   ]);
   const scene = run && closeUp && findFailedScene(name, closeUp, run, variant.causes[index]?.pod);
   return (

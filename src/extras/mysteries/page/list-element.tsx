@@ -4,6 +4,7 @@
  */
 import { signal } from '@preact/signals';
 import { type ComponentChildren, hydrate } from 'preact';
+import { load } from '../../../browser/base/loading/load.ts';
 import { unfinishedSeeds } from '../../../browser/state/saved-work/mystery-attempts.ts';
 import { pageProgress } from '../../../browser/state/saved-work/progress.ts';
 import { progressKey } from '../../../explain/mystery-keys.ts';
@@ -30,7 +31,10 @@ export class ListElement extends HTMLElement {
     for (const type of ['storage', 'pageshow']) addEventListener(type, update);
     subscribeToLesson(async ({ hiddenMysteries, mysteries }) => {
       book.value = all.filter(({ id }) => !hiddenMysteries.includes(id));
-      const { loadInstructorsMysteries } = await import('./instructors-mysteries.ts');
+      const { loadInstructorsMysteries } = await load(
+        'your instructor’s mysteries',
+        () => import('./instructors-mysteries.ts'),
+      );
       instructors.value = await loadInstructorsMysteries(
         mysteries.filter(({ id }) => !hiddenMysteries.includes(id)),
       );

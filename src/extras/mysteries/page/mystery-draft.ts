@@ -1,5 +1,6 @@
 /** Hands the mystery that an instructor is writing to the page that plays it. */
 import { storedItem } from '../../../browser/base/dom/browser-storage.ts';
+import { load } from '../../../browser/base/loading/load.ts';
 import { savedTextOf } from '../../../browser/state/saved-work/revision.ts';
 import { MYSTERY_KEY } from '../../../browser/state/saved-work/text-keys.ts';
 
@@ -15,6 +16,9 @@ export const saveDraftToTry = (text: string): void => void item.write(text);
 export async function loadDraftToTry(): Promise<string | undefined> {
   const text = item.read();
   if (text !== null) return text;
-  const { pageWork } = await import('../../../browser/state/saved-work/page-work.ts');
+  const { pageWork } = await load(
+    'your saved work',
+    () => import('../../../browser/state/saved-work/page-work.ts'),
+  );
   return savedTextOf((await pageWork().history(MYSTERY_KEY)).at(-1));
 }

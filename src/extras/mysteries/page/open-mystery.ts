@@ -3,6 +3,7 @@
 import { fetchJson } from '../../../browser/base/dom/fetch-json.ts';
 import { shortHash } from '../../../browser/base/dom/short-hash.ts';
 import { hasStoragePerPage } from '../../../browser/base/dom/storage-per-page.ts';
+import { load } from '../../../browser/base/loading/load.ts';
 import { LinkError } from '../../../browser/widgets/permalink/packing.ts';
 import { linkedProgressKey, progressKey } from '../../../explain/mystery-keys.ts';
 import { fetchInstructorMystery, isServedByClassServer } from '../../../workshop/client/lesson.ts';
@@ -23,10 +24,7 @@ export interface MysteryCatalog {
   readonly list: URL;
 }
 
-/**
- * Loads a mystery. Rejects with a LinkError if it's missing or invalid, or with another Error if a download
- * fails.
- */
+/** Loads a mystery. Rejects with a LinkError if it's missing or invalid. */
 export async function openMystery(name: string, { ids, list }: MysteryCatalog): Promise<OpenedMystery> {
   if (isPackedFile(name) || name === DRAFT) {
     const text = name === DRAFT ? await loadDraftToTry() : await unpackFile(name);
@@ -40,7 +38,7 @@ export async function openMystery(name: string, { ids, list }: MysteryCatalog): 
   }
   const key = progressKey(name);
   if (ids.includes(name)) {
-    const mystery = await fetchJson<Mystery>(new URL(`files/${name}.json`, list));
+    const mystery = await load('the mystery', () => fetchJson<Mystery>(new URL(`files/${name}.json`, list)));
     return { mystery, origin: 'book', key };
   }
   const text = name !== '' && isServedByClassServer() ? await fetchInstructorMystery(name) : undefined;
@@ -49,7 +47,7 @@ export async function openMystery(name: string, { ids, list }: MysteryCatalog): 
 }
 
 async function parseOrThrow(text: string): Promise<Mystery> {
-  const { parseMystery } = await import('../core/parse.ts');
+  const { parseMystery } = await load('the mystery', () => import('../core/parse.ts'));
   const result = parseMystery(text);
   if ('mystery' in result) return result.mystery;
   const [first] = result.problems;

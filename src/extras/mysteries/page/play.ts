@@ -47,7 +47,7 @@ export class MysteryPlayer {
       this.error.value =
         error instanceof LinkError
           ? error.message
-          : 'Couldn’t load the mystery. Check your connection and reload.';
+          : 'Couldn’t open the mystery. Check your connection and try again.';
     }
   }
 

@@ -1,5 +1,6 @@
 /** A link to a rehearsal: `#rehearsal1.`, and then packed JSON with the manifest and the setup. The number is the version. */
 
+import { load, loadForAction } from '../../../browser/base/loading/load.ts';
 import {
   BROKEN_LINK_MESSAGE,
   createTooLongError,
@@ -21,6 +22,9 @@ const FORMAT: LinkFormat = {
 };
 const MANIFEST_CHARS_MAX = 600_000;
 
+const LINK_MAKER = 'the code that makes links';
+const importRedactor = () => import('../../../explain/story/without-secrets.ts');
+
 export interface RehearsalLink {
   readonly manifest: string;
   readonly setup: RehearsalSetup;
@@ -36,13 +40,16 @@ interface EncodedLink {
  * rejects with a LinkError if the link would be too long.
  */
 export async function shareRehearsal(link: RehearsalLink): Promise<EncodedLink | undefined> {
-  const [{ confirmAndShare }, { input }] = await Promise.all([
-    import('../../../browser/base/dom/confirm-share.ts'),
-    cleanManifest(link.manifest),
-  ]);
   const examples = rehearsalExamples.map(({ manifest }) => manifest);
+  const isExample = examples.includes(link.manifest);
+  const loaded = await loadForAction(LINK_MAKER, () =>
+    Promise.all([import('../../../browser/base/dom/confirm-share.ts'), isExample || importRedactor()]),
+  );
+  if (!loaded) return undefined;
+  const [{ confirmAndShare }] = loaded;
+  const { input } = await cleanManifest(link.manifest);
   // Stripping secrets reformats an edited example, so compare it with examples that are reformatted too.
-  const known = examples.includes(link.manifest)
+  const known = isExample
     ? examples
     : (await Promise.all(examples.map(stripSecrets))).map((each) => each.input.manifest ?? '');
   const files = { 'manifest.yaml': input.manifest ?? '' };
@@ -50,7 +57,7 @@ export async function shareRehearsal(link: RehearsalLink): Promise<EncodedLink |
 }
 
 const stripSecrets = async (manifest: string): Promise<RedactedInput> =>
-  (await import('../../../explain/story/without-secrets.ts')).withoutSecrets({ command: '', manifest });
+  (await load(LINK_MAKER, importRedactor)).withoutSecrets({ command: '', manifest });
 
 async function cleanManifest(manifest: string): Promise<RedactedInput> {
   if (manifest.length > MANIFEST_CHARS_MAX) throw createTooLongError(FORMAT);

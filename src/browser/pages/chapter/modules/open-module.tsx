@@ -2,19 +2,19 @@
 
 import type { VNode } from 'preact';
 import { clusterChapters, lastChapter } from '../../../../explain/chapters/chapters.ts';
-import { load } from '../../../base/loading/load.ts';
+import { loadForAction } from '../../../base/loading/load.ts';
 import type { Cell } from '../../../widgets/cell/cell.ts';
 import { fileNameOf } from '../../../widgets/cell/source.ts';
 import type { Definition } from '../../../widgets/editor/editor.ts';
 
-const loadViewer = (cell: Cell) => load('the cluster’s code', () => import('./module-viewer.tsx'));
+const loadViewer = () => loadForAction('the cluster’s code', () => import('./module-viewer.tsx'));
 
 export function ModuleButton({ cell }: { readonly cell: Cell }): VNode {
   // A link or a dropped file can add a tab with another name.
   const chapter = clusterChapters.find(({ file }) => file === fileNameOf(cell.tabs.file)) ?? lastChapter;
   const { label, file } = chapter.module;
   const open = async (): Promise<void> =>
-    (await loadViewer(cell))?.showModule(cell.source.beside ?? {}, { file });
+    (await loadViewer())?.showModule(cell.source.beside ?? {}, { file });
   return (
     <button type="button" aria-haspopup="dialog" onClick={open}>
       {label}
@@ -24,6 +24,6 @@ export function ModuleButton({ cell }: { readonly cell: Cell }): VNode {
 
 export async function openDefinition(cell: Cell, definition: Definition): Promise<void> {
   const { beside = {} } = cell.source;
-  if (definition.path in beside) (await loadViewer(cell))?.showDefinition(beside, definition);
+  if (definition.path in beside) (await loadViewer())?.showDefinition(beside, definition);
   else await cell.editors.open(definition.line, 1, definition.path);
 }

@@ -6,6 +6,7 @@ import { readComparison } from '../../../../explain/questions/comparison.ts';
 import type { Files } from '../../../../runtime/card-text.ts';
 import { parseCard } from '../../../../runtime/parse-card.ts';
 import { downloadAs } from '../../../base/dom/download.ts';
+import { load } from '../../../base/loading/load.ts';
 import { hasEditedCode } from '../../../pictures/close-ups/settings.ts';
 import { isCurrent, longerMsOf, type PageRun } from '../../../state/run/run.ts';
 import type { Cell } from '../../../widgets/cell/cell.ts';
@@ -44,7 +45,10 @@ function describeImports(code: Files): string {
  * had no effect is left out.
  */
 async function downloadScheduling(cell: Cell, code: Files, isEdited: boolean): Promise<string> {
-  const { CONFIGURATION_FILE, configurationOf } = await import('./download-configuration.ts');
+  const { CONFIGURATION_FILE, configurationOf } = await load(
+    'the download',
+    () => import('./download-configuration.ts'),
+  );
   const [text, run] = [cell.text.peek(), cell.store.run.peek()];
   const comparison = run && isCurrent(run.cell, text) ? readComparison(run) : undefined;
   const hasPlugin = isEdited || (comparison?.days.some((day) => day.with.hasPluginActed) ?? true);

@@ -4,13 +4,14 @@
  */
 
 import { fileIn } from '../../../../runtime/card-text.ts';
-import { load } from '../../../base/loading/load.ts';
+import { loadForAction } from '../../../base/loading/load.ts';
 import type { Cell } from '../../../widgets/cell/cell.ts';
 import { CLUSTER_FILE, isWholeExport } from './cluster-file.ts';
 
 export function interceptClusterExports(cell: Cell): void {
   const hasCluster = (): boolean => fileIn(cell.text.peek(), CLUSTER_FILE) !== undefined;
-  const loadImporter = () => load('the reader of exports', () => import('./read-cluster.ts'));
+  const loadImporter = () =>
+    loadForAction('the code that reads your cluster', () => import('./read-cluster.ts'));
   cell.extensions.add({
     takeText(text) {
       if (!hasCluster() || !isWholeExport(text)) return false;

@@ -1,5 +1,6 @@
 /** Shares a close-up as embed code or as an image file. */
 import { copyText } from '../../../base/dom/copy-text.ts';
+import { loadForAction } from '../../../base/loading/load.ts';
 import { differsOnlyInSettings, type Places, readSettings, withSettings } from '../settings.ts';
 import { embedAddress, iframeFor } from './embed-link.ts';
 
@@ -51,20 +52,26 @@ export async function buildEmbedCode(
   places: Places,
 ): Promise<string | undefined> {
   const text = withSettings(original, readSettings(program, places), places);
-  const { confirmAndShare } = await import('../../../base/dom/confirm-share.ts');
+  const sharing = await loadForAction(
+    'the code to embed',
+    () => import('../../../base/dom/confirm-share.ts'),
+  );
+  if (!sharing) return undefined;
+  const { confirmAndShare } = sharing;
   return confirmAndShare({ way: 'embed', files: { 'Your settings': text }, known: [original] }, () =>
     iframeFor(embedAddress(step.embed, original, program, places), step.title),
   );
 }
 
 export async function saveAsImage(step: SharedStep, figure: HTMLElement): Promise<ShareResult> {
+  const images = await loadForAction('the code that saves an image', () => import('./save-image.ts'));
+  if (!images) return { message: 'Nothing was saved.' };
   try {
-    const { saveImage } = await import('./save-image.ts');
     const credit = [step.title, isPublic(step) && step.page.replace(/^https?:\/\//, ''), 'CC BY 4.0'];
-    await saveImage(figure, credit.filter(Boolean).join(' · '));
+    await images.saveImage(figure, credit.filter(Boolean).join(' · '));
     return { message: 'Saved the image.' };
   } catch (error) {
     console.warn(error);
-    return { message: 'Couldn’t save the image. Reload the page and try again.' };
+    return { message: 'Couldn’t save the image.' };
   }
 }

@@ -2,7 +2,7 @@
 
 import { withFile } from '../../../../runtime/card-text.ts';
 import type { CellRuntime } from '../../../../runtime/protocol.ts';
-import { load } from '../../../base/loading/load.ts';
+import { loadQuietly } from '../../../base/loading/load.ts';
 import { type RuntimeChoice, shouldTryWebContainer } from '../../../state/run/chosen-runtime.ts';
 import type { Consent } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
@@ -48,7 +48,7 @@ export function bootInBackground(cell: Cell): void {
   const kind = runtimes.kind.peek();
   const isWanted = kind === 'automatic' ? shouldTryWebContainer() : kind === 'webcontainer';
   if (isWanted && isLessonCard(cell) && !needsConsent(cell))
-    load('Node.js', () => import('./automatic.ts'))
+    loadQuietly(() => import('./automatic.ts'))
       .then(({ prepareContainer }) => prepareContainer(runtimes))
       .catch(console.warn);
 }

@@ -12,6 +12,7 @@ import {
 import { type Diagnostic, forEachDiagnostic, linter, setDiagnosticsEffect } from '@codemirror/lint';
 import { type EditorState, type Extension, Prec, type Transaction } from '@codemirror/state';
 import { EditorView, hoverTooltip, keymap, type Tooltip } from '@codemirror/view';
+import { load } from '../../../base/loading/load.ts';
 import { problemsBelowLines } from '../codemirror-problems.ts';
 import type { EditorProblem } from '../editor.ts';
 import { fieldNameAt, suggestionsAt } from './completions.ts';
@@ -33,12 +34,9 @@ async function complete(context: CompletionContext): Promise<CompletionResult | 
   return options.some(({ label, detail }) => label === text && !detail) ? null : { from, options };
 }
 
-/**
- * Builds a field's help tooltip. Returns null if the field has no description, or the descriptions can't be
- * loaded.
- */
+/** Builds a field's help tooltip. Returns null if the field has no description. */
 async function buildFieldHelp(field: ManifestField): Promise<HTMLElement | null> {
-  const text = (await import('./descriptions.ts').catch(() => undefined))?.descriptionOf(field);
+  const text = (await load('the help for YAML', () => import('./descriptions.ts'))).descriptionOf(field);
   const type = field.struct.fields.get(field.name)?.type;
   if (!text || !type) return null;
   const [element, name] = [document.createElement('div'), document.createElement('b')];

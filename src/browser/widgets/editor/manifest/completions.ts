@@ -2,6 +2,7 @@
 
 import type { GoType } from '@one-pod/simulator/api/go-types/go-types.ts';
 import { isMap, isNode, type YAMLMap } from 'yaml';
+import { load } from '../../../base/loading/load.ts';
 import {
   describeGoType,
   type Manifest,
@@ -29,7 +30,7 @@ const CURSOR = 'the-cursor-is-here';
  * scheduler-fields.ts.
  */
 const SCHEDULER = { apiVersion: 'kubescheduler.config.k8s.io/v1', kind: 'KubeSchedulerConfiguration' };
-const loadScheduler = () => import('./scheduler-fields.ts');
+const loadScheduler = () => load('the help for YAML', () => import('./scheduler-fields.ts'));
 
 /** Returns the completions for the partial word between the offsets `from` and `to`. */
 export async function suggestionsAt(file: string, from: number, to: number): Promise<Suggestion[]> {
