@@ -10,6 +10,7 @@ import { browserImportsRunDownward } from '../scripts/lint/browser-structure.ts'
 import { sharingIsConfirmed } from '../scripts/lint/confirmed-sharing.ts';
 import { engineImportsAreAllowed, findOutOfOrderImports } from '../scripts/lint/engine-structure.ts';
 import { onlyTheRunnerCallsRuntimes } from '../scripts/lint/one-runner.ts';
+import { importsUseTheLoader } from '../scripts/lint/lazy-imports.ts';
 import {
   bookImportsTheSimulatorByName,
   internalImportsAreListed,
@@ -52,6 +53,7 @@ const rules = {
   importsHaveExtensions,
   everyFileIsUsed,
   sharingIsConfirmed,
+  importsUseTheLoader,
   simulatorDoesNotImportTheBook,
   bookImportsTheSimulatorByName,
   internalImportsAreListed,
@@ -101,6 +103,16 @@ describe('the lint rules', () => {
       "new CompressionStream('gzip');",
     ])
       expect(refused(code), code).toBe(1);
+  });
+
+  test('a page’s import() must go through the loader', () => {
+    const refused = (code: string, path = 'src/browser/pages/a/b.ts'): number =>
+      importsUseTheLoader([file(path, code)]).length;
+    expect(refused("load('the map', () => import('./map.ts'));")).toBe(0);
+    expect(refused("const importMap = () => import('./map.ts');")).toBe(0);
+    expect(refused("const open = () => import('./map.ts');")).toBe(1);
+    expect(refused("load('the map', download).then(() => import('./more.ts'));")).toBe(1);
+    expect(refused("<p></p>\n<script>\nimport('./map.ts');\n</script>", 'components/Map.astro')).toBe(1);
   });
 
   test('a vague file name is rejected, but a name that only contains a vague word is allowed', () => {

@@ -33,7 +33,7 @@ function scanImports({ path, text }: SourceFile): Import[] {
 }
 
 /** Strips an Astro file down to its frontmatter and scripts, preserving line numbers. */
-const withoutMarkup = (text: string): string =>
+export const withoutMarkup = (text: string): string =>
   text
     .split(/(^---\r?\n[\s\S]*?\n---|<script\b[^>]*(?<!\/)>[\s\S]*?<\/script>)/)
     .map((part, index) => (index % 2 === 1 ? part : part.replace(/[^\n]/g, '')))

@@ -84,7 +84,7 @@ export const pagesDoNotImportServers: Rule = (files) =>
     );
 
 /** Blanks an Astro file's frontmatter, which runs in the build. The other lines keep their numbers. */
-const withoutFrontmatter = ({ path, text }: SourceFile): SourceFile => ({
+export const withoutFrontmatter = ({ path, text }: SourceFile): SourceFile => ({
   path,
   text: text.replace(/^---\r?\n[\s\S]*?\n---/, (frontmatter) => frontmatter.replace(/[^\n]/g, '')),
 });
