@@ -8,7 +8,6 @@ import { fetchBeforeImport } from './src/generator/bundles/fetch-before-import.t
 import { buildTargets } from './src/generator/bundles/oldest-browsers.ts';
 import { sharedChunks } from './src/generator/bundles/page-scripts.ts';
 import { claimParagraphs } from './src/generator/content/mdx/claim-paragraphs.ts';
-import { stepEnding } from './src/generator/content/mdx/step-ending.ts';
 import { codeTheme } from './src/generator/html/code-theme.ts';
 import { noLazyStyles } from './src/generator/html/page-styles.ts';
 import { drafts } from './src/generator/integrations/drafts.ts';
@@ -68,7 +67,7 @@ export default defineConfig({
     search(),
     ...(isDraft ? [] : [offline(), sitePackage(), workshopPack()]),
   ],
-  markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs, stepEnding] }) },
+  markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs] }) },
   // While one page waits for its programs, which run in other threads, the next ones can render.
   build: { inlineStylesheets: 'never', concurrency: 6 },
   logger: { entrypoint: './src/generator/integrations/quiet-logger.ts' },

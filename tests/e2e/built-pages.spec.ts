@@ -60,11 +60,14 @@ test('each chapter with steps has a still picture, including on /book/', () => {
   expect(countIn('book/')).toEqual([7, 1, 1, 1]);
 });
 
-test('each step’s ending follows its “Try it” section, including on /book/', () => {
+test('each step has one ending, above More, including on /book/', () => {
   for (const path of stepPages)
-    expect(textOf(path).split('<h2 id="try-it"')[1]?.split('<h2 id=')[0], path).toContain(
-      'class="step-ending"',
-    );
+    expect(
+      textOf(path)
+        .split('<h2 id="more"')[0]
+        ?.match(/class="step-ending"/g),
+      path,
+    ).toHaveLength(1);
   expect(textOf('book/').match(/class="step-ending"/g)).toHaveLength(stepPages.length);
   expect(textOf('book/')).toMatch(/id="step-15-bind".*id="first-day-pending".*Your goal:.*id="step-16-/s);
 });

@@ -8,7 +8,7 @@ import { cacheUntilFilesChange } from '../until-files-change.ts';
 import { type ChapterQuestions, loadChapterQuestions } from './chapter-questions.ts';
 import { chapterFile, chapterSlugs } from './chapters.ts';
 import { findBrokenLinks } from './checks/check-links.ts';
-import { checkHeadings } from './checks/step-headings.ts';
+import { checkEnding, checkHeadings } from './checks/step-headings.ts';
 import type { Opening } from './openings.ts';
 import { readText } from './read-text.ts';
 import { allowsDrafts, type BookStep, bookSteps } from './steps.ts';
@@ -57,7 +57,7 @@ export function findMistakesInFile(file: string): string[] {
   const step = bookSteps().find((each) => each.file === file);
   return [
     ...findBrokenLinks(file, readText(file), existsSync),
-    ...(step ? [...step.mistakes, ...checkHeadings(file, step.text)] : []),
+    ...(step ? [...step.mistakes, ...checkHeadings(file, step.text), ...checkEnding(file, step.text)] : []),
   ];
 }
 

@@ -21,10 +21,6 @@ export const stepFrontmatter = z.strictObject({
   answer: z.string().regex(/\.$/).max(80),
   /** The text after `answer` at the end of the step. It says what the Pod still lacks. */
   afterward: z.string().min(1).optional(),
-  /**
-   * The stop that the picture shows at the step's ending. Set it if the last stop would be ahead of the text.
-   */
-  endingStop: z.string().min(1).optional(),
   /** The step's one-line summary in the table of contents. */
   contents: z.string().regex(/[?.]$/).max(100),
   /**

@@ -10,6 +10,12 @@ const exercise = { id: 'your-turn', title: 'Your turn: <code>ls</code>', body: '
 test.each([
   ['', [exercise]],
   [question, [{ id: 'true-or-false', title: 'True or false?', body: '<p>False.</p>' }, exercise]],
-])('splitStepHtml folds the sections between the step’s ending and More: %s', (between, folds) =>
+])('splitStepHtml folds the sections between “Try it” and More: %s', (between, folds) =>
   expect(splitStepHtml(lesson + between + rest)).toEqual({ lesson, folds, more: '<p>Deeper</p>' }),
 );
+
+test('splitStepHtml leaves the experiments and the program unfolded after an early ending', () => {
+  const early =
+    '<div class="step-ending">Answer</div><h2 id="what-if">What if?</h2><h2 id="try-it">Try it</h2>';
+  expect(splitStepHtml(early + rest)).toMatchObject({ lesson: early, folds: [exercise] });
+});

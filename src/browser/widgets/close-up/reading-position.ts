@@ -11,10 +11,11 @@ import { type PagePart, whatIfPart } from '../../pictures/close-ups/shown-run.ts
 const LAST_CUE_MIN = 150;
 
 /**
- * A what-if's section ends at the next what-if, heading or outside cue. It starts at its answer, or at its
+ * A what-if's section ends at the next what-if, heading, outside cue or ending. It starts at its answer, or at its
  * button once that's been pressed.
  */
-const SECTION_STARTS = '.lesson :is(h2, .what-if.asked, .what-if .told, [data-cue]:not(.what-if *) + *)';
+const SECTION_STARTS =
+  '.lesson :is(h2, .step-ending, .what-if.asked, .what-if .told, [data-cue]:not(.what-if *) + *)';
 
 /** About one line of text, in px. */
 const LINE_HEIGHT = 30;
@@ -88,8 +89,9 @@ export function cueAt(line: number, part: PagePart): HTMLElement | 'start' | 'en
     ? queryAll('[data-cue]', whatIf)
     : mainCues.filter((cue) => topOf(cue.nextElementSibling) < tryIt === isOpening);
   if (!isOpening) return cues.findLast(hasReached) ?? cues[0] ?? 'end';
-  // Only play to the end after the page's last cue, which may be in the ending section.
+  // Play to the end after the page's last cue, unless that cue chooses the stop for the step's ending.
   const last = mainCues.at(-1)?.nextElementSibling;
-  if (Math.max(bottomOf(last), topOf(last) + LAST_CUE_MIN) < line) return 'end';
+  const isPastLast = Math.max(bottomOf(last), topOf(last) + LAST_CUE_MIN) < line;
+  if (isPastLast && !last?.matches('.step-ending')) return 'end';
   return cues.findLast(hasReached) ?? 'start';
 }

@@ -25,3 +25,10 @@ export function checkHeadings(file: string, text: string): string[] {
     if (!new RegExp(`^## ${heading}`, 'm').test(text)) mistakes.push(`${file}: add "## ${heading}"`);
   return mistakes;
 }
+
+/** Returns a message unless the step has one `<Ending>` above its folded sections. */
+export function checkEnding(file: string, text: string): string[] {
+  const [lesson = ''] = text.split(/^## (?:True or false|Your turn|More)/m);
+  if (lesson.match(/^<Ending /gm)?.length === 1) return [];
+  return [`${file}: write one <Ending of="NAME" />, at the end of "Try it" or above it`];
+}
