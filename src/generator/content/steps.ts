@@ -21,6 +21,8 @@ export const stepFrontmatter = z.strictObject({
   answer: z.string().regex(/\.$/).max(80),
   /** The text after `answer` at the end of the step. It says what the Pod still lacks. */
   afterward: z.string().min(1).optional(),
+  /** The stop at which the picture opens. Set it if the text begins later than the first stop. */
+  openingStop: z.string().min(1).optional(),
   /** The step's one-line summary in the table of contents. */
   contents: z.string().regex(/[?.]$/).max(100),
   /**

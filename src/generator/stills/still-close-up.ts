@@ -17,7 +17,7 @@ import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
 import { StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import type { Run } from '../../explain/questions/run.ts';
-import type { BookStep } from '../content/steps.ts';
+import { type BookStep, bookSteps } from '../content/steps.ts';
 import { whatIfsIn } from '../content/what-ifs.ts';
 import { readCardText } from '../programs/card-files.ts';
 import { loadEmbedContent } from '../programs/embedded.ts';
@@ -31,8 +31,9 @@ const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/ste
 });
 
 export interface StillCloseUp {
-  /** The HTML of the whole close-up at its first stop. */
+  /** The HTML of the whole close-up at the stop where it opens. `opening` is that stop's index. */
   readonly start: string;
+  readonly opening: number;
   /** The HTML of the drawing and caption at the last stop. */
   readonly ending: string;
   readonly runName: string;
@@ -59,7 +60,10 @@ async function renderCloseUp(step: string, target: 'page' | 'embed' = 'page'): P
   if (scene.facts === undefined) throw new Error(`${file} doesn't reach its step. ${scene.stopped}`);
   const clock = createClock(stopsOf(closeUp, scene));
   const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
-  clock.load(clock.stops.value, 0);
+  const { openingStop } = (!isEmbed && bookSteps().find(({ name }) => name === step)) || {};
+  const opening = clock.stops.value.findIndex(({ name }) => name === (openingStop ?? name));
+  if (opening < 0) throw new Error(`content/steps/${step}.mdx: the picture has no stop ${openingStop}`);
+  clock.load(clock.stops.value, opening);
   const runName = bookRunName(closeUp);
   const top = isEmbed
     ? undefined
@@ -67,6 +71,7 @@ async function renderCloseUp(step: string, target: 'page' | 'embed' = 'page'): P
   const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: program, program }));
   return {
     start,
+    opening,
     ending,
     runName,
     scene,

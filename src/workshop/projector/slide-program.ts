@@ -49,5 +49,6 @@ async function applyWhatIf(program: string, index: number): Promise<string> {
   const closeUp = await load('the picture', () =>
     loadCloseUp(picture?.querySelector('figure')?.dataset['closeUp']),
   );
-  return withSettings(program, whatIfs[index]?.set ?? {}, closeUp?.settings ?? {});
+  const whatIf = whatIfs.filter(({ noSlides }) => !noSlides)[index];
+  return withSettings(program, whatIf?.set ?? {}, closeUp?.settings ?? {});
 }

@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path';
 import { coursePages } from '../../../explain/course.ts';
+import { puzzlePath, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { workbenches, workbenchPath } from '../../../explain/workbenches.ts';
 import { guides } from '../guides.ts';
 
@@ -41,8 +42,12 @@ function checkLink(link: string, exists: (path: string) => boolean): string | un
   }
   const [, chapter, step] = /^\/([\w-]+)\/(?:([\w-]+)\/)?(?:#[\w-]+)?$/.exec(link) ?? [];
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
-  if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;
-  if (coursePages.some(({ path }) => path === `${chapter}/${step}/`)) return undefined;
+  const paths = [
+    ...workbenches.map(workbenchPath),
+    ...puzzles.map(puzzlePath),
+    ...coursePages.map(({ path }) => path),
+  ];
+  if (paths.includes(`${chapter}/${step}/`)) return undefined;
   if (chapter === 'guides' && step)
     return guides.some(({ name }) => name === step) ? undefined : `there's no page ${link}`;
   const file =

@@ -18,7 +18,7 @@ import { prerenderChapter, prerenderGuess } from '../../programs/chapter-card.ts
 import { exampleStory } from '../../programs/story-examples.ts';
 import { renderHtml } from '../../stills/render-html.ts';
 import { closeUpOf, prerenderCloseUp, prerenderWhatIfs } from '../../stills/still-close-up.ts';
-import { attribute, childrenOf, componentNameOf, textOf } from '../mdx/mdx.ts';
+import { attribute, childrenOf, componentNameOf, hasAttribute, textOf } from '../mdx/mdx.ts';
 import { readText } from '../read-text.ts';
 import { slugOf } from '../slug.ts';
 import { bookSteps } from '../steps.ts';
@@ -27,9 +27,9 @@ const SCENE_SENTENCES = 'content/workshop/scene-sentences.yaml';
 
 export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 'stops' | 'whatIfs'>> {
   const [closeUp, { scene }] = await Promise.all([closeUpOf(stepName), prerenderCloseUp(stepName)]);
-  const text = readText(`content/steps/${stepName}.mdx`);
+  const { text = '', openingStop } = bookSteps().find(({ name }) => name === stepName) ?? {};
   const stops = stopsOf(closeUp, scene).filter(({ isMissed }) => !isMissed);
-  const paragraphs = paragraphsByStop(text, stops[0]?.name);
+  const paragraphs = paragraphsByStop(text, openingStop ?? stops[0]?.name);
   return {
     stops: stops.map(({ name, caption }) => ({
       id: RELEASED_STOP_IDS[name] ?? slugOf(name),
@@ -49,11 +49,12 @@ const captionText = (children: ComponentChildren): string =>
 
 /**
  * Groups a step's paragraphs by the stop that they describe. A stop's text runs from its `<Cue>` to the next
- * cue, heading or what-if. The step's introduction belongs to `firstStop`.
+ * cue, heading or what-if. The step's introduction belongs to `firstStop`. Its sentence about intranet is left
+ * out, because a class may not have seen the puzzles.
  */
 export function paragraphsByStop(text: string, firstStop: string | undefined): Map<string, string[]> {
   const paragraphs = new Map<string, string[]>();
-  const nodes = childrenOf(mdxToMdast(text));
+  const nodes = childrenOf(mdxToMdast(text)).filter((node) => !textOf(node).includes('intranet'));
   let stop = firstStop;
   for (const [index, node] of nodes.entries()) {
     if (componentNameOf(node) === 'Cue') stop = attribute(node, 'stop');
@@ -105,7 +106,7 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
       prerenderCloseUp(step.name),
       prerenderWhatIfs(step),
     ]);
-    return [step.name, { program, scene, whatIfs }];
+    return [step.name, { program, scene, whatIfs: whatIfs.filter(({ noSlides }) => !noSlides) }];
   });
   const chapters = clusterChapters.map(async (chapter) => {
     const [{ log, without }, guess] = await Promise.all([prerenderChapter(chapter), prerenderGuess(chapter)]);
@@ -117,7 +118,7 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
 const isWhatIf = (node: MdastNode): boolean => componentNameOf(node) === 'WhatIf';
 
 /**
- * Returns a question for each `<WhatIf>` in a step, also in a fold. If it's alone under a heading that starts
+ * Returns a question for each `<WhatIf>` in a step, also in a fold, unless it has `noSlides`. If it's alone under a heading that starts
  * with "What if", that heading is the default question.
  */
 export function questionsIn(text: string): CatalogWhatIf[] {
@@ -129,16 +130,20 @@ export function questionsIn(text: string): CatalogWhatIf[] {
   return sections.flatMap((nodes) => {
     const whatIfs = nodes.filter(isWhatIf);
     const heading = nodes[0]?.type === 'heading' && whatIfs.length === 1 ? toSlideText(nodes[0]) : '';
-    return whatIfs.map((node) => {
-      const button = attribute(node, 'button') ?? '';
-      const buttonQuestion = `What if you ${button.charAt(0).toLowerCase()}${button.slice(1)}?`;
-      const question =
-        attribute(node, 'question') ?? (heading.startsWith('What if') ? heading : buttonQuestion);
-      const before = nodes.slice(0, nodes.indexOf(node)).findLast((each) => componentNameOf(each) !== 'Cue');
-      const setup = before?.type === 'paragraph' ? toSlideText(before) : '';
-      const id = attribute(node, 'id') ?? slugOf(button);
-      return { id, question, button, answer: answerIn(node), ...(setup.endsWith('?') && { setup }) };
-    });
+    return whatIfs
+      .filter((node) => !hasAttribute(node, 'noSlides'))
+      .map((node) => {
+        const button = attribute(node, 'button') ?? '';
+        const buttonQuestion = `What if you ${button.charAt(0).toLowerCase()}${button.slice(1)}?`;
+        const question =
+          attribute(node, 'question') ?? (heading.startsWith('What if') ? heading : buttonQuestion);
+        const before = nodes
+          .slice(0, nodes.indexOf(node))
+          .findLast((each) => componentNameOf(each) !== 'Cue');
+        const setup = before?.type === 'paragraph' ? toSlideText(before) : '';
+        const id = attribute(node, 'id') ?? slugOf(button);
+        return { id, question, button, answer: answerIn(node), ...(setup.endsWith('?') && { setup }) };
+      });
   });
 }
 

@@ -6,9 +6,11 @@ const files = ['packages/simulator/src/scheduler', 'content/steps/score.mdx', 's
 const mistakes = (text: string) => findBrokenLinks('a.mdx', text, (path) => files.includes(path));
 
 test('valid links aren’t reported', () => {
-  expect(mistakes('[code](/source/scheduler/)\n[one](/3-handoff/score/) [two](/glossary/#taint)')).toEqual(
-    [],
-  );
+  expect(
+    mistakes(
+      '[code](/source/scheduler/)\n[one](/3-handoff/score/) [two](/glossary/#taint) [three](/first-day/crash/)',
+    ),
+  ).toEqual([]);
 });
 
 test('links to missing pages and relative links are reported', () => {
