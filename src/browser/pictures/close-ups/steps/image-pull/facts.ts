@@ -35,6 +35,8 @@ export interface Facts {
   readonly version: string;
   readonly policy: string;
   readonly requests: number;
+  /** The Pod's pull Secrets, if the kubelet sent a login from one of them. */
+  readonly secrets?: readonly string[] | undefined;
   /** The start of the digest that the tag points to, if the node had to download the image. */
   readonly digest?: string | undefined;
   /** The image's layers, starting with the base. */
@@ -90,6 +92,7 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
     version: image.split('@')[1]?.slice(0, 13) ?? tag,
     policy: imagePullPolicy,
     requests: requests.length,
+    secrets: Object(pull?.called.data.request).auth && stored?.spec.imagePullSecrets?.map(({ name }) => name),
     digest: /sha256:\w{6}/.exec(requests.find(({ data }) => data.method === 'GET')?.data.uri ?? '')?.[0],
     layers: readLayers(pull, pullError ? undefined : created?.data.image?.layerBytes),
     program: created?.data.image?.cmd[0],

@@ -6,7 +6,7 @@ import { isLayerCached } from './contents.ts';
 import type { Facts } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
-  const { name, server, policy, requests, digest, layers, error } = facts;
+  const { name, server, policy, requests, secrets, digest, layers, error } = facts;
   const downloads = layers.filter((layer) => !isLayerCached(layer));
   const typed: Stop = { name: 'Typed', caption: 'The Pod only says which image it wants.', shows: name };
   if (facts.isNameInvalid)
@@ -38,8 +38,9 @@ export function stops(facts: Facts): Stop[] {
       containerd asks {server}, and <Name tone="bad">the pull fails</Name>.
     </>
   );
+  const login = secrets ? `logs in with the Secret ${secrets.join(' or ')}, and ` : '';
   const answer = digest
-    ? 'containerd asks the registry for the image’s digest, its unique ID.'
+    ? `containerd ${login}asks the registry for the image’s digest, its unique ID.`
     : `containerd asks ${server}, but has that image already, so it downloads nothing.`;
   const isLastStop = downloads.length === 0;
   const asked: Stop = {
