@@ -92,7 +92,7 @@ function describeJoin(sandbox: Sandbox): string {
     return `${joiners} pause’s namespace for process IDs, too, so they can see each other.`;
   return count > 1
     ? `${joiners} the same sandbox, so they share the address ${sandbox.address}.`
-    : `Later, ${joiners} the sandbox, which containerd’s pause has held open for it.`;
+    : `Later, ${joiners} the sandbox, which the file and pause have held open for it.`;
 }
 
 function describePause(sandbox: Sandbox): string {
@@ -140,7 +140,7 @@ function laterStops({ sandbox, previous, isDeleted }: Facts): Stop[] {
   };
   const again = {
     name: 'Again',
-    caption: `A new ${exited.name} joins the same namespaces. containerd started pause to keep them open.`,
+    caption: `A new ${exited.name} joins the same namespaces, which stayed open without it.`,
     seconds: 1.2,
   };
   return exited.isRunning ? [exit, again] : [exit];
