@@ -13,6 +13,7 @@ const questions: readonly ControlOption[] = [
   ['get pods --as jane', 'get pods'],
   ['delete pod nginx --as jane', 'delete pod'],
   ['get secret db --as jane', 'get secret'],
+  ['get pods -n shop --as jane', '-n shop'],
 ];
 
 const isJanesRead = ({ user, verb, resource }: AccessCheck): boolean =>
@@ -33,19 +34,7 @@ export const closeUp: CloseUp<Facts> = {
   description:
     'The API server’s gate has a door for each authorizer, and each request tries one door after another. The request is three words: who asks, a verb and a resource. The door RBAC compares them with a binding and its role.',
   table,
-  Controls: () => (
-    <>
-      <Choice
-        setting="creator"
-        label="Pod from"
-        options={[
-          ['', 'you'],
-          ['jane', 'Jane'],
-        ]}
-      />
-      <Choice setting="question" label="Jane tries" options={questions} />
-    </>
-  ),
+  Controls: () => <Choice setting="question" label="Jane tries" options={questions} />,
   Drawing,
   isWarmUpDone: ({ asked: { user, verb, resource } }) =>
     user === 'jane' && verb === 'delete' && resource === 'pods',

@@ -35,7 +35,6 @@ export const closeUp: CloseUp<Facts> = {
       <Choice setting="name" label="Name" options={optionsOf('nginx', 'web')} />
       <Choice setting="image" label="Image" options={optionsOf('nginx', 'redis')} />
       <Switch setting="flags" item="--port 80" label="--port" />
-      <Switch setting="flags" item="--labels app=shop" label="--labels" />
     </>
   ),
   Drawing,
@@ -44,6 +43,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Make kubectl leave out the label “run: nginx”, without renaming the Pod.',
       idea: 'In the terminal, `kubectl run --help` lists the flags.',
+      needsCode: true,
       isMet: (facts) => isCalledNginx(facts) && !hasRunLabel(facts),
       finding: ({ words }) =>
         words.some(({ role }) => role === '--labels')
@@ -53,6 +53,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Change the command so that exactly two lines of the Pod say “nginx”.',
+      needsCode: true,
       isMet: (facts) => countNginx(facts) === 2,
       finding: ({ lines }) =>
         lines.some(({ path, text }) => path === 'metadata.name' && text.includes('nginx'))

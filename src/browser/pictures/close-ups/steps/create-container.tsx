@@ -1,18 +1,16 @@
 /** Step 20: containerd has two slots for the command line. The image fills them, unless the Pod does. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, optionsOf, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './create-container/drawing.tsx';
 import { type Facts, read } from './create-container/facts.ts';
 import { settings } from './create-container/settings.ts';
 import { findStopEvents } from './create-container/stop-events.ts';
 import { stops } from './create-container/stops.tsx';
 
-const images = optionsOf('nginx', 'busybox');
 const argsOptions: readonly ControlOption[] = [
   [[], 'unset'],
   [['nginx', '-v'], 'nginx -v'],
   [['hello'], 'hello'],
-  [['echo', 'hello'], 'echo hello'],
 ];
 
 /** Whether this is the container's whole command line. The program may have a path, as in `/bin/echo`. */
@@ -45,7 +43,6 @@ export const closeUp: CloseUp<Facts> = {
         ],
   Controls: () => (
     <>
-      <Choice setting="image" label="image" options={images} />
       <Switch setting="command" item="echo" label="command: echo" />
       <Choice setting="args" label="args" options={argsOptions} />
     </>
@@ -66,6 +63,8 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Get the command line “echo hello” without setting command.',
+      idea: 'Other images, such as `busybox`, start in other ways.',
+      needsCode: true,
       isMet: (facts) => facts.command.length === 0 && saysHello(facts),
       finding: 'With no ENTRYPOINT, args names the program.',
       hint({ command, entrypoint, result }) {

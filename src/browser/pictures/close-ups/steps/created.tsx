@@ -4,18 +4,12 @@
  */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, optionsOf, Switch } from '../kit/controls.tsx';
+import { Choice, optionsOf } from '../kit/controls.tsx';
 import { Drawing } from './created/drawing.tsx';
 import { type Facts, read } from './created/facts.ts';
 import { settings } from './created/settings.ts';
 import { findStopEvents } from './created/stop-events.ts';
 import { stops } from './created/stops.tsx';
-
-const images = optionsOf('nginx', 'ngnix');
-const nodes: readonly ControlOption[] = [
-  ['', 'none'],
-  ['node-1', 'node-1'],
-];
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/created.ts',
@@ -27,20 +21,14 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'quiet',
   description:
     'The API server stands between a laptop, etcd, the scheduler and a kubelet. Pipes carry copies of the Pod out, and roads carry writes back.',
-  Controls: () => (
-    <>
-      <Choice setting="image" label="Image" options={images} />
-      <Choice setting="nodeName" label="Node" options={nodes} />
-      <Switch setting="stopped" item="kube-scheduler" label="scheduler" inverted />
-      <Switch setting="stopped" item="kubelet/node-1" label="kubelet" inverted />
-    </>
-  ),
+  Controls: () => <Choice setting="image" label="Image" options={optionsOf('nginx', 'ngnix')} />,
   Drawing,
   isWarmUpDone: ({ stored, isKubeletStopped, startedAt }) =>
     !!stored && isKubeletStopped && startedAt === undefined,
   goals: [
     {
       text: 'Make kubectl say “created” for a Pod that never gets a node.',
+      needsCode: true,
       isMet: ({ stored, bound, foundNoNode, isSchedulerStopped, endsEarly }) =>
         stored !== undefined && !stored.node && !bound && (foundNoNode || isSchedulerStopped || !endsEarly),
       finding: '“created” only means that it’s stored.',
@@ -50,6 +38,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Get nginx running while the scheduler is stopped.',
       idea: "To stop it, begin with `await cluster.stop('kube-scheduler')`.",
+      needsCode: true,
       needsWorkingPods: true,
       isMet: ({ isSchedulerStopped, startedAt }) => isSchedulerStopped && startedAt !== undefined,
       finding: 'A kubelet only needs the stored Pod.',

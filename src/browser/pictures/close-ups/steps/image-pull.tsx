@@ -10,13 +10,8 @@ import { stops } from './image-pull/stops.tsx';
 
 const images: readonly ControlOption[] = [
   ['nginx', 'nginx'],
-  ['nginx:stable', ':stable'],
   ['nginx:typo', ':typo'],
-];
-const cachedImages: readonly ControlOption[] = [
-  [[], 'nothing'],
-  [['nginx:latest'], 'nginx:latest'],
-  [['nginx:stable'], 'nginx:stable'],
+  ['private.example.com/library/nginx', 'private'],
 ];
 
 const isNamedNginx = ({ name }: Facts): boolean =>
@@ -42,12 +37,7 @@ export const closeUp: CloseUp<Facts> = {
           ['Layers', 'Size'],
           ...groupLayers(facts).map(({ name, layers }) => [name, formatTotalSize(layers)]),
         ],
-  Controls: () => (
-    <>
-      <Choice setting="image" label="image" options={images} />
-      <Choice setting="onNode" label="cached" options={cachedImages} />
-    </>
-  ),
+  Controls: () => <Choice setting="image" label="image" options={images} />,
   Drawing,
   isWarmUpDone: ({ name }) =>
     name.some(({ role, author }) => role === 'folder' && author === 'you') &&
@@ -74,7 +64,8 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Start nginx without the node sending a single request to a registry.',
-      idea: 'The default pull policy depends on the tag.',
+      idea: 'The default pull policy depends on the tag, and the program’s first list can put an image on the node.',
+      needsCode: true,
       needsWorkingPods: true,
       isMet: (facts) => isNginx(facts) && facts.requests === 0 && !facts.error,
       finding: ({ policy }) => `With ${policy}, the node’s copy is enough.`,

@@ -48,14 +48,14 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     <>
       <Switch setting="swapsImage" label="swap the image" />
       <Switch setting="addsCache" label="add a container" />
-      <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />
-      <Switch setting="automount" label="automount" />
     </>
   ),
   isWarmUpDone: (facts) => !facts.table && hasSuggestedLimits(facts),
   goals: [
     {
-      text: 'Get a Pod without a token, but leave automount on.',
+      text: 'Get a Pod without a token, but don’t turn off automountServiceAccountToken.',
+      idea: 'In mutating-admission.ts, `disabled` lists the plugins to skip.',
+      needsCode: true,
       needsWorkingPods: true,
       isMet: (facts) => !facts.table && hasNoToken(facts) && !podOptsOut(facts),
       finding(facts) {
@@ -66,7 +66,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
       },
       hint(facts) {
         if (facts.table) return undefined;
-        return podOptsOut(facts) ? 'automount is off. Who adds the token?' : webhookHint(facts);
+        return podOptsOut(facts) ? 'The Pod turns it off. Who adds the token?' : webhookHint(facts);
       },
     },
     {

@@ -45,7 +45,6 @@ export const closeUp: CloseUp<Facts> = {
           ['run web --image nginx', 'run'],
           ['run nginx --image nginx', 'repeat'],
           ['apply -f web.yaml', 'apply'],
-          ['get pdos', 'typo'],
         ]}
       />
     </>
@@ -65,6 +64,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Make the first command skip discovery, and the second one need it.',
+      needsCode: true,
       isMet: ({ calls: [first, second] }) =>
         !!first && !!second && !hasDiscovery(first) && hasDiscovery(second),
       finding: ({ calls }) =>

@@ -5,7 +5,7 @@ import { literal } from '../../places/literal.ts';
 import { type Places, unmarked } from '../../places/place.ts';
 
 export const settings: Places = {
-  creator: flag('-f pod.yaml', '--as'),
+  creator: unmarked(flag('-f pod.yaml', '--as')),
   usesSecret: unmarked(block('pod.yaml', 'spec.containers.0.envFrom', '[{ secretRef: { name: db } }]')),
   question: literal('display(await cluster.kubectl(', { below: 'cluster.until(' }),
 };

@@ -26,9 +26,11 @@ const reinvokes = mapPlace(
   (isOn) => (isOn ? 'IfNeeded' : 'Never'),
 );
 
+const disabled = literal('disabled: ');
+
 /** The settings that this step shares with the workbench. */
 export const webhookSettings: Places = {
-  disabled: literal('disabled: '),
+  disabled,
   reinvokes: { ...reinvokes, file: 'webhook.ts' },
 };
 
@@ -42,8 +44,8 @@ const inWebhook = (code: string): Place => ({
 export const settings: Places = {
   swapsImage: inWebhook("for (const container of spec.containers)\n  container.image = 'redis';"),
   addsCache: inWebhook("spec.containers.push({ name: 'cache', image: 'redis' });"),
-  automount: { find: (text) => command.find(text) ?? overrides.find(text) },
-  ...webhookSettings,
-  // The step has no control for this, but sites that embed the step may set it.
+  // The step has no controls for these, but sites that embed the step may set them.
+  automount: unmarked({ find: (text) => command.find(text) ?? overrides.find(text) }),
+  disabled: unmarked(disabled),
   reinvokes: { ...unmarked(reinvokes), file: 'webhook.ts' },
 };

@@ -1,5 +1,5 @@
 /** Where step 9's controls write their values. */
-import { between } from '../../places/command.ts';
+import { between, flagSwitch } from '../../places/command.ts';
 import { item } from '../../places/field.ts';
 import { lines } from '../../places/lines.ts';
 import { type Places, unmarked } from '../../places/place.ts';
@@ -11,6 +11,11 @@ const SECOND_RULE = `- expression: |
       has(c.securityContext.privileged) &&
       c.securityContext.privileged)
   message: No privileged init containers.`;
+
+const ROOT_RULE = `- expression: |
+    has(object.spec.securityContext.runAsUser) &&
+    object.spec.securityContext.runAsUser != 0
+  message: No root.`;
 
 const readsInit = item('policy.yaml', 'spec.validations', 'message', SECOND_RULE);
 
@@ -27,4 +32,6 @@ export const settings: Places = {
   },
   ...ruleSettings,
   readsInit: unmarked(readsInit),
+  forbidsRoot: unmarked(item('policy.yaml', 'spec.validations', 'message', ROOT_RULE)),
+  hasUser: unmarked(flagSwitch('run nginx', `--overrides '{"spec":{"securityContext":{"runAsUser":999}}}'`)),
 };
