@@ -49,8 +49,6 @@ claims:
     - { source: staging/src/k8s.io/client-go/tools/clientcmd/client_config.go, function: DirectClientConfig.getUserIdentificationPartialConfig }
     - { recording: api/auth.json, at: bearer-bad-and-cert, holds: '200' }
     - { cell: evidence/callers.ts, holds: 'system:serviceaccount:default:default' }
-  posted:
-    - { claim: post/name-taken }
 waived:
   direction:
     - users.yaml is part

@@ -45,6 +45,7 @@ claims:
     - { ledger: c11 }
     - { source: plugin/pkg/auth/authorizer/rbac/rbac.go, function: RBACAuthorizer.Authorize }
   one-namespace:
+    - { cell: steps/authorization.ts, whatIf: Look in the namespace shop, holds: cannot list resource }
     - { source: pkg/registry/rbac/validation/rule.go, function: DefaultRuleResolver.VisitRulesFor }
     - { source: pkg/printers/internalversion/printers.go, function: printRoleBinding }
   can-i:
@@ -54,7 +55,7 @@ claims:
     - { source: staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go, function: SetNamespace }
 waived:
   said again:
-    - Her request comes down
+    - Her kubectl get pods names no Pod
     - The first door stays shut
   direction:
     - This program creates Jane's role

@@ -47,6 +47,5 @@ claims:
     - { claim: bind/in-its-own-memory }
 waived:
   direction:
-    - Then the binding arrives
     - At this moment, kubectl get pods
     - Suppose that nginx

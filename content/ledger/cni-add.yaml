@@ -63,7 +63,6 @@ claims:
     - { cell: steps/cni-add.ts, whatIf: Unplug the cable, holds: [Failed to connect, 1/1, Running] }
 waived:
   said again:
-    - As in chapter 4
     - You can run a plugin by
     - Later, when nginx starts
   direction:

@@ -42,11 +42,10 @@ claims:
 waived:
   said again:
     - By default, containerd puts
-    - For nginx, ENTRYPOINT is a
-    - The nginx image is unpacked
-    - But the image is full
-    - A Pod has two fields
+    - For nginx, that's a script
+    - The kubelet's next request
     - So if an image stops
   direction:
+    - To practice, use echo
     - On the node itself
     - Say you just

@@ -45,4 +45,4 @@ claims:
     - { recording: story/nginx.json, at: [e0001, e0033], holds: ['ms: 113.6', node-1] }
 waived:
   said again:
-    - etcd has your Pod
+    - That's enough for the API server

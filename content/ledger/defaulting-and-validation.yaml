@@ -46,4 +46,4 @@ waived:
     - No, defaults only fill in blanks
     - Defaulting only looks at the Pod
   direction:
-    - So you write the test Pod's request
+    - Suppose that you write the test Pod's request

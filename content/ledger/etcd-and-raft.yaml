@@ -57,8 +57,10 @@ claims:
     - { claim: etcd-and-raft/two-stopped }
     - { cell: evidence/stored-anyway.ts, holds: ['etcdserver: request timed out', 'nginx: master process'] }
 waived:
+  direction:
+    - Before that machine is back
   said again:
-    - Many clusters keep
+    - intranet is stored
+    - A disk can fail, too
   guess:
-    - Maybe it's just a network problem
-    - If the last member kept writing
+    - If a lone member could keep writing

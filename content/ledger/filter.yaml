@@ -71,9 +71,6 @@ claims:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
   idle-and-full:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
-  heard:
-    - { claim: created/two-words }
-    - { claim: watch-fan-out/a-line-of-json }
   describe-node:
     - { recording: kubectl/describe.json, holds: ['Taints:', 'Labels:', 'Allocatable:'] }
 waived:
@@ -81,6 +78,9 @@ waived:
     - The scheduler has four nodes
     - To match them up
   direction:
+    - Finally, request one and a half
+    - -L shows a label
+    - On top of that, nginx needs
     - Try your plugin on 30 busy days
   guess:
     - One day, a Pod of yours

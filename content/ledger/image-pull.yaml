@@ -7,11 +7,15 @@ upstream:
   - { source: internal/cri/server/images/image_pull.go, project: containerd }
   - { source: core/unpack/unpacker.go, project: containerd }
 claims:
+  logs-in:
+    - { claim: image-pull/pull-secret }
+    - { cell: steps/image-pull.ts, whatIf: Log in to a private registry, holds: [private.example.com/library/nginx, Running] }
   names:
     - { recording: story/nginx.json, at: e0146, holds: ['"image":"nginx:latest"'] }
     - { recording: story/nginx.json, at: e0148, holds: [docker.io/library/nginx:latest] }
     - { source: pkg/kubelet/images/image_manager.go, function: applyDefaultImageTag }
   head:
+    - { claim: defaulting-and-validation/depends }
     - { ledger: m21 }
     - { recording: story/nginx-cached.json, at: e0095, holds: [PullImage, '"ms":21.493'] }
     - { recording: story/nginx-cached.json, at: e0100, holds: [HEAD] }

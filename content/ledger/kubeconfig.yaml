@@ -91,8 +91,6 @@ claims:
     - { cell: client/config-view.ts, holds: DATA+OMITTED }
   no-cluster:
     - { recording: kubectl/kubeconfig.json, at: kc-none, holds: "localhost:8080 was refused" }
-  from-flags:
-    - { claim: command-line/document }
 waived:
   direction:
     - Before you change anything

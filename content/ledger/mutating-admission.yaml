@@ -88,6 +88,5 @@ claims:
     - { claim: mutating-admission/webhook-contract }
 waived:
   direction:
-    - If you edit it below
     - Give it two more lines
     - To try that

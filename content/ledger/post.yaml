@@ -53,7 +53,9 @@ claims:
     - { source: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/config_flags.go, function: getDefaultCacheDir }
 waived:
   said again:
-    - Run nginx twice
+    - kubectl connects now
     - Yet you can apply
   direction:
+    - You apply that file
+    - To see the difference
     - Compare that with web.yaml

@@ -7,7 +7,7 @@ upstream:
   - { source: build/pause/linux/pause.c }
 claims:
   port-taken:
-    - { cell: steps/run-pod-sandbox.ts, whatIf: Share the node’s network, holds: ['0.0.0.0:80 failed', Address already in use] }
+    - { cell: steps/run-pod-sandbox.ts, whatIf: Share the node’s network, holds: ['bind() to 0.0.0.0:80 failed (98: Address already in use)'] }
     - { source: pkg/kubelet/kuberuntime/util/util.go, function: NetworkNamespaceForPod }
   own-ports:
     - { cell: steps/run-pod-sandbox.ts, whatIf: Give each Pod a network namespace, holds: [10.244.1.2, 10.244.1.3, start worker process] }
@@ -35,7 +35,7 @@ claims:
     - { ledger: m17 }
     - { source: pkg/kubelet/images/image_gc_manager.go, function: realImageGCManager.imagesInEvictionOrder }
   pid-1:
-    - { cell: steps/run-pod-sandbox.ts, holds: 'net    6      616' }
+    - { cell: steps/run-pod-sandbox.ts, holds: ['net    6      616', 'uts    6      616', 'ipc    6      616', 'mnt    1      616', 'pid    1      616'] }
   survives:
     - { cell: steps/run-pod-sandbox.ts, whatIf: Kill nginx, holds: [10.244.1.2, 'net    6      616'] }
   falls:
@@ -62,13 +62,14 @@ claims:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go, function: kubeGenericRuntimeManager.SyncPod }
 waived:
   said again:
+    - intranet has moved on
     - pause is containerd's way
     - The kubelet never asked
     - So pause isn't one of your
     - Sandboxes have their own list
     - The NSFS column shows the file
     - That's why crictl ps doesn't
-    - Your nginx has its volume
+    - The kubelet makes its first request
     - It's called pause
     - When nginx starts
   direction:

@@ -12,6 +12,9 @@ notes:
   cgroup-v2: The book’s kernel is simulated. It generates the system calls from the container’s configuration, in the order we recorded. The cluster we recorded used cgroup v1, and the book shows the calls for v2. With v2, each container gets its own cgroup namespace, unless it’s privileged.
   recorded-order: "We recorded runc’s system calls. It runs from a read-only copy of itself, and it installs a seccomp filter before it drops capabilities, unless the Pod sets allowPrivilegeEscalation: false."
 claims:
+  shell:
+    - { claim: runc/look-path }
+    - { claim: create-container/args-replace }
   recorded-order:
     - { ledger: c37 }
     - { ledger: m25 }
@@ -77,9 +80,6 @@ claims:
     - { ledger: c39 }
   own-namespaces:
     - { claim: runc/namespaces }
-  written-down:
-    - { claim: create-container/args }
-    - { claim: create-container/starts-nothing }
   roots-folders:
     - { source: libcontainer/init_linux.go, function: setupUser, project: runc }
     - { cell: evidence/not-root.ts, holds: [/var/cache/nginx, Permission denied] }

@@ -88,6 +88,8 @@ claims:
   same-marks:
     - { recording: story/nginx.json, at: [e0016, e0028, e0029, e0030], holds: ["300", "397", "394", "96"] }
 waived:
+  said again:
+    - intranet has a node
   guess:
     - Your plugin gives it 100 points
   direction:

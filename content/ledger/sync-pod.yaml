@@ -11,6 +11,9 @@ notes:
   token: The kubelet requests a token for the Pod’s volume, and replaces it about every 48 minutes. The API server only accepts the token as long as the Pod exists.
   pod-cgroup: Before the kubelet asks containerd for anything, it creates the Pod’s cgroup, which Linux uses to limit CPU and memory.
 claims:
+  empty-dir:
+    - { claim: sync-pod/two-lists }
+    - { cell: steps/sync-pod.ts, whatIf: Mount an empty folder, holds: Container started }
   pod-cgroup:
     - { ledger: m15 }
   unused:

@@ -10,6 +10,8 @@ upstream:
 notes:
   quota-last: In our recording, PodSecurity is the third check. ResourceQuota is the last one, so it doesn’t count a Pod that another check rejects.
 claims:
+  user-passes:
+    - { cell: steps/validating-admission.ts, whatIf: Run nginx as user 999, holds: pod/nginx created }
   quota-last:
     - { ledger: c07 }
   nginx-passes:

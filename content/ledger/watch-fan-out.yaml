@@ -11,6 +11,12 @@ notes:
   own-node: Each kubelet only asks for the Pods on its own node, so the kubelet on node-1 gets your Pod once it’s bound.
   opening-delay: Your Pod is stored 74 ms after you press Enter. Opening your own watch takes about 5 ms, so the times in this step’s program are that much later.
 claims:
+  catches-up:
+    - { claim: watch-fan-out/informer }
+    - { source: staging/src/k8s.io/client-go/tools/cache/reflector.go, function: Reflector.list }
+  gets-added:
+    - { claim: watch-fan-out/a-line-of-json }
+    - { claim: watch-fan-out/own-node }
   opening-delay:
     - { cell: steps/watch-fan-out.ts, holds: 79.000ms }
   resumed:

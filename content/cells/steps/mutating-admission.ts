@@ -13,8 +13,10 @@ await cluster.until({ pod: 'nginx', settled: true });
 
 const pod = cluster.pod('nginx');
 if (pod) {
-  const { containers } = pod.spec;
+  const { containers, tolerations = [] } = pod.spec;
   display({ labels: pod.metadata.labels ?? {}, containers });
+  for (const { key, tolerationSeconds } of tolerations)
+    display(`${key} tolerationSeconds: ${tolerationSeconds}`);
   if (!containers.some((c) => c.volumeMounts))
     display('No mounts.');
   for (const c of pod.status.containerStatuses ?? [])

@@ -36,15 +36,16 @@ test('<WhatIf>s that share a heading get a question from their button’s label,
   ]);
 });
 
-test('a step’s slide questions match its <WhatIf>s, in order, including those in folds', () => {
+test('a step’s slide questions match its <WhatIf>s, in order, including those in folds, except for `noSlides`', () => {
   for (const { text } of bookSteps()) {
     const asked = questionsIn(text).map(({ button }) => button);
-    expect(whatIfsIn(text).map(({ button }) => button)).toEqual(asked);
+    expect(whatIfsIn(text).flatMap(({ button, noSlides }) => (noSlides ? [] : button))).toEqual(asked);
   }
 });
 
-test('paragraphsByStop collects the text from a <Cue> to the next heading, without a <WhatIf>’s setup', () => {
+test('paragraphsByStop collects the text from a <Cue> to the next heading, without a <WhatIf>’s setup or intranet', () => {
   const text = [
+    'intranet is stuck, so go back to nginx.',
     'Intro.',
     '<Cue stop="Pull" />',
     '<Claim id="a">It pulls `nginx`.</Claim>',
@@ -64,4 +65,10 @@ test('paragraphsByStop collects the text from a <Cue> to the next heading, witho
 test('the slides get a picture’s stops and the story’s scenes from the book’s runs', async () => {
   expect((await slidePartsOf('score')).stops.at(-1)?.name).toBe('Winner');
   for (const { title } of await storyScenes()) expect(title).toContain(' ');
+});
+
+test('the introduction of a step that opens at a later stop is that stop’s note', async () => {
+  const [start, record] = (await slidePartsOf('created')).stops;
+  expect(start?.notes).toBe('Back at the start, kubectl has a Pod to send.');
+  expect(record?.notes).toMatch(/^etcd has your Pod/);
 });

@@ -1,0 +1,42 @@
+/** Checks how Part 2's steps read as one trip between the puzzles. */
+import { expect, test } from 'vitest';
+import { measureAboveNext } from '../../src/generator/content/above-next.ts';
+import { sentencesIn } from '../../src/generator/content/checks/prose.ts';
+import { type BookStep, partTwoSteps } from '../../src/generator/content/steps.ts';
+
+/** The first and last step before each puzzle. */
+const STRETCHES = [
+  [1, 3],
+  [4, 6],
+  [7, 9],
+  [10, 13],
+  [14, 16],
+  [17, 19],
+  [20, 23],
+] as const;
+const SHORT_STEPS = [1, 4, 11, 12, 15, 18, 20];
+
+const measure = (number: number) => measureAboveNext(partTwoSteps()[number - 1] as BookStep);
+
+test.each(STRETCHES)('steps %i to %i have at most 1,100 words above Next', (first, last) => {
+  const steps = partTwoSteps().slice(first - 1, last);
+  expect(steps.reduce((sum, step) => sum + measureAboveNext(step).words, 0)).toBeLessThanOrEqual(1100);
+});
+
+test.each(SHORT_STEPS)('step %i is short, and has its program below Next', (number) => {
+  expect(measure(number).words).toBeLessThanOrEqual(180);
+  expect(measure(number).hasProgram).toBe(false);
+});
+
+test.each([7, 9, 13, 14])('step %i has its hook or plugin above Next', (number) => {
+  expect(measure(number).hasProgram).toBe(true);
+});
+
+test('only the first sentence after each puzzle mentions intranet', () => {
+  const mentions = partTwoSteps().flatMap(({ number, text }) =>
+    sentencesIn(text).flatMap((sentence, index) =>
+      sentence.text.includes('intranet') ? [[number, index]] : [],
+    ),
+  );
+  expect(mentions).toEqual(STRETCHES.slice(1).map(([first]) => [first, 0]));
+});
