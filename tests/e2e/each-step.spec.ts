@@ -25,7 +25,7 @@ import { answerOf } from './run-column.ts';
 import { atEachWidth, laptop, readLines } from './screen.ts';
 import { expectSteadyOnPhone } from './steady-page.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
-import { wheelThrough } from './wheel-through.ts';
+import { wheelBriskly, wheelThrough } from './wheel-through.ts';
 import { expectTidyWrapping } from './wrapped-code.ts';
 
 test.use(firstVisit);
@@ -62,6 +62,10 @@ for (const step of bookSteps()) {
     await test.step('the whole picture is visible in the smallest two-column window', async () => {
       await scrollToTop(page);
       await expectFullyVisible(await liveCloseUp(page));
+    });
+    await test.step('turning the wheel by 400 px shows each experiment while its answer is in view', async () => {
+      await page.setViewportSize({ width: 1366, height: 768 });
+      expect.soft(await page.evaluate(wheelBriskly)).toEqual([]);
     });
     const expectOneScreen = (): Promise<void> =>
       test.step('at 1366 × 768, the task, its lines, Run and the verdict share a screen, before and after solving it', () =>

@@ -18,7 +18,8 @@ export async function wheelThrough(): Promise<string[]> {
 
   await scroll(0);
   const faults: string[] = [];
-  if (clock()?.ariaValueNow !== '0') faults.push(`It opens on “${clock()?.ariaValueText}”.`);
+  const openingStop = document.querySelector<HTMLElement>('one-pod-close-up')?.dataset['openingStop'];
+  if (clock()?.ariaValueNow !== openingStop) faults.push(`It opens on “${clock()?.ariaValueText}”.`);
   if (!document.querySelector('.close-up-name[data-run=book]')) faults.push('It opens on a what-if.');
 
   const cues = [...document.querySelectorAll<HTMLElement>('.lesson [data-cue]')];
@@ -42,4 +43,35 @@ export async function wheelThrough(): Promise<string[]> {
   if (!document.querySelector('.close-up-name[data-run=book]')) faults.push('The card has a what-if.');
   await scroll(0);
   return [...faults, ...[...missed].map((cue) => `It misses “${cue.dataset['cue']}”.`)];
+}
+
+/**
+ * Scrolls through a step in turns of 400 px, from several starting points. Reports each answer that's revealed
+ * without its experiment in the picture, or whose experiment only shows after its first line has left the screen.
+ */
+export async function wheelBriskly(): Promise<string[]> {
+  const TURN = 400;
+  const faults = new Set<string>();
+  const whatIfs = [...document.querySelectorAll('.lesson > .what-if')];
+  const headerBottom = document.querySelector('.bar')?.getBoundingClientRect().bottom ?? 0;
+  const end = scrollY + (document.getElementById('try-it')?.getBoundingClientRect().top ?? 0);
+  for (let start = 0; start < TURN; start += 25) {
+    for (const whatIf of whatIfs) whatIf.classList.remove('revealed');
+    const unseen = new Set(whatIfs);
+    for (let top = start - TURN; top < end + TURN; top += TURN) {
+      scrollTo({ top, behavior: 'instant' });
+      dispatchEvent(new Event('scroll'));
+      await Promise.resolve();
+      const name = document.querySelector('.close-up-name p')?.textContent;
+      for (const whatIf of unseen) {
+        const answerTop = whatIf.querySelector('.told')?.getBoundingClientRect().top ?? 0;
+        if (name === whatIf.ariaLabel && answerTop > headerBottom - 16) unseen.delete(whatIf);
+        else if (top > 0 && whatIf.matches('.revealed'))
+          faults.add(`“${whatIf.ariaLabel}” is revealed next to “${name}”.`);
+      }
+    }
+    for (const { ariaLabel } of unseen) faults.add(`From ${start} px, it misses “${ariaLabel}”.`);
+  }
+  scrollTo({ top: 0, behavior: 'instant' });
+  return [...faults];
 }

@@ -11,11 +11,11 @@ import { type PagePart, whatIfPart } from '../../pictures/close-ups/shown-run.ts
 const LAST_CUE_MIN = 150;
 
 /**
- * A what-if's section ends at the next what-if, heading, outside cue or ending. It starts at its answer, or at its
- * button once that's been pressed.
+ * A what-if's section ends at the next what-if, heading, outside cue or ending. It starts at its answer, or at
+ * its button once that's been pressed.
  */
 const SECTION_STARTS =
-  '.lesson :is(h2, .step-ending, .what-if.asked, .what-if .told, [data-cue]:not(.what-if *) + *)';
+  '.lesson :is(h2, .step-ending, .what-if.asked, .what-if:not(.asked) .told, [data-cue]:not(.what-if *) + *)';
 
 /** About one line of text, in px. */
 const LINE_HEIGHT = 30;
@@ -32,9 +32,15 @@ const bottomOf = (element: Element | null | undefined): number =>
 export const queryVisible = (selector: string): HTMLElement[] =>
   queryAll(selector).filter((element) => !element.closest('details:not([open])') && element.offsetHeight > 0);
 
+/** Leaves out the heading that leads from one what-if to the next, so that the picture keeps the first. */
+const sectionStarts = (): HTMLElement[] =>
+  queryVisible(SECTION_STARTS).filter(
+    (start, index, all) => !start.matches('h2') || !all[index + 1]?.closest('.what-if'),
+  );
+
 export function partAt(line: number, card: Element): PagePart {
   if (topOf(document.getElementById('try-it')) <= line) return bottomOf(card) > line ? 'card' : '#ending';
-  const whatIf = queryVisible(SECTION_STARTS)
+  const whatIf = sectionStarts()
     .findLast((element) => topOf(element) <= line)
     ?.closest<HTMLElement>('.what-if');
   return whatIf ? whatIfPart(queryAll('.what-if').indexOf(whatIf)) : '#opening';
@@ -44,29 +50,29 @@ export interface VisibleAnswer {
   /** Where the what-if's section ends, in px from the top of the screen. */
   readonly end: number;
   readonly isWhole: boolean;
-  /** Whether the next paragraph moves the picture. */
+  /** Whether a cue or another what-if follows. */
   readonly isBeforeCue: boolean;
 }
 
 /**
- * Finds a what-if that `line` has passed, but whose answer the reader may still be reading.
+ * Lists the what-ifs that `line` has passed, but whose answers the reader may still be reading.
  * @param covered how many px at the top of the screen are hidden by the header or a pinned picture
  */
-export function findVisibleAnswer(line: number, covered: number): VisibleAnswer | undefined {
-  const starts = queryVisible(SECTION_STARTS);
-  const passed = starts.filter((start) => topOf(start) <= line);
-  const index = passed.findLastIndex((start) => start.closest('.lesson > .what-if'));
-  const [answer, next] = [passed[index], passed[index + 1]];
-  if (!answer || !next) return undefined;
-  const [top, bottom] = [topOf(answer), bottomOf(next.previousElementSibling)];
-  const isWhole = top > covered - LINE_HEIGHT;
-  const isBeforeCue = passed.slice(index + 1).some((start) => !start.matches('h2'));
-  const isLast = answer === starts.findLast((start) => start.matches('.lesson > .what-if .told'));
-  // A paragraph with a cue needs its own picture while it's on the screen, so it can't wait as long as a heading.
-  const isVisible = isBeforeCue
-    ? isLast && isWhole
-    : bottom - covered > Math.min((bottom - top) / 3, 3 * LINE_HEIGHT);
-  return isVisible ? { end: topOf(next), isWhole, isBeforeCue } : undefined;
+export function findVisibleAnswers(line: number, covered: number): VisibleAnswer[] {
+  const passed = sectionStarts().filter((start) => topOf(start) <= line);
+  return passed.flatMap((start, index) => {
+    const answer = start.closest('.lesson > .what-if')?.querySelector('.told');
+    const later = passed.slice(index + 1);
+    if (!answer || later.length === 0) return [];
+    const [top, bottom] = [topOf(answer), bottomOf(answer)];
+    const isWhole = top > covered - LINE_HEIGHT;
+    const isBeforeCue = later.some((each) => !each.matches('h2, .step-ending'));
+    // A cue or another answer needs its own picture while it's on the screen, so it can't wait as long as a heading.
+    const isVisible = isBeforeCue
+      ? isWhole
+      : bottom - covered > Math.min((bottom - top) / 3, 3 * LINE_HEIGHT);
+    return isVisible ? { end: topOf(later[0]), isWhole, isBeforeCue } : [];
+  });
 }
 
 /** The first paragraph of a what-if's answer. */
@@ -89,9 +95,9 @@ export function cueAt(line: number, part: PagePart): HTMLElement | 'start' | 'en
     ? queryAll('[data-cue]', whatIf)
     : mainCues.filter((cue) => topOf(cue.nextElementSibling) < tryIt === isOpening);
   if (!isOpening) return cues.findLast(hasReached) ?? cues[0] ?? 'end';
-  // Play to the end after the page's last cue, unless that cue chooses the stop for the step's ending.
+  // Play to the end after the page's last cue, unless the text chooses the stop for the step's ending.
   const last = mainCues.at(-1)?.nextElementSibling;
   const isPastLast = Math.max(bottomOf(last), topOf(last) + LAST_CUE_MIN) < line;
-  if (isPastLast && !last?.matches('.step-ending')) return 'end';
+  if (isPastLast && !document.querySelector('[data-cue] + .step-ending')) return 'end';
   return cues.findLast(hasReached) ?? 'start';
 }

@@ -5,7 +5,7 @@
 
 import { middleOfText } from './middle-of-text.ts';
 import { ReadingLine } from './reading-line.ts';
-import { findVisibleAnswer, queryVisible, topOf } from './reading-position.ts';
+import { findVisibleAnswers, queryVisible, topOf } from './reading-position.ts';
 
 export interface ReadingTracker {
   /** The line's distance from the top of the screen, in px. */
@@ -15,6 +15,9 @@ export interface ReadingTracker {
 
 /** How far into a paragraph the line starts, in px, so that a small accidental scroll doesn't move it out. */
 const INSIDE = 12;
+
+/** How far a brisk turn of the mouse wheel scrolls, in px. */
+const WHEEL_TURN = 400;
 
 /** The parts of the text that move the picture. At the top of the page, the line is above the first of them. */
 const MOVES_PICTURE = '.lesson :is([data-cue] + *, .what-if.open .told, .what-if.asked)';
@@ -30,11 +33,11 @@ export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
 
   /** Keeps the line in a what-if while its answer is on the screen, so that the picture doesn't contradict it. */
   const holdInAnswer = (line: number, moved: number): number => {
-    const answer = !mayLeaveAnswer() && !isJump(moved) && findVisibleAnswer(line, coveredHeight());
-    if (!answer) return line;
-    const wasInside = last.line - moved < answer.end;
-    const isReturning = moved < 0 && answer.isWhole && !answer.isBeforeCue;
-    if (!wasInside && !isReturning) return line;
+    const answer = findVisibleAnswers(line, coveredHeight()).find(({ end, isWhole, isBeforeCue }) => {
+      const wasInside = last.line - moved < end;
+      return wasInside || (moved < 0 && isWhole && !isBeforeCue);
+    });
+    if (!answer || mayLeaveAnswer()) return line;
     // Drift back from here afterward, because a leap to the middle would skip the next cue.
     if (answer.isBeforeCue) readingLine.startAt(answer.end - INSIDE, scrollY);
     return answer.end - INSIDE;
@@ -52,7 +55,7 @@ export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
       else if (isJump(moved) || (isPaging && moved > 0)) readingLine.reset();
       const firstCue = topOf(queryVisible(MOVES_PICTURE)[0]);
       const line = readingLine.update({ scrolled: scrollY, middle, firstCue });
-      last = { line: holdInAnswer(line, moved), scrolled: scrollY };
+      last = { line: holdInAnswer(reachAnswer(line), moved), scrolled: scrollY };
       return last.line;
     },
     startAt(paragraph) {
@@ -60,6 +63,16 @@ export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
       readingLine.startAt(last.line, scrollY);
     },
   };
+}
+
+/**
+ * Moves the line down to an answer that the next turn of the wheel would push off the screen. That way, each
+ * experiment is shown while its answer is in view.
+ */
+function reachAnswer(line: number): number {
+  const reach = scrollY > 0 ? Math.min(coveredHeight() + WHEEL_TURN, 0.6 * innerHeight) : 0;
+  const tops = queryVisible('.lesson > .what-if > .told').map(topOf);
+  return Math.max(line, ...tops.filter((top) => top <= reach));
 }
 
 const isJump = (moved: number): boolean => Math.abs(moved) > innerHeight / 2;
