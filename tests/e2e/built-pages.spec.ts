@@ -69,7 +69,7 @@ test('each step has one ending, above More, including on /book/', () => {
       path,
     ).toHaveLength(1);
   expect(textOf('book/').match(/class="step-ending"/g)).toHaveLength(stepPages.length);
-  expect(textOf('book/')).toMatch(/id="step-15-bind".*id="first-day-pending".*Your goal:.*id="step-16-/s);
+  expect(textOf('book/')).toMatch(/id="step-13-filter".*id="first-day-pending".*Your goal:.*id="step-14-/s);
 });
 
 test('the epilogue names the statuses of a stuck Pod', () => {

@@ -27,10 +27,7 @@ test('on a laptop, a step’s picture controls, header, output and terminal all 
     const header = page.getByRole('banner');
     await expect(header.locator('summary')).toContainText(/Step 14\s*Score/);
     await expect(header.getByRole('link', { name: 'Back' })).toHaveAttribute('href', /\bfilter\/$/);
-    await expect(header.getByRole('link', { name: 'Next' })).toHaveAttribute(
-      'href',
-      /\bfirst-day\/pending\/$/,
-    );
+    await expect(header.getByRole('link', { name: 'Next' })).toHaveAttribute('href', /\bbind\/$/);
     const contents = await openContents(page);
     await expect(contents.getByRole('link', { name: /^Step \d+:/ })).toHaveCount(stepPages.length);
     for (const name of ['Step 11:', 'Step 29:', 'Playground', 'For instructors'])

@@ -28,10 +28,10 @@ test('Next marks a step as read, even if the database never loaded', async ({ pa
     }
   });
   await next.click();
-  await expect(page).toHaveURL(/first-day\/pending\/$/);
+  await expect(page).toHaveURL(/\bbind\/$/);
   await page.unrouteAll();
   await page.goto('your-work/');
-  await expect(page.getByRole('link', { name: 'your first day, Why is intranet Pending?' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'step 15, Bind' })).toBeVisible();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();
   expect(JSON.parse(await readFile(await (await download).path(), 'utf8')).read).toMatchObject([

@@ -27,7 +27,7 @@ test('a page’s styles, links and programs work if its URL lacks the trailing s
   }
   await run(cell(page, 'steps/score.ts'));
   await page.locator('.step-ending a[rel="next"]').click();
-  await expect(page).toHaveURL(`${host.url}first-day/pending/`);
+  await expect(page).toHaveURL(`${host.url}3-handoff/bind/`);
   await closeAfterPage(page, host);
 });
 

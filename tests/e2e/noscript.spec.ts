@@ -48,12 +48,12 @@ test('without JavaScript, a step opens from the contents, and its text, quiz and
     await expect(exercise.getByText('Hint 3 of 3')).toBeVisible();
   });
 
-  await test.step('Next opens the puzzle that follows', async () => {
+  await test.step('Next opens the next step', async () => {
     await page
       .getByRole('link', { name: /^Next: / })
       .first()
       .click();
-    await expect(page).toHaveURL('first-day/pending/');
+    await expect(page).toHaveURL('3-handoff/bind/');
   });
 });
 

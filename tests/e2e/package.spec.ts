@@ -128,7 +128,7 @@ test('with the installed package, an instructor can add a mystery, hide steps an
     .locator('[data-part="choice"] li:has(a[href$="#never-up"])')
     .getByRole('checkbox')
     .uncheck();
-  await instructor.getByRole('checkbox', { name: /^13\. / }).uncheck();
+  await instructor.getByRole('checkbox', { name: /^15\. / }).uncheck();
   await expect(hiddenCard).toBeHidden();
 
   await ada.getByRole('link', { name: title }).click();
@@ -145,21 +145,20 @@ test('with the installed package, an instructor can add a mystery, hide steps an
   await expect(instructor.getByTitle(/opened the solution$/)).toHaveText(['S']);
 
   await ada.goto(pageOf('handoff/gather.ts'));
-  await expect(ada.locator('.step-ending [rel="next"]')).toHaveText(/^Next: Why is intranet Pending/);
+  await expect(ada.locator('.step-ending [rel="next"]')).toHaveText(/^Next: step 16, /);
   await ada.locator('.contents-menu > summary').click();
   await expect(ada.locator('.bar [data-to-step="14"]')).toBeVisible();
-  await expect(ada.locator('.bar [data-to-step="13"]')).toBeHidden();
-  // The detour leaves out the side trips 11 and 12.
-  await expect(ada.locator('.bar [rel="prev"]')).toHaveAttribute('href', /\/etcd-and-raft\/$/);
+  await expect(ada.locator('.bar [data-to-step="15"]')).toBeHidden();
+  await expect(ada.locator('.bar [rel="next"]')).toHaveAttribute('href', /\/sync-pod\/$/);
   await ada.keyboard.press('Escape');
   await ada.getByRole('link', { name: /^Or do an exercise first/ }).click();
   await cell(ada, 'handoff/gather.ts').locator('.solution > summary').click();
   await expect(instructor.getByTitle('Ada: Keep them together, opened the solution')).toHaveText('S');
   expect(await findAxeViolations(instructor)).toEqual([]);
 
-  await instructor.getByRole('checkbox', { name: /^13\. / }).check();
-  await expect(ada.locator('.bar [rel="prev"]')).toHaveAttribute('href', /\/filter\/$/);
+  await instructor.getByRole('checkbox', { name: /^15\. / }).check();
+  await expect(ada.locator('.bar [rel="next"]')).toHaveAttribute('href', /\/bind\/$/);
   await ada.locator('.contents-menu > summary').click();
-  await expect(ada.locator('.bar [data-to-step="13"]')).toBeVisible();
+  await expect(ada.locator('.bar [data-to-step="15"]')).toBeVisible();
   expect(errors).toEqual([[], []]);
 });

@@ -98,15 +98,15 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
       await expect(page.locator(`${place} > div > p`).first(), 'the task').toBeInViewport({ ratio: 1 });
       await page
         .locator('#gather')
-        .getByRole('link', { name: /^Continue: Why is intranet Pending/ })
+        .getByRole('link', { name: /^Continue: / })
         .click();
-      await page.waitForURL(/\/first-day\/pending\//);
+      await page.waitForURL(/\/bind\//);
       await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
       await page.goto('');
       await expect(page.locator('main .progress')).toContainText(
         `Read: 1 of ${stepPages.length} steps. Solved: 1 of`,
       );
-      await expect(page.getByRole('link', { name: 'Continue with your first day' })).toBeInViewport();
+      await expect(page.getByRole('link', { name: 'Continue with step 15' })).toBeInViewport();
       await page.goto('#contents');
       const solved = page.getByRole('main').getByRole('link', { name: /1 exercise solved/ });
       await expect(solved).toHaveAttribute('href', /\bscore\/$/);

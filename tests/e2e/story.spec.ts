@@ -12,6 +12,7 @@ import {
   overflow,
   phone,
   routePages,
+  stepPages,
   test,
 } from './fixtures.ts';
 
@@ -364,28 +365,34 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
   await expect(page.locator('one-pod-story .picture')).toHaveCSS('width', '820px');
 });
 
-test('each page’s main button leads from the title page through Parts 1 and 2 to Part 3', async ({
-  page,
-}) => {
-  await page.goto('');
-  await button(page, 'Follow it').click();
-  await expectAtScene(page, 'send');
-  await scene(page, 'onward').locator('.main-button').click();
-  for (const path of [...chapterPages, '0-prologue/']) {
-    await page.waitForURL(path);
-    await page.locator('main a.main-button').first().click();
-  }
-  for (const path of routePages) {
-    await page.waitForURL(path);
-    await page.locator('main a[rel="next"]').first().click();
-  }
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Part 3: The rest of its life');
+for (const javaScriptEnabled of [true, false])
+  test.describe(javaScriptEnabled ? 'with JavaScript' : 'with JavaScript turned off', () => {
+    test.use({ javaScriptEnabled });
 
-  await test.step('an address with `?short-path` opens its step, whose Next follows the route', async () => {
-    await page.goto('2-gate/etcd-and-raft/?short-path');
-    await expect(page.locator('.step-ending a[rel="next"]')).toHaveText(/^Next: Which nodes .* \(step 13\)/);
+    test('each page’s main button leads from the title page through five chapters, 23 steps and seven puzzles to Part 3', async ({
+      page,
+    }) => {
+      test.slow();
+      await page.goto('');
+      if (javaScriptEnabled) {
+        await button(page, 'Follow it').click();
+        await expectAtScene(page, 'send');
+      }
+      await scene(page, 'onward').locator('.main-button').click();
+      for (const path of [...chapterPages, '0-prologue/']) {
+        await page.waitForURL(path);
+        await page.locator('main a.main-button').first().click();
+      }
+      const isPuzzle = (path: string): boolean => path.startsWith('first-day/');
+      expect(routePages.filter((path) => !isPuzzle(path))).toEqual(stepPages.slice(0, 23));
+      expect(routePages.filter(isPuzzle)).toHaveLength(7);
+      for (const path of routePages) {
+        await page.waitForURL(path);
+        await page.locator('main a[rel="next"]').first().click();
+      }
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Part 3: The rest of its life');
+    });
   });
-});
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });

@@ -1,6 +1,6 @@
 /**
  * The puzzles of "Your first day": seven faults in a row, on one Pod called intranet. This table also decides
- * Part 2's route. Each puzzle's text is in content/first-day.
+ * where each puzzle comes among Part 2's steps. Each puzzle's text is in content/first-day.
  */
 
 export interface Puzzle {
@@ -10,7 +10,7 @@ export interface Puzzle {
   readonly question: string;
   /** What the Pod has achieved once the fault is repaired. */
   readonly station: string;
-  /** The steps that the route visits before this puzzle. */
+  /** The steps between the previous puzzle and this one. */
   readonly steps: readonly number[];
   /** The tab that the page opens with. */
   readonly tab: string;
@@ -27,7 +27,7 @@ export const puzzles: readonly Puzzle[] = [
     id: 'connect',
     question: 'Why won’t kubectl connect?',
     station: 'Connected',
-    steps: [2, 3],
+    steps: [1, 2, 3],
     tab: 'work.yaml',
     goal: 'Get kubectl to connect, and to check who answers.',
   },
@@ -35,7 +35,7 @@ export const puzzles: readonly Puzzle[] = [
     id: 'forbidden',
     question: 'Why is intranet `Forbidden`?',
     station: 'Allowed',
-    steps: [5, 6],
+    steps: [4, 5, 6],
     tab: 'pod.yaml',
     goal: 'Get the API server to agree that you may create intranet.',
   },
@@ -51,7 +51,7 @@ export const puzzles: readonly Puzzle[] = [
     id: 'pending',
     question: 'Why is intranet `Pending`?',
     station: 'Node',
-    steps: [10, 13, 14],
+    steps: [10, 11, 12, 13],
     tab: 'pod.yaml',
     goal: 'Get intranet a node that it’s welcome on.',
   },
@@ -59,7 +59,7 @@ export const puzzles: readonly Puzzle[] = [
     id: 'waiting',
     question: 'What is intranet waiting for?',
     station: 'Sandbox',
-    steps: [16],
+    steps: [14, 15, 16],
     tab: 'pod.yaml',
     newTab: 'webhook.ts',
     goal: 'Get intranet past `ContainerCreating`, with everything that your team’s Pods need.',
@@ -76,7 +76,7 @@ export const puzzles: readonly Puzzle[] = [
     id: 'crash',
     question: 'Why doesn’t intranet answer?',
     station: 'Answers',
-    steps: [21, 22, 23],
+    steps: [20, 21, 22, 23],
     tab: 'pod.yaml',
     goal: 'Get intranet to run and answer, within the company’s rules.',
   },

@@ -40,13 +40,12 @@ export function createChoiceApplier(): (choice: ContentChoice) => void {
     const isHidden = (page: BookPage | undefined): page is BookPage =>
       page !== undefined && page.steps.length > 0 && page.steps.every((step) => hiddenSteps.includes(step));
     /**
-     * Returns a link to the nearest visible page on the route, before or after `hidden`. Part 2's first page,
+     * Returns a link to the nearest visible page before or after `hidden`. Part 2's first page,
      * the puzzles and the epilogue are never hidden.
      */
     const findDetour = (hidden: BookPage, isBack: boolean): { href: string; label: string } => {
       const ordered = isBack ? pages.toReversed() : pages;
-      const isStop = (page: BookPage): boolean => !page.link.matches('.off-route') && !isHidden(page);
-      const { link, name } = ordered.slice(ordered.indexOf(hidden)).find(isStop) ?? hidden;
+      const { link, name } = ordered.slice(ordered.indexOf(hidden)).find((page) => !isHidden(page)) ?? hidden;
       return { href: link.href, label: isBack ? `←\u00a0Back to ${name}` : `Next: ${name}\u00a0→` };
     };
     hideLinks({ hiddenSteps, hiddenMysteries });

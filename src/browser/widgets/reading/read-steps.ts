@@ -3,7 +3,6 @@ import { noteLatest, noteRead } from '../../state/saved-work/note-progress.ts';
 // Load the code for progress marks now, because the reader may be offline by the time they finish the step.
 import './mark-steps.ts';
 import { ReadingTime, SKIMMED_MS } from './reading-time.ts';
-import { stepAfter } from './steps-read.ts';
 
 function watchReading(text: HTMLElement, step: number): void {
   const time = new ReadingTime();
@@ -33,7 +32,7 @@ function watchReading(text: HTMLElement, step: number): void {
     // a task.
     if (isIn('[rel="next"]') && (hasEnded || isIn('main, .earned'))) {
       noteRead(step);
-      noteLatest(stepAfter(step));
+      noteLatest(step + 1);
     } else if (!isIn('a, .bar')) noteLatest(step);
   };
   // Listen on the window, so that a slider's own listener reads its new value before saving redraws the

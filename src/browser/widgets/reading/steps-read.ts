@@ -34,10 +34,6 @@ export function stepToContinue(
   return read.length > 0 ? nextStep([...leftOut, ...read], stepCount) : undefined;
 }
 
-/** Returns the step that follows another, without side trips. A puzzle may come between them. */
-export const stepAfter = (step: number): number =>
-  puzzles.flatMap(({ steps }) => steps).find((each) => each > step) ?? step + 1;
-
 /** Returns the unsolved puzzle between a step that the reader has read and `step`, which they haven't read. */
 export const puzzleBefore = (
   step: number,
@@ -45,7 +41,7 @@ export const puzzleBefore = (
 ): Puzzle | undefined =>
   puzzles.find((puzzle) => {
     const [last = 0, read] = [puzzle.steps.at(-1), stepsRead(marker)];
-    const isBetween = stepAfter(last) === step && read.includes(last) && !read.includes(step);
+    const isBetween = last + 1 === step && read.includes(last) && !read.includes(step);
     return isBetween && !(puzzleKey(puzzle) in marker.solved);
   });
 

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import {
   nextStep,
   puzzleBefore,
-  stepAfter,
   stepsRead,
   stepToContinue,
 } from '../../../../src/browser/widgets/reading/steps-read.ts';
@@ -34,17 +33,13 @@ test.each([
   expect(stepToContinue({ read, latest, solved: {} }, 5, leftOut)).toBe(step);
 });
 
-test('stepAfter leaves out side trips', () => {
-  expect([1, 3, 4, 10, 14, 23, 24].map(stepAfter)).toEqual([2, 5, 5, 13, 16, 24, 25]);
-});
-
 test.each([
-  [16, [14], {}, 'pending'],
+  [14, [13], {}, 'pending'],
   [24, [23], {}, 'crash'],
-  [16, [14], { 'goals/first-day-pending': 0 }, undefined],
-  [16, [14, 16], {}, undefined],
-  [16, [], {}, undefined],
-  [14, [13], {}, undefined],
+  [14, [13], { 'goals/first-day-pending': 0 }, undefined],
+  [14, [13, 14], {}, undefined],
+  [14, [], {}, undefined],
+  [13, [12], {}, undefined],
 ])(
   'before step %i, a reader who has read %j and solved %j continues with the puzzle %s',
   (step, read, solved, id) => {

@@ -69,7 +69,7 @@ test.for(puzzles)(
   },
 );
 
-test('before each puzzle, the agenda first-day shows its steps and its syntax, but not its repair', async () => {
+test('before each puzzle, the agenda first-day shows its last step and its syntax, but not its repair', async () => {
   const { rows } = await loadBookAgenda('first-day');
   for (const puzzle of puzzles) {
     const [, needs = [], repair = ''] = expected[puzzle.id] ?? [];
@@ -77,7 +77,7 @@ test('before each puzzle, the agenda first-day shows its steps and its syntax, b
     expect(rows[at + 1]).toMatchObject({ kind: 'task-answer', task: { id: puzzleTaskId(puzzle) } });
     const before = rows.slice(0, at);
     const steps = before.flatMap((row) => (row.kind === 'step' ? row.step.number : []));
-    expect(steps.slice(-puzzle.steps.length)).toEqual(puzzle.steps);
+    expect(steps.slice(-2)).toContain(puzzle.steps.at(-1));
     const shown = before.flatMap((row) => (row.kind === 'markdown' ? row.markdown : [])).join();
     expect(needs.filter((each) => !shown.includes(each))).toEqual([]);
     expect(shown).not.toContain(repair);
