@@ -25,4 +25,5 @@ waived:
     - Seven things are wrong
     - Then you go back to work
     - Next leads you through
+    - Some take five minutes
     - If you're in a hurry

@@ -27,16 +27,22 @@ export type Excuse = keyof typeof EXCUSES;
 
 const UNDECIDED = 'We can’t tell yet.';
 
+const describeBookRun = ({ pods }: ClusterComparison): AnswerSentence => ({
+  text: `With the book’s files, ${describeFates(pods)}`,
+});
+
 /** Says why the reader's files haven't run, and what happens to the Pods with the book's files. */
 export const buildExcuse = (excuse: Excuse, book: ClusterComparison): ClusterAnswer => ({
   verdict: UNDECIDED,
-  sentences: [{ text: EXCUSES[excuse] }, { text: `With the book’s files, ${describeFates(book.pods)}` }],
+  sentences: [{ text: EXCUSES[excuse] }, describeBookRun(book)],
 });
 
 export function buildAnswer(comparison: ClusterComparison, book: ClusterComparison): ClusterAnswer {
   const { used, broken, leftOut, otherFiles, pods } = comparison;
   const inAdmission = pods.map(compareAdmission).find(Boolean);
   const difference = inAdmission ?? pods.map((pod) => compareNodes(pod, leftOut)).find(Boolean);
+  const verdict = chooseVerdict(comparison, difference !== undefined);
+  if (used.length + broken.length === 0) return { verdict, sentences: [describeBookRun(comparison)] };
   const news = describeAdmission(pods, book.pods);
   // Don't repeat what the difference has already said about `schedule`.
   const behind = [...leftOut, ...otherFiles].map(code).filter((name) => !difference?.text.includes(name));
@@ -53,22 +59,15 @@ export function buildAnswer(comparison: ClusterComparison, book: ClusterComparis
     behind.length > 0 && {
       text: `Your changes to ${formatList(behind)} don’t come along, because this cluster has its own code for that.`,
     },
-    used.length + broken.length === 0 && {
-      text: 'You haven’t edited these two files. Once you do, your versions run here.',
-      file: 'admission.ts',
-    },
   ];
-  return {
-    verdict: chooseVerdict(comparison, difference !== undefined),
-    sentences: sentences.filter((each) => each !== false),
-  };
+  return { verdict, sentences: sentences.filter((each) => each !== false) };
 }
 
 function chooseVerdict({ used, broken }: ClusterComparison, differs: boolean): string {
   if (differs || broken.some(({ worksInChapters }) => worksInChapters)) return 'Not quite.';
   if (broken.length > 0) return UNDECIDED;
   if (used.length === 1) return `Yes, your ${code(used[0])} gets its way here, too.`;
-  return `Yes, ${used.length > 0 ? 'your' : 'the book’s'} files get their way here, too.`;
+  return used.length > 0 ? 'Yes, your files get their way here, too.' : 'Yes.';
 }
 
 const formatNames = (pods: readonly ComparedPod[]): string => formatList(pods.map(({ name }) => name));

@@ -69,11 +69,12 @@ const PREFER_SSD = {
 const YES_ADMISSION = 'Yes, your `admission.ts` gets its way here, too.';
 const YES_SCHEDULER = 'Yes, your `scheduler.ts` gets its way here, too.';
 
-test('without edits, the answer is about the book’s files, and says so', async () => {
-  expect(await answerTo({})).toBe(
-    'Yes, the book’s files get their way here, too. nginx and redis run on node-1. The book’s `admission.ts` gave nginx the label `team=web`, and the book’s `scheduler.ts` chose where to put nginx and redis. You haven’t edited these two files. Once you do, your versions run here.',
-  );
-});
+test.each<ChapterFiles>([{}, { 'sync.ts': `${bookFile('sync.ts')}\nconsole.log(1);` }])(
+  'without edits to the two files, the answer is one line about the book’s (%#)',
+  async (files) => {
+    expect(await answerTo(files)).toBe('Yes. With the book’s files, nginx and redis run on node-1.');
+  },
+);
 
 test('with each chapter’s warm-up, the answer is yes, and names the files that stay behind', async () => {
   expect(await answerTo(solve(clusterChapters.map(({ warmUp }) => warmUp)))).toBe(
