@@ -61,6 +61,7 @@ export function placeLabels(
   { bounds, taken, isSmall }: LabelSpace,
 ): PlacedLabel[] {
   const covered = [...taken];
+  const isFree = (box: ScreenBox): boolean => !covered.some((other) => overlap(box, other));
   const size = Math.min(bounds.bottom - bounds.top, (bounds.right - bounds.left) * 0.85);
   const reach = clamp(size / REFERENCE_SIZE, 0.5, 1.2);
   const fontSize = isSmall ? 13 : reach < 0.9 ? 15 : 16;
@@ -88,9 +89,7 @@ export function placeLabels(
       );
       return { left, top, right: left + width, bottom: top + height };
     };
-    const box = boxAt(
-      nudges.find((nudge) => !covered.some((other) => overlap(boxAt(nudge), other))) ?? [0, 0],
-    );
+    const box = boxAt(nudges.find((nudge) => isFree(boxAt(nudge))) ?? [0, 0]);
     covered.push(box);
     return { ...label, box, anchor, fontSize };
   });

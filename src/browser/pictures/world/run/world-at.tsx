@@ -8,9 +8,12 @@ import { formatClusterTime } from '../../../../runtime/format-time.ts';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../clock/clock.ts';
 import { shifted } from '../../shapes/projection.ts';
-import { clusterShot, fitCamera, onScreen } from '../camera.ts';
+import { type Camera, clusterShot, fitCamera, onScreen, type ScreenBox } from '../camera.ts';
+import { inPlot, middleOf, placeOf } from '../floor-plan.ts';
 import { type Label, placeLabels } from '../labels.ts';
+import type { WorldLayout } from '../layout.ts';
 import { Labels, Scenery } from '../picture.tsx';
+import type { WorldState } from '../state.ts';
 import { BOARD, Board } from './board.tsx';
 import type { BoardRow, Census } from './census.ts';
 import type { Film } from './film.ts';
@@ -69,9 +72,12 @@ export function WorldAt({
   const taken = [
     { left: 0, top: 0, right: BOARD.width + 12, bottom: heightOf(rows.length) },
     { left: width - 80, top: 0, right: width, bottom: 40 },
+    ...podBoxes(film.layout, state, camera),
   ];
   const bounds = { left: 4, top: 4, right: width - 4, bottom: height - 4 };
-  const isInView = ({ at }: Label): boolean => {
+  const isInView = ({ at, look }: Label): boolean => {
+    // In a very low picture, the nodes are closer together than their names would be.
+    if (look === 'plain' && height < 200) return false;
     const [x, y] = onScreen(camera, at);
     return !subject || (x > 0 && x < width && y > 0 && y < height);
   };
@@ -103,6 +109,21 @@ export function WorldAt({
       <p class="world-time">+{formatClusterTime(now - (film.stops[0]?.at ?? 0))}</p>
     </div>
   );
+}
+
+/** Returns where the Pods are on the screen. It leaves out the tiny ones on nodes that share a plot. */
+function podBoxes({ plots }: WorldLayout, { nodes }: WorldState, camera: Camera): ScreenBox[] {
+  return plots.flatMap((plot) => {
+    const [node = '', another] = plot.nodes;
+    const host = nodes[node];
+    if (!host || another) return [];
+    return host.pods.map(({ place }) => {
+      const area = placeOf(plot, node, host, place);
+      const [x, y] = onScreen(camera, inPlot(plot, middleOf(area)));
+      const side = area.width * camera.zoom;
+      return { left: x - 0.6 * side, top: y - 0.7 * side, right: x + 0.6 * side, bottom: y + 0.42 * side };
+    });
+  });
 }
 
 /** Draws the film at the clock's time, sized to its container. The clock must use the film's stops. */
