@@ -26,7 +26,7 @@ test('on a laptop, a step’s picture controls, header, output and terminal all 
   await test.step('the header shows the current step, and links to its neighbors and the table of contents', async () => {
     const header = page.getByRole('banner');
     await expect(header.locator('summary')).toContainText(/Step 14\s*Score/);
-    await expect(header.getByRole('link', { name: 'Back' })).toHaveAttribute('href', /\bfilter\/$/);
+    await expect(header.getByRole('link', { name: 'Back' })).toHaveAttribute('href', /\bpending\/$/);
     await expect(header.getByRole('link', { name: 'Next' })).toHaveAttribute('href', /\bbind\/$/);
     const contents = await openContents(page);
     await expect(contents.getByRole('link', { name: /^Step \d+:/ })).toHaveCount(stepPages.length);
@@ -50,16 +50,15 @@ test('on a laptop, a step’s picture controls, header, output and terminal all 
     await sideOf(closeUp, 'Edited').click();
   });
 
-  await test.step('a wide terminal shows a FailedScheduling event to its end', async () => {
+  await test.step('the terminal shows a FailedScheduling event to its end, and can be as wide as the window', async () => {
     await kubectl(page, `run stuck --image nginx --overrides '{"spec":{"nodeSelector":{"disk":"tape"}}}'`);
     await expect(lastAnswer(page)).toContainText('created');
-    await kubectl(page, 'describe pod stuck | tail -3');
+    await kubectl(page, 'describe pod stuck');
     await expect(lastAnswer(page)).toContainText('FailedScheduling');
-    const hiddenPixels = (): Promise<number> =>
-      lastAnswer(page).evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
-    expect(await hiddenPixels()).toBeGreaterThan(0);
+    expect(await lastAnswer(page).evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(
+      0,
+    );
     await terminalOf(page).getByRole('button', { name: 'Wide', exact: true }).click();
-    await expect.poll(hiddenPixels).toBe(0);
     expect((await terminalOf(page).boundingBox())?.width).toBe(laptop.width);
   });
 });

@@ -260,7 +260,7 @@ test.describe('on a phone', () => {
         await kubectl(page, line);
         await expect(lastAnswer(page)).toContainText('kubernetes.io/hostname');
       }
-      expect(await logOf(page).evaluate((log) => log.scrollWidth - log.clientWidth)).toBe(0);
+      expect(await logOf(page).evaluate(isWhole), 'the table is wider than the log').toBe(false);
       // Each row is one line, with its columns in the same places.
       const nodes = page.locator('#terminal .answer').first();
       const places = await nodes.locator('.line').evaluateAll((lines) =>

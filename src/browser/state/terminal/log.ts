@@ -32,6 +32,14 @@ export interface NoteEntry {
 
 export type TerminalEntry = CommandEntry | NoteEntry;
 
+/** Matches the subcommands `describe` and `logs`, also after flags, as in `kubectl -n web logs nginx`. */
+const DESCRIBE_OR_LOGS =
+  /(?:^|\b(?:kubectl|crictl|k) +)(?:-[\w-]+(?:=\S*| +\w\S*)? +)*(?:describe|logs)(?: |$)/;
+
+/** Whether a command's long output is shown from its end, where Kubernetes says what's wrong. */
+export const opensAtEnd = (line: string): boolean =>
+  DESCRIBE_OR_LOGS.test(line) && !/ (?:-h|--help)\b/.test(line);
+
 export class TerminalLog {
   readonly entries: Signal<readonly TerminalEntry[]> = signal([]);
   #lastId = 0;

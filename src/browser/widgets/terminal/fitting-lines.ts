@@ -13,6 +13,8 @@ interface Column {
   readonly start: number;
   /** The column's width on a narrow screen, in characters: its longest cell plus one space. */
   narrow: number;
+  /** Whether the column has sentences, such as events' messages, which may wrap between words. */
+  readonly isMessage: boolean;
 }
 
 /**
@@ -49,7 +51,11 @@ const isHeader = (line: string, before: string, next = ''): boolean =>
   /\S {2,}\S/.test(line) && ((before === '' && !/[a-z]/.test(line)) || /^ *-+(?: +-+)+ *$/.test(next));
 
 const columnsOf = (header: string): readonly Column[] =>
-  Array.from(header.matchAll(/(?<=^ *| {2})\S/g), ({ index }) => ({ start: index, narrow: 0 }));
+  Array.from(header.matchAll(/(?<=^ *| {2})\S/g), ({ index }) => ({
+    start: index,
+    narrow: 0,
+    isMessage: /^message *$/i.test(header.slice(index)),
+  }));
 
 /** Whether a row lines up with its header. Rows that `--watch` prints later may not. */
 const isInColumns = (cells: readonly string[]): boolean =>

@@ -55,7 +55,7 @@ export function TerminalView({
       {file && <FileView key={file} file={file} terminal={terminal} />}
       <div class="shell" hidden={file !== undefined}>
         {!terminal.followsCard && <Tools terminal={terminal} makesPrograms={makesPrograms} />}
-        <LogView log={terminal.log} showsEnds={terminal.followsCard}>
+        <LogView log={terminal.log}>
           {note && <p class="note">{note}</p>}
           {suggestions.length > 0 && (
             <p class="suggestions" aria-live="off">

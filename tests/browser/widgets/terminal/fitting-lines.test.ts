@@ -17,9 +17,9 @@ node-1  <none>`;
     ['node-1  ', '<none>'],
   ]);
   expect(layOutLines(text)[0]?.columns).toEqual([
-    { start: 0, narrow: 10 },
-    { start: 12, narrow: 7 },
-    { start: 21, narrow: 46 },
+    { start: 0, narrow: 10, isMessage: false },
+    { start: 12, narrow: 7, isMessage: false },
+    { start: 21, narrow: 46, isMessage: true },
   ]);
 });
 
