@@ -26,4 +26,3 @@ waived:
     - Then you go back to work
     - Next leads you through
     - Some take five minutes
-    - If you're in a hurry

@@ -9,7 +9,7 @@ import { bookTextAfter } from '../../src/explain/first-day/repairs.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { cell, codeOf, editorOf, outputOf } from './cell-card.ts';
 import { expect, findAxeViolations, firstVisit, overflow, smallest, test } from './fixtures.ts';
-import { kubectl, lastAnswer, terminalOf } from './terminal.ts';
+import { kubectl, lastAnswer, logOf, terminalOf } from './terminal.ts';
 
 test.use({ ...firstVisit, viewport: { width: 1280, height: 720 } });
 
@@ -204,4 +204,63 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await expect(plain.locator('.close-up.still')).toHaveCount(puzzles.length);
     await context.close();
   });
+});
+
+test('a wide table scrolls with the keyboard, and only `describe` opens at its end', async ({ page }) => {
+  await page.goto('first-day/image/');
+  await button(page, 'Apply the book’s earlier repairs').click();
+  await expect(verdictOf(page)).toContainText('ImagePullBackOff');
+  const lines = lastAnswer(page).locator('.line');
+  const command = logOf(page).locator('.command').last();
+
+  await kubectl(page, 'kubectl get rolebindings -A -o wide');
+  const lastTitle = lastAnswer(page).getByText('SERVICEACCOUNTS');
+  await expect(lastTitle).toBeAttached();
+  await expect(lastTitle).not.toBeInViewport();
+  const heights = await lines.evaluateAll((all) => all.map(({ clientHeight }) => clientHeight));
+  expect(Math.max(...heights), 'each row is one line').toBeLessThan(25);
+  await logOf(page).focus();
+  await expect(async () => {
+    for (let presses = 0; presses < 10; presses++) await page.keyboard.press('ArrowRight');
+    await expect(lastTitle).toBeInViewport({ timeout: 500 });
+  }).toPass();
+
+  await kubectl(page, 'kubectl get pod intranet -n web -o yaml');
+  await expect(lines.first()).toHaveText('apiVersion: v1');
+  await expect(command.getByText('-o', { exact: true })).toBeInViewport();
+  await expect(lines.last()).not.toBeInViewport();
+
+  await kubectl(page, 'kubectl describe pod intranet -n web');
+  await expect(lastAnswer(page)).toContainText('Events:');
+  await expect(lines.last().locator('.cell').last()).toBeInViewport({ ratio: 1 });
+  await expect(command).not.toBeInViewport();
+  await button(page, 'Wide').click();
+  expect((await terminalOf(page).boundingBox())?.width).toBe(1366);
+});
+
+test('/first-day/ lists the puzzles by their one name, and marks the solved ones', async ({ page }) => {
+  const name = 'Puzzle 1: Why won’t kubectl connect?';
+  await page.goto('1-client/tcp-and-tls/');
+  await page
+    .locator('.step-ending')
+    .getByRole('link', { name: `Next: ${name}` })
+    .click();
+  await expect(page).toHaveTitle(`${name} · One Pod`);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(name);
+  await expect(page.locator('.contents-menu > summary')).toContainText(name);
+  await page.goto('your-work/');
+  await page.getByRole('main').getByRole('link', { name }).click();
+  await retype(page, 'config.yaml', 'name: company', '- name: old');
+  await expect(verdictOf(page)).toContainText('You’re connected.');
+
+  await page.locator('.contents-menu > summary').click();
+  await expect(page.getByRole('banner').getByRole('link', { name })).toHaveAttribute('aria-current', 'page');
+  await page.getByRole('link', { name: '7 puzzles' }).click();
+  await page.waitForURL('first-day/');
+  const list = page.getByRole('main').getByRole('list');
+  await expect(list.getByRole('link', { name: /^Puzzle \d: / })).toHaveCount(7);
+  await expect(list.getByRole('link', { name: /solved$/ })).toHaveText([name]);
+  await page.setViewportSize(smallest);
+  expect(await overflow(page)).toBeLessThanOrEqual(0);
+  expect(await findAxeViolations(page)).toEqual([]);
 });

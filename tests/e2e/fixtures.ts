@@ -72,6 +72,7 @@ export const referencePages = [
   'source/',
   'about/',
   'extras/',
+  'first-day/',
   'glossary/',
   'guides/',
   'guides/cli/',

@@ -60,7 +60,12 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await expect.poll(() => codeOf(card)).toContain('from a stick');
 
   await test.step('a puzzle applies the book’s earlier repairs', async () => {
-    await page.goto(pathToFileURL(join(stick, 'first-day/pending/index.html')).href);
+    await page.goto(pathToFileURL(join(stick, 'first-day/index.html')).href);
+    await page
+      .getByRole('main')
+      .getByRole('link', { name: /^Puzzle 4: / })
+      .click();
+    await page.waitForURL(/pending\/index\.html/);
     await page.getByRole('button', { name: 'Apply the book’s earlier repairs' }).click();
     await expect(page.locator('.verdict')).toHaveText('Not solved yet: Pending');
   });

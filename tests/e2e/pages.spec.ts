@@ -102,7 +102,7 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     await expect(steps.last()).toContainText('Three questions');
     await expect(steps.first()).toContainText(/\d+ ms/);
     await page.setViewportSize(phone);
-    await steps.nth(2).getByRole('link').click();
+    await steps.nth(3).getByRole('link').click();
     await page.waitForURL(/3-handoff\/score\/$/);
   });
 
@@ -116,7 +116,7 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     await readMenus();
     await page.goto('glossary/');
     await readMenus();
-    expect(menus[0]).toEqual(['Playground', 'Fix my Pod', 'For instructors', 'More']);
+    expect(menus[0]).toEqual(['Playground', 'Fix my Pod', 'Scheduler workbench', 'Admission workbench', 'For instructors', 'More']);
     await expect(page.getByRole('contentinfo').getByRole('listitem')).toHaveText([
       'The story',
       'Part 1: Build a small cluster',

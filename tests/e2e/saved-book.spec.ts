@@ -79,7 +79,12 @@ test('offline, a step opens without its trailing slash, and can be run and edite
     await expect(outputOf(cell(page, 'steps/mutating-admission.ts'))).toContainText('node-2 runs');
   });
   await test.step('a puzzle applies the book’s earlier repairs', async () => {
-    await page.goto(`${site}first-day/pending/`);
+    await page.goto(`${site}first-day/`);
+    await page
+      .getByRole('main')
+      .getByRole('link', { name: /^Puzzle 4: / })
+      .click();
+    await page.waitForURL(/pending\/$/);
     await page.getByRole('button', { name: 'Apply the book’s earlier repairs' }).click();
     await expect(page.locator('.verdict')).toHaveText('Not solved yet: Pending');
   });

@@ -6,7 +6,7 @@
 export interface Puzzle {
   /** The last part of the page's address. Saved marks and agendas have it too, so never change it. */
   readonly id: string;
-  /** The page's title, which is also the label of a Next link to it. Backticks mark code. */
+  /** The end of the puzzle's name. Show it with `puzzleName`. */
   readonly question: string;
   /** What the Pod has achieved once the fault is repaired. */
   readonly station: string;
@@ -33,7 +33,7 @@ export const puzzles: readonly Puzzle[] = [
   },
   {
     id: 'forbidden',
-    question: 'Why is intranet `Forbidden`?',
+    question: 'Why is intranet Forbidden?',
     station: 'Allowed',
     steps: [4, 5, 6],
     tab: 'pod.yaml',
@@ -49,7 +49,7 @@ export const puzzles: readonly Puzzle[] = [
   },
   {
     id: 'pending',
-    question: 'Why is intranet `Pending`?',
+    question: 'Why is intranet Pending?',
     station: 'Node',
     steps: [10, 11, 12, 13],
     tab: 'pod.yaml',
@@ -81,6 +81,10 @@ export const puzzles: readonly Puzzle[] = [
     goal: 'Get intranet to run and answer, within the company’s rules.',
   },
 ];
+
+/** Returns the name that a puzzle has everywhere, such as "Puzzle 4: Why is intranet Pending?" */
+export const puzzleName = ({ id, question }: Puzzle): string =>
+  `Puzzle ${puzzles.findIndex((each) => each.id === id) + 1}: ${question}`;
 
 export const puzzlePath = ({ id }: Pick<Puzzle, 'id'>): string => `first-day/${id}/`;
 

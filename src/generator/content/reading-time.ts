@@ -1,20 +1,11 @@
 import { clusterChapters } from '../../explain/chapters/chapters.ts';
-import type { Puzzle } from '../../explain/first-day/puzzles.ts';
+import { puzzles } from '../../explain/first-day/puzzles.ts';
+import { cacheUntilFilesChange } from '../until-files-change.ts';
+import { measureAboveNext } from './above-next.ts';
 import { chapterFile } from './chapters.ts';
 import { sentencesIn } from './checks/prose.ts';
 import { readText } from './read-text.ts';
-
-/** Five minutes to read a step, and two to try its program. Exercises aren't included. */
-const MINUTES_PER_STEP = 7;
-
-/** An estimate for finding a puzzle's fault, and repairing it. */
-const MINUTES_PER_PUZZLE = 10;
-
-/** Returns the time for some puzzles and the steps that lead to them, to the nearest five minutes. */
-export function minutesFor(puzzles: readonly Puzzle[]): number {
-  const steps = puzzles.flatMap((puzzle) => puzzle.steps);
-  return 5 * Math.round((steps.length * MINUTES_PER_STEP + puzzles.length * MINUTES_PER_PUZZLE) / 5);
-}
+import { type BookStep, partTwoSteps } from './steps.ts';
 
 /** Formats a time to the nearest half hour, as in "1½ hours". */
 export function formatHours(minutes: number): string {
@@ -29,7 +20,7 @@ export const countWords = (slug: string): number =>
 /** A slow pace, which leaves time for the picture and the quoted code. */
 const WORDS_PER_MINUTE = 130;
 /** A warm-up includes reading its file. */
-const MINUTES = { warmUp: 4, furtherTask: 6, guess: 1, experiment: 3 };
+const MINUTES = { warmUp: 4, furtherTask: 6, guess: 1, experiment: 3, stepProgram: 2, puzzle: 10 };
 
 const minutes = clusterChapters.reduce((sum, { slug, tasks, experiment }) => {
   const doing = MINUTES.warmUp + (tasks.length - 1) * MINUTES.furtherTask + MINUTES.guess;
@@ -38,3 +29,16 @@ const minutes = clusterChapters.reduce((sum, { slug, tasks, experiment }) => {
 
 /** The time for the five chapters with all their tasks, to the nearest five minutes. */
 export const CHAPTERS_MINUTES = 5 * Math.round(minutes / 5);
+
+/** Returns the minutes that a step takes down to Next. Its exercise isn't included. */
+export function minutesForStep(step: BookStep): number {
+  const { words, hasProgram } = measureAboveNext(step);
+  return words / WORDS_PER_MINUTE + (hasProgram ? MINUTES.stepProgram : 0);
+}
+
+/** Returns the time for Part 2's steps and puzzles, as in "2½ hours". */
+export const partTwoDuration = cacheUntilFilesChange((): string =>
+  formatHours(
+    partTwoSteps().reduce((sum, step) => sum + minutesForStep(step), puzzles.length * MINUTES.puzzle),
+  ),
+);

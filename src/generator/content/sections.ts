@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { laterPagesOf } from '../../explain/course.ts';
-import { puzzlePath, puzzles } from '../../explain/first-day/puzzles.ts';
+import { puzzleName, puzzlePath, puzzles } from '../../explain/first-day/puzzles.ts';
 import { workbenches, workbenchPath } from '../../explain/workbenches.ts';
 import { chapterFile } from './chapters.ts';
 import { sectionOf } from './mdx/claim-paragraphs.ts';
@@ -44,8 +44,7 @@ export const workbenchSections = (): BookSection[] =>
 export const puzzleSections = (): BookSection[] =>
   puzzles.map((puzzle) => {
     const file = `content/first-day/${puzzle.id}.mdx`;
-    const title = puzzle.question.replaceAll('`', '');
-    return { name: puzzle.id, title, path: puzzlePath(puzzle), text: readText(file) };
+    return { name: puzzle.id, title: puzzleName(puzzle), path: puzzlePath(puzzle), text: readText(file) };
   });
 
 /** Returns a chapter's opening text, followed by the texts of its other pages, its steps and its recap. */

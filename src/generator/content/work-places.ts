@@ -10,7 +10,7 @@ import { storyKey } from '../../browser/state/saved-work/text-keys.ts';
 import { lastChapter } from '../../explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../explain/chapters/key.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
-import { puzzleKey, puzzlePath, puzzles } from '../../explain/first-day/puzzles.ts';
+import { puzzleKey, puzzleName, puzzlePath, puzzles } from '../../explain/first-day/puzzles.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
 import { readCard } from '../programs/card-files.ts';
 import { readChapterCard } from '../programs/chapter-card.ts';
@@ -22,11 +22,7 @@ import { AGENDA_IDS } from './workshop/catalog.ts';
 export function listWorkPlaces(): CellPlaces {
   const places: CardPlace[] = [
     ...listCardPlaces().map((card) => ({ ...card, path: `${card.path}#${card.key}` })),
-    ...puzzles.map((each) => ({
-      key: puzzleKey(each),
-      title: each.question.replaceAll('`', ''),
-      path: puzzlePath(each),
-    })),
+    ...puzzles.map((each) => ({ key: puzzleKey(each), title: puzzleName(each), path: puzzlePath(each) })),
     ...switchNames.map((name) => ({ key: storyKey(name), title: `The title page’s ${name}`, path: '' })),
     ...bookMysteries().map(({ id, mystery }) => ({
       key: progressKey(id),

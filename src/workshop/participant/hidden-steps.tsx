@@ -24,7 +24,7 @@ const leaveOut = (part: Element | null, isLeftOut: boolean): void =>
 /** Returns a function that applies the instructor's choice to this page, replacing any earlier choice. */
 export function createChoiceApplier(): (choice: ContentChoice) => void {
   // The five chapters come before all of these pages, so a detour neither skips one nor leads to one.
-  const pages = queryAll<HTMLAnchorElement>('.contents-menu .steps a').map(pageOf);
+  const pages = queryAll<HTMLAnchorElement>('.contents-menu .steps a:not(.to-puzzles)').map(pageOf);
   const currentPage = pages.find(({ link }) => link.ariaCurrent && link.dataset['toStep']);
   const pageAt = ({ pathname }: HTMLAnchorElement): BookPage | undefined =>
     pages.find(({ link }) => link.pathname === pathname);

@@ -1,6 +1,7 @@
 /** How many steps the reader has read, what they've solved, and where to continue. */
 import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
+import { puzzleName } from '../../../explain/first-day/puzzles.ts';
 import { countOfKind, kindOfKey } from '../../../explain/progress-keys.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { describeSolved, puzzleBefore, stepsRead, stepToContinue } from './steps-read.ts';
@@ -41,7 +42,8 @@ function ProgressLine({ hiddenSteps, ...book }: Props): VNode | null {
         <>
           Continue with{' '}
           <a href={next.href}>
-            {next.name}, {next.title}
+            {next.name}
+            {next.title && `, ${next.title}`}
           </a>
         </>
       )}
@@ -53,17 +55,12 @@ function ProgressLine({ hiddenSteps, ...book }: Props): VNode | null {
 function pageToContinue(
   { steps, puzzles }: BookSize,
   leftOut: readonly number[],
-): Record<'href' | 'name' | 'title', string> | undefined {
+): { href: string; name: string; title?: string } | undefined {
   const marker = pageProgress().marker.value;
   const number = stepToContinue(marker, steps.length, leftOut);
   if (number === undefined) return undefined;
   const puzzle = puzzleBefore(number, marker);
-  if (puzzle)
-    return {
-      href: puzzles[puzzle.id] ?? '',
-      name: 'your first day',
-      title: puzzle.question.replaceAll('`', ''),
-    };
+  if (puzzle) return { href: puzzles[puzzle.id] ?? '', name: puzzleName(puzzle) };
   const step = steps[number - 1];
   return step && { ...step, name: `step ${number}` };
 }
@@ -77,6 +74,8 @@ export function showProgress(line: HTMLElement, hiddenSteps: Props['hiddenSteps'
   effect(() => {
     const next = pageToContinue(book, hiddenSteps());
     link.hidden = !next;
-    if (next) Object.assign(link, { href: next.href, textContent: `Continue with ${next.name}` });
+    // A phone only has room for the start of a puzzle's name, such as "Puzzle 4".
+    if (next)
+      Object.assign(link, { href: next.href, textContent: `Continue with ${next.name.split(':')[0]}` });
   });
 }

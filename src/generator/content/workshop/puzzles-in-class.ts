@@ -4,6 +4,7 @@ import {
   FIRST_DAY_KEY,
   type Puzzle,
   puzzleKey,
+  puzzleName,
   puzzlePath,
   puzzles,
   puzzleTaskId,
@@ -21,7 +22,6 @@ import { buildRepairFile } from './answer-file.ts';
 import { toParagraphs } from './slide-parts.ts';
 
 const cardKeyOf = ({ id }: Puzzle): string => stageCardKey(FIRST_DAY_KEY, id);
-const titleOf = (puzzle: Puzzle): string => `Puzzle ${puzzles.indexOf(puzzle) + 1}: ${puzzle.question}`;
 
 /** Returns the book's files before and after a puzzle's repair. Undefined for any other card of a class. */
 export function readPuzzleTexts(cell: string): { start: string; solved: string } | undefined {
@@ -39,7 +39,7 @@ export async function buildPuzzleTask(puzzle: Puzzle): Promise<CatalogTask> {
   return {
     id: puzzleTaskId(puzzle),
     key: puzzleKey(puzzle),
-    title: titleOf(puzzle),
+    title: puzzleName(puzzle),
     text: puzzle.goal,
     symptom: outputs.flatMap((output) => (output.kind === 'view' ? output.text : [])).at(-1),
     path: puzzlePath(puzzle),
@@ -59,17 +59,16 @@ const toHint = (nodes: readonly MdastNode[]): TaskHint => ({
 
 /** Lists the puzzles' goals and cards, for the class server and the instructor's results. */
 export function puzzlesInClass(): Pick<ClassContents, 'goals' | 'cards'> {
-  const all = puzzles.map((puzzle) => ({ puzzle, title: titleOf(puzzle).replaceAll('`', '') }));
   return {
-    goals: all.map(({ puzzle, title }) => ({
+    goals: puzzles.map((puzzle) => ({
       cell: puzzleKey(puzzle),
-      title,
+      title: puzzleName(puzzle),
       step: 0,
       group: 'Your first day',
     })),
-    cards: all.map(({ puzzle, title }) => ({
+    cards: puzzles.map((puzzle) => ({
       cell: cardKeyOf(puzzle),
-      title,
+      title: puzzleName(puzzle),
       path: puzzlePath(puzzle),
       task: puzzleKey(puzzle),
     })),
