@@ -37,7 +37,8 @@ export type RowSubject =
   | { readonly kind: 'experiment'; readonly experiment: CatalogExperiment }
   | { readonly kind: 'question'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }
-  | { readonly kind: 'task-answer'; readonly task: CatalogTask }
+  /** The book's answer as code, or with `isPicture`, in its puzzle's picture. */
+  | { readonly kind: 'task-answer'; readonly task: CatalogTask; readonly isPicture?: true }
   | { readonly kind: 'say'; readonly sentence: string }
   | { readonly kind: 'markdown'; readonly markdown: string };
 

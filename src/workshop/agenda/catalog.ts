@@ -166,6 +166,8 @@ export interface CatalogTask {
   readonly hints: readonly TaskHint[];
   /** The files of the book's solution. */
   readonly answer: readonly AnswerFile[];
+  /** For a puzzle, the names of its picture's stops: each fault, and then the book's repair. */
+  readonly pictureStops?: readonly string[];
   /** A further goal for people who finish early. */
   readonly next?: string;
   /** Speaker notes for the task's slide. */

@@ -16,6 +16,7 @@ function subjectOf(row: AgendaRow): string {
   if ('chapter' in row) return row.chapter.id;
   if ('experiment' in row) return row.experiment.id;
   if ('question' in row) return `${row.kind} ${row.question.id}`;
+  if ('isPicture' in row) return `picture ${row.task.id}`;
   if ('task' in row) return `${row.kind} ${row.task.id}`;
   return isTextSlide(row) ? `${row.kind} ${shortHash(row.title)}` : row.kind;
 }

@@ -38,6 +38,8 @@ export type SlideContent =
   | { readonly kind: 'question' | 'votes' | 'answer'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }
   | { readonly kind: 'task-answer'; readonly task: CatalogTask; readonly page: number }
+  /** One stop of a puzzle's picture, which is the slide's `part`. */
+  | { readonly kind: 'puzzle-stop'; readonly task: CatalogTask }
   /** Asks everyone to send their plugin for the finale. */
   | { readonly kind: 'last-call' }
   | { readonly kind: 'ranking'; readonly isFinale: boolean }
@@ -104,6 +106,8 @@ function contentsOf(row: AgendaRow): SlideContent[] {
       return row.task.id === CONTEST_TASK_ID ? [task, { kind: 'ranking', isFinale: false }] : [task];
     }
     case 'task-answer':
+      if (row.isPicture)
+        return row.task.pictureStops?.map(() => ({ kind: 'puzzle-stop', task: row.task })) ?? [];
       return paginateAnswer(row.task.answer).map((_, page) => ({
         kind: 'task-answer',
         task: row.task,

@@ -104,6 +104,17 @@ export const listSubjects = ({
         notes: 'Go through the lines that changed, and ask who solved the task in another way.',
       }),
     ),
+  ...tasks
+    .filter(({ pictureStops }) => pictureStops)
+    .map(
+      (task): SubjectEntry => ({
+        verb: 'show',
+        id: `picture/${task.id}`,
+        subject: { kind: 'task-answer', task, isPicture: true },
+        title: `The picture for “${task.title}”`,
+        notes: 'Ask where the picture shows the fault. Next leads to the book’s repair.',
+      }),
+    ),
 ];
 
 /** The fields of a row that choose some of its slides, as in `stops: [taint, winner]`. */

@@ -72,6 +72,8 @@ export function describeNextSlide({ rows }: Agenda, slide: Slide): string {
       return 'Show the answer';
     case 'task-answer':
       return 'The answer’s next page';
+    case 'puzzle-stop':
+      return slide.task.pictureStops?.[slide.part] ?? '';
     case 'podium':
       return `Reveal ${formatOrdinal(slide.place)} place`;
     case 'ranking':

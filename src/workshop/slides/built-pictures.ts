@@ -4,6 +4,7 @@ import { preload } from '../../browser/base/loading/load.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
 import type { Scene } from '../../browser/pictures/close-ups/scene.ts';
+import type { PuzzleStop } from '../../browser/pictures/first-day/puzzle-stops.ts';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import type { Story } from '../../explain/story/story.ts';
@@ -14,6 +15,8 @@ import { bookFolder } from './address.ts';
 export interface BuiltPictures {
   readonly steps: Readonly<Record<string, BuiltStep>>;
   readonly chapters: readonly ChapterLogs[];
+  /** The stops of each puzzle's picture, by the puzzle's task ID. */
+  readonly puzzles: Readonly<Record<string, readonly Omit<PuzzleStop, 'closeUp'>[]>>;
 }
 
 /** A chapter's runs on the book's files: with its own file, without that file, and for its guess. */
@@ -45,6 +48,11 @@ export async function loadStep(id: string): Promise<BuiltStep & { readonly close
   const built = steps[id];
   if (!closeUp || !built) throw new Error(`The book has no picture for the step ${id}.`);
   return { ...built, closeUp };
+}
+
+export async function loadPuzzle(taskId: string): Promise<PuzzleStop[]> {
+  const stops = (await loadPictures()).puzzles[taskId] ?? [];
+  return Promise.all(stops.map(async (stop) => ({ ...stop, closeUp: (await loadStep(stop.step)).closeUp })));
 }
 
 /**

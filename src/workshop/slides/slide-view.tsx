@@ -12,6 +12,7 @@ import { EndSlide } from './end-slide.tsx';
 import { ExperimentSlide } from './experiment-slide.tsx';
 import { JoinSlide } from './join-slide.tsx';
 import { drawCode, loadHighlighter, MarkdownSlide } from './markdown-slide.tsx';
+import { PuzzleSlide } from './puzzle-slide.tsx';
 import { QuestionSlide } from './question-slide.tsx';
 import { SceneSlide } from './scene-slide.tsx';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
@@ -74,6 +75,8 @@ function renderSlide(props: SlideProps): VNode {
       return <TaskSlide {...props} task={slide.task} />;
     case 'task-answer':
       return <AnswerSlide {...props} task={slide.task} page={slide.page} />;
+    case 'puzzle-stop':
+      return <PuzzleSlide key={slide.task.id} {...props} task={slide.task} />;
     case 'last-call':
       return <LastCallSlide {...props} />;
     case 'ranking':

@@ -49,29 +49,41 @@ export function StepSlide(props: Props): VNode {
   if (slide.kind === 'stop')
     return (
       <SlideFrame of={props} look="stop" picture={picture}>
+        <p class="slide-tag">Step {slide.step.number}</p>
         <Title text={title} />
-        <ol class="slide-stops">
-          {slide.stops.map((index) => (
-            <li
-              key={index}
-              aria-current={index === slide.stop && 'step'}
-              data-passed={index <= slide.stop || undefined}
-            >
-              {slide.step.stops[index]?.name}
-            </li>
-          ))}
-        </ol>
+        <StopList
+          names={slide.stops.map((index) => slide.step.stops[index]?.name ?? '')}
+          current={slide.stops.indexOf(slide.stop)}
+        />
       </SlideFrame>
     );
   const { question = '', setup } = slide.step.whatIfs[slide.whatIf] ?? {};
   return (
     <SlideFrame of={props} look="what-if" picture={picture}>
-      <p class="slide-tag">{slide.kind === 'guess' ? 'Take a guess' : 'What happens'}</p>
+      <p class="slide-tag">
+        Step {slide.step.number}: {slide.kind === 'guess' ? 'Take a guess' : 'What happens'}
+      </p>
       <Title text={question} />
       {setup && <Paragraphs text={setup} />}
     </SlideFrame>
   );
 }
+
+export const StopList = ({
+  names,
+  current,
+}: {
+  readonly names: readonly string[];
+  readonly current: number;
+}): VNode => (
+  <ol class="slide-stops">
+    {names.map((name, index) => (
+      <li key={index} aria-current={index === current && 'step'} data-passed={index <= current || undefined}>
+        {name}
+      </li>
+    ))}
+  </ol>
+);
 
 function Picture({ show, slide, isPreview }: Props & { readonly show: StepPictureController }): VNode {
   const { closeUp, playback } = show;

@@ -19,7 +19,7 @@ import { prerender } from '../../programs/prerender.ts';
 import { attribute, childrenOf, componentNameOf, textOf } from '../mdx/mdx.ts';
 import { readText } from '../read-text.ts';
 import { buildRepairFile } from './answer-file.ts';
-import { toParagraphs } from './slide-parts.ts';
+import { buildPuzzlePicture, toParagraphs } from './slide-parts.ts';
 
 const cardKeyOf = ({ id }: Puzzle): string => stageCardKey(FIRST_DAY_KEY, id);
 
@@ -48,6 +48,7 @@ export async function buildPuzzleTask(puzzle: Puzzle): Promise<CatalogTask> {
     answer: Object.entries(splitFiles(solved).others).flatMap(([file, code]) =>
       code === fileIn(start, file) ? [] : buildRepairFile(file, code, fileIn(start, file) ?? ''),
     ),
+    pictureStops: (await buildPuzzlePicture(puzzle)).map(({ name }) => name),
     notes: nodes.flatMap(toParagraphs).join('\n\n'),
   };
 }

@@ -8,9 +8,11 @@ import { type MdastNode, mdxToMdast } from 'satteri';
 import { parse } from 'yaml';
 import { plainPod } from '../../../browser/pages/story/examples.ts';
 import { stopsOf } from '../../../browser/pictures/close-ups/scene.ts';
+import { buildBookStops, type PuzzleStop } from '../../../browser/pictures/first-day/puzzle-stops.ts';
 import { unescapeHtml } from '../../../browser/widgets/search/ranking.ts';
 import { clusterChapters } from '../../../explain/chapters/chapters.ts';
 import { firstCommands } from '../../../explain/chapters/cluster-at.ts';
+import { type Puzzle, puzzles, puzzleTaskId } from '../../../explain/first-day/puzzles.ts';
 import type { CatalogScene, CatalogStep, CatalogWhatIf } from '../../../workshop/agenda/catalog.ts';
 import { RELEASED_STOP_IDS } from '../../../workshop/agenda/released-keys.ts';
 import type { BuiltPictures, BuiltStep } from '../../../workshop/slides/built-pictures.ts';
@@ -18,6 +20,7 @@ import { prerenderChapter, prerenderGuess } from '../../programs/chapter-card.ts
 import { exampleStory } from '../../programs/story-examples.ts';
 import { renderHtml } from '../../stills/render-html.ts';
 import { closeUpOf, prerenderCloseUp, prerenderWhatIfs } from '../../stills/still-close-up.ts';
+import { prerenderPuzzle } from '../../stills/still-puzzle.ts';
 import { attribute, childrenOf, componentNameOf, hasAttribute, textOf } from '../mdx/mdx.ts';
 import { readText } from '../read-text.ts';
 import { slugOf } from '../slug.ts';
@@ -100,6 +103,12 @@ export async function storyScenes(): Promise<CatalogScene[]> {
   });
 }
 
+/** Returns the stops of a puzzle's picture for the book's repair. A slide loads their close-ups itself. */
+export async function buildPuzzlePicture(puzzle: Puzzle): Promise<Omit<PuzzleStop, 'closeUp'>[]> {
+  const index = puzzles.indexOf(puzzle);
+  return (await buildBookStops(index, await prerenderPuzzle(index))).map(({ closeUp: _, ...stop }) => stop);
+}
+
 export async function buildSlidePictures(): Promise<BuiltPictures> {
   const steps = bookSteps().map(async (step): Promise<[string, BuiltStep]> => {
     const [{ program, scene }, whatIfs] = await Promise.all([
@@ -112,7 +121,15 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
     const [{ log, without }, guess] = await Promise.all([prerenderChapter(chapter), prerenderGuess(chapter)]);
     return { log, without: firstCommands(without, chapter.opening.commandCount), guess };
   });
-  return { steps: Object.fromEntries(await Promise.all(steps)), chapters: await Promise.all(chapters) };
+  const puzzlePictures = puzzles.map(async (puzzle) => [
+    puzzleTaskId(puzzle),
+    await buildPuzzlePicture(puzzle),
+  ]);
+  return {
+    steps: Object.fromEntries(await Promise.all(steps)),
+    chapters: await Promise.all(chapters),
+    puzzles: Object.fromEntries(await Promise.all(puzzlePictures)),
+  };
 }
 
 const isWhatIf = (node: MdastNode): boolean => componentNameOf(node) === 'WhatIf';

@@ -6,17 +6,21 @@ import {
   puzzles,
   puzzleTaskId,
 } from '../../../../src/explain/first-day/puzzles.ts';
-import { loadBookAgenda } from '../../../../src/generator/content/workshop/catalog.ts';
+import { bookCatalog, loadBookAgenda } from '../../../../src/generator/content/workshop/catalog.ts';
 import {
   buildPuzzleTask,
   puzzlesInClass,
   readPuzzleTexts,
 } from '../../../../src/generator/content/workshop/puzzles-in-class.ts';
+import { buildSlidePictures } from '../../../../src/generator/content/workshop/slide-parts.ts';
 import { paginateAnswer } from '../../../../src/workshop/agenda/answer-pages.ts';
+import { parseAgenda } from '../../../../src/workshop/agenda/parse.ts';
+import { listSlideKeys } from '../../../../src/workshop/agenda/row-keys.ts';
 import { buildSlides } from '../../../../src/workshop/agenda/slides.ts';
 import { collectNotes } from '../../../../src/workshop/presenter/slide-note.ts';
 import { classKeyOf, draftKeyOf } from '../../../../src/workshop/protocol/chapter-cards.ts';
 import { judge } from '../../../explain/first-day/card.ts';
+import { withRows } from '../../../workshop/agenda/agenda-text.ts';
 
 /** For each puzzle: a part of its symptom, what earlier slides have to show, and a part of its repair. */
 const expected: Readonly<Record<string, readonly [symptom: string, needs: string[], repair: string]>> = {
@@ -68,6 +72,29 @@ test.for(puzzles)(
     expect([(await judge(start)).passed, (await judge(solved)).passed]).toEqual([index, index + 1]);
   },
 );
+
+test('a puzzle’s picture has a slide for each fault and for the repair, and its answer keeps its slide', async () => {
+  const rows = ['picture', 'answer'].map((name) => `{ show: ${name}/first-day-pending, minutes: 2 }`);
+  const parsed = parseAgenda(withRows(...rows), await bookCatalog());
+  if (!('agenda' in parsed)) throw new Error(parsed.problems[0]?.message);
+  expect(parsed.agenda.rows.slice(1, -1)).toMatchObject([
+    { key: 'picture first-day-pending', task: { pictureStops: ['Selector', 'CPU', 'Repaired'] } },
+    { key: 'task-answer first-day-pending' },
+  ]);
+  expect(listSlideKeys(buildSlides(parsed.agenda)).slice(1, -1).join()).toBe(
+    'puzzle-stop,puzzle-stop #2,puzzle-stop #3,task-answer',
+  );
+});
+
+test('each slide of a puzzle’s picture has a drawing of its own', async () => {
+  const [{ tasks }, pictures] = await Promise.all([bookCatalog(), buildSlidePictures()]);
+  for (const id of puzzles.map(puzzleTaskId)) {
+    const stops = pictures.puzzles[id] ?? [];
+    expect(stops.map(({ name }) => name)).toEqual(tasks.find((task) => task.id === id)?.pictureStops);
+    expect(stops.at(-1)?.name).toBe('Repaired');
+    expect(new Set(stops.flatMap(({ scene }) => JSON.stringify(scene.facts) ?? [])).size).toBe(stops.length);
+  }
+});
 
 test('before each puzzle, the agenda first-day shows its last step and its syntax, but not its repair', async () => {
   const { rows } = await loadBookAgenda('first-day');
