@@ -95,7 +95,7 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await pageDownTo('Stop helper');
     for (const page of [ada, sam]) await followLink(page, '2-gate');
     await edit(sam, 'chapter-2', [['const { team }', 'if (; const { team }']]);
-    await expect(column).toContainText('1 has an errorSam1 hasnâ€™t startedAda');
+    await expect(column).toContainText(/1 is stuckSamhas an error, .*1 hasnâ€™t startedAda/);
     await expect(cardOf(sam)).toContainText('sends all of your files so far');
     await press(sam, 'Ask for help');
     await expect(column).toContainText('admission.ts, line 13: This ( is never closed.');
@@ -117,7 +117,7 @@ test('Page Down takes a class through the five chapters, until each participantâ
     for (const page of [ada, sam]) await followLink(page, '3-handoff');
     await expect(column).toContainText('Asked in chapter 2.');
     await press(column, 'Mark as handled: Sam');
-    await expect(column).toContainText('1 has an errorSam');
+    await expect(column).toContainText('1 is stuckSamhas an error');
     await press(sam, 'Go on with the bookâ€™s admission.ts');
     await expect(column).toContainText('1 is tryingSam');
     await press(cardOf(sam), 'Undo');

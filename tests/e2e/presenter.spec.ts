@@ -127,7 +127,7 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
     const card = cell(ada, 'workbench/mutate.ts');
     await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'spec.nothing.here = 1;'));
     await run(card);
-    await expect(column()).toContainText('1 has an error');
+    await expect(column()).toContainText(/1 is stuck\s*Ada\s*has an error, \d+ s/);
     await press('Ask for help');
     await expect(column()).toContainText('1 asked for help');
     expect(await findAxeViolations(presenter)).toEqual([]);

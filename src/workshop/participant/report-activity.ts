@@ -1,15 +1,17 @@
-/** Tells the server that a participant is online, and whether they're trying the current task or have an error in it. */
+/** Tells the server that a participant is online, and which state the current task is in. */
 import type { ReadonlySignal } from '@preact/signals';
 import { unfinishedSeeds } from '../../browser/state/saved-work/mystery-attempts.ts';
+import { pageProgress } from '../../browser/state/saved-work/progress.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { sendClassRequest } from '../client/class-api.ts';
-import { chapterOfCard, classKeyOf } from '../protocol/chapter-cards.ts';
-import { HEARTBEAT_MS, type RowLink, type Seat } from '../protocol/room.ts';
+import { classKeyOf } from '../protocol/chapter-cards.ts';
+import { type ActivityReport, HEARTBEAT_MS, type RowLink, type Seat } from '../protocol/room.ts';
 import { findCard } from './card-run.ts';
+import { readActivity } from './task-activity.ts';
 
 /**
- * How often to check the card. Half-typed code often fails, so an error only counts if the text hasn't
+ * How often to check the card. Half-typed code often fails, so a state only counts if the text hasn't
  * changed since the previous check.
  */
 const CHECK_INTERVAL_MS = 2_000;
@@ -25,31 +27,31 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
   const texts = new WeakMap<object, string>();
   let last = { report: '{}', at: performance.now() };
 
-  const activityOn = ({ key = '', cell: program }: RowLink): 'trying' | 'error' | undefined => {
-    if (!program) return unfinishedSeeds().has(key) ? 'trying' : undefined;
-    const cell = findCard(program);
-    if (!cell || (cell.source.stage && classKeyOf(cell.source) !== program)) return undefined;
+  const activityOn = (link: RowLink): ActivityReport => {
+    if (!link.cell) return unfinishedSeeds().has(link.key ?? '') ? { activity: 'trying' } : {};
+    const cell = findCard(link.cell);
+    if (!cell) return {};
     const text = cell.text.peek();
     const isSettled = texts.get(cell) === text && cell.tasks.code.peek() === text;
     texts.set(cell, text);
     if (cell.runs.result.peek() && !sentTexts.has(cell)) noteSentText(cell, text);
-    const own = cell.tasks.statusOf(key);
-    // An error in an earlier chapter also breaks the task's, but other work there isn't a start on the task.
-    const [open, assigned] = [chapterOfCard(classKeyOf(cell.source)), chapterOfCard(program)];
-    if (open && assigned && open.number > assigned.number) return undefined;
-    const { state = 'not started' } = own ?? cell.tasks.all.peek()[0] ?? {};
-    if (state === 'has an error' && isSettled) return 'error';
-    return state !== 'not started' && open === assigned ? 'trying' : undefined;
+    const { marker, usedSolutions } = pageProgress();
+    const report = readActivity(
+      link,
+      { key: classKeyOf(cell.source), statuses: cell.tasks.all.peek() },
+      { solved: Object.keys(marker.peek().solved), usedSolutions: usedSolutions.peek() },
+    );
+    // Keep the last state during an edit, so that typing doesn't restart the time of an error that stays.
+    return isSettled ? report : {};
   };
 
   const checkActivity = (): void => {
     // Report no task from a hidden tab. Its event stream is closed, so `seat` may be stale.
     const { moment, link } = (!document.hidden && seat.peek()) || {};
     const task = moment?.kind === 'task' ? moment.id : moment?.kind === 'finale' && CONTEST_TASK_ID;
-    const activity = task && link && activityOn(link);
     const body =
-      task && link && (activity || findCard(link.cell))
-        ? { task, activity, hasEdited: hasEditedSinceSending(link) }
+      task && link
+        ? { task, ...activityOn(link), hasEdited: hasEditedSinceSending(link) }
         : document.hidden
           ? { isHidden: true }
           : {};

@@ -10,12 +10,11 @@ import { CodeLinks } from '../instructor/code-links.tsx';
 import type { ClassState, Instructor } from '../instructor/instructor.ts';
 import { SendAnswer } from '../instructor/send-answer.tsx';
 import { draftKeyOf } from '../protocol/chapter-cards.ts';
-import type { ParticipantActivity } from '../protocol/room.ts';
 import { cardOfCode } from '../protocol/shared-code.ts';
 import { labelForCount } from '../slides/count-labels.ts';
 import { ContestPanel } from './contest-panel.tsx';
 import { JoinAddress } from './join-address.tsx';
-import { groupParticipants, type RoomPerson } from './room-groups.ts';
+import { describeProgress, type GroupKind, groupParticipants, type RoomPerson } from './room-groups.ts';
 import { RoomNotices } from './room-notices.tsx';
 import { SkipOffer } from './skip-offer.tsx';
 import type { TeachingSession } from './teaching.tsx';
@@ -104,7 +103,7 @@ function Attendance({
   );
   const { others } = groupParticipants(instructor.room?.people ?? [], participants, offeredAnswers);
   const peopleWho = (isOffline: boolean): RoomPerson[] =>
-    others.filter(({ activity }) => (activity === 'offline') === isOffline).flatMap(({ people }) => people);
+    others.filter(({ kind }) => (kind === 'offline') === isOffline).flatMap(({ people }) => people);
   const offline = peopleWho(true);
   return (
     <>
@@ -116,7 +115,7 @@ function Attendance({
       {row.kind === 'task-answer' && <RoomAnswer instructor={instructor} task={row.task} />}
       <JoinAddress teaching={teaching} />
       <Names {...names} people={peopleWho(false)} />
-      {offline.length > 0 && <Group {...names} activity="offline" people={offline} />}
+      {offline.length > 0 && <Group {...names} kind="offline" people={offline} />}
     </>
   );
 }
@@ -185,10 +184,10 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
       )}
       {others.map((group) => (
         <Group
-          key={group.activity}
+          key={group.kind}
           {...names}
           {...group}
-          label={isContest && group.activity === 'done' ? 'entered' : undefined}
+          label={isContest && group.kind === 'done' ? 'entered' : undefined}
         />
       ))}
       {sent.length > 0 && (
@@ -217,13 +216,13 @@ interface NamesProps extends ClassProps {
 }
 
 const Group = ({
-  activity,
+  kind,
   label,
   ...props
-}: NamesProps & { readonly activity: ParticipantActivity; readonly label?: string | undefined }): VNode => (
-  <div data-activity={activity}>
+}: NamesProps & { readonly kind: GroupKind; readonly label?: string | undefined }): VNode => (
+  <div data-group={kind}>
     <h3>
-      {props.people.length} {label ?? labelForCount(activity, props.people.length)}
+      {props.people.length} {label ?? labelForCount(kind, props.people.length)}
     </h3>
     <Names {...props} />
   </div>
@@ -241,19 +240,22 @@ function Names({
   return (
     <>
       <ul class="names" role="list">
-        {people.map(({ number, name, submission: sent }) => (
-          <li key={number}>
+        {people.map(({ name, submission: sent, ...person }) => (
+          <li key={person.number}>
             {sent ? (
               <button
                 type="button"
-                aria-expanded={number === selected.value}
-                onClick={() => (selected.value = number === selected.value ? undefined : number)}
+                aria-expanded={person.number === selected.value}
+                onClick={() =>
+                  (selected.value = person.number === selected.value ? undefined : person.number)
+                }
               >
                 {name}
               </button>
             ) : (
               <span>{name}</span>
             )}
+            <small>{describeProgress(person, !isWaitingForHelp)}</small>
             {sent && isWaitingForHelp && (
               <button
                 type="button"

@@ -1,4 +1,5 @@
 /** Types for the live state of a class: its position in the agenda, and what the participants are doing. */
+import type { TaskState } from '../../explain/task-status.ts';
 import type { CatalogQuestion, CatalogTask, PrintedCommand, TaskHint } from '../agenda/catalog.ts';
 import type { CustomQuestion } from '../agenda/questions.ts';
 
@@ -36,20 +37,33 @@ export interface MomentSource {
 }
 
 /** How someone is doing on the current task. A vote counts as done, and so does sending a plugin to the contest. */
-export type ParticipantActivity = 'not-started' | 'trying' | 'error' | 'done' | 'offline';
+export type ParticipantActivity = TaskState | 'offline';
+
+/** What a participant's page reports during a task. Without an `activity`, the last report still applies. */
+export interface ActivityReport {
+  readonly activity?: Exclude<TaskState, 'done'> | undefined;
+  /** The ID of an earlier puzzle that they're still on. If it's set, `activity` is about that puzzle. */
+  readonly earlierTask?: string | undefined;
+}
+
+/** How one participant is doing. */
+export interface RoomMember {
+  readonly number: number;
+  readonly activity: ParticipantActivity;
+  /** How long they've had that activity. It's only set during a task, until they're done. */
+  readonly seconds?: number;
+  /** The title of the earlier puzzle that they're still on, which `activity` is then about. */
+  readonly earlierTitle?: string | undefined;
+  /** Whether they've edited the current task's program since they last sent code. */
+  readonly hasEdited?: true;
+}
 
 /** The live overview of the class, which only the instructor can fetch. */
 export interface Room {
   readonly moment: RoomMoment;
   /** The ID of the browser that the room follows. */
   readonly browserId?: string | undefined;
-  /** The number and current activity of each participant. */
-  readonly people: readonly {
-    readonly number: number;
-    readonly activity: ParticipantActivity;
-    /** Whether they've edited the current task's program since they last sent code. */
-    readonly hasEdited?: true;
-  }[];
+  readonly people: readonly RoomMember[];
   /** How many votes each choice of the current question has. Empty in any other row. */
   readonly votes: readonly number[];
 }

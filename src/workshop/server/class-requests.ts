@@ -12,7 +12,7 @@
  *     POST   submissions { cell, text }        a participant   may also have SubmissionDetails
  *     POST   stream  {}                        a participant   their Seat as a server-sent event, and again when it changes
  *     PUT    vote    { question, choice }      a participant   409 unless that question is open
- *     PUT    activity { task, activity }       a participant   `trying` or `error`; {} only says that they're online
+ *     PUT    activity { task, activity }       a participant   an ActivityReport; {} only says that they're online
  *     DELETE me                                a participant   leaves, and deletes their name, results, votes and code
  *     PUT    moment  RoomMoment                the instructor  moves the room; 409 if it doesn't follow the body's `source`
  *     GET    room                              the instructor  Room

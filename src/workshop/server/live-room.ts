@@ -2,12 +2,13 @@
  * The live state of a class: the current agenda row, the votes, who's online, and their activities. Presence
  * and activities are only in memory, because the participants' pages resend them after a restart.
  */
+import type { TaskState } from '../../explain/task-status.ts';
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { isCustom, isPoll } from '../agenda/questions.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
-import type { MomentSource, ParticipantActivity, Room, RoomMoment, Seat } from '../protocol/room.ts';
+import type { MomentSource, Room, RoomMember, RoomMoment, Seat } from '../protocol/room.ts';
 import type { ClassStore } from './class-store.ts';
 import { type ClassResponse, errorResponse } from './http-helpers.ts';
 import { computePlaces } from './places.ts';
@@ -26,10 +27,13 @@ const OFFLINE_MS = 30_000;
 const HIDDEN_OFFLINE_MS = 90_000;
 
 interface Presence {
+  readonly firstSeenAt: number;
   /** When the participant counts as offline, unless one of their tabs reports before then. */
   offlineAt: number;
   /** The activity on each task, by task ID. Earlier tasks are kept, because the instructor may go back. */
-  readonly activities: Map<string, ParticipantActivity>;
+  readonly activities: Map<string, { readonly activity: TaskState; readonly since: number }>;
+  /** The ID of the earlier puzzle that the participant is still on, by the ID of the room's task. */
+  readonly earlierTasks: Map<string, string | undefined>;
   /** The IDs of the tasks whose programs the participant has edited since they last sent code. */
   readonly editedTasks: Set<string>;
 }
@@ -43,6 +47,8 @@ export class LiveRoom {
   readonly #streams = new SeatStreams();
   /** Each participant's presence, by their number. */
   readonly #presences = new Map<number, Presence>();
+  /** When the room reached its current task. */
+  #taskStartedAt: number;
 
   /** @param elapsed a monotonic clock, in milliseconds */
   constructor(store: ClassStore, position: RoomPosition, rows: RowLookup, elapsed: () => number) {
@@ -50,7 +56,7 @@ export class LiveRoom {
     this.#position = position;
     this.#rows = rows;
     this.#elapsed = elapsed;
-    this.#startedAt = elapsed();
+    this.#startedAt = this.#taskStartedAt = elapsed();
   }
 
   get moment(): RoomMoment {
@@ -68,7 +74,9 @@ export class LiveRoom {
       return errorResponse(409, 'The room follows another window.');
     if (!this.#rows.has(moment)) return errorResponse(400, 'The class has no such row.');
     saveIfPossible(() => this.#saveWhatWasShown());
+    const taskBefore = this.#task;
     this.#position.set(moment, source);
+    if (this.#task !== taskBefore) this.#taskStartedAt = this.#elapsed();
     saveIfPossible(() => this.#saveCustomQuestion(now));
     this.broadcast();
     return { status: 204 };
@@ -98,8 +106,10 @@ export class LiveRoom {
    */
   markOnline(number: number, forMs = OFFLINE_MS): Presence {
     const presence = this.#presences.get(number) ?? {
+      firstSeenAt: this.#elapsed(),
       offlineAt: 0,
       activities: new Map(),
+      earlierTasks: new Map(),
       editedTasks: new Set(),
     };
     presence.offlineAt = Math.max(presence.offlineAt, this.#elapsed() + forMs);
@@ -138,13 +148,21 @@ export class LiveRoom {
    * Records a participant's activity on the current task. A stale report about another task only marks them
    * online.
    */
-  recordActivity(number: number, { task, activity, hasEdited, isHidden }: ActivityRequest): ClassResponse {
-    const { activities, editedTasks } = this.markOnline(number, isHidden ? HIDDEN_OFFLINE_MS : OFFLINE_MS);
-    const current = this.#task;
-    if (activity && current && task === current) activities.set(current, activity);
-    // A page that has just opened doesn't know that an earlier one reported an error, which is now fixed.
-    else if (task === current && activities.get(task) === 'error') activities.set(task, 'trying');
-    if (hasEdited && task === current) editedTasks.add(current);
+  recordActivity(number: number, report: ActivityRequest): ClassResponse {
+    const { task, earlierTask, hasEdited, isHidden } = report;
+    const presence = this.markOnline(number, isHidden ? HIDDEN_OFFLINE_MS : OFFLINE_MS);
+    if (task !== this.#task) return { status: 204 };
+    if (earlierTask !== undefined && !this.#rows.has({ kind: 'task', id: earlierTask }))
+      return errorResponse(400, 'The class has no such task.');
+    if (hasEdited) presence.editedTasks.add(task);
+    if (!report.activity) return { status: 204 };
+    presence.earlierTasks.set(task, earlierTask);
+    const id = earlierTask ?? task;
+    const before = presence.activities.get(id)?.activity ?? 'not started';
+    // A page that has just opened doesn't know of earlier work. All it can tell is that an error is gone.
+    const afterReload = before === 'has an error' ? 'trying' : before;
+    const activity = report.activity === 'not started' ? afterReload : report.activity;
+    if (activity !== before) presence.activities.set(id, { activity, since: this.#elapsed() });
     return { status: 204 };
   }
 
@@ -171,23 +189,30 @@ export class LiveRoom {
     const votes = question ? this.#store.votes.votesOn(question.key) : new Map<number, number>();
     const participants = this.#store.participants();
     const done = new Set(question ? votes.keys() : this.#finishers(participants));
-    const now = this.#elapsed();
-    const activityOf = (number: number): ParticipantActivity => {
-      const { offlineAt = this.#startedAt + OFFLINE_MS, activities } = this.#presences.get(number) ?? {};
-      if (done.has(number)) return 'done';
-      if (now >= offlineAt) return 'offline';
-      return activities?.get(this.#task ?? '') ?? 'not-started';
-    };
     return {
       moment: this.moment,
       browserId: this.#position.browserId,
       people: participants.map(({ number }) => ({
         number,
-        activity: activityOf(number),
+        ...(done.has(number) ? { activity: 'done' } : this.#describeProgress(number)),
         ...(this.#presences.get(number)?.editedTasks.has(this.#task ?? '') && { hasEdited: true }),
       })),
       votes: question?.choices.map((_, at) => [...votes.values()].filter((each) => each === at).length) ?? [],
     };
+  }
+
+  /** Says how a participant who isn't done is doing, and during a task, for how long. */
+  #describeProgress(number: number): Omit<RoomMember, 'number'> {
+    const [task, now, presence] = [this.#task, this.#elapsed(), this.#presences.get(number)];
+    const { offlineAt = this.#startedAt + OFFLINE_MS, firstSeenAt = 0 } = presence ?? {};
+    if (!task) return { activity: now >= offlineAt ? 'offline' : 'not started' };
+    const secondsSince = (at: number): number => Math.floor((now - at) / 1000);
+    if (now >= offlineAt) return { activity: 'offline', seconds: secondsSince(offlineAt) };
+    const earlier = presence?.earlierTasks.get(task);
+    const { activity = 'not started', since = Math.max(this.#taskStartedAt, firstSeenAt) } =
+      presence?.activities.get(earlier ?? task) ?? {};
+    const earlierTitle = earlier && this.#rows.linkOf({ kind: 'task', id: earlier })?.title;
+    return { activity, seconds: secondsSince(since), earlierTitle };
   }
 
   /** The ID of the task that the room is working on. */

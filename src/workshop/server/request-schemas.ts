@@ -3,6 +3,7 @@
  * handlers check that its IDs exist.
  */
 import * as z from 'zod';
+import { TASK_STATES } from '../../explain/task-status.ts';
 import { CHOICES_MAX, CHOICES_MIN, QUESTION_CHARS_MAX } from '../agenda/questions.ts';
 import { PAGE_PATH, type RoomMoment } from '../protocol/room.ts';
 import { CLUSTER_COUNT, ERROR_CHARS_MAX } from '../protocol/saved-ranking.ts';
@@ -59,7 +60,8 @@ export type VoteRequest = z.infer<typeof voteSchema>;
 
 export const activitySchema = z.object({
   task: z.string().catch(''),
-  activity: z.enum(['trying', 'error']).optional(),
+  activity: z.enum(TASK_STATES).exclude(['done']).optional(),
+  earlierTask: z.string().optional(),
   hasEdited: z.boolean().default(false),
   isHidden: z.boolean().default(false),
 });

@@ -1,8 +1,8 @@
 /** The singular and plural of the words after a count of participants, for the slides and the presenter. */
 const labels = {
-  error: ['has an error', 'have an error'],
+  stuck: ['is stuck', 'are stuck'],
   trying: ['is trying', 'are trying'],
-  'not-started': ['hasn’t started', 'haven’t started'],
+  'not started': ['hasn’t started', 'haven’t started'],
   offline: ['is offline', 'are offline'],
   done: ['is done', 'are done'],
   voted: ['has voted', 'have voted'],

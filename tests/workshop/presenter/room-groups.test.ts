@@ -1,35 +1,51 @@
 import { expect, test } from 'vitest';
-import { groupParticipants } from '../../../src/workshop/presenter/room-groups.ts';
+import { describeProgress, groupParticipants } from '../../../src/workshop/presenter/room-groups.ts';
 import type { Participant } from '../../../src/workshop/protocol/participant.ts';
 import type { ParticipantActivity } from '../../../src/workshop/protocol/room.ts';
 import type { Submission } from '../../../src/workshop/protocol/shared-code.ts';
 
-test('participants who asked for help come first, grouped by verdict, and the rest are grouped by activity', () => {
-  const activities: ParticipantActivity[] = [
-    'done',
-    'trying',
-    'error',
-    'trying',
-    'offline',
-    'not-started',
-    'error',
+test('requests for help come first, then the people who are stuck, and each list starts with the longest wait', () => {
+  const states: [ParticipantActivity, seconds?: number, earlierTitle?: string][] = [
+    ['done'],
+    ['trying', 20],
+    ['has an error', 30],
+    ['trying', 90],
+    ['offline', 900],
+    ['not started', 400],
+    ['has an error', 15],
+    ['near miss', 130],
+    ['has an error', 250],
+    ['trying', 200, 'Puzzle 1: Why?'],
+    ['trying', 500],
   ];
-  const people = activities.map((activity, number) => ({ number, activity }));
+  const people = states.map(([activity, seconds, earlierTitle], number) => ({
+    number,
+    activity,
+    earlierTitle,
+    ...(seconds && { seconds }),
+  }));
   const participants = people.map(({ number }) => ({ number, name: `P${number}` }) as Participant);
   const sent = ['Right.', 'Rare.', 'Common.', 'Common.'].map(
     (verdict, participant) => ({ participant, verdict }) as Submission,
   );
   const { askedForHelp, others } = groupParticipants(people, participants, sent);
   const groups = [...askedForHelp, ...others].map((group) => [
-    'verdict' in group ? group.verdict : group.activity,
-    ...group.people.map(({ name }) => name),
+    'verdict' in group ? group.verdict : group.kind,
+    ...group.people.map((person) => `${person.name} ${describeProgress(person, 'kind' in group)}`.trim()),
   ]);
   expect(groups).toEqual([
-    ['Common.', 'P2', 'P3'],
-    ['Rare.', 'P1'],
-    ['error', 'P6'],
-    ['not-started', 'P5'],
-    ['offline', 'P4'],
+    ['Common.', 'P3 trying, 1 min', 'P2 has an error, 30 s'],
+    ['Rare.', 'P1 trying, 20 s'],
+    [
+      'stuck',
+      'P8 has an error, 4 min',
+      'P9 still on Puzzle 1, trying, 3 min',
+      'P7 near miss, 2 min',
+      'P6 has an error, 10 s',
+    ],
+    ['not started', 'P5 6 min'],
+    ['trying', 'P10 8 min'],
+    ['offline', 'P4 15 min'],
     ['done', 'P0'],
   ]);
 });
@@ -51,21 +67,18 @@ test.for<[string, Partial<Submission>[], boolean]>([
   },
 );
 
-test.for<[ParticipantActivity, string]>([
-  ['trying', 'The code has changed since they asked.'],
-  ['error', 'The code has changed since they asked, and it has an error.'],
-])('a request for help loses its old error after an edit: %s', ([activity, verdict]) => {
+test('a request for help loses its old error after an edit', () => {
   const { askedForHelp } = groupParticipants(
-    [{ number: 1, activity, hasEdited: true }],
+    [{ number: 1, activity: 'trying', hasEdited: true }],
     [{ number: 1, name: 'Ada' } as Participant],
     [{ participant: 1, verdict: 'Error: Oops.', purpose: 'help' } as Submission],
   );
-  expect(askedForHelp).toMatchObject([{ verdict }]);
+  expect(askedForHelp).toMatchObject([{ verdict: 'The code has changed since they asked.' }]);
 });
 
 test('a request for help with a puzzle names that puzzle', () => {
   const { askedForHelp } = groupParticipants(
-    [{ number: 1, activity: 'not-started' }],
+    [{ number: 1, activity: 'not started' }],
     [{ number: 1, name: 'Ada' } as Participant],
     [
       {

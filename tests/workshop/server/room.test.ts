@@ -164,7 +164,7 @@ describe('a vote', () => {
     await move(closed);
     expect(await vote(sam, WRONG)).toBe(409);
     expect((await room()).votes).toEqual([0, 2, 0]);
-    expect(await activities()).toEqual(['done', 'done', 'not-started']);
+    expect(await activities()).toEqual(['done', 'done', 'not started']);
     await move(robot);
     expect((await room()).votes).toEqual([]);
     await move(open);
@@ -350,20 +350,47 @@ describe('a participant’s activity', () => {
     ];
     await move(robot);
     await ask('PUT', 'activity', ada, { task: 'client/robot', activity: 'trying' });
-    await ask('PUT', 'activity', sam, { task: 'client/robot', activity: 'error' });
+    await ask('PUT', 'activity', sam, { task: 'client/robot', activity: 'has an error' });
     await ask('PUT', 'solved', kim, { cells: ['client/robot.ts'] });
     await ask('PUT', 'activity', lee, { task: 'contest', activity: 'trying' });
     for (const activity of ['done', 'TypeError: x is undefined'])
       expect(await statusOf('PUT', 'activity', lee, { task: 'client/robot', activity })).toBe(400);
     await move({ kind: 'task', id: 'contest' });
-    expect(await activities()).toEqual(Array(4).fill('not-started'));
+    expect(await activities()).toEqual(Array(4).fill('not started'));
     await move(robot);
     wait(29);
-    expect(await activities()).toEqual(['trying', 'error', 'done', 'not-started']);
+    expect(await activities()).toEqual(['trying', 'has an error', 'done', 'not started']);
     wait(1);
     expect(await activities()).toEqual(['offline', 'offline', 'done', 'offline']);
     await ask('PUT', 'activity', sam, {});
-    expect(await activities()).toEqual(['offline', 'error', 'done', 'offline']);
+    expect(await activities()).toEqual(['offline', 'has an error', 'done', 'offline']);
+  });
+
+  test('has the time since its last change, which outlasts a reload and the move to the next task', async () => {
+    const wait = stopClock();
+    const { enter, move, ask, statusOf, room } = await startRoom();
+    const ada = await enter('Ada');
+    /** Lets five seconds pass after a report, and returns what the instructor then sees. */
+    const report = async (body: object): Promise<unknown[]> => {
+      await ask('PUT', 'activity', ada, { task: 'client/robot', ...body });
+      wait(5);
+      const { activity, seconds, earlierTitle } = (await room()).people[0] ?? {};
+      return [activity, seconds, earlierTitle].filter(Boolean);
+    };
+    wait(20);
+    await move(robot);
+    expect(await report({ activity: 'not started' })).toEqual(['not started', 5]);
+    expect(await report({ activity: 'near miss' })).toEqual(['near miss', 5]);
+    await move({ ...robot, hintsShown: 1 });
+    expect(await report({ activity: 'not started' })).toEqual(['near miss', 10]);
+    expect(await report({ activity: 'has an error' })).toEqual(['has an error', 5]);
+    expect(await report({})).toEqual(['has an error', 10]);
+    await move({ kind: 'task', id: 'contest' });
+    const behind = { task: 'contest', earlierTask: 'client/robot', activity: 'has an error' };
+    expect(await report(behind)).toEqual(['has an error', 15, 'A robot']);
+    expect(await report({ ...behind, activity: 'not started' })).toEqual(['trying', 5, 'A robot']);
+    expect(await statusOf('PUT', 'activity', ada, { ...behind, earlierTask: 'My own text' })).toBe(400);
+    expect(await report({ task: 'contest', activity: 'trying' })).toEqual(['trying', 5]);
   });
 
   test('doesn’t become "offline" if a hidden tab only reports once a minute', async () => {
@@ -371,7 +398,7 @@ describe('a participant’s activity', () => {
     const { enter, ask, activities } = await startRoom();
     await ask('PUT', 'activity', await enter('Ada'), { isHidden: true });
     wait(65);
-    expect(await activities()).toEqual(['not-started']);
+    expect(await activities()).toEqual(['not started']);
     wait(25);
     expect(await activities()).toEqual(['offline']);
   });
@@ -382,7 +409,7 @@ describe('a participant’s activity', () => {
     await ask('POST', 'submissions', ada, { cell: 'workbench/score.ts', text: '// Mine.' });
     for (const moment of [{ kind: 'task', id: 'contest' }, { kind: 'finale' }]) {
       await move(moment);
-      expect(await activities()).toEqual(['done', 'not-started']);
+      expect(await activities()).toEqual(['done', 'not started']);
     }
   });
 });
@@ -394,7 +421,7 @@ test.each([
   const { enter, move, vote, ask, follow, room, key } = await startRoom();
   const ada = await enter('Ada');
   await move(robot);
-  await ask('PUT', 'activity', ada, { task: 'client/robot', activity: 'error' });
+  await ask('PUT', 'activity', ada, { task: 'client/robot', activity: 'has an error' });
   await move(open);
   await vote(ada, RIGHT);
   const next = await follow(ada);
@@ -404,7 +431,9 @@ test.each([
   await enter('Sam');
   expect((await room()).votes).toEqual([0, 0, 0]);
   await move(robot);
-  expect((await room()).people).toEqual([{ number: 1, activity: 'not-started' }]);
+  expect((await room()).people).toEqual([
+    { number: 1, activity: 'not started', seconds: expect.any(Number) },
+  ]);
 });
 
 test('the closing slide sends participants their contest place, from the finale if it has run, or else from practice', async () => {
