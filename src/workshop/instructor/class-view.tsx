@@ -81,8 +81,8 @@ function RunningClass({ instructor, ...state }: ClassState & { readonly instruct
       <p class="label">
         <span class="solved">✓</span> solved. <span class="trying">?</span> sent code that doesn’t solve it
         yet. <span class="helped">S</span> opened the solution before solving it.{' '}
-        <span class="helped">✕</span> first gave a wrong answer. A task gets a column when you hand it out, or
-        with its first result.
+        <span class="helped">✕</span> first gave a wrong answer. A task gets a column when you set it, or with
+        its first result.
       </p>
       <ButtonsWithDeleteAll
         warning="This deletes all names, results, votes, submitted code and handouts on this computer. Participants keep their own work, and your choice below stays."

@@ -44,7 +44,7 @@ const numberQuestions = <Question extends ResultColumn>(questions: readonly Ques
 /**
  * Builds the table's columns. The book's tasks wouldn't all fit on a projector, so each only gets a column
  * once it's assigned or has a result.
- * @param assigned the tasks of the handouts and submissions, whose columns come first, after the chapters'
+ * @param assigned the tasks of the handouts and submissions. Those of the agenda are in `plan`.
  */
 export function buildColumnGroups(
   plan: ClassPlan,
@@ -59,12 +59,12 @@ export function buildColumnGroups(
   );
   const hasContest = [...assigned, ...cells].some(isContestGoal);
   for (const cell of cells) if (isContestGoal(cell)) cells.delete(cell);
-  const hasResult = ({ cell }: ResultColumn): boolean => cells.has(cell);
-  const isAssigned = ({ cell }: ResultColumn): boolean => assigned.includes(cell) && !isContestGoal(cell);
+  const isWanted = ({ cell }: ResultColumn): boolean =>
+    (cells.has(cell) || assigned.includes(cell) || cell in plan.assigned) && !isContestGoal(cell);
   const instructorMysteries = plan.own.filter(
-    (mystery) => !plan.choice.hiddenMysteries.includes(mystery.id) || hasResult(columnOf(mystery)),
+    (mystery) => !plan.choice.hiddenMysteries.includes(mystery.id) || isWanted(columnOf(mystery)),
   );
-  const groupByStep = (isWanted: (column: ResultColumn) => boolean): ColumnGroup[] => [
+  const stepGroups: ColumnGroup[] = [
     ...plan.steps.flatMap(({ number, chapter }) => {
       const isHere = (task: ClassExercise): boolean => task.step === number && isWanted(task);
       return [
@@ -86,13 +86,12 @@ export function buildColumnGroups(
       columns: [
         ...numberQuestions(plan.questions.filter(({ chapter }) => chapter === number)),
         ...plan.goals,
-      ].filter((task) => task.chapter === number && (isAssigned(task) || hasResult(task))),
+      ].filter((task) => task.chapter === number && isWanted(task)),
     })),
-    ...groupByStep(isAssigned),
+    ...stepGroups,
     { title: 'The contest', columns: hasContest ? [BILL_COLUMN] : [] },
-    ...groupByStep((column) => hasResult(column) && !isAssigned(column)),
-    { title: 'Your questions', columns: plan.customVotes.filter(hasResult) },
-    { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(hasResult) },
+    { title: 'Your questions', columns: plan.customVotes.filter(isWanted) },
+    { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(isWanted) },
     { title: 'Your mysteries', columns: instructorMysteries.map(columnOf) },
   ];
   for (const { cell } of groups.flatMap(({ columns }) => columns)) cells.delete(cell);

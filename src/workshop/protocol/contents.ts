@@ -64,6 +64,8 @@ export interface ClassPlan extends ClassContents {
   /** The instructor's own mysteries, including hidden ones. */
   readonly own: readonly OwnMystery[];
   readonly customVotes: readonly CustomVote[];
+  /** The title of each task and question that the class has been given, by its key. */
+  readonly assigned: Readonly<Record<string, string>>;
   /**
    * Errors and warnings for the instructor's mystery files, as `mysteries/NAME.yaml:LINE:COLUMN: message`.
    */

@@ -332,7 +332,7 @@ export class ClassRequests implements Middleware {
   ): Record<string, () => ClassResponse> {
     const { store, catalog, lanAddresses, now = Date.now } = this.#options;
     const [course, room] = [this.#course, this.#room];
-    const readPlan = (): ClassPlan => course.plan(store.choice, store.votes.customVotes());
+    const readPlan = (): ClassPlan => course.plan(store.choice, store.votes.customVotes(), room.assigned);
     return {
       'PUT moment': () =>
         withBody(body, moveSchema, ({ source, ...moment }) => room.move(moment, source, now())),
@@ -355,6 +355,7 @@ export class ClassRequests implements Middleware {
           readPlan(),
           store.code.submissions(),
           store.ranking.read(),
+          (number) => room.statesOf(number),
         ),
         type: 'text/csv; charset=utf-8',
       }),
@@ -404,6 +405,8 @@ export class ClassRequests implements Middleware {
             return errorResponse(404, 'This participant has left the class.');
           const task = solves === null ? '' : course.resolveTask(cell, solves);
           store.code.saveHandout(cell, text, now(), { recipient, answer, solves: task || null });
+          const key = course.resolveTask(cell, task);
+          if (recipient === null && key && !isContestGoal(key)) store.assign({ [key]: '' });
           return { status: 204 };
         }),
       'DELETE handouts/ID': () => {

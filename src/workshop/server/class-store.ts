@@ -125,6 +125,21 @@ export class ClassStore {
     this.#database.prepare("REPLACE INTO settings VALUES ('position', ?)").run(JSON.stringify(position));
   }
 
+  /** The title of each task and question that the class has been given, by its key, in that order. */
+  get assigned(): Record<string, string> {
+    const row = this.#database.prepare("SELECT value FROM settings WHERE name = 'assigned'").get();
+    return row ? JSON.parse(String(row['value'])) : {};
+  }
+
+  /** Adds to `assigned`, unless no one has joined, as in a rehearsal. */
+  assign(tasks: Readonly<Record<string, string>>): void {
+    const { assigned } = this;
+    if (this.size === 0 || Object.keys(tasks).every((key) => key in assigned)) return;
+    this.#database
+      .prepare("REPLACE INTO settings VALUES ('assigned', ?)")
+      .run(JSON.stringify({ ...assigned, ...tasks }));
+  }
+
   leave(number: number): void {
     this.#database.prepare('DELETE FROM participants WHERE number = ?').run(number);
   }
@@ -154,7 +169,7 @@ export class ClassStore {
    */
   deleteAll(): void {
     this.#database.exec(
-      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale', 'position', 'questions', 'handled'); VACUUM",
+      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale', 'position', 'questions', 'handled', 'assigned'); VACUUM",
     );
   }
 

@@ -42,9 +42,13 @@ export class Course {
     return this.visibleMysteries(choice).find((mystery) => mystery.id === id)?.text;
   }
 
-  plan(choice: ContentChoice, customVotes: readonly CustomVote[]): ClassPlan {
+  plan(
+    choice: ContentChoice,
+    customVotes: readonly CustomVote[],
+    assigned: ClassPlan['assigned'],
+  ): ClassPlan {
     const own = this.#folder.all.map(({ id, title, difficulty, task }) => ({ id, title, difficulty, task }));
-    return { ...this.#book, choice, own, customVotes, problems: this.#folder.problems };
+    return { ...this.#book, choice, own, customVotes, assigned, problems: this.#folder.problems };
   }
 
   card(cell: string): ClassCard | undefined {

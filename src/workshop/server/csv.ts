@@ -1,45 +1,47 @@
 /**
- * Exports a class's results as CSV. A participant gets a line for each task that they solved, sent code for,
- * voted on, or whose solution they used, or one line if there's none. Each line repeats their contest result.
+ * Exports a class's results as CSV. A participant gets a line for each task that the class was given, and for any
+ * other that they worked on, or one line if there's none. Each line repeats their contest result.
  */
 import { kindOfKey } from '../../explain/progress-keys.ts';
 import { sumOfBills, totalOf } from '../protocol/bill.ts';
-import type { ClassPlan, CustomVote } from '../protocol/contents.ts';
+import type { ClassPlan } from '../protocol/contents.ts';
 import { isContestGoal, isForContest, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';
 import { placeOf, rankedVerdict, type SavedRanking, type SavedRankings } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 import { type ClassTask, indexTasks } from '../protocol/tasks.ts';
 
+const CONTEST_COLUMNS = [
+  'round',
+  'place',
+  'bill',
+  'bill_1',
+  'bill_2',
+  'bill_3',
+  'verdict',
+  'books_solution',
+] as const;
+/** The columns that are left out if no line has a value for them. */
+const OPTIONAL_COLUMNS = ['vote', 'first_answer_wrong', 'state'] as const;
 const COLUMNS = [
   ...(['number', 'name', 'joined', 'exercise', 'solved', 'used_solution', 'title', 'kind'] as const),
-  ...([
-    'round',
-    'place',
-    'bill',
-    'bill_1',
-    'bill_2',
-    'bill_3',
-    'verdict',
-    'books_solution',
-    'stuck',
-    'vote',
-    'first_answer_wrong',
-  ] as const),
+  ...CONTEST_COLUMNS,
+  'stuck' as const,
+  ...OPTIONAL_COLUMNS,
 ];
-/** The columns that are left out if no line has a value for them. */
-const OPTIONAL_COLUMNS: readonly string[] = ['vote', 'first_answer_wrong'];
 type Line = Partial<Record<(typeof COLUMNS)[number], string | undefined>>;
 
 /**
  * Builds the CSV text. The contest's columns come from the finale if there is one, and otherwise from
- * practice.
+ * practice. They're left out if no one has entered.
+ * @param statesOf returns a participant's last state in each task, by the task's key
  */
 export function buildResultsCsv(
   participants: readonly Participant[],
   plan: ClassPlan,
   submissions: readonly Submission[],
   { practice, finale }: SavedRankings,
+  statesOf: (participant: number) => ReadonlyMap<string, string>,
 ): string {
   const tasks = indexTasks(plan, plan.own, plan.customVotes);
   const ranking = finale.round ? finale : practice;
@@ -53,7 +55,8 @@ export function buildResultsCsv(
       participant,
       tasks,
       submissions.filter(isTheirs),
-      plan.customVotes,
+      plan,
+      statesOf(number),
     );
     return (participantLines.length > 0 ? participantLines : [{}]).map((line) => ({
       ...who,
@@ -61,9 +64,11 @@ export function buildResultsCsv(
       ...(entry && buildContestColumns(entry, ranking)),
     }));
   });
-  const columns = COLUMNS.filter(
-    (column) => !OPTIONAL_COLUMNS.includes(column) || lines.some((line) => line[column]),
-  );
+  const unused: readonly string[] = [
+    ...(entries.length > 0 ? [] : CONTEST_COLUMNS),
+    ...OPTIONAL_COLUMNS.filter((column) => !lines.some((line) => line[column])),
+  ];
+  const columns = COLUMNS.filter((column) => !unused.includes(column));
   const rows = [columns, ...lines.map((line) => columns.map((column) => line[column] ?? ''))];
   // The byte order mark tells Excel that this is UTF-8.
   return `\uFEFF${rows.map((cells) => cells.map(quoteField).join(',')).join('\r\n')}\r\n`;
@@ -77,7 +82,8 @@ function buildTaskLines(
   { number, solved, usedSolutions }: Participant,
   tasks: ReadonlyMap<string, ClassTask>,
   sent: readonly Submission[],
-  customVotes: readonly CustomVote[],
+  { customVotes, assigned }: ClassPlan,
+  states: ReadonlyMap<string, string>,
 ): Line[] {
   const solvedAt = new Map(solved.map(({ cell, at }) => [cell, formatTime(at)]));
   const stuck = new Map(
@@ -93,23 +99,29 @@ function buildTaskLines(
       return choice === undefined ? [] : [[cell, choices[choice]]];
     }),
   );
-  return [...new Set([...solvedAt.keys(), ...usedSolutions, ...stuck.keys(), ...chosen.keys()])].map(
-    (cell) => {
-      // For a question, `usedSolutions` records a wrong first answer.
-      const isMarked = usedSolutions.includes(cell);
-      const isQuiz = kindOfKey(cell) === 'question' && tasks.get(cell)?.kind !== 'poll';
-      return {
-        exercise: escapeText(cell),
-        solved: solvedAt.get(cell),
-        used_solution: yesOrNo(isMarked && !isQuiz),
-        title: escapeText(tasks.get(cell)?.title ?? ''),
-        kind: tasks.get(cell)?.kind,
-        stuck: escapeText(stuck.get(cell) ?? ''),
-        vote: escapeText(chosen.get(cell) ?? ''),
-        first_answer_wrong: isQuiz ? yesOrNo(isMarked) : undefined,
-      };
-    },
-  );
+  const workedOn = [
+    ...solvedAt.keys(),
+    ...usedSolutions,
+    ...stuck.keys(),
+    ...chosen.keys(),
+    ...states.keys(),
+  ];
+  return [...new Set([...Object.keys(assigned), ...workedOn])].map((cell) => {
+    // For a question, `usedSolutions` records a wrong first answer.
+    const isMarked = usedSolutions.includes(cell);
+    const isQuiz = kindOfKey(cell) === 'question' && tasks.get(cell)?.kind !== 'poll';
+    return {
+      exercise: escapeText(cell),
+      solved: solvedAt.get(cell),
+      used_solution: yesOrNo(isMarked && !isQuiz),
+      title: escapeText(tasks.get(cell)?.title ?? assigned[cell] ?? ''),
+      kind: tasks.get(cell)?.kind,
+      stuck: escapeText(stuck.get(cell) ?? ''),
+      vote: escapeText(chosen.get(cell) ?? ''),
+      first_answer_wrong: isQuiz && workedOn.includes(cell) ? yesOrNo(isMarked) : undefined,
+      state: solvedAt.has(cell) ? undefined : states.get(cell),
+    };
+  });
 }
 
 /** Builds the contest's columns for one plugin. If the plugin failed, `verdict` has the error. */

@@ -69,6 +69,23 @@ export class LiveRoom {
     return { hiddenSteps, hiddenMysteries: hiddenMysteries.filter((id) => `mysteries/${id}` !== this.#task) };
   }
 
+  /** The titles of the tasks and questions that the class has been given, including the current row's. */
+  get assigned(): Record<string, string> {
+    const task = this.#task;
+    const row = task ? this.#rows.linkOf(this.moment) : this.#rows.questionOf(this.moment);
+    // A task without an automatic check, such as the contest, has no key.
+    const key = row?.key ?? task;
+    return { ...this.#store.assigned, ...(row && key && { [key]: row.title.replaceAll('`', '') }) };
+  }
+
+  /** Returns a participant's last state in each task that they've started, by the task's key. */
+  statesOf(number: number): Map<string, TaskState> {
+    const activities = [...(this.#presences.get(number)?.activities ?? [])];
+    return new Map(
+      activities.map(([id, { activity }]) => [this.#rows.linkOf({ kind: 'task', id })?.key ?? id, activity]),
+    );
+  }
+
   move(moment: RoomMoment, source: MomentSource | undefined, now: number): ClassResponse {
     if (!this.#position.accepts(moment, source))
       return errorResponse(409, 'The room follows another window.');
@@ -86,6 +103,7 @@ export class LiveRoom {
   #saveWhatWasShown(): void {
     const { question } = this.#rows.buildSharedSeat(this.moment);
     if (question?.answer) this.#store.votes.markAnswerSeen(question.key);
+    this.#store.assign(this.assigned);
     // Hiding a mystery again would close it for those who are still working. A rehearsal leaves it hidden.
     if (this.#task?.startsWith('mysteries/') && this.#store.size > 0) this.#store.saveChoice(this.choice);
   }

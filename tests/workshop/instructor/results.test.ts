@@ -16,6 +16,7 @@ const plan: ClassPlan = {
   customVotes: [
     { cell: 'questions/custom/a', title: 'Which?', choices: ['x', 'y'], right: 0, votes: { 1: 0 } },
   ],
+  assigned: {},
   problems: [],
 };
 const ada = {
@@ -73,12 +74,16 @@ test('the book’s questions have a short heading, and an instructor’s own hav
   expect(groups[1]?.columns[0]?.heading).toBeUndefined();
 });
 
-test('assigned tasks get the first columns, even if they have no results', () => {
+test('an assigned task gets a column without a result, under the same heading as the others', () => {
   const people = [{ ...ada, solved: [], usedSolutions: ['goals/kubeconfig/1'] }];
   expect(titles(people, ['client/robot.ts', ''])).toEqual([
-    ['Step 2', 'A robot'],
-    ['Step 2', 'Reach prod.'],
+    ['Step 2', 'Reach prod.', 'A robot'],
     ['Your mysteries', 'shop'],
+  ]);
+  const assigned = { 'client/robot.ts': '', 'gate/forbidden.ts': '' };
+  expect(buildColumnGroups({ ...plan, own: [], assigned }, [], [])).toMatchObject([
+    { columns: [{ title: 'A robot' }] },
+    { columns: [{ title: 'Forbidden' }] },
   ]);
   expect(titles([ada], ['client/robot.ts'])).toEqual(titles([ada]));
 });

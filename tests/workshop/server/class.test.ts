@@ -176,11 +176,11 @@ describe('the class server', () => {
     });
     const at = new Date(now).toISOString();
     expect(body.split('\r\n').map((line) => line.replace(/^\d+/, 'N'))).toEqual([
-      '\uFEFFnumber,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution,stuck',
-      `N,"'=HYPERLINK(""http://evil"",""x"")",${at},,,,,,,,,,,,,,`,
-      `N,"a,b",${at},,,,,,,,,,,,,,`,
-      `N,<script>alert(1)</script>,${at},,,,,,,,,,,,,,`,
-      `N,"'@SUM(A1)",${at},gate/door.ts,${at},no,Title,exercise,,,,,,,,,`,
+      '\uFEFFnumber,name,joined,exercise,solved,used_solution,title,kind,stuck',
+      `N,"'=HYPERLINK(""http://evil"",""x"")",${at},,,,,,`,
+      `N,"a,b",${at},,,,,,`,
+      `N,<script>alert(1)</script>,${at},,,,,,`,
+      `N,"'@SUM(A1)",${at},gate/door.ts,${at},no,Title,exercise,`,
       '',
     ]);
   });

@@ -7,10 +7,10 @@ import { buildResultsCsv } from '../../../src/workshop/server/csv.ts';
 import { contents } from './small-book.ts';
 
 const choice = { hiddenSteps: [], hiddenMysteries: [] };
-const plan = { ...contents, choice, own: [], customVotes: [], problems: [] };
+const plan = { ...contents, choice, own: [], customVotes: [], assigned: {}, problems: [] };
 const ada = { number: 1, name: 'Ada', joined: 0, solved: [], usedSolutions: [] };
 const lineOf = (name: string): string =>
-  buildResultsCsv([{ ...ada, name }], plan, [], NO_RANKINGS).split('\r\n')[1] ?? '';
+  buildResultsCsv([{ ...ada, name }], plan, [], NO_RANKINGS, () => new Map()).split('\r\n')[1] ?? '';
 
 test('the CSV’s `stuck` column is filled for each unsolved task with a submission, except the contest', () => {
   const sent = [
@@ -32,7 +32,9 @@ test('the CSV’s `stuck` column is filled for each unsolved task with a submiss
     { ...ada, solved: [{ cell: 'goals/kubeconfig/1', at: 0 }] },
     { ...ada, number: 2 },
   ];
-  const lines = buildResultsCsv(people, plan, sent, NO_RANKINGS).trim().split('\r\n');
+  const lines = buildResultsCsv(people, plan, sent, NO_RANKINGS, () => new Map())
+    .trim()
+    .split('\r\n');
   expect(lines.slice(1).map((line) => line.replaceAll('1970-01-01T00:00:00.000Z', 'TIME'))).toEqual([
     '1,Ada,TIME,goals/kubeconfig/1,TIME,no,Reach prod.,goal,,,,,,,It pays no fines.,,',
     `1,Ada,TIME,client/robot.ts,,no,A robot,exercise,,,,,,,It pays no fines.,,"'=1+1"`,
@@ -69,5 +71,5 @@ test.each([
   ['007', `"'007"`],
   ['True', `"'True"`],
 ])('the name %s is written to the CSV as %s', (name, written) => {
-  expect(lineOf(name)).toBe(`1,${written},1970-01-01T00:00:00.000Z,,,,,,,,,,,,,,`);
+  expect(lineOf(name)).toBe(`1,${written},1970-01-01T00:00:00.000Z,,,,,,`);
 });

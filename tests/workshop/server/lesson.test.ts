@@ -150,10 +150,10 @@ test('the results and the CSV say who used the solution, and a formula in a titl
   ]);
   const csv = await (await ask('GET', 'participants.csv')).text();
   expect(csv.replace(/\d{4}-[^,]+Z/g, 'TIME').split('\r\n')).toEqual([
-    'number,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution,stuck',
-    '1,Ada,TIME,client/robot.ts,TIME,no,A robot,exercise,,,,,,,,,',
-    `1,Ada,TIME,mysteries/shop,TIME,yes,"'=1+1",mystery,,,,,,,,,`,
-    '1,Ada,TIME,gate/forbidden.ts,,yes,Forbidden,mystery,,,,,,,,,',
+    'number,name,joined,exercise,solved,used_solution,title,kind,stuck',
+    '1,Ada,TIME,client/robot.ts,TIME,no,A robot,exercise,',
+    `1,Ada,TIME,mysteries/shop,TIME,yes,"'=1+1",mystery,`,
+    '1,Ada,TIME,gate/forbidden.ts,,yes,Forbidden,mystery,',
     '',
   ]);
 });
@@ -231,9 +231,9 @@ test('a class.sqlite of version 3 keeps its submissions and handouts, and accept
   copyFileSync(new URL('class-3.sqlite', import.meta.url), join(folder, 'class.sqlite'));
   const { ask, get } = await startClass(folder);
   expect((await (await ask('GET', 'participants.csv')).text()).split('\r\n')).toEqual([
-    'number,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution,stuck',
-    '1,Ada,1970-01-01T00:00:01.000Z,goals/kubeconfig/1,1970-01-01T00:00:02.000Z,no,Reach prod.,goal,,,,,,,,,',
-    '1,Ada,1970-01-01T00:00:01.000Z,client/robot.ts,,yes,A robot,exercise,,,,,,,,,',
+    'number,name,joined,exercise,solved,used_solution,title,kind,stuck',
+    '1,Ada,1970-01-01T00:00:01.000Z,goals/kubeconfig/1,1970-01-01T00:00:02.000Z,no,Reach prod.,goal,',
+    '1,Ada,1970-01-01T00:00:01.000Z,client/robot.ts,,yes,A robot,exercise,',
     '',
   ]);
   expect(await get('lesson')).toMatchObject({ hiddenSteps: [1], handouts: [{ cell: 'card-1.ts' }] });
@@ -258,6 +258,6 @@ test('the results CSV lists solved goals and questions', async () => {
     cells: ['goals/kubeconfig/1', 'questions/1-client/typo'],
   });
   expect(await (await ask('GET', 'participants.csv')).text()).toMatch(
-    /no,Reach prod\.,goal,{10}\r\n.*no,Who noticed\?,question,{10}no\r\n$/,
+    /no,Reach prod\.,goal,,\r\n.*no,Who noticed\?,question,,no\r\n$/,
   );
 });

@@ -277,7 +277,7 @@ describe('a vote', () => {
       const token = await enter('');
       for (const choice of choices) await ask('PUT', 'vote', token, { question: customVote.id, choice });
     }
-    await move(robot);
+    await move({ kind: 'pause' });
     expect(await exportLines()).toEqual([
       'no,Tea or coffee?,question,Tea,yes',
       'solved,no,Tea or coffee?,question,Coffee,yes',
@@ -412,6 +412,39 @@ describe('a participant’s activity', () => {
       expect(await activities()).toEqual(['done', 'not started']);
     }
   });
+});
+
+test('the export has a row for each participant and each task that was set, until "Delete all"', async () => {
+  const folder = newFolder();
+  const exportFrom = async ({ ask }: Pick<Awaited<ReturnType<typeof startRoom>>, 'ask'>): Promise<string[]> =>
+    (await (await ask('GET', 'participants.csv')).text())
+      .replace(/,[\d-]+T[\d:.]+Z/g, '')
+      .trim()
+      .split('\r\n');
+  const first = await startRoom(folder);
+  // A rehearsal sets nothing.
+  await first.move({ kind: 'task', id: 'contest' });
+  await first.move(robot);
+  const [ada] = [await first.enter('Ada'), await first.enter('Sam')];
+  await first.ask('PUT', 'activity', ada, { task: 'client/robot', activity: 'has an error' });
+  await first.move(open);
+  expect(await exportFrom(first)).toEqual([
+    'number,name,joined,exercise,solved,used_solution,title,kind,stuck,state',
+    '1,Ada,client/robot.ts,,no,A robot,exercise,,has an error',
+    `1,Ada,${QUESTION},,no,Who noticed?,question,,`,
+    '2,Sam,client/robot.ts,,no,A robot,exercise,,',
+    `2,Sam,${QUESTION},,no,Who noticed?,question,,`,
+  ]);
+  await first.stop();
+  const restarted = await startRoom(folder);
+  expect(await exportFrom(restarted)).toHaveLength(5);
+  await restarted.move({ kind: 'pause' });
+  await restarted.ask('DELETE', 'participants');
+  await restarted.ask('POST', 'handouts', restarted.key, { cell: 'card-1.ts', text: '// A rehearsal.' });
+  expect((await restarted.get('plan')).assigned).toEqual({});
+  await restarted.enter('Kim');
+  await restarted.ask('POST', 'handouts', restarted.key, { cell: 'card-1.ts', text: '// Start here.' });
+  expect((await exportFrom(restarted)).slice(1)).toEqual(['1,Kim,client/robot.ts,,no,A robot,exercise,']);
 });
 
 test.each([
