@@ -33,7 +33,7 @@ export function Invitation({ membership }: { readonly membership: Membership }):
       <p>
         Your instructor will see your name, what you’ve solved, your votes and wrong answers, and where you
         opened the solution. During a task, they see whether you haven’t started, are trying, have an error,
-        are done or are offline.
+        are close, are on an earlier puzzle, are done or are offline, and for how long.
       </p>
       <p>
         Your code and its errors stay here until you press a button to send them. Your instructor may then
