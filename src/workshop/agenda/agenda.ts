@@ -39,7 +39,7 @@ export type RowSubject =
   | { readonly kind: 'task'; readonly task: CatalogTask }
   /** The book's answer as code, or with `isPicture`, in its puzzle's picture. */
   | { readonly kind: 'task-answer'; readonly task: CatalogTask; readonly isPicture?: true }
-  | { readonly kind: 'say'; readonly sentence: string }
+  | { readonly kind: 'say'; readonly sentence: string; readonly isBreak?: true }
   | { readonly kind: 'markdown'; readonly markdown: string };
 
 export type AgendaRow = RowSubject & {
@@ -62,6 +62,9 @@ export function totalMinutes({ rows }: Agenda): number {
   const { start = 0, minutes = 0 } = rows.at(-1) ?? {};
   return start + minutes;
 }
+
+export const formatTimeOfDay = (at: number): string =>
+  new Date(at).toLocaleTimeString([], { timeStyle: 'short' });
 
 /** Formats a number of minutes as hours and minutes: 65 becomes `1:05`. */
 export const formatClock = (minutes: number): string =>

@@ -47,6 +47,7 @@ const row = z.strictObject({
   notes: z.string().optional(),
   slideNotes: z.array(z.string()).optional(),
   optional: z.boolean().optional(),
+  break: z.boolean().optional(),
   handout: z.union([z.boolean(), markdown]).optional(),
   scenes: partIds,
   stops: partIds,

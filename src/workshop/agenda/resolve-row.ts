@@ -33,11 +33,14 @@ function findMisplacedField({
   explanation,
   handout,
   slide,
+  say,
+  break: isBreak,
 }: RawAgendaRow): FieldMistake | undefined {
   if (choices && !ask) return mistakeAt(['choices'], 'needs a question in “ask”.');
   if (answer && !choices) return mistakeAt(['answer'], 'needs a list of “choices”.');
   if (explanation && !answer)
     return mistakeAt(['explanation'], 'needs an “answer”. For a poll, leave out both.');
+  if (isBreak && !say) return mistakeAt(['break'], 'needs a sentence in “say”.');
   if (handout === true && !slide)
     return mistakeAt(['handout'], 'should be the text to print, unless the row has a “slide”.');
   return undefined;
@@ -56,7 +59,8 @@ function resolveSubject(row: RawAgendaRow, entries: readonly SubjectEntry[]): Re
       message: `This row has both “${field}” and “${second}”. Start a new row with a dash.`,
     };
   const value = String(row[field]);
-  if (field === 'say') return { subject: { kind: 'say', sentence: value }, title: value };
+  if (field === 'say')
+    return { subject: { kind: 'say', sentence: value, ...(row.break && { isBreak: true }) }, title: value };
   if (field === 'slide')
     return { subject: { kind: 'markdown', markdown: value }, title: findTitle(value) || 'A slide' };
   if (row.choices) return resolveCustomQuestion(row);

@@ -1,6 +1,7 @@
 /** Lists the participants' submissions, grouped by card and verdict, and the instructor's handouts. */
 import type { VNode } from 'preact';
 import { formatCount } from '../../explain/wording/format-count.ts';
+import { formatTimeOfDay } from '../agenda/agenda.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { CONTEST_CELL, selectContestEntries } from '../participant/contest.ts';
 import { cardOfCode, type Submission } from '../protocol/shared-code.ts';
@@ -50,7 +51,7 @@ export function RoomCode({
       {pageLesson().value?.handouts.map(({ id, title, at }) => (
         <p key={id} class="buttons">
           <span>
-            At {formatTime(at)}, you handed out <b>{title}</b>.
+            At {formatTimeOfDay(at)}, you handed out <b>{title}</b>.
           </span>
           <button type="button" onClick={() => instructor.withdrawHandout(id)}>
             Take back
@@ -60,8 +61,6 @@ export function RoomCode({
     </section>
   );
 }
-
-const formatTime = (at: number): string => new Date(at).toLocaleTimeString([], { timeStyle: 'short' });
 
 function Senders({
   instructor,
@@ -84,7 +83,7 @@ function Senders({
         <ul role="list">
           {submissions.map((submission) => (
             <li key={submission.id}>
-              <span>{submission.name}</span> <span class="note">{formatTime(submission.at)}</span>{' '}
+              <span>{submission.name}</span> <span class="note">{formatTimeOfDay(submission.at)}</span>{' '}
               <CodeLinks instructor={instructor} card={card} submission={submission} />
             </li>
           ))}

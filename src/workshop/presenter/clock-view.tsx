@@ -1,10 +1,8 @@
 /** Shows the elapsed time in the presenter, and when the class will end. It never advances the slides. */
 import type { VNode } from 'preact';
-import { formatClock } from '../agenda/agenda.ts';
+import { formatClock, formatTimeOfDay } from '../agenda/agenda.ts';
 import { elapsedMs, forecastEnd, MINUTE_MS } from './schedule.ts';
 import type { TeachingSession } from './teaching.tsx';
-
-const timeOfDay = new Intl.DateTimeFormat(undefined, { timeStyle: 'short' });
 
 export function ClockView({ teaching: { show, now } }: { readonly teaching: TeachingSession }): VNode {
   const { state, agenda } = show;
@@ -15,7 +13,7 @@ export function ClockView({ teaching: { show, now } }: { readonly teaching: Teac
     <p class="presenter-clock" data-late={late > 0 || undefined}>
       <b>{formatClock(elapsedMs(state, now.value) / MINUTE_MS)}</b>{' '}
       <span>
-        {state.clock && `${isRunning ? verdict : 'paused'}, `}ends at {timeOfDay.format(endsAt)}
+        {state.clock && `${isRunning ? verdict : 'paused'}, `}ends at {formatTimeOfDay(endsAt)}
       </span>{' '}
       <button type="button" class="link-button" onClick={() => show.toggleClock()}>
         {isRunning ? 'Pause' : 'Start'}

@@ -35,7 +35,7 @@ function spentInRow(state: ShowState, row: string, now: number): number {
   return progressOf(state, row).spentMs + currentVisit;
 }
 
-const msLeftInRow = (state: ShowState, { key, minutes }: AgendaRow, now: number): number =>
+export const msLeftInRow = (state: ShowState, { key, minutes }: AgendaRow, now: number): number =>
   Math.max(0, minutes * MINUTE_MS + progressOf(state, key).extraMs - spentInRow(state, key, now));
 
 export const secondsLeft = (state: ShowState, row: AgendaRow, now: number): number =>

@@ -13,7 +13,7 @@ import type { RoomCounts, SlideProps } from '../slides/slide-props.ts';
 import { withMysteries } from './own-mysteries.ts';
 import { withRecalledVotes } from './recalled-votes.ts';
 import { rememberEdits } from './remember-edits.ts';
-import { secondsLeft } from './schedule.ts';
+import { msLeftInRow, secondsLeft } from './schedule.ts';
 import { SharedState } from './shared-state.ts';
 import { Slideshow } from './show.ts';
 import { describeNextSlide, momentOf } from './slide-info.ts';
@@ -107,8 +107,9 @@ export class TeachingSession {
           : slide,
       overlay: state.overlay,
       joinLine: state.joinLine,
-      // Only a task's slide shows the time, so the others aren't drawn again every second.
+      // Only tasks and breaks show a time, so the others aren't drawn again every second.
       secondsLeft: slide.kind === 'task' ? secondsLeft(state, row, this.now.value) : 0,
+      breakEndsAt: 'isBreak' in row ? this.now.value + msLeftInRow(state, row, this.now.value) : undefined,
       hintsShown,
       room: this.connectedInstructor && buildRoomCounts(this.connectedInstructor, kinds.includes('finale')),
       isPreview,

@@ -18,6 +18,8 @@ export interface SlideProps {
   readonly joinLine: string;
   /** The time left for the agenda row. It's never negative. */
   readonly secondsLeft: number;
+  /** The timestamp at which a break ends. Undefined in any other row. */
+  readonly breakEndsAt?: number | undefined;
   /** How many of a task's hints the instructor has revealed. */
   readonly hintsShown: number;
   /** Live data about the class. Undefined without a class server. */

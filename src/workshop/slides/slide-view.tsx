@@ -1,6 +1,7 @@
 /** Draws the current slide or its overlay, scaled to fill the parent element. */
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { formatTimeOfDay } from '../agenda/agenda.ts';
 import { taskOf } from '../agenda/slide-task.ts';
 import { projectorPathOf } from '../protocol/chapter-cards.ts';
 import { AnswerSlide } from './answer-slide.tsx';
@@ -92,6 +93,11 @@ function renderSlide(props: SlideProps): VNode {
         <SlideFrame of={props} look="say">
           {props.title !== slide.sentence && <Paragraphs class="slide-topic" text={props.title} />}
           <Paragraphs class="slide-lead" text={slide.sentence} />
+          {props.breakEndsAt && (
+            <p>
+              We start again at <b>{formatTimeOfDay(props.breakEndsAt)}</b>.
+            </p>
+          )}
         </SlideFrame>
       );
   }
