@@ -6,15 +6,19 @@ import { buildSlides, type Slide } from '../agenda/slides.ts';
 const WORDS_PER_MINUTE = 100;
 
 const STEP_REFERENCE = /\bsteps? (\d+)|\bthe (next|previous) step\b/gi;
-/** Matches a reference that its sentence can do without, as in "the namespaces from step 17". */
-const ASIDE = /(?<!\bones?) from step \d+/g;
+const CHAPTER_REFERENCE = /\bchapter (\d)/gi;
+/** Matches a reference that its sentence can do without, as in "the namespaces from step 17", or a comparison. */
+const ASIDE = /(?<!\bones?) from step \d+|(?: as|, like) `\w+`(?: did)? in chapter \d/g;
 const SENTENCE_END = /(?<=[.?!][”)]?) /;
 
-/** Removes the references to steps that the agenda doesn't show, usually along with their sentences. */
+/** Removes the references to steps and chapters that the agenda doesn't show, usually along with their sentences. */
 export function withoutMissingSteps(text: string, { rows }: Agenda, slide: Slide): string {
   const shown = rows.flatMap((row) => (row.kind === 'step' ? row.step.number : []));
   const current = 'step' in slide ? slide.step.number : Number.NaN;
+  const chapters = rows.flatMap((row) => (row.kind === 'chapter' ? row.chapter.number : []));
   const isDangling = (part: string): boolean =>
+    ('step' in slide &&
+      [...part.matchAll(CHAPTER_REFERENCE)].some(([, number]) => !chapters.includes(Number(number)))) ||
     [...part.matchAll(STEP_REFERENCE)].some(
       ([, number, side]) => !shown.includes(number ? Number(number) : current + (side === 'next' ? 1 : -1)),
     );

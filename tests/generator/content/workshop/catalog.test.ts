@@ -49,13 +49,16 @@ test('the hands-on agenda has 35 minutes of tasks, and each slide has enough tim
   expect(notes.filter((text, index) => !text || notes.indexOf(text) !== index)).toEqual([]);
 });
 
-test.for(AGENDA_IDS)('the notes of the agenda %s only name steps that it shows', async (id) => {
+test.for(AGENDA_IDS)('the notes of the agenda %s only name steps and chapters that it shows', async (id) => {
   const agenda = await loadBookAgenda(id);
   const shown = agenda.rows.flatMap((row) => (row.kind === 'step' ? row.step.number : []));
   const named = buildSlides(agenda).flatMap(
     (slide) => collectNotes(agenda, slide).match(/(?<=step )\d+/gi) ?? [],
   );
   expect(named.filter((number) => !shown.includes(Number(number)))).toEqual([]);
+  if (agenda.rows.some(({ kind }) => kind === 'chapter')) return;
+  const notes = buildSlides(agenda).flatMap((slide) => ('step' in slide ? collectNotes(agenda, slide) : []));
+  expect(notes.filter((text) => /chapter \d/i.test(text))).toEqual([]);
 });
 
 test.for(['five-chapters', 'hands-on'])(
