@@ -21,7 +21,10 @@ export function SubmissionDialog({ instructor }: { readonly instructor: Instruct
   const rank = (name: string): number =>
     2 * Number(files[name] !== originals[name]) +
     Number(name === chapterOfCard(submission?.cell)?.file || isRule(name));
+  const { hiddenFiles } =
+    instructor.state.value?.plan.cards.find(({ cell }) => cell === submission?.cell) ?? {};
   const names = Object.keys(files)
+    .filter((name) => !hiddenFiles?.includes(name) || files[name] !== originals[name])
     .filter((name) => !isYaml(name) || files[name]?.trim())
     .sort((a, b) => rank(b) - rank(a));
   return (

@@ -89,6 +89,8 @@ export interface ClassCard {
   readonly path: string;
   /** The key of the card's default task: its exercise, or the last goal of its step. */
   readonly task?: string;
+  /** Files that the page only shows once they've been changed, such as a later puzzle's. */
+  readonly hiddenFiles?: readonly string[];
 }
 
 /** Returns the card for stored code. If the book doesn't have that card, the code opens in the Playground. */

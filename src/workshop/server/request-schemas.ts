@@ -9,7 +9,8 @@ import { PAGE_PATH, type RoomMoment } from '../protocol/room.ts';
 import { CLUSTER_COUNT, ERROR_CHARS_MAX } from '../protocol/saved-ranking.ts';
 import { NAME_LETTERS_MAX, sanitizeName } from './participant-name.ts';
 
-const VERDICT_CHARS_MAX = 300;
+/** Enough for the API server's longest errors, such as a list of PodSecurity's violations. */
+const VERDICT_CHARS_MAX = 2_000;
 
 /** A list that drops its invalid items, so that one bad item doesn't lose the others. */
 const lenientList = <Item>(item: z.ZodType<Item>): z.ZodType<Item[]> =>

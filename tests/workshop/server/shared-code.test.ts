@@ -44,7 +44,7 @@ test('a submission arrives unchanged, and a newer one replaces it under a new ID
 test.for<[object, string, string]>([
   [{ task: 'goals/kubeconfig/1', verdict: '<b>No</b> limit' }, 'goals/kubeconfig/1', '<b>No</b> limit'],
   [{ task: 'unknown', verdict: ' two\r\n\0lines ' }, 'client/robot.ts', 'two lines'],
-  [{ verdict: '😀'.repeat(301) }, 'client/robot.ts', '😀'.repeat(300)],
+  [{ verdict: '😀'.repeat(2_001) }, 'client/robot.ts', '😀'.repeat(2_000)],
   [{ task: 7, verdict: {} }, 'client/robot.ts', ''],
 ])(
   'a verdict is cut to one short line, and an unknown task falls back to the card’s (case %#)',

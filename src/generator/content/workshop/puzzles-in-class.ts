@@ -1,4 +1,5 @@
 /** Turns the puzzles of "Your first day" into the workshop's tasks. Each is a stage of the same card. */
+import { basename } from 'node:path';
 import { type MdastNode, mdxToMdast } from 'satteri';
 import {
   FIRST_DAY_KEY,
@@ -67,11 +68,15 @@ export function puzzlesInClass(): Pick<ClassContents, 'goals' | 'cards'> {
       step: 0,
       group: 'Your first day',
     })),
-    cards: puzzles.map((puzzle) => ({
+    cards: puzzles.map((puzzle, index) => ({
       cell: cardKeyOf(puzzle),
       title: puzzleName(puzzle),
       path: puzzlePath(puzzle),
       task: puzzleKey(puzzle),
+      hiddenFiles: [
+        basename(FIRST_DAY_KEY),
+        ...puzzles.slice(index + 1).flatMap(({ newTab }) => newTab ?? []),
+      ],
     })),
   };
 }

@@ -67,6 +67,10 @@ test.for(puzzles)(
     const index = puzzles.indexOf(puzzle);
     const cell = classKeyOf({ key: FIRST_DAY_KEY, stage: puzzle.id });
     expect(puzzlesInClass().cards[index]).toMatchObject({ cell, task: puzzleKey(puzzle) });
+    expect(puzzlesInClass().cards[index]?.hiddenFiles).toEqual([
+      'intranet.ts',
+      ...(index < 4 ? ['webhook.ts'] : []),
+    ]);
     expect(draftKeyOf(cell)).toBe(FIRST_DAY_KEY);
     const { start = '', solved = '' } = readPuzzleTexts(cell) ?? {};
     expect([(await judge(start)).passed, (await judge(solved)).passed]).toEqual([index, index + 1]);
