@@ -5,6 +5,7 @@
 import type { ChapterFile } from '../../explain/chapters/chapters.ts';
 import type { ChangeFate, Experiment } from '../../explain/chapters/definitions/definition.ts';
 import type { Places } from '../../explain/chapters/places.ts';
+import type { MysteryVariant } from '../../extras/mysteries/core/variant.ts';
 
 export interface Catalog {
   /** The scenes of the title page's story, in playback order. */
@@ -157,6 +158,8 @@ export interface CatalogTask {
   readonly commands?: readonly string[];
   /** A command that shows what's wrong, with its output. */
   readonly symptom?: string | undefined;
+  /** The variant of a mystery that the class plays. Its slide runs it, to get the symptom. */
+  readonly mystery?: MysteryVariant;
   /** The path of the task's page, which may include a URL fragment. */
   readonly path: string;
   /** The key of the class's card to edit, such as `workbench/mutate.ts`. Undefined for a mystery. */
@@ -166,6 +169,8 @@ export interface CatalogTask {
   readonly hints: readonly TaskHint[];
   /** The files of the book's solution. */
   readonly answer: readonly AnswerFile[];
+  /** Why the answer works. */
+  readonly explanation?: string;
   /** For a puzzle, the names of its picture's stops: each fault, and then the book's repair. */
   readonly pictureStops?: readonly string[];
   /** A further goal for people who finish early. */

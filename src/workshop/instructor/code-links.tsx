@@ -1,6 +1,7 @@
 /** The instructor's Read and Project links for a participant's submission, and for the ranking. */
 import { createContext, type RenderableProps, type VNode } from 'preact';
 import { useContext } from 'preact/hooks';
+import { isMysteryKey } from '../../explain/mystery-keys.ts';
 import type { ClassCard, Submission } from '../protocol/shared-code.ts';
 import type { SlideOverlay } from '../slides/slide-props.ts';
 import type { Instructor } from './instructor.ts';
@@ -37,7 +38,11 @@ export function CodeLinks({
       >
         Read
       </button>{' '}
-      {link('Project', `${unnamed}/named`)} {link('Project unnamed', unnamed)}
+      {!isMysteryKey(card.cell) && (
+        <>
+          {link('Project', `${unnamed}/named`)} {link('Project unnamed', unnamed)}
+        </>
+      )}
       {submission.isOutdated && <span class="note"> They solved it after sending this.</span>}
     </span>
   );

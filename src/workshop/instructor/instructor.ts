@@ -5,6 +5,7 @@ import { download } from '../../browser/base/dom/download.ts';
 import { fetchJson } from '../../browser/base/dom/fetch-json.ts';
 import { convertText } from '../../browser/state/saved-work/migration/convert.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
+import { isMysteryKey } from '../../explain/mystery-keys.ts';
 import { type Files, programOfText } from '../../runtime/card-text.ts';
 import { bookUrl, getJson, readErrorMessage, sendClassRequest } from '../client/class-api.ts';
 import { draftKeyOf } from '../protocol/chapter-cards.ts';
@@ -196,7 +197,8 @@ export class Instructor {
       this.#loadPrograms(),
     ]);
     const firstFile = cell === YOUR_CLUSTER.key ? YOUR_CLUSTER.firstFile : draftKeyOf(cell);
-    const filesOf = (text: string): Files => programOfText(text, firstFile.split('/').at(-1)).files;
+    const firstName = isMysteryKey(cell) ? 'commands' : firstFile.split('/').at(-1);
+    const filesOf = (text: string): Files => programOfText(text, firstName).files;
     const original = programs?.originals[cell];
     this.openedSubmission.value =
       'error' in sent

@@ -1,5 +1,6 @@
 /** Lists the participants' submissions, grouped by card and verdict, and the instructor's handouts. */
 import type { VNode } from 'preact';
+import { progressKey } from '../../explain/mystery-keys.ts';
 import { formatCount } from '../../explain/wording/format-count.ts';
 import { formatTimeOfDay } from '../agenda/agenda.ts';
 import { pageLesson } from '../client/lesson.ts';
@@ -24,9 +25,14 @@ export function RoomCode({
   const rows = instructor.contestRows;
   const withRankedVerdict = (sent: Submission): Submission =>
     rows.find(({ submission }) => submission?.id === sent.id)?.submission ?? sent;
+  const mysteries = [...plan.mysteries, ...plan.own].map(({ id, title }) => ({
+    cell: progressKey(id),
+    title,
+    path: '',
+  }));
   // Reverse the book's order, so that the card that the class reached last is at the top.
   const cards = [...new Set([...plan.cards.toReversed(), ...submissions].map(({ cell }) => cell))]
-    .map((cell) => ({ card: cardOfCode(plan.cards, cell), sent: sentFor(cell) }))
+    .map((cell) => ({ card: cardOfCode([...plan.cards, ...mysteries], cell), sent: sentFor(cell) }))
     .filter(({ sent }) => sent.length > 0);
   return (
     <section data-part="code">

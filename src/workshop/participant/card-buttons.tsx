@@ -40,7 +40,7 @@ type Send = (
 type Post = (verdict: TaskVerdict) => Promise<Response | undefined>;
 
 /** How long the class bar shows the outcome of a request for help, which covers a part of the page. */
-const BAR_STATUS_MS = 6_000;
+export const BAR_STATUS_MS = 6_000;
 
 const ENTRY_REFUSED =
   'Not entered. Get this version to run on all three clusters first. Any earlier entry still counts.';
@@ -171,11 +171,12 @@ export function InstructorButtons({ cell }: Pick<ParticipantProps, 'cell'>): VNo
   );
 }
 
-const describeOutcome = async (response: Response | undefined, success: string): Promise<string> =>
+export const describeOutcome = async (response: Response | undefined, success: string): Promise<string> =>
   response?.ok ? success : `Couldn’t send it. ${await readErrorMessage(response)}`;
 
 interface SendProps {
-  readonly cell: Cell;
+  /** The card whose text the actions get. A mystery has none. */
+  readonly cell?: Cell;
   readonly actions: readonly { readonly label: string; readonly send: Send }[];
   /** The status to show at first, and once an edit has made the last one obsolete. */
   readonly reminder?: string;
@@ -193,11 +194,11 @@ interface SendStatus {
 
 const NO_STATUS: SendStatus = { text: '', message: '' };
 
-function SendButtons({ cell, actions, reminder, statusMs }: SendProps): VNode {
+export function SendButtons({ cell, actions, reminder, statusMs }: SendProps): VNode {
   const [last, setLast] = useState(NO_STATUS);
   const press = async (send: Send, asksAgain: boolean): Promise<void> => {
-    await cell.whenOpen();
-    const text = cell.text.peek();
+    await cell?.whenOpen();
+    const text = cell?.text.peek() ?? '';
     let hasLeftOut = false;
     const onSending = (leftOut: readonly string[]): void => {
       hasLeftOut = leftOut.length > 0;
@@ -210,7 +211,7 @@ function SendButtons({ cell, actions, reminder, statusMs }: SendProps): VNode {
     const timer = statusMs && last.message ? setTimeout(setLast, statusMs, NO_STATUS) : undefined;
     return () => clearTimeout(timer);
   }, [last]);
-  const isCurrent = last.text === cell.text.value;
+  const isCurrent = !cell || last.text === cell.text.value;
   return (
     <>
       {actions.map(({ label, send }) => (

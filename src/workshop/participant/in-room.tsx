@@ -7,7 +7,7 @@ import type { VNode } from 'preact';
 import { mount } from '../../browser/base/dom/mount.ts';
 import { Attendance } from '../client/attendance.ts';
 import type { Membership } from '../client/membership.ts';
-import { type Member, memberName } from '../client/saved-member.ts';
+import type { Member } from '../client/saved-member.ts';
 import type { Seat } from '../protocol/room.ts';
 import { Farewell } from './farewell.tsx';
 import { reportActivity } from './report-activity.ts';
@@ -35,9 +35,8 @@ export function followRoom(membership: Membership, buttons: ClassButtons): Reado
 function enterRoom(member: Member, attendance: Attendance, buttons: ClassButtons, stop: AbortSignal): void {
   const sheet = createSheetState(attendance.seat, stop);
   const cleanups = [
-    mount(
-      <RoomBar name={memberName(member)} attendance={attendance} buttons={buttons} onShow={sheet.open} />,
-      (host) => document.querySelector('body > .bar')?.prepend(host),
+    mount(<RoomBar member={member} attendance={attendance} buttons={buttons} onShow={sheet.open} />, (host) =>
+      document.querySelector('body > .bar')?.prepend(host),
     ),
     // Mount the dialog outside the header, which can be hidden while a phone's keyboard is open.
     mount(<RowSheet attendance={attendance} sheet={sheet} />, (host) => document.body.append(host)),

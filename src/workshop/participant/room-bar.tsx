@@ -6,29 +6,33 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useReducer } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
+import { isMysteryKey } from '../../explain/mystery-keys.ts';
 import type { Attendance } from '../client/attendance.ts';
 import { bookUrl } from '../client/class-api.ts';
+import { type Member, memberName } from '../client/saved-member.ts';
 import type { Seat } from '../protocol/room.ts';
 import { ParticipantButtons, type ParticipantProps } from './card-buttons.tsx';
 import { findCard } from './card-run.ts';
 import { isLinkOpen } from './is-link-open.ts';
+import { MysteryHelp } from './mystery-help.tsx';
 
 /** The props of the class's buttons on each of the page's cards. */
 export type ClassButtons = ReadonlySignal<readonly ParticipantProps[]>;
 
 interface Props {
-  readonly name: string;
+  readonly member: Member;
   readonly attendance: Attendance;
   readonly buttons: ClassButtons;
   /** Opens the dialog for the current question, the task's hints, or the end of the workshop. */
   onShow(): void;
 }
 
-export function RoomBar({ name, attendance, buttons, onShow }: Props): VNode {
+export function RoomBar({ member, attendance, buttons, onShow }: Props): VNode {
   const [seat, isLost] = [attendance.seat.value, attendance.isDisconnected.value];
   const { moment, link, question, hints } = seat ?? {};
   const questionAction = question?.answer ? 'Show' : 'Vote';
   const taskCard = buttons.value.find(({ cell }) => link?.cell && cell === findCard(link.cell));
+  const isOpen = link && isLinkOpen(new URL(bookUrl(link.path)), location);
   const [, redraw] = useReducer<number, Event>((count) => count + 1, 0);
   useEffect(() => {
     addEventListener('hashchange', redraw);
@@ -39,14 +43,17 @@ export function RoomBar({ name, attendance, buttons, onShow }: Props): VNode {
       <p aria-live="polite" aria-atomic="true">
         {isLost ? 'Can’t reach the instructor’s computer. Trying again…' : seat && renderStatus(seat)}
       </p>
-      <span class="name">{name}</span>
-      {link && !isLinkOpen(new URL(bookUrl(link.path)), location) && <a href={bookUrl(link.path)}>Open</a>}
+      <span class="name">{memberName(member)}</span>
+      {link && !isOpen && <a href={bookUrl(link.path)}>Open</a>}
       {hints && (
         <button type="button" class="hints-button" onClick={onShow}>
           Hints ({hints.length})
         </button>
       )}
       {taskCard && <ParticipantButtons {...taskCard} isInBar />}
+      {isOpen && link.key && isMysteryKey(link.key) && (
+        <MysteryHelp mystery={link.key} token={member.token} />
+      )}
       {(question || moment?.kind === 'end') && (
         <button type="button" onClick={onShow}>
           {question ? questionAction : 'Save my work'}

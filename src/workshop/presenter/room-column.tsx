@@ -152,7 +152,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
   // Someone who's stuck in one chapter may be stuck in the next, so show their request until they're done.
   const sent = submissions.filter(
     ({ cell, participant, purpose, isOutdated, isHandled }) =>
-      cell === task.cell ||
+      cell === (task.cell ?? task.key) ||
       (purpose === 'help' &&
         !isOutdated &&
         !isHandled &&
@@ -190,9 +190,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
           label={isContest && group.kind === 'done' ? 'entered' : undefined}
         />
       ))}
-      {sent.length > 0 && (
-        <p class="note">Names in a frame have sent their code. Select one to read or project it.</p>
-      )}
+      {sent.length > 0 && <p class="note">Names in a frame have sent their code. Select one to see it.</p>}
     </>
   );
 }

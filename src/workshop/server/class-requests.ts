@@ -31,6 +31,7 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Middleware } from '../../cli/site/site-server.ts';
+import { isMysteryKey } from '../../explain/mystery-keys.ts';
 import type { ClassContents, ClassPlan } from '../protocol/contents.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
 import { withoutCustomText } from '../protocol/room.ts';
@@ -418,7 +419,10 @@ export class ClassRequests implements Middleware {
 
   /** Returns an error response if the book has no such card, or if its text is too long. */
   #checkCard(kind: keyof typeof TEXT_BYTES_MAX, cell: string, text: string): ClassResponse | undefined {
-    if (!this.#course.card(cell)) return errorResponse(400, 'The book has no such program.');
+    // During a mystery, a request for help has the participant's commands.
+    const isMystery =
+      kind === 'submissions' && isMysteryKey(cell) && this.#course.filterKnownTasks([cell])[0];
+    if (!isMystery && !this.#course.card(cell)) return errorResponse(400, 'The book has no such program.');
     const tooLong = checkTextSize(kind, text);
     return tooLong ? errorResponse(413, tooLong) : undefined;
   }

@@ -9,8 +9,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { MYSTERY_BYTES_MAX } from '../../extras/mysteries/core/limits.ts';
 import { parseMystery } from '../../extras/mysteries/core/parse.ts';
-import { buildVariant } from '../../extras/mysteries/core/variant.ts';
-import { CLASS_SEED, toMysteryTask } from '../agenda/mystery-task.ts';
+import { buildMysteryTask } from '../agenda/mystery-task.ts';
 import type { OwnMystery } from '../protocol/contents.ts';
 import type { FolderMystery } from '../protocol/lesson.ts';
 
@@ -180,7 +179,7 @@ export class MysteryFolder {
         .map(({ line, column, message }) =>
           withFolderPrefix(`${name}:${line}:${column}: Warning: ${message}`),
         );
-      const task = toMysteryTask(id, buildVariant(mystery, CLASS_SEED));
+      const task = buildMysteryTask(id, mystery);
       return { stamp, mystery: { id, title, difficulty, version, text, task }, problems };
     } catch (error) {
       const { code = 'unknown error' } = error as NodeJS.ErrnoException;

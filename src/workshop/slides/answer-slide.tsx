@@ -4,7 +4,7 @@ import { CodeText } from '../../browser/base/code/code-text.tsx';
 import { paginateAnswer } from '../agenda/answer-pages.ts';
 import type { CatalogTask } from '../agenda/catalog.ts';
 import { highlighter } from './markdown-slide.tsx';
-import { SlideFrame } from './slide-frame.tsx';
+import { Paragraphs, SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
 
 export function AnswerSlide(
@@ -35,6 +35,7 @@ export function AnswerSlide(
           );
         })}
       </pre>
+      {props.page === 0 && props.task.explanation && <Paragraphs text={props.task.explanation} />}
     </SlideFrame>
   );
 }

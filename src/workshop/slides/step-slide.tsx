@@ -9,29 +9,20 @@ import { Controls, WithSettings } from '../../browser/pictures/close-ups/frame.t
 import { createFrameActions } from '../../browser/pictures/close-ups/live-close-up.tsx';
 import { ToolButton } from '../../browser/pictures/close-ups/menu.tsx';
 import { Caption, Stage } from '../../browser/pictures/close-ups/stage.tsx';
-import { PageStore } from '../../browser/state/run/page-store.ts';
-import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
-import { Runtimes } from '../../browser/state/run/runtimes.ts';
-import { createAssetLoader } from '../../runtime/assets.ts';
 import { loadStep } from './built-pictures.ts';
 import { Scaled } from './scaled.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
+import { createSlideStore } from './slide-store.ts';
 import { StepPictureController, type StepSlideContent } from './step-picture-controller.ts';
 import { blurAfterClick, useMovingPointer } from './use-pointer.ts';
 
 type Props = SlideProps & { readonly slide: StepSlideContent };
 
-/** The runtimes, created on first use, so that all slides share one sandbox. */
-let runtimes: Runtimes | undefined;
-
 export function StepSlide(props: Props): VNode {
   const { title, slide, isPreview } = props;
   const built = useLazyModule('the picture', () => loadStep(slide.step.id));
-  const store = useMemo(
-    () => new PageStore((runtimes ??= new Runtimes(createAssetLoader(runtimeFolder)))),
-    [],
-  );
+  const store = useMemo(createSlideStore, []);
   const show = useMemo(() => built && new StepPictureController(built, store), [built]);
   // An edit of the agenda can put another stop or what-if at the same position.
   const stopOrWhatIf = slide.kind === 'stop' ? slide.stop : slide.whatIf;

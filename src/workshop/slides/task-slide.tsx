@@ -4,23 +4,26 @@ import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { type CatalogTask, CONTEST_TASK_ID, type TaskHint } from '../agenda/catalog.ts';
 import { BILL_RULES } from '../participant/bill-text.ts';
+import { isStageCard } from '../protocol/chapter-cards.ts';
 import { audienceUrlOf, formatShortUrl } from './address.ts';
 import { type CountKind, labelForCount } from './count-labels.ts';
 import { SlideBar } from './question-slide.tsx';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
+import { useSymptom } from './use-symptom.ts';
 
 type Props = SlideProps & { readonly task: CatalogTask };
 
 export function TaskSlide(props: Props): VNode {
   const { title, task, room, hintsShown, secondsLeft } = props;
   const hints = task.hints.slice(0, hintsShown);
+  const symptom = useSymptom(task);
   const isContest = task.id === CONTEST_TASK_ID;
   return (
     <SlideFrame of={props} look="task" status={<TimeLeft seconds={secondsLeft} />}>
       <Paragraphs class="slide-topic" text={title} />
       <Assignment text={task.text} />
-      {task.symptom && hints.length === 0 && <pre translate={false}>{task.symptom}</pre>}
+      {symptom && hints.length === 0 && <pre translate={false}>{symptom}</pre>}
       {isContest && hints.length === 0 && <p>{BILL_RULES}</p>}
       {hints.length > 0 && <Hints hints={hints} hasClassServer={room !== undefined} />}
       <div class="slide-directions">
@@ -29,7 +32,7 @@ export function TaskSlide(props: Props): VNode {
         </p>
         <p>
           <b>Stuck?</b>{' '}
-          {room && task.cell ? (
+          {room && (task.cell || task.mystery) ? (
             <>
               Press <b>Ask for help</b>.
             </>
@@ -37,9 +40,9 @@ export function TaskSlide(props: Props): VNode {
             'Raise your hand.'
           )}
         </p>
-        {room && task.cell && (
+        {room && task.cell && !isStageCard(task.cell) && (
           <p>
-            <b>{isContest ? 'Ready?' : 'Done?'}</b> Press{' '}
+            <b>{isContest ? 'Ready?' : 'Want to share?'}</b> Press{' '}
             <b>{isContest ? 'Enter the contest' : 'Offer my answer'}</b>.
           </p>
         )}

@@ -252,6 +252,28 @@ test('a class.sqlite of version 3 keeps its submissions and handouts, and accept
   expect(await get('submissions')).toMatchObject([{ id: 2, verdict: 'Close.' }]);
 });
 
+test('an instructor’s mystery accepts a request for help, and its task has what the slides need', async () => {
+  const { ask, get, enter, key } = await startClass(newFolder({ 'mysteries/shop.yaml': titled('The shop') }));
+  const token = await enter('Ada');
+  const request = {
+    cell: 'mysteries/shop',
+    task: 'mysteries/shop',
+    text: 'kubectl get pods',
+    purpose: 'help',
+  };
+  expect((await ask('POST', 'submissions', token, request)).status).toBe(204);
+  expect((await ask('POST', 'submissions', token, { ...request, cell: 'mysteries/other' })).status).toBe(400);
+  expect((await ask('POST', 'handouts', key, request)).status).toBe(400);
+  await ask('PUT', 'solved', token, { cells: ['mysteries/shop'] });
+  expect(await get('submissions')).toMatchObject([
+    { task: 'mysteries/shop', purpose: 'help', isOutdated: true },
+  ]);
+  expect((await get('plan')).own[0].task).toMatchObject({
+    mystery: { seed: 1, symptom: ['kubectl get pods'] },
+    explanation: expect.stringContaining('typo'),
+  });
+});
+
 test('the results CSV lists solved goals and questions', async () => {
   const { ask, enter } = await startClass(newFolder());
   await ask('PUT', 'solved', await enter('Ada'), {

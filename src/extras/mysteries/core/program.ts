@@ -45,7 +45,7 @@ await showMystery(${asCode(variant)}, ${asCode(typed.map(withShownLine))});
  * Adds the line as the reader typed it. The terminal stores a plain command without the word `kubectl`, and
  * may append a semicolon to one that needs a shell.
  */
-const withShownLine = (command: TypedCommand): ReplayedCommand => ({
+export const withShownLine = (command: TypedCommand): ReplayedCommand => ({
   ...command,
   shown: splitShellWords(command.line) ? `kubectl ${command.line}` : command.line.replace(/(?<![\\;]);$/, ''),
 });

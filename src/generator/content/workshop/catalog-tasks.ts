@@ -10,10 +10,9 @@ import { clusterChapters } from '../../../explain/chapters/chapters.ts';
 import { challengeKey, LOOP_EXERCISE, YOUR_CLUSTER } from '../../../explain/course.ts';
 import { puzzles } from '../../../explain/first-day/puzzles.ts';
 import { type Workbench, workbenchKey, workbenchOf, workbenchPath } from '../../../explain/workbenches.ts';
-import { buildVariant } from '../../../extras/mysteries/core/variant.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import { type CatalogTask, CONTEST_TASK_ID } from '../../../workshop/agenda/catalog.ts';
-import { CLASS_SEED, toMysteryTask } from '../../../workshop/agenda/mystery-task.ts';
+import { buildMysteryTask } from '../../../workshop/agenda/mystery-task.ts';
 import { CONTEST_CELL } from '../../../workshop/protocol/contest-entries.ts';
 import { readCard, readCardText } from '../../programs/card-files.ts';
 import { challengeSolution } from '../../stills/still-cluster.ts';
@@ -153,4 +152,4 @@ function clusterTasks(): CatalogTask[] {
 }
 
 const mysteryTasks = (): CatalogTask[] =>
-  bookMysteries().map(({ id, mystery }) => toMysteryTask(id, buildVariant(mystery, CLASS_SEED)));
+  bookMysteries().map(({ id, mystery }) => buildMysteryTask(id, mystery));
