@@ -41,8 +41,9 @@ export function fitToTime(text: string, agenda: Agenda, slide: Slide): string {
   const slideCount = buildSlides(agenda).filter(({ row }) => row === slide.row).length;
   const ownNotes = `${slide.part === 0 ? notes : ''} ${slideNotes?.[slide.part] ?? ''}`;
   let wordsLeft = (WORDS_PER_MINUTE * minutes) / slideCount - countWords(ownNotes);
+  // A paragraph that ends in a colon stays with the code that it introduces.
   return text
-    .split('\n\n')
+    .split(/(?<!:)\n\n/)
     .filter((paragraph, index) => (wordsLeft -= countWords(paragraph)) >= 0 || index === 0)
     .join('\n\n');
 }

@@ -60,3 +60,10 @@ test.each([
   const fitted = fitToTime(text, ...agendaOf(`{ show: score, minutes: ${minutes} }`));
   expect(fitted.split('\n\n')).toHaveLength(count);
 });
+
+test('a note that’s cut to its time keeps the code that its last sentence introduces', () => {
+  const text = 'It looks like this:\n\n`kind: Pod`\n\nThere’s more to say.';
+  expect(fitToTime(text, ...agendaOf('{ show: score, minutes: 0 }'))).toBe(
+    'It looks like this:\n\n`kind: Pod`',
+  );
+});
