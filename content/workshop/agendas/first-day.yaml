@@ -2,8 +2,8 @@ format: 1
 title: Your first day
 about: >-
   People join a company, and have to start one Pod that has seven faults in a row. Before each puzzle, they see the
-  pictures and the commands that it needs. They should know kubectl and YAML, and each pair needs a laptop. No one
-  has to write JavaScript.
+  pictures and the commands that it needs. Afterward, they discuss the fault in its picture. They should know
+  kubectl and YAML, and each pair needs a laptop. No one has to write JavaScript.
 rows:
   - title: One Pod, seven faults
     slide: |
@@ -21,19 +21,40 @@ rows:
 
   - { show: join, minutes: 3 }
 
+  - show: command-line
+    stops: [send]
+    whatIfs: []
+    minutes: 1
+    notes: We follow `kubectl run nginx --image nginx`. kubectl has turned that command into this Pod.
+
   - show: kubeconfig
     stops: [context, cluster]
-    minutes: 3
+    whatIfs: []
+    minutes: 2
     slideNotes:
       - A kubeconfig is the file that tells kubectl where to go.
-      - Follow the line from the context to the address.
-      - Ask who has more than one kubeconfig.
+      - Follow the line from the context to the address. Ask who has more than one kubeconfig.
+
+  - title: What if you have two files?
+    ask: >-
+      `KUBECONFIG` lists your test cluster’s file, and then production’s. Both call their cluster `kubernetes`. You
+      choose production’s context. Where does nginx go?
+    choices:
+      - To production
+      - To the test cluster
+      - Nowhere, because kubectl reports the conflict
+    answer: B
+    explanation: >-
+      When two entries have the same name, kubectl keeps the first file’s, without a warning. It finds the right
+      context, and follows it to the wrong address.
+    minutes: 2
 
   - show: tcp-and-tls
     stops: [certificate, signer]
+    whatIfs: [send-in-an-impostor]
     minutes: 3
     slideNotes:
-      - kubectl has called that address, and something has answered.
+      - kubectl has called its cluster's address, and something has answered.
       - The CA comes from the cluster's entry in the kubeconfig.
 
   - title: How a puzzle works
@@ -57,14 +78,31 @@ rows:
     minutes: 7
     notes: >-
       Read the story below aloud. Press C to show the files, and press H after three minutes. The second hint gives
-      the repair. Skipping the certificate check connects, but doesn't count.
+      the repair. Skipping the certificate check connects, but doesn't count. The room's panel lists who has been
+      stuck longest, so visit them first.
+
+  - show: picture/first-day-connect
+    title: Why wouldn’t kubectl connect?
+    minutes: 2
+    slideNotes:
+      - >-
+        Ask a pair which command showed them the fault. Then ask which file the cluster's entry came from, and whose
+        CA it has.
+      - >-
+        With only one cluster called `company`, the context leads to the CA that signed the server's certificate.
+        Ask why skipping the check would have been worse.
 
   - show: answer/first-day-connect
     minutes: 1
     notes: >-
-      Both files had a cluster called `company`, and the first one won, with an old CA. The book deletes the entry
-      that's commented out here, and renaming it works too. If people aren't done, the next puzzle has a button that applies the book's earlier
-      repairs.
+      The book deletes the old entry, which is shown as a comment. Renaming it works too. If people aren't done, the
+      next puzzle has a button that applies the book's earlier repairs.
+
+  - show: post
+    stops: [request]
+    whatIfs: []
+    minutes: 1
+    notes: We're back with nginx, whose connection is open.
 
   - show: authentication
     stops: [name]
@@ -74,9 +112,23 @@ rows:
 
   - show: authorization
     stops: [ask, answer]
-    minutes: 3
+    whatIfs: []
+    minutes: 2
     slideNotes:
       - The administrator's group, `system:masters`, may do anything.
+
+  - title: What if no rule covers the request?
+    ask: >-
+      Jane’s role doesn’t mention Secrets, and nothing forbids her to read them. Can she?
+    choices:
+      - Yes, because no rule is against it
+      - Yes, but only in her own namespace
+      - No, because no rule allows it
+    answer: C
+    explanation: >-
+      Roles can only allow things. If no authorizer has an opinion, the answer is `403 Forbidden`, and the error
+      names the verb and the resource that are missing.
+    minutes: 2
 
   - title: Who may do what, and where?
     slide: |
@@ -98,8 +150,18 @@ rows:
     notes: A context can name a namespace, too. If nothing does, kubectl uses `default`.
 
   - task: first-day-forbidden
-    minutes: 5
+    minutes: 6
     notes: Show the first hint after two minutes. If people are stuck, ask which groups they're in.
+
+  - show: picture/first-day-forbidden
+    title: Why was intranet Forbidden?
+    minutes: 2
+    slideNotes:
+      - >-
+        Ask who found their group, and how. The request names the namespace `default`, where no binding gives that
+        group a role.
+      - >-
+        It's the same user, with the same verb. Only the namespace has changed. Ask where people wrote it.
 
   - show: answer/first-day-forbidden
     minutes: 1
@@ -107,31 +169,60 @@ rows:
       The role belongs to the group `otters`, and only counts in `web`. Naming that namespace in the Pod works too,
       but then later commands need `-n web`.
 
+  - say: Time for a break
+    break: true
+    minutes: 7
+    notes: >-
+      People's repairs are saved in their browsers. Use the time to help anyone who hasn't finished.
+
   - show: mutating-admission
     stops: [sent, token, webhook]
-    whatIfs: [add-a-container]
-    minutes: 4
+    whatIfs: []
+    minutes: 2
     slideNotes:
       - Tell people to watch the Pod grow.
       - Ask who has seen a volume called `kube-api-access`.
       - A webhook is a small server that gets each new Pod, and answers with changes.
 
-  - show: defaulting-and-validation
-    stops: []
-    whatIfs: [set-a-limit-of-2-cpus]
+  - title: What if every Pod needs a helper?
+    ask: >-
+      A webhook adds a helper container to each Pod. You send a Pod with one container. What does kubectl say?
+    choices:
+      - That the Pod was created
+      - That the Pod was created, with a warning about the change
+      - That the Pod was rejected, because it differs from your file
+    answer: A
+    explanation: >-
+      The node will run two containers, and kubectl doesn’t mention it. If your Pod has something that isn’t in your
+      YAML, look for a webhook.
+    minutes: 2
+
+  - title: What if you only set a limit?
+    ask: >-
+      An idle Pod has a limit of 2 CPUs, and no request. How much CPU does it reserve on its node?
+    choices:
+      - None
+      - As much as it uses
+      - 2 CPUs
+    answer: C
+    explanation: >-
+      A missing request gets the value of the limit. No other Pod can request those CPUs, even while this one is
+      idle.
     minutes: 2
     slideNotes:
-      - >-
-        A limit is the most that a container may use, and a request is what its node reserves for it. This test Pod
-        only gets a limit. Ask how much it reserves.
+      - A limit is the most that a container may use, and a request is what its node reserves for it.
+
+  - show: defaulting-and-validation
+    stops: [defaults]
+    whatIfs: []
+    minutes: 1
+    notes: The API server fills in the fields that you leave out, as it did with that request.
 
   - show: validating-admission
     stops: [policy]
-    whatIfs: [switch-to-restricted]
-    minutes: 2
-    slideNotes:
-      - The last checks can reject a Pod, but can't change it. A policy is a rule that the cluster's owners wrote.
-      - PodSecurity is a built-in check with three levels. Ask whether a plain nginx passes the strictest.
+    whatIfs: []
+    minutes: 1
+    notes: The last checks can reject a Pod, but can't change it. A policy is a rule that the cluster's owners wrote.
 
   - title: Policies and users
     slide: |
@@ -157,11 +248,22 @@ rows:
       that's often root, user 0. `runAsNonRoot` doesn't choose one. It only tells the node to refuse root.
 
   - task: first-day-denied
-    minutes: 5
+    minutes: 8
     notes: >-
-      Show the first hint after two minutes. The slide's user 999 breaks the policy's second rule.
-      `runAsNonRoot: true` alone passes. Let it stand, because those people will meet
+      Show the first hint after three minutes. Anyone who copies the user 999 from the previous slide breaks the policy's
+      second rule. `runAsNonRoot: true` alone passes. Let it stand, because those people will meet
       `CreateContainerConfigError` in the last puzzle.
+
+  - show: picture/first-day-denied
+    title: Why was intranet denied?
+    minutes: 2
+    slideNotes:
+      - >-
+        Ask a pair to say the policy's first rule in their own words. The wiki's Pod doesn't name a user, so it
+        could run as root.
+      - >-
+        Now the Pod names a user from its namespace's range. Ask who met the second rule, and where they found the
+        range.
 
   - show: answer/first-day-denied
     minutes: 1
@@ -170,26 +272,29 @@ rows:
       labels allow the users 100 to 199, and 101 is the nginx image's own.
 
   - show: etcd-and-raft
-    stops: [leader, majority]
-    whatIfs: []
-    minutes: 2
-    optional: true
-    slideNotes:
-      - The API server stores the Pod in etcd, which has three members here.
-      - The leader sends copies to the others, but doesn't wait for all of them.
-
-  - show: filter
-    stops: [taint, labels, room]
-    minutes: 6
-    slideNotes:
-      - The scheduler goes through a checklist for each node. At the first no, that node is out.
-
-  - show: score
-    stops: [winner]
+    stops: [majority]
     whatIfs: []
     minutes: 1
     optional: true
-    notes: Several plugins give points to the nodes that are left, and the highest total wins.
+    notes: The API server stores the Pod in etcd. Its leader sends copies to the other members, but doesn't wait for all.
+
+  - { ask: created, minutes: 2 }
+
+  - show: watch-fan-out
+    stops: [stored]
+    whatIfs: []
+    minutes: 1
+    notes: A watch is a request that stays open, and gets a message for each change. The scheduler has one.
+
+  - show: filter
+    stops: [taint, labels, room]
+    whatIfs: [request-1500m-too]
+    minutes: 4
+    slideNotes:
+      - The scheduler goes through a checklist for each node. At the first no, that node is out.
+      - Ask who has used a `nodeSelector`.
+      - Remind people of their vote about limits.
+      - In this run, node-1 is closed for an upgrade, and the Pod requires an SSD. That leaves node-2.
 
   - title: Pods without a node
     slide: |
@@ -220,21 +325,54 @@ rows:
       There are two faults, so tell people to read the event again after each edit. Show the first hint after three
       minutes. Tolerating the data team's taint gets a node, but doesn't count.
 
+  - show: picture/first-day-pending
+    title: Why was intranet Pending?
+    minutes: 2
+    slideNotes:
+      - >-
+        Ask what the first event said. The selector only allows the data team's node, whose taint keeps intranet
+        out.
+      - >-
+        Without the selector, the next check gets its turn. Ask where the request for 4 CPUs came from.
+      - >-
+        With a smaller request, the shared nodes have room.
+
   - show: answer/first-day-pending
     minutes: 1
     notes: >-
-      The selector tied intranet to the data team's node. It hid the limit of 4 CPUs, which had become a request.
       The lines that the book deletes are shown as comments. Ask who kept the limit, and added a small request.
 
-  - say: Time for a break
-    minutes: 8
-    notes: Say when you'll go on. People's repairs are saved in their browsers.
+  - say: Time for another break
+    break: true
+    minutes: 7
+    notes: >-
+      Four of the seven faults are repaired. The other three are on the node.
+
+  - show: score
+    stops: [winner]
+    whatIfs: []
+    minutes: 1
+    optional: true
+    notes: Several plugins give points to the nodes that pass the filters, and the highest total wins.
 
   - show: sync-pod
-    stops: [pod, volumes]
-    minutes: 3
-    slideNotes:
-      - From here on, everything happens on the node. Its agent is the kubelet.
+    stops: [pod]
+    whatIfs: []
+    minutes: 1
+    notes: From here on, everything happens on the node. Its agent is the kubelet.
+
+  - title: What if a ConfigMap is missing?
+    ask: >-
+      Your Pod mounts a ConfigMap that doesn’t exist. What happens?
+    choices:
+      - The API server rejects the Pod.
+      - The container starts with an empty folder.
+      - The Pod waits on its node.
+    answer: C
+    explanation: >-
+      The Pod stays in `ContainerCreating`. The kubelet keeps trying to mount the volume, and everything else has to
+      wait, even the image’s download.
+    minutes: 2
 
   - title: Volumes
     slide: |
@@ -262,6 +400,16 @@ rows:
       Show the first hint after three minutes. Don't point out the new tab, `webhook.ts`, before that. Removing the
       certificates gets the Pod further, but doesn't count.
 
+  - show: picture/first-day-waiting
+    title: What was intranet waiting for?
+    minutes: 2
+    slideNotes:
+      - >-
+        Ask who blamed the image, as Priya did. The kubelet hasn't asked for it yet, because one volume can't be
+        mounted.
+      - >-
+        With the ConfigMap's new name, the volume is ready. Ask how people found out who had added it.
+
   - show: answer/first-day-waiting
     minutes: 1
     notes: >-
@@ -273,7 +421,7 @@ rows:
     whatIfs: []
     minutes: 1
     optional: true
-    notes: With its volumes ready, the Pod gets a sandbox, made of Linux namespaces. The network's comes first.
+    notes: With its volumes ready, the Pod gets a sandbox, made of three Linux namespaces. The network's comes first.
 
   - show: cni-add
     stops: [address]
@@ -307,8 +455,17 @@ rows:
     notes: A pull can fail for many reasons, so read the Pod's events first.
 
   - task: first-day-image
-    minutes: 4
+    minutes: 5
     notes: Show the first hint after two minutes. Only one Secret works. Docker Hub's nginx doesn't count.
+
+  - show: picture/first-day-image
+    title: Why couldn’t intranet get its image?
+    minutes: 2
+    slideNotes:
+      - >-
+        Ask what the event said. The node asks the right registry, but sends no login.
+      - >-
+        Now the Pod names a Secret, and the download begins. Ask how people chose among the Secrets.
 
   - show: answer/first-day-image
     minutes: 1
@@ -324,11 +481,23 @@ rows:
       - A container is an ordinary process. A small program called runc starts it, and changes a few things about it.
 
   - show: pleg
-    stops: []
-    whatIfs: [make-nginx-crash]
+    stops: [check]
+    whatIfs: []
+    minutes: 1
+    notes: The kubelet checks its containers once a second, and replaces one that has exited.
+
+  - title: What if nginx crashes?
+    ask: >-
+      Your container fails five seconds after each start. How long does the kubelet keep replacing it?
+    choices:
+      - Until it has failed three times
+      - For five minutes
+      - Forever
+    answer: C
+    explanation: >-
+      The Pod’s `restartPolicy` is `Always`. The kubelet only waits longer between tries, by default up to five
+      minutes. That wait is what `CrashLoopBackOff` means.
     minutes: 2
-    slideNotes:
-      - The kubelet checks its containers once a second, and replaces one that has exited.
 
   - show: status-patch
     stops: [kubectl]
@@ -356,6 +525,17 @@ rows:
     notes: >-
       Show the first hint after three minutes. The log names one folder at a time, and there are two. Going back to
       root doesn't count. Anyone with `CreateContainerConfigError` needs `runAsUser` first.
+
+  - show: picture/first-day-crash
+    title: Why didn’t intranet answer?
+    minutes: 2
+    slideNotes:
+      - >-
+        Ask what the log said. nginx starts, can't write to `/var/cache/nginx`, and exits.
+      - >-
+        With one folder repaired, the status is the same. Ask who noticed that the log had changed.
+      - >-
+        With both folders, nginx keeps running. Ask which earlier repair had caused this fault.
 
   - show: answer/first-day-crash
     minutes: 1

@@ -64,6 +64,7 @@ test.each([
     '{ ask: Why?, choices: [x, y], answer: 1, minutes: 5 }',
     '“answer” should be a letter from A to B, or the text of a choice.',
   ],
+  ['{ show: score, break: true, minutes: 5 }', '“break” needs a sentence in “say”.'],
   [
     '{ ask: Why?, choices: [x, y], explanation: So., minutes: 5 }',
     '“explanation” needs an “answer”. For a poll, leave out both.',

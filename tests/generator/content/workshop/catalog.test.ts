@@ -25,7 +25,7 @@ test('the book’s agendas are valid, and add up to the expected minutes', async
   expect(Object.fromEntries(totals)).toEqual({
     'five-chapters': 145,
     'hands-on': 90,
-    'first-day': 120,
+    'first-day': 150,
     'your-rules': 90,
     '90-minutes': 90,
     'build-your-own': 90,

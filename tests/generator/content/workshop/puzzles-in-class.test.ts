@@ -13,6 +13,7 @@ import {
   readPuzzleTexts,
 } from '../../../../src/generator/content/workshop/puzzles-in-class.ts';
 import { buildSlidePictures } from '../../../../src/generator/content/workshop/slide-parts.ts';
+import { totalMinutes } from '../../../../src/workshop/agenda/agenda.ts';
 import { paginateAnswer } from '../../../../src/workshop/agenda/answer-pages.ts';
 import { parseAgenda } from '../../../../src/workshop/agenda/parse.ts';
 import { listSlideKeys } from '../../../../src/workshop/agenda/row-keys.ts';
@@ -100,19 +101,36 @@ test('each slide of a puzzle’s picture has a drawing of its own', async () => 
   }
 });
 
-test('before each puzzle, the agenda first-day shows its last step and its syntax, but not its repair', async () => {
+test('before each puzzle, the agenda first-day shows the steps and the syntax that it needs, but not its repair', async () => {
   const { rows } = await loadBookAgenda('first-day');
   for (const puzzle of puzzles) {
     const [, needs = [], repair = ''] = expected[puzzle.id] ?? [];
     const at = rows.findIndex((row) => row.kind === 'task' && row.task.id === puzzleTaskId(puzzle));
-    expect(rows[at + 1]).toMatchObject({ kind: 'task-answer', task: { id: puzzleTaskId(puzzle) } });
+    expect(rows.slice(at + 1, at + 3).map(({ key }) => key)).toEqual(
+      ['picture', 'task-answer'].map((name) => `${name} ${puzzleTaskId(puzzle)}`),
+    );
     const before = rows.slice(0, at);
     const steps = before.flatMap((row) => (row.kind === 'step' ? row.step.number : []));
     expect(steps.slice(-2)).toContain(puzzle.steps.at(-1));
+    const { hints } = await buildPuzzleTask(puzzle);
+    const named = JSON.stringify(hints).match(/(?<=step )\d+/gi) ?? [];
+    expect(named.filter((number) => !steps.includes(Number(number)))).toEqual([]);
     const shown = before.flatMap((row) => (row.kind === 'markdown' ? row.markdown : [])).join();
     expect(needs.filter((each) => !shown.includes(each))).toEqual([]);
     expect(shown).not.toContain(repair);
   }
+});
+
+test('the agenda first-day has a break every hour, and each guess is a vote or asks a question', async () => {
+  const agenda = await loadBookAgenda('first-day');
+  const breaks = agenda.rows.filter((row) => 'isBreak' in row);
+  const starts = [0, ...breaks.map(({ start, minutes }) => start + minutes)];
+  const ends = [...breaks.map(({ start }) => start), totalMinutes(agenda)];
+  expect(Math.max(...ends.map((end, at) => end - (starts[at] ?? 0)))).toBeLessThan(60);
+  const slides = buildSlides(agenda);
+  expect(slides.filter(({ kind }) => kind === 'votes')).toHaveLength(7);
+  for (const slide of slides)
+    if (slide.kind === 'guess') expect(slide.step.whatIfs[slide.whatIf]?.setup).toMatch(/\?$/);
 });
 
 test('each slide of the agenda first-day has notes, and at least 40 seconds', async () => {
