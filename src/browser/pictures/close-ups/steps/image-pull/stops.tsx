@@ -33,12 +33,15 @@ export function stops(facts: Facts): Stop[] {
     shows: [policy, requests > 0, downloads.length === layers.length],
   };
   if (requests === 0 && (!error || policy === 'Never')) return [typed, named, decided];
+  const secret = `the Secret ${secrets?.join(' or ')}`;
   const failed = (
     <>
-      containerd asks {server}, and <Name tone="bad">the pull fails</Name>.
+      containerd asks {server}
+      {secrets ? ` with ${secret}` : error?.includes('no basic auth') && ' without a login'}, and{' '}
+      <Name tone="bad">the pull fails</Name>.
     </>
   );
-  const login = secrets ? `logs in with the Secret ${secrets.join(' or ')}, and ` : '';
+  const login = secrets ? `logs in with ${secret}, and ` : '';
   const answer = digest
     ? `containerd ${login}asks the registry for the image’s digest, its unique ID.`
     : `containerd asks ${server}, but has that image already, so it downloads nothing.`;
@@ -52,7 +55,9 @@ export function stops(facts: Facts): Stop[] {
   if (isLastStop) return [typed, named, decided, asked];
   const unpacked = facts.isMadeUp
     ? `The image is from ${source}. We made up its contents.`
-    : `containerd unpacks the image. It’s from ${source}.`;
+    : secrets
+      ? `With ${secret}, containerd gets the image from ${server}, and unpacks it.`
+      : `containerd unpacks the image. It’s from ${source}.`;
   const cachedCount = layers.length - downloads.length;
   const downloaded =
     cachedCount > 0
