@@ -6,7 +6,7 @@ import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
-import { load } from '../../base/loading/load.ts';
+import { load, preload } from '../../base/loading/load.ts';
 import { throwIfNotRun } from '../../state/run/outcome.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import { isCurrent } from '../../state/run/run.ts';
@@ -203,13 +203,14 @@ const canFork = ({ source, program }: Cell): boolean =>
 
 /** Preloads what the first run needs, without booting a WebContainer. */
 export async function warmCell({ source, store, program }: Cell): Promise<void> {
-  await Promise.allSettled([
-    store.runtimes.warm(source.key),
+  await preload(
+    () => store.runtimes.warm(source.key),
     // Request this module now, or it would arrive a round trip after explain.ts.
-    import('./edited-result.ts'),
-    loadExplain().then(({ checksOf, loadEditedResult }) =>
-      Promise.all([loadEditedResult(), source.check && checksOf(source.check)]),
-    ),
-    loadScanner().then(async () => needsNode({ source, program }) && loadNodeRuntime()),
-  ]);
+    () => import('./edited-result.ts'),
+    async () => {
+      const { checksOf, loadEditedResult } = await loadExplain();
+      await Promise.all([loadEditedResult(), source.check && checksOf(source.check)]);
+    },
+    () => loadScanner().then(async () => needsNode({ source, program }) && loadNodeRuntime()),
+  );
 }

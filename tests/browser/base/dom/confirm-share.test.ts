@@ -153,6 +153,7 @@ describe('sharing a pasted object opens the confirmation dialog', () => {
 
   test('in the mystery editor', async () => {
     const editor = new MysteryEditor(mystery);
+    await editor.draft.load({ tab: '', history: async () => [], async saveRevision() {} });
     await pasteInto(mystery, (text) => {
       editor.replace(text);
       return editor.createLinkHash();
