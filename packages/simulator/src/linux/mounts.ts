@@ -43,7 +43,7 @@ export interface ProcessLink extends SymbolicLink {
 
 /** Well-known files that a real /proc has, and ours doesn't. */
 const MISSING_IN_PROC =
-  /^(\/proc(?:\/\d+|\/self)?)\/(exe|fdinfo|io|limits|loadavg|maps|mountinfo|net|oom_score|smaps|stack|statm?|task|uptime|vmstat)(?:\/|$)/;
+  /^(\/proc(?:\/\d+|\/self)?)\/(exe|fdinfo|io|limits|loadavg|maps|mountinfo|net(?:\/\w+)?|oom_score|smaps|stack|statm?|task|uptime|vmstat)(?:\/|$)/;
 
 const READ = 4;
 const WRITE = 2;
@@ -108,7 +108,7 @@ export class MountNamespace {
 
   find(path: string, options?: { readonly follow?: boolean }): ResolvedPath {
     const [, folder, name] = MISSING_IN_PROC.exec(path) ?? [];
-    if (folder && this.exists(folder))
+    if (folder && this.exists(folder) && !this.exists(path))
       notesOf(this.#sim).add(notSimulated(`${folder}/${name}`, "It's missing here."), `/proc/${name}`);
     return find(this.root, path, options);
   }

@@ -16,6 +16,7 @@ import {
   place,
 } from './files.ts';
 import type { Mount, ProcessLink } from './mounts.ts';
+import { ANY_PORT } from './network.ts';
 import type { LinuxProcess, ProcessGroup } from './process.ts';
 
 const staticFiles: Readonly<Record<string, string>> = {
@@ -46,11 +47,26 @@ export function procOf(viewer: ProcessGroup, masked: readonly string[] = []): Di
       ...masked
         .filter((path) => path.startsWith('/proc/'))
         .map((path) => [path.slice('/proc/'.length), file('', 0o666)] as const),
+      ['net', liveDirectory(() => [['tcp', liveFile(() => formatTcpFile(viewer))]])],
       ['self', link(String(self))],
       ['mounts', link('self/mounts')],
       ['sys', liveDirectory(() => sysctlFiles(viewer).entries)],
     ];
   });
+}
+
+/** Lists the listening sockets, with their addresses in little-endian hex. Open connections are left out. */
+function formatTcpFile({ network }: ProcessGroup): string {
+  const hex = (value: number, digits = 2): string => value.toString(16).toUpperCase().padStart(digits, '0');
+  const sockets = [...network.ports.entries()].flatMap(([port, { addresses = ['0.0.0.0'] }]) =>
+    port === ANY_PORT
+      ? []
+      : addresses.map((ip) => `${ip.split('.').reduce((all, byte) => hex(+byte) + all, '')}:${hex(port, 4)}`),
+  );
+  const rest = '00000000:0000 0A 00000000:00000000 00:00000000 00000000     0        0 0';
+  const titles =
+    '  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode';
+  return `${titles}\n${sockets.map((local, at) => `${String(at).padStart(4)}: ${local} ${rest}\n`).join('')}`;
 }
 
 function sysctlFiles({ network }: ProcessGroup): Directory {

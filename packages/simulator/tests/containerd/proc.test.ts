@@ -57,7 +57,18 @@ test('a node can read its containers’ files through /proc/PID/root', async () 
   expect((await cluster.ssh('node-1', 'cat /proc/*/root/data/note')).stdout).toContain('hi\n');
 });
 
-test.each(['/proc/self/exe', '/proc/1/limits', '/proc/net/tcp', '/proc/self/fd/1'])(
+test('/proc/net/tcp lists the listening sockets in hex', async () => {
+  const listen = 'httpd -p 8080; httpd -p 127.0.0.1:81; sleep 1';
+  const { stdout } = await cluster.kubectl(`exec app -c root -- sh -c '${listen}; cat /proc/net/tcp'`);
+  expect(stdout.split('\n').map((row) => row.slice(0, 36))).toEqual([
+    '  sl  local_address rem_address   st',
+    '   0: 00000000:1F90 00000000:0000 0A',
+    '   1: 0100007F:0051 00000000:0000 0A',
+    '',
+  ]);
+});
+
+test.each(['/proc/self/exe', '/proc/1/limits', '/proc/net/dev', '/proc/self/fd/1'])(
   'a note says that %s isn’t simulated',
   async (path) => {
     const line = `exec app -c root -- readlink ${path}`;
