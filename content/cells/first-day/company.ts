@@ -1,5 +1,9 @@
 /** The company's cluster, and your work laptop. */
-import { Cluster, type MutatingHook } from '#engine';
+import {
+  Cluster,
+  type CommandOptions,
+  type MutatingHook,
+} from '#engine';
 
 const team = (
   namespace: string,
@@ -179,6 +183,47 @@ const files = {
   '/etc/ssl/cert.pem': 'subject=CN=Public CA\n',
 };
 
+const inPod = 'exec intranet -n web --';
+
+/**
+ * intranet.ts asks for the page at the Pod's first declared
+ * port. If there's none there, this tries the ports that are
+ * really open. It's here because readers' saved work has its
+ * own copy of intranet.ts, but not of this file.
+ */
+class CompanyCluster extends Cluster {
+  override async kubectl(
+    line: string,
+    options?: CommandOptions,
+  ) {
+    const first = await super.kubectl(line, options);
+    // The terminal's commands always have options.
+    const isCheck =
+      !options && line.startsWith(`${inPod} curl`);
+    if (!isCheck || hasPage(first.stdout)) return first;
+    const table = await super.kubectl(
+      `${inPod} cat /proc/net/tcp`,
+    );
+    // Each row has a socket's address and port, in hex.
+    const ports =
+      table.stdout.match(/(?<=: \w{8}:)\w{4}/g) ?? [];
+    let stdout = first.stdout + first.stderr;
+    for (const hex of new Set(ports)) {
+      const port = Number.parseInt(hex, 16);
+      const retry = line.replace(/:\d+\/$/, `:${port}/`);
+      if (retry === line) continue;
+      const next = await super.kubectl(retry);
+      stdout = `${stdout.trim()}\n$ kubectl ${retry}\n`;
+      stdout += next.stdout + next.stderr;
+      if (hasPage(next.stdout)) break;
+    }
+    return { ...first, stdout, stderr: '' };
+  }
+}
+
+const hasPage = (answer: string): boolean =>
+  /^HTTP\S+ 200 .*?\r\n\r\n\s*\S/s.test(answer);
+
 export async function companyCluster(
   webhook: MutatingHook,
   env: Record<string, string>,
@@ -189,7 +234,7 @@ export async function companyCluster(
   // Your teammate's Pod is older than the webhook.
   const review: MutatingHook['review'] = (...request) =>
     isSetUp ? webhook.review(...request) : { allowed: true };
-  const cluster = new Cluster({
+  const cluster = new CompanyCluster({
     nodes: [
       {
         name: 'control-plane',

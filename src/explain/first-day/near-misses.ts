@@ -1,3 +1,13 @@
+import type { Container } from '#engine';
+
+/** What an attacker gains from a violation of the level `baseline`, by PodSecurity's name for the violation. */
+const risks: Readonly<Record<string, string>> = {
+  'hostPath volumes': 'get at the node’s files, which other Pods may use too',
+  'host namespaces': 'spy on the node’s other programs',
+  hostPort: 'answer at the node’s own address',
+  privileged: 'take over the node',
+};
+
 /** What the page says about a change that gets around a fault without repairing it. None of these gives the repair. */
 export const nearMisses = {
   unchecked:
@@ -10,7 +20,8 @@ export const nearMisses = {
   otherNamespace:
     'You may not create Pods in that namespace either. You can ask the API server instead of guessing.',
   readOnly: 'You have a role in that namespace, but it doesn’t let you create Pods. Do you have another?',
-  root: 'intranet would run as root, and the company makes no exceptions to that rule. It has to work as another user.',
+  root: (container: string) =>
+    `The container \`${container}\` would run as root, and the company makes no exceptions to that rule. It has to work as another user.`,
   otherUserId:
     'intranet wouldn’t run as root, but the policy refuses that user, too. Which users does it allow?',
   nodeName:
@@ -19,15 +30,21 @@ export const nearMisses = {
     'intranet has a node, but it’s the data team’s. Their taint is there to keep other Pods off it. Why won’t the scheduler give you another node?',
   controlPlane:
     'intranet has a node, but it’s the control plane’s, whose taint is there to keep apps away. Why won’t the scheduler give you another node?',
-  noCertificates:
-    'intranet has stopped waiting, but it doesn’t have the company’s certificates, which your team’s Pods need. Find out where they went.',
+  missingFile: ({ container, what, path }: Record<'container' | 'what' | 'path', string>) =>
+    `intranet has stopped waiting, but the container \`${container}\` can’t read ${what} in \`${path}\`. Your team’s Pods need that file to reach other sites.`,
   otherVolume:
     'intranet can have the company’s certificates now, but the kubelet is waiting for another volume.',
-  otherImage:
-    'That isn’t the image that the company has checked. intranet has to run `private.example.com/library/nginx`.',
+  otherImage: ({ name, image }: Container) =>
+    `The container \`${name}\` has the image \`${image}\`, which the company hasn’t checked, so it could contain anything. Each container has to run \`private.example.com/library/nginx\`.`,
   noLogin:
     'intranet names a Secret, but the registry still gets no login. Does that Secret exist, and is it meant for this registry?',
   oldLogin: 'The registry gets a login now, but turns it down. Who has one that still works?',
-  noAnswer: 'The container doesn’t fail, but nginx doesn’t answer on its port. intranet has to serve a page.',
-  errorPage: 'nginx stays up, but it answers with an error. intranet has to serve a page.',
+  reachesNode: (reason: string, detail: string) =>
+    `intranet reaches into its node: \`${reason} (${detail})\`. Anyone who broke into nginx could ${risks[reason] ?? 'use that to attack the node'}. The PodSecurity level \`baseline\` forbids this, and nginx doesn’t need it.`,
+  failingProbe: ({ probe, container }: Record<'probe' | 'container', string>) =>
+    `The \`${probe}Probe\` of the container \`${container}\` fails, so ${probe === 'readiness' ? 'no Service would send it requests' : 'the kubelet will keep restarting it'}.`,
+  noAnswer:
+    'The container doesn’t fail, but nginx doesn’t answer at the Pod’s address. intranet has to serve a page.',
+  noPage: (status: string) =>
+    `nginx stays up, and answers with \`${status}\`, but no page. intranet has to serve one.`,
 } as const;

@@ -1,11 +1,13 @@
 /** Works out how far intranet got. It reads only the run, never the reader's text, so any honest repair counts. */
-import type { KubeObject, Micros, Pod, TraceEvent } from '#engine';
+import { violationsOf } from '@one-pod/simulator/plugin-api/admission/pod-security-standards.ts';
+import type { Container, KubeObject, Micros, Pod, TraceEvent } from '#engine';
 import type { Output } from '../../runtime/protocol.ts';
+import { criCallsFor } from '../questions/containers.ts';
 import { columnsOf } from '../questions/pod-columns.ts';
-import { conditionOf } from '../questions/pod-state.ts';
-import { ofKind, ofRequest, PODS } from '../questions/run.ts';
-import { hasCertificates } from './certificates.ts';
+import { conditionOf, containerStatusesOf } from '../questions/pod-state.ts';
+import { ofKind, ofRequest, PODS, type Run } from '../questions/run.ts';
 import { nearMisses } from './near-misses.ts';
+import { findMissingFile } from './team-files.ts';
 
 export interface FirstDayRun {
   readonly events: readonly TraceEvent[];
@@ -35,13 +37,14 @@ export interface Progress extends Outcome {
 }
 
 export const IMAGE = 'private.example.com/library/nginx';
+const POD = 'web/intranet';
 
 export function readProgress({ events: all, programEvents, outputs = [] }: FirstDayRun): Progress {
   const events = all.slice(0, programEvents || undefined);
   const afterSetup = events.slice(events.findIndex(({ kind }) => kind === 'setup.ended') + 1);
   const applied = ofKind(afterSetup, 'command.finished')[0]?.data;
   const versions = ofKind(afterSetup, 'etcd.put').flatMap(({ data }) =>
-    data.key === `${PODS}web/intranet` ? (data.value as Pod) : [],
+    data.key === PODS + POD ? (data.value as Pod) : [],
   );
   const pod = versions.at(-1);
   const error = outputs.find((output) => output.kind === 'error')?.error.message;
@@ -49,7 +52,8 @@ export function readProgress({ events: all, programEvents, outputs = [] }: First
   const outcome =
     judgeConnection(afterSetup, printed) ??
     judgeRequest(afterSetup, printed, pod) ??
-    judgePod(events, afterSetup, versions[0] as Pod, pod as Pod);
+    judgePod({ events, untraced: [] }, versions[0] as Pod, pod as Pod) ??
+    judgeAnswer(afterSetup, pod as Pod);
   const symptom = pod ? statusOf(pod) : printed;
   // If another object in pod.yaml is refused, the Pod is still created, but may wait for that object.
   const mistake = outcome.mistake ?? (pod && !outcome.welcome && applied?.exitCode ? printed : undefined);
@@ -87,49 +91,51 @@ function judgeRequest(
   );
   const post = posts.findLast(({ object }) => object?.kind === 'Pod' && object.metadata?.name === 'intranet');
   if (!post) {
-    if (posts.some(({ object }) => object?.kind === 'Pod' && object.metadata?.name))
-      return { passed: 1, nearMiss: nearMisses.renamed };
-    if (posts.some(({ path }) => /^\/apis\/(apps|batch)\//.test(path)))
+    // `kubectl apply` begins each object with a GET of its name.
+    const hasAskedFor = (path: RegExp): boolean => requests.some(({ data }) => path.test(data.path));
+    if (hasAskedFor(/\/pods\/(?!intranet$)/)) return { passed: 1, nearMiss: nearMisses.renamed };
+    if (hasAskedFor(/^\/apis\/(apps|batch)\/v1\/|\/replicationcontrollers\//))
       return { passed: 1, nearMiss: nearMisses.notAPod };
     return { passed: 1, mistake: /^error|^Error/m.test(printed) ? printed : 'pod.yaml has no Pod.' };
   }
   if (post.path.includes('/namespaces/default/')) return { passed: 1 };
   if (post.path.includes('/namespaces/intranet/')) return { passed: 1, nearMiss: nearMisses.readOnly };
   if (!post.path.includes('/namespaces/web/')) return { passed: 1, nearMiss: nearMisses.otherNamespace };
-  if (pod) return runsAsRoot(pod) ? { passed: 2, nearMiss: nearMisses.root } : undefined;
+  if (pod) return judgeUsers(pod);
 
   const denial = ofKind(events, 'policy.evaluated').find(
     ({ data }) => data.request === post.request && data.result === 'denied',
   );
+  // Only a webhook can change the Pod's name on its way into etcd.
+  const isStored = ofKind(events, 'response.sent').some(
+    ({ data }) => data.request === post.request && data.status === 201,
+  );
+  if (isStored) return { passed: 2, nearMiss: nearMisses.renamed };
   if (!denial) return { passed: 2, mistake: printed };
   const denied = denial.data.object as Pod;
-  if (!runsAsRoot(denied)) return { passed: 2, nearMiss: nearMisses.otherUserId };
   // A Pod that already has the registry's credentials has been further, so the reader went back to root.
-  return { passed: 2, ...(denied.spec.imagePullSecrets && { nearMiss: nearMisses.root }) };
+  const isUntried =
+    !denied.spec.imagePullSecrets && containersOf(denied).every((each) => runsAsRoot(denied, each));
+  return isUntried ? { passed: 2 } : (judgeUsers(denied) ?? { passed: 2, nearMiss: nearMisses.otherUserId });
 }
 
 const isYou = ({ user, groups }: { user: string; groups: readonly string[] }): boolean =>
   user === 'you' && groups.every((group) => ['otters', 'staff', 'system:authenticated'].includes(group));
 
-const containersOf = ({ spec }: Pod): Pod['spec']['containers'] => [
-  ...(spec.initContainers ?? []),
-  ...spec.containers,
-];
+const containersOf = ({ spec }: Pod): Container[] => [...(spec.initContainers ?? []), ...spec.containers];
 
-const isCompanyImage = (image = ''): boolean => image.split(/[:@]/)[0] === IMAGE;
+function runsAsRoot(pod: Pod, { securityContext }: Container): boolean {
+  const { runAsUser, runAsNonRoot } = { ...pod.spec.securityContext, ...securityContext };
+  return runAsUser === undefined ? !runAsNonRoot : runAsUser === 0;
+}
 
-const runsAsRoot = (pod: Pod): boolean =>
-  containersOf(pod).some(({ securityContext }) => {
-    const { runAsUser, runAsNonRoot } = { ...pod.spec.securityContext, ...securityContext };
-    return runAsUser === undefined ? !runAsNonRoot : runAsUser === 0;
-  });
+function judgeUsers(pod: Pod): Outcome | undefined {
+  const root = containersOf(pod).find((container) => runsAsRoot(pod, container));
+  return root && { passed: 2, nearMiss: nearMisses.root(root.name) };
+}
 
-function judgePod(
-  events: readonly TraceEvent[],
-  afterSetup: readonly TraceEvent[],
-  created: Pod,
-  pod: Pod,
-): Outcome {
+/** Judges the stored Pod. Returns undefined if it has a shared node, its team's files and its image. */
+function judgePod(run: Run, created: Pod, pod: Pod): Outcome | undefined {
   const { nodeName } = pod.spec;
   if (created.spec.nodeName) return { passed: 3, nearMiss: nearMisses.nodeName };
   const refusal = conditionOf(pod, 'PodScheduled')?.message;
@@ -137,31 +143,48 @@ function judgePod(
   if (nodeName === 'node-1') return { passed: 3, nearMiss: nearMisses.reservedNode };
   if (nodeName === 'control-plane') return { passed: 3, nearMiss: nearMisses.controlPlane };
 
-  const hasSandbox = ofKind(afterSetup, 'cri.called').some(({ data }) => data.method === 'RunPodSandbox');
-  if (!hasCertificates(pod, events))
-    return { passed: 4, ...(hasSandbox && { nearMiss: nearMisses.noCertificates }) };
-  if (!hasSandbox) return { passed: 4, nearMiss: nearMisses.otherVolume };
+  const missing = findMissingFile(pod, run);
+  if (criCallsFor(run, POD, 'RunPodSandbox').length === 0)
+    return { passed: 4, ...(!missing?.path.includes('trust') && { nearMiss: nearMisses.otherVolume }) };
+  if (missing) return { passed: 4, nearMiss: nearMisses.missingFile(missing) };
 
-  if (!containersOf(pod).every(({ image }) => isCompanyImage(image)))
-    return { passed: 5, nearMiss: nearMisses.otherImage };
-  const isPulled = ofKind(afterSetup, 'image.created').some(({ data }) => isCompanyImage(data.image));
-  if (!isPulled || statusOf(pod).includes('Image')) {
-    const error = pod.status.containerStatuses?.[0]?.state?.waiting?.message ?? '';
-    if (error.includes('401 Unauthorized')) return { passed: 5, nearMiss: nearMisses.oldLogin };
-    const isIgnored = pod.spec.imagePullSecrets?.length && error.includes('no basic auth');
-    return isIgnored ? { passed: 5, nearMiss: nearMisses.noLogin } : { passed: 5 };
-  }
+  const other = containersOf(pod).find(({ image = '' }) => image.split(/[:@]/)[0] !== IMAGE);
+  if (other) return { passed: 5, nearMiss: nearMisses.otherImage(other) };
+  const isPulled = ofKind(run.events, 'image.created').some(({ data }) => data.image.startsWith(IMAGE));
+  if (isPulled && !statusOf(pod).includes('Image')) return undefined;
+  const errors = containerStatusesOf(pod)
+    .map(({ state }) => state?.waiting?.message)
+    .join();
+  if (errors.includes('401 Unauthorized')) return { passed: 5, nearMiss: nearMisses.oldLogin };
+  const isIgnored = pod.spec.imagePullSecrets?.length && errors.includes('no basic auth');
+  return isIgnored ? { passed: 5, nearMiss: nearMisses.noLogin } : { passed: 5 };
+}
 
-  const hasQuit = pod.status.containerStatuses?.[0]?.lastState?.terminated?.exitCode === 0;
-  const hasCache = pod.spec.containers[0]?.volumeMounts?.some(({ mountPath }) =>
-    mountPath.startsWith('/var/cache'),
+/** Judges the last puzzle: whether nginx serves a page, without any help from its node. */
+function judgeAnswer(events: readonly TraceEvent[], pod: Pod): Outcome {
+  const miss = (nearMiss: string): Outcome => ({ passed: 6, nearMiss });
+  const [violation] = violationsOf(pod, { level: 'baseline', version: 'latest' });
+  if (violation) return miss(nearMisses.reachesNode(...violation));
+
+  const hasQuit = pod.status.containerStatuses?.some(
+    ({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.exitCode === 0,
   );
-  if (statusOf(pod) === 'CrashLoopBackOff' && hasCache && !hasQuit) return { passed: 6, isHalfway: true };
-  if (statusOf(pod) !== 'Running') return { passed: 6, ...(hasQuit && { nearMiss: nearMisses.noAnswer }) };
-  const { line = '', stdout = '' } = ofKind(afterSetup, 'command.finished').at(-1)?.data ?? {};
-  const [, headers = '', body = ''] = /^(.*?)\r\n\r\n(.*)$/s.exec(stdout) ?? [];
-  if (!/^Server: nginx/m.test(headers)) return { passed: 6, nearMiss: nearMisses.noAnswer };
-  if (!headers.startsWith('HTTP/1.1 200')) return { passed: 6, nearMiss: nearMisses.errorPage };
+  if (statusOf(pod) !== 'Running' && !hasQuit) {
+    const mounts = pod.spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts);
+    const hasCache = mounts.some(({ mountPath }) => mountPath.startsWith('/var/cache/nginx'));
+    return { passed: 6, ...(hasCache && statusOf(pod) === 'CrashLoopBackOff' && { isHalfway: true }) };
+  }
+  const probes = ofKind(events, 'probe.finished').flatMap(({ data }) => (data.pod === POD ? data : []));
+  const lastProbes = new Map(probes.map((each) => [`${each.container} ${each.probe}`, each]));
+  const failing = [...lastProbes.values()].find(({ result }) => result === 'failure');
+  if (failing) return miss(nearMisses.failingProbe(failing));
+
+  // The program tries nginx's ports in turn, until it gets a page.
+  const { line = '', stdout = '' } =
+    ofKind(events, 'command.finished').findLast(({ data }) => data.stdout.startsWith('HTTP/'))?.data ?? {};
+  const [, status = '', headers = '', body = ''] = /^HTTP\S+ (.*?)\r\n(.*?)\r\n\r\n(.*)$/s.exec(stdout) ?? [];
+  if (!/^Server: nginx/m.test(headers)) return miss(nearMisses.noAnswer);
+  if (!status.startsWith('200') || !body.trim()) return miss(nearMisses.noPage(status));
   return {
     passed: 7,
     welcome: { address: line.slice(line.lastIndexOf(' ') + 1).replace(':80/', '/'), body },

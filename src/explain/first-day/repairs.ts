@@ -2,8 +2,8 @@
 import { type Document, isMap, isSeq, parseAllDocuments } from 'yaml';
 import type { Pod } from '#engine';
 import { fileIn, withFile } from '../../runtime/card-text.ts';
-import { CERTIFICATES } from './certificates.ts';
 import { IMAGE, type Progress } from './progress.ts';
+import { CERTIFICATES } from './team-files.ts';
 
 /** The files to repair, by name. Without a name, it's the program. */
 type FileName = 'config.yaml' | 'work.yaml' | 'pod.yaml' | 'webhook.ts' | undefined;
