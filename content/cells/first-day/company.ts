@@ -109,31 +109,45 @@ spec:
   variables:
   - name: containers
     expression: |-
-      dyn(object.spec.containers) +
-      object.spec.?initContainers.orValue([])
-  - name: users
-    expression: |-
-      // Each container's runAsUser. Without one, it's 0,
-      // or is left out if runAsNonRoot is set.
-      variables.containers.map(c,
-        c.?securityContext.?runAsUser
-          .or(object.spec.?securityContext.?runAsUser)
-          .orValue(c.?securityContext.?runAsNonRoot
-            .or(object.spec.?securityContext.?runAsNonRoot)
-            .orValue(false) ? -1 : 0)
-      ).filter(user, user >= 0)
-  - name: labels
-    expression: namespaceObject.metadata.labels
+      // The Pod's containers, with any init containers.
+      // "a ? b : c" means "if a, then b, or else c".
+      has(object.spec.initContainers)
+        ? object.spec.containers + object.spec.initContainers
+        : object.spec.containers
+  - name: pod
+    expression: object.spec.securityContext
+  - name: min
+    expression: int(namespaceObject.metadata.labels['min-user'])
+  - name: max
+    expression: int(namespaceObject.metadata.labels['max-user'])
   - name: rule1
     expression: |-
       // Rule 1: no container may run as root, user 0.
-      !variables.users.exists(user, user == 0)
+      // The first of these four settings that's there decides.
+      variables.containers.all(c,
+        has(c.securityContext) &&
+        has(c.securityContext.runAsUser) ?
+          c.securityContext.runAsUser != 0 :
+        has(variables.pod.runAsUser) ?
+          variables.pod.runAsUser != 0 :
+        has(c.securityContext) &&
+        has(c.securityContext.runAsNonRoot) ?
+          c.securityContext.runAsNonRoot :
+        has(variables.pod.runAsNonRoot) &&
+          variables.pod.runAsNonRoot)
   - name: rule2
     expression: |-
-      // Rule 2: a namespace's labels limit its users.
-      !variables.users.exists(user,
-        user < int(variables.labels['min-user']) ||
-        user > int(variables.labels['max-user']))
+      // Rule 2: the namespace's labels min-user and max-user
+      // limit the user that a container or its Pod names.
+      variables.containers.all(c,
+        has(c.securityContext) &&
+        has(c.securityContext.runAsUser) ?
+          c.securityContext.runAsUser >= variables.min &&
+          c.securityContext.runAsUser <= variables.max :
+        has(variables.pod.runAsUser) ?
+          variables.pod.runAsUser >= variables.min &&
+          variables.pod.runAsUser <= variables.max :
+        true)
   validations:
   - message: This Pod breaks rule 1
     expression: variables.rule1

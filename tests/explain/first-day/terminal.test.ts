@@ -54,7 +54,11 @@ test.each([
   ['forbidden', 'auth can-i create pods -n data', /^no\n/],
   ['forbidden', 'auth can-i create pods -n web', /^yes\n/],
   ['forbidden', 'get rolebindings -A -o wide', /^web +developers +ClusterRole\/edit .* otters/m],
-  ['denied', 'get validatingadmissionpolicy house-rules -o yaml', 'min-user'],
+  [
+    'denied',
+    'get validatingadmissionpolicy house-rules -o yaml',
+    /Rule 1: .*Rule 2: .*min-user.*true\)\n +name: rule2\nstatus:/s,
+  ],
   ['denied', 'describe namespace web', 'min-user=100'],
   ['pending', 'describe node node-1', 'team=data:NoSchedule'],
   [
