@@ -158,7 +158,9 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata: { name: house-rules }
 spec: { policyName: house-rules, validationActions: [Deny] }
----
+`;
+
+const webhookConfiguration = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata: { name: web-team }
@@ -179,7 +181,12 @@ webhooks:
 const teammatesPod = `
 apiVersion: v1
 kind: Pod
-metadata: { name: phonebook, namespace: web }
+metadata:
+  name: phonebook
+  namespace: web
+  annotations:
+    note: Priya started this Pod before the team had defaults
+      for new Pods, so it lacks their label and files.
 spec:
   securityContext: { runAsUser: 140 }
   imagePullSecrets: [{ name: company-registry }]
@@ -284,7 +291,11 @@ export async function companyCluster(
     standIns: { webhooks: true },
     explainsWaits: false,
   });
-  for (const stdin of [objects, teammatesPod]) {
+  for (const stdin of [
+    objects,
+    teammatesPod,
+    webhookConfiguration,
+  ]) {
     const line = 'create --validate=false -f -';
     const result = await cluster.kubectl(line, { stdin });
     if (result.exitCode !== 0) throw new Error(result.stderr);

@@ -68,6 +68,7 @@ test.each([
   ],
   ['waiting', 'get mutatingwebhookconfigurations -o yaml', 'defaults.web.example.com'],
   ['waiting', 'get configmap company-certs-v2 -o yaml', 'root.crt: subject=CN=example.com'],
+  ['waiting', 'describe pod phonebook', 'note: Priya started this Pod before the team had defaults'],
   ['image', 'describe pod intranet', 'no basic auth credentials'],
   ['image', 'get secrets', /company-registry +kubernetes.io\/dockerconfigjson/],
   ['image', 'get pod phonebook -o yaml', 'imagePullSecrets:\n  - name: company-registry'],
