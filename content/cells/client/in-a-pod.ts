@@ -13,6 +13,7 @@ const env = {
   KUBERNETES_SERVICE_HOST: '10.96.0.1',
   KUBERNETES_SERVICE_PORT: '443',
 };
+cluster.endSetup({ files, env });
 
-const pods = await cluster.kubectl('get pods', { files, env });
+const pods = await cluster.kubectl('get pods');
 console.log(pods.stdout + pods.stderr);

@@ -24,8 +24,9 @@ users:
       interactiveMode: Never`,
 };
 const env = { KUBECONFIG: '~/.kube/config:cloud' };
+cluster.endSetup({ files, env });
 
 const username = '-o jsonpath={.status.userInfo.username}';
 const command = `auth whoami --user me ${username}`;
-const result = await cluster.kubectl(command, { files, env });
+const result = await cluster.kubectl(command);
 console.log(result.stderr + result.stdout);

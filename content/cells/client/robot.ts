@@ -8,12 +8,13 @@ await cluster.kubectl(
   `create rolebinding robot -n ci ${binding}`,
 );
 const token = await cluster.kubectl('create token robot -n ci');
-
-const line = 'run web --image nginx --kubeconfig robot.yaml';
-const { stdout, stderr } = await cluster.kubectl(line, {
+cluster.endSetup({
   files: {
     'ca.crt': 'subject=CN=kubernetes',
     'robot.token': token.stdout,
   },
 });
+
+const line = 'run web --image nginx --kubeconfig robot.yaml';
+const { stdout, stderr } = await cluster.kubectl(line);
 display(`$ kubectl ${line}\n${stdout}${stderr}`.trim());

@@ -6,11 +6,12 @@ const binding =
 await cluster.kubectl('create serviceaccount you');
 await cluster.kubectl(`create rolebinding you ${binding}`);
 const token = await cluster.kubectl('create token you');
-const others = {
+const files = {
   'shop-ca.crt': 'subject=CN=kubernetes',
   'staging-ca.crt': 'subject=CN=staging',
   'your.token': token.stdout,
 };
+cluster.endSetup({ files, env: { KUBECONFIG: 'config.yaml' } });
 
 await kubectl('run web --image nginx');
 display('Now an impostor takes over 172.18.0.2.');
@@ -26,9 +27,6 @@ await kubectl(
 await cluster.proxy();
 
 async function kubectl(command: string): Promise<void> {
-  const { stdout, stderr } = await cluster.kubectl(command, {
-    files: others,
-    env: { KUBECONFIG: 'config.yaml' },
-  });
+  const { stdout, stderr } = await cluster.kubectl(command);
   display(`$ kubectl ${command}\n${stdout}${stderr}`.trim());
 }

@@ -16,7 +16,7 @@ const you = withCertificate(`
 subject=O=system:masters, CN=kubernetes-admin
 issuer=CN=kubernetes
 notAfter=2027-12-31T00:00:00Z`);
-
+cluster.endSetup(you); // For all later commands
 const myName = 'auth whoami -o jsonpath={..username}';
-display(await cluster.kubectl(myName, you));
-display(await cluster.kubectl('run nginx --image nginx', you));
+display(await cluster.kubectl(myName));
+display(await cluster.kubectl('run nginx --image nginx'));

@@ -7,7 +7,7 @@ await cluster.kubectl(
 
 // kubectl reads these files, separated by colons.
 const env = { KUBECONFIG: '~/.kube/config' };
-
-display(await cluster.kubectl('config get-contexts', { env }));
+cluster.endSetup({ env }); // For all later commands
+display(await cluster.kubectl('config get-contexts'));
 const command = 'run nginx --image nginx';
-display(await cluster.kubectl(command, { env }));
+display(await cluster.kubectl(command));

@@ -12,6 +12,8 @@ import type { Simulation } from '../sim/simulation.ts';
 export interface CompletionContext extends Required<Pick<CommandOptions, 'files' | 'env'>> {
   readonly sim: Simulation;
   readonly objects: ObjectLister;
+  /** False for a cluster with `explainsWaits: false`, such as a puzzle's. */
+  readonly givesHints: boolean;
 }
 
 /** Returns the completions for the last word of `line`. `files` has the file names to offer after `-f`. */

@@ -54,6 +54,6 @@ export interface ClusterOptions extends SimulationOptions {
   readonly faults?: readonly Fault[];
   /** How long `until` waits, on the cluster's clock. The default is `2m`. */
   readonly deadline?: Duration;
-  /** Whether `kubectl wait` says what a Pod is stuck on when it times out. The real one doesn't. The default is `true`. */
+  /** Whether `kubectl wait` says what a Pod is stuck on, and the prompt why kube-system is empty. The default is `true`. */
   readonly explainsWaits?: boolean;
 }

@@ -143,7 +143,8 @@ function readOnlyTransport(
       // Reviews and dry runs depend on the program's own authorizers and webhooks, which this server lacks.
       const isLive =
         livePaths.test(request.path) || reviews.test(request.path) || request.query?.dryRun === 'All';
-      if (isLive) onUnanswerable();
+      // Only the server that issued a token knows it.
+      if (isLive || request.headers?.['authorization']) onUnanswerable();
       if (isLive || request.method === 'GET') return transport.roundTrip(request);
       return refuseWrite(at, onWrite);
     },

@@ -195,14 +195,9 @@ const explainMissingObjects = (
   line: string,
   result: CommandResult,
   trace: Trace,
-  { sim }: CompletionContext,
+  { sim, givesHints }: CompletionContext,
 ): string[] => [
-  // A program that calls `endSetup` presents its cluster as complete.
-  ...(componentPrograms(sim).size === 0 &&
-  looksAtKubeSystem(line) &&
-  !trace.events.some(({ kind }) => kind === 'setup.ended')
-    ? [NO_KUBE_SYSTEM]
-    : []),
+  ...(givesHints && componentPrograms(sim).size === 0 && looksAtKubeSystem(line) ? [NO_KUBE_SYSTEM] : []),
   ...(looksForCustomWebhookConfig(line, result, trace) ? [CUSTOM_WEBHOOK_NOTE] : []),
 ];
 

@@ -69,7 +69,8 @@ test.each(bookSteps())(
         const { stdout, stderr } = await kubectl(`get pods -n ${pod.replace('/', ' ')} -o wide`, position);
         const printed = stdout.split(/ +/)[2];
         if (isStored) expect(stdout.split(/ {2,}/)[6], where).toBe(node ?? '<none>');
-        else expect(stderr, where).toContain('NotFound');
+        // Step 5's terminal sends the picture's certificate, also if it's from another issuer.
+        else expect(stderr, where).toContain(settings?.['issuer'] ? 'Unauthorized' : 'NotFound');
         const shown = statusPatterns[name]?.exec(drawn.at(stop).text)?.[1];
         if (shown) expect(shown, where).toBe(printed);
       }
