@@ -158,6 +158,10 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['create-container', 1, { image: 'busybox', args: ['echo hello'] }],
   ['runc', 0, codeSolution({ command: ['ngnix'] }, ['command:', 'args:']), 'first word'],
   ['runc', 0, { command: ['sh', '-c', 'exit 1'] }],
+  ['runc', 0, { command: ['sh', '-c', 'exit 127'] }],
+  ['runc', 0, { command: ['sh', '-c', 'echo ngnix; exit 127'] }],
+  ['runc', 0, { command: ['sh', '-c', 'apache'] }],
+  ['runc', 0, { command: ['bash', '-c', '/usr/sbin/ngnix -v'] }, 'first word'],
   [
     'runc',
     1,

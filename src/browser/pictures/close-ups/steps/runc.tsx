@@ -54,14 +54,14 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Get the typo “ngnix” past runc, so that the container starts, and only then fails to find it.',
       idea: 'A command goes below `image`, as in `command: [echo, hi]`.',
       needsCode: true,
-      isMet: ({ exitCode }) => exitCode === NOT_FOUND,
+      isMet: ({ exitCode, hasLoggedTypo }) => exitCode === NOT_FOUND && hasLoggedTypo,
       finding: 'runc only looks for the command’s first word.',
       hint({ failure, program, exitCode }) {
         if (program.includes(' ')) return 'To runc, that’s all one word. Put commas between the words.';
         if (failure?.stage === 'search') return 'runc noticed. Could another program look for it instead?';
         return exitCode === undefined
           ? undefined
-          : `runc found ${program}, but that didn’t try to start a missing program.`;
+          : `runc found ${program}, but the container didn’t end with “ngnix: not found”.`;
       },
     },
     {
