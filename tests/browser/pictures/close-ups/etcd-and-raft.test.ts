@@ -159,3 +159,19 @@ test('the timer shows kubectl’s short wait, although a member catches up secon
   expect(caption).toMatch(/etcd-2 is back.* kubectl didn’t wait for that\.$/);
   expect(text).toMatch(/are enough [\d.]+\s(?:ms|µs)/);
 });
+
+test('without a majority, that stop is crossed out, and stays before the answer', async () => {
+  const { facts, caption } = await play(closeUp, { stopped: two });
+  expect(closeUp.stops(facts).slice(-2)).toMatchObject([
+    { name: 'Majority', isMissed: true },
+    { name: 'Answer' },
+  ]);
+  expect(caption).toContain('gives up');
+});
+
+test('the hint says how long a short outage made kubectl wait', async () => {
+  expect((await play(closeUp, { stopped: two, backAfter: 1 })).hint).toMatch(
+    /majority back after only \d+.ms\./,
+  );
+  expect((await play(closeUp, { stopped: ['etcd-3'] })).hint).toContain('there was no wait');
+});

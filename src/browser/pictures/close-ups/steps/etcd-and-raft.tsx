@@ -5,6 +5,7 @@
 
 import type { CloseUp } from '../close-up.ts';
 import { Group, Switch } from '../kit/controls.tsx';
+import { formatCaptionTime } from '../kit/text.tsx';
 import { Drawing } from './etcd-and-raft/drawing.tsx';
 import { type Facts, read, subjects } from './etcd-and-raft/facts.ts';
 import { settings } from './etcd-and-raft/settings.ts';
@@ -38,12 +39,13 @@ export const closeUp: CloseUp<Facts> = {
       needsCode: true,
       isMet: ({ answer }) => answer !== undefined && !answer.error && answer.at >= HANG_MICROS,
       finding: 'A short outage of etcd only looks like a slow command.',
-      hint({ answer, storedAt, members }) {
+      hint({ answer, storedAt, members, majority }) {
         if (!members.some(({ isStopped }) => isStopped)) return undefined;
         if (storedAt === undefined)
           return 'The write never got a majority, so kubectl failed. It has to succeed.';
-        return answer?.error
-          ? 'etcd got its majority back too late.'
+        if (answer?.error) return 'etcd got its majority back too late.';
+        return members.filter(({ isStopped }) => !isStopped).length < majority
+          ? `etcd got its majority back after only ${formatCaptionTime(storedAt)}. Keep it away for longer.`
           : 'etcd had a majority right away, so there was no wait.';
       },
     },

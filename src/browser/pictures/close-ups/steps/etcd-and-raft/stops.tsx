@@ -47,9 +47,11 @@ export function stops(facts: Facts): TimedStop[] {
       shows: late.savedAt,
       seconds: 3,
     },
-    storedAt !== undefined && {
+    {
       name: 'Majority',
-      at: storedAt,
+      // If there's never a majority, this stop is crossed out, but keeps its place before the answer.
+      at: storedAt ?? answer?.at ?? late?.savedAt ?? copied,
+      isMissed: storedAt === undefined,
       caption: (
         <>
           {pod} is on {formatMajority(facts)}, so <Name tone="good">it’s stored</Name>
@@ -97,7 +99,6 @@ export function stops(facts: Facts): TimedStop[] {
       ? [{ name: 'Later', at: last, caption: describeLaterChanges(facts, afterward), shows: afterward }]
       : []),
     ...(isLost ? [{ name: 'Lost', at: last, caption: `A new leader overwrites ${pod}.` }] : []),
-    ...(storedAt === undefined ? [{ name: 'Majority', at: last, caption: '', isMissed: true }] : []),
   ];
 }
 

@@ -18,8 +18,7 @@ const RADIUS = 24;
 /** Possible durations of one turn of the timer. The shortest one that covers the whole run is used. */
 const DIAL_MICROS = [15e6, 60e6];
 
-const stopTimesOf = (facts: Facts): number[] =>
-  stops(facts).flatMap(({ at, isMissed }) => (isMissed ? [] : at));
+const stopTimesOf = (facts: Facts): number[] => stops(facts).map(({ at }) => at);
 
 /** Returns the microseconds that the timer shows at a time in the animation. */
 export const elapsedAt = (facts: Facts, time: number): number =>
