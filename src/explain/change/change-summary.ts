@@ -4,6 +4,7 @@
  */
 
 import { formatClusterTime } from '../../runtime/format-time.ts';
+import { ofKind } from '../questions/run.ts';
 import { formatCount, spellCount } from '../wording/format-count.ts';
 import { describeEtcdKey } from '../wording/kind-names.ts';
 import { formatList } from '../words.ts';
@@ -70,7 +71,11 @@ export function summarizeChange(
   const compared: Compared = { ...facts, lines, otherSide: side === 'With' ? 'Without' : 'With' };
   const same = lines.some(({ change }) => change) ? '' : describeSameOutput(old, now);
   const output = facts.after.shorten(outputText(after.outputs));
-  const failed = describeNewFailure(facts.before.failedCommands, facts.after.failedCommands, output);
+  const oldLines = ofKind(before.events, 'command.started').map(({ data }) =>
+    facts.before.shorten(data.line),
+  );
+  const isNew = (line: string): boolean => !oldLines.includes(facts.after.shorten(line));
+  const failed = describeNewFailure(facts.before.failedCommands, facts.after.failedCommands, output, isNew);
   const start = `${showsMarks && same ? `${same} ` : ''}${side} your change, `;
   for (const compare of comparisons) {
     const summary = compare(compared);
@@ -80,7 +85,7 @@ export function summarizeChange(
     const added = failed && compare !== compareResponses ? [' ', ...failed] : [];
     return { ...summary, parts: [start, ...summary.parts, '.', ...added] };
   }
-  return { parts: [same] };
+  return { parts: failed ? [start, ...failed] : [same] };
 }
 
 /** Finds a request that's refused in only one of the runs, or in both for different reasons. */

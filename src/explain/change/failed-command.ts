@@ -4,6 +4,7 @@ import { ofKind } from '../questions/run.ts';
 import { clipMessage, type SentencePart } from './sentence.ts';
 
 export interface FailedCommand {
+  readonly line: string;
   /** The command without its arguments, such as `kubectl wait`. */
   readonly name: string;
   readonly error: string;
@@ -19,25 +20,28 @@ const RUNC_ERROR_PREFIX = /^.*unable to start container process: (?:exec: )?/;
 
 export const failedCommandsIn = (events: readonly TraceEvent[]): FailedCommand[] =>
   ofKind(events, 'command.finished').flatMap(({ data: { line, exitCode, stderr } }) => {
-    const error = exitCode !== 0 && stderr.split('\n').find((each) => !NOT_AN_ERROR.test(each));
-    return error ? { name: /^kubectl [a-z]\S*/.exec(line)?.[0] ?? 'kubectl', error: error.trim() } : [];
+    const error = stderr
+      .split('\n')
+      .find((each) => exitCode !== 0 && !NOT_AN_ERROR.test(each))
+      ?.replace(/^error(?: from server(?: \(\w+\))?)?: /i, '')
+      .replace(RUNC_ERROR_PREFIX, '');
+    return error ? { line, name: /^kubectl [a-z]\S*/.exec(line)?.[0] ?? 'kubectl', error: error.trim() } : [];
   });
 
 /**
  * Describes the first command that fails in `after` but not in `before`.
- * @param printed the output of `after`. An error that the program doesn't print counts as expected.
+ * @param printed the output of `after`. An error that the program doesn't print counts as expected, unless its
+ * command is new.
  */
 export function describeNewFailure(
   before: readonly FailedCommand[],
   after: readonly FailedCommand[],
   printed: string,
+  isNew: (line: string) => boolean,
 ): readonly SentencePart[] | undefined {
   const failed = after.find(
-    ({ name, error }) => printed.includes(error) && !before.some((other) => other.name === name),
+    ({ line, name, error }) =>
+      (printed.includes(error) || isNew(line)) && !before.some((other) => other.name === name),
   );
-  if (!failed) return undefined;
-  const reason = failed.error
-    .replace(/^error(?: from server(?: \(\w+\))?)?: /i, '')
-    .replace(RUNC_ERROR_PREFIX, '');
-  return [{ mark: `${failed.name} fails` }, `: ${clipMessage(reason)}`];
+  return failed && [{ mark: `${failed.name} fails` }, `: ${clipMessage(failed.error)}`];
 }

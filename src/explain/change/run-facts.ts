@@ -163,7 +163,7 @@ export function readRunFacts(events: readonly TraceEvent[]): RunFacts {
     created,
     requests,
     evaluations: ofKind(events, 'policy.evaluated'),
-    failedCommands: failedCommandsIn(events).map(({ name, error }) => ({ name, error: shorten(error) })),
+    failedCommands: failedCommandsIn(events).map((each) => ({ ...each, error: shorten(each.error) })),
     containers: new Map(
       ofKind(events, 'container.state')
         .filter(({ data }) => data.image)

@@ -265,7 +265,7 @@ test('the summary reports the different command line of another image', async ()
   );
 });
 
-test('compareRuns names a kubectl command that the edit broke, but only if its error is in the output', async () => {
+test('compareRuns names a kubectl command that the edit broke', async () => {
   const error = 'timed out waiting for the condition on pods/nginx';
   const waiting = (timeout: string, prints: string): Promise<ComparableRun> =>
     runScenario({
@@ -278,7 +278,15 @@ test('compareRuns names a kubectl command that the edit broke, but only if its e
   expect(textOf(without)).not.toContain('fails');
   const later = await waiting('200ms', `error: ${error}`);
   expect(textOf(compareRuns(late, later).sentence)).not.toContain('fails');
-  expect(textOf(compareRuns(met, await waiting('100ms', 'hidden')).sentence)).not.toContain('fails');
+});
+
+test('an error that the program doesn’t print is only reported if the reader wrote its command', async () => {
+  const [run, label] = ['run nginx --image nginx', 'label pod nginx run=web'];
+  expect(await summary({ commands: [run] }, { commands: [run, label] })).toContain(
+    "[kubectl label fails]: 'run' already has a value",
+  );
+  const commands = ['run web --image nginx', 'get pod nginx'];
+  expect(await summary({ commands: [run, 'get pod nginx'] }, { commands })).not.toContain('fails');
 });
 
 test('the summary gives the root cause of an exec that can’t start', async () => {

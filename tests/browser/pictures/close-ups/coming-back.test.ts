@@ -101,3 +101,13 @@ test('the picture shows what a reader’s custom controller read and wrote', asy
 test('the picture shows a failing controller’s error and retry delay', async () => {
   expect(draw(closeUp, await runCell('life/back-off.ts')).text).toMatch(/no luck.*try again in 640 ms/);
 });
+
+test.each([
+  ['label POD app=old', "kubectl label fails: 'app' already has a value (web), and --overwrite is false."],
+  ['run extra', 'kubectl run fails: required flag(s) "image" not set.'],
+  ['run extra --image nginx', 'You created that Pod yourself. Get the controller to create a third.'],
+])('the command `%s` gets a hint, and doesn’t meet the first goal', async (command, hint) => {
+  const edit = (program: string): string =>
+    program.replace(/delete (\$\{first\})/, command.replace('POD', '$$1'));
+  expect(await play(closeUp, edit)).toMatchObject({ isGoalMet: false, hint });
+});

@@ -63,7 +63,8 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     ({ name, number }) => name === step && !EASY_STEPS.includes(number),
   );
 
-  test.runIf(hasGoalFirst)('the first task is a goal, which no single use of a control solves', async () => {
+  const isTried = partTwoSteps().some(({ name }) => name === step) ? hasGoalFirst : firstGoal >= 0;
+  test.runIf(isTried)('the first task is a goal, which no single use of a control solves', async () => {
     expect(firstGoal).toBeGreaterThanOrEqual(0);
     const settings = readSettings(programOf(closeUp), closeUp.settings);
     for (const [name, value] of controlValues((await play(closeUp)).html, settings, 'every notch'))

@@ -3,6 +3,7 @@
  * and what it wrote.
  */
 import type { KubeObject, ReplicaSet } from '#engine';
+import { type FailedCommand, failedCommandsIn } from '../../../../../explain/change/failed-command.ts';
 import { requestBehind } from '../../../../../explain/questions/requests.ts';
 import { isCreation, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { readCustomTurns } from './custom-turns.ts';
@@ -36,6 +37,10 @@ export interface Facts extends Omit<Finding, 'changes'> {
   /** How many of the controller's writes the API server rejected. */
   readonly refused: number;
   readonly next?: Omit<Finding, 'changes'> | undefined;
+  /** The first of the program's commands that failed. */
+  readonly failedCommand: FailedCommand | undefined;
+  /** Whether the program has created a Pod by itself, as with `kubectl run`. */
+  readonly hasManualPod: boolean;
 }
 
 const SUBJECTS_MAX = 8;
@@ -87,6 +92,10 @@ export function read(run: Run, title: string): Facts | undefined {
     items: others,
     refused: turn.writes.filter((write) => (findResponse(run, write)?.data.status ?? 0) >= 400).length,
     next: turn.next(),
+    failedCommand: failedCommandsIn(run.events)[0],
+    hasManualPod: ofKind(run.events, 'command.finished').some(({ data }) =>
+      /^pod\/\S+ created/m.test(data.stdout),
+    ),
   };
 }
 
