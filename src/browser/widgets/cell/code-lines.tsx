@@ -58,6 +58,7 @@ export function CodeLines({
         colors={colors}
         originalLine={bookLines[index] ?? ''}
         isChanged={!bookLines.includes(text)}
+        isYaml={language === 'yaml'}
         marks={marks.filter(({ line }) => line === index + 1)}
         isWrong={wrong.includes(index + 1)}
       />
@@ -80,6 +81,9 @@ export function CodeLines({
   );
 }
 
+/** Matches a key that isn't in a comment or after a quote. */
+const YAML_KEY = /(?<=^[^#'"]*)[\w./-]+(?=:(?: |$))/g;
+
 interface LineProps {
   readonly text: string;
   readonly colors: TokensByLine;
@@ -87,6 +91,7 @@ interface LineProps {
   readonly originalLine: string;
   /** Whether the original program lacks this line. */
   readonly isChanged: boolean;
+  readonly isYaml: boolean;
   readonly marks: readonly Mark[];
   readonly isWrong: boolean;
 }
@@ -95,13 +100,16 @@ interface LineProps {
  * Draws one line. It's memoized, because a slider rewrites one line many times a second while the others stay
  * the same.
  */
-function Line({ text, colors, originalLine, isChanged, marks, isWrong }: LineProps): VNode {
+function Line({ text, colors, originalLine, isChanged, isYaml, marks, isWrong }: LineProps): VNode {
   return useMemo(() => {
     let tokens = colors.get(text);
     const classes = [lineClasses(text), isChanged && 'own', isWrong && 'wrong'];
     if (!tokens) {
       const { from, to, insert } = smallestEdit(originalLine, text);
       tokens = spliceTokens(colors.get(originalLine) ?? [{ text: originalLine }], from, to, { text: insert });
+      // The splice may leave a key without its color, or with only a part of it.
+      for (const { 0: key, index } of isYaml ? text.matchAll(YAML_KEY) : [])
+        tokens = spliceTokens(tokens, index, index + key.length, { text: key, class: 'hl-key' });
     }
     for (const { from, to, class: name } of marks) {
       tokens = spliceTokens(tokens, from, to, { text: text.slice(from, to), class: name });
