@@ -5,7 +5,8 @@ import type { Output } from '../../runtime/protocol.ts';
 import { criCallsFor } from '../questions/containers.ts';
 import { columnsOf } from '../questions/pod-columns.ts';
 import { conditionOf, containerStatusesOf } from '../questions/pod-state.ts';
-import { ofKind, ofRequest, PODS, type Run } from '../questions/run.ts';
+import { endOfSetup, ofKind, ofRequest, PODS, type Run } from '../questions/run.ts';
+import { INTRANET } from './faults.ts';
 import { nearMisses } from './near-misses.ts';
 import { findMissingFile } from './team-files.ts';
 
@@ -37,14 +38,13 @@ export interface Progress extends Outcome {
 }
 
 export const IMAGE = 'private.example.com/library/nginx';
-const POD = 'web/intranet';
 
 export function readProgress({ events: all, programEvents, outputs = [] }: FirstDayRun): Progress {
   const events = all.slice(0, programEvents || undefined);
-  const afterSetup = events.slice(events.findIndex(({ kind }) => kind === 'setup.ended') + 1);
+  const afterSetup = events.slice(endOfSetup({ events }));
   const applied = ofKind(afterSetup, 'command.finished')[0]?.data;
   const versions = ofKind(afterSetup, 'etcd.put').flatMap(({ data }) =>
-    data.key === PODS + POD ? (data.value as Pod) : [],
+    data.key === PODS + INTRANET ? (data.value as Pod) : [],
   );
   const pod = versions.at(-1);
   const error = outputs.find((output) => output.kind === 'error')?.error.message;
@@ -144,7 +144,7 @@ function judgePod(run: Run, created: Pod, pod: Pod): Outcome | undefined {
   if (nodeName === 'control-plane') return { passed: 3, nearMiss: nearMisses.controlPlane };
 
   const missing = findMissingFile(pod, run);
-  if (criCallsFor(run, POD, 'RunPodSandbox').length === 0)
+  if (criCallsFor(run, INTRANET, 'RunPodSandbox').length === 0)
     return { passed: 4, ...(!missing?.path.includes('trust') && { nearMiss: nearMisses.otherVolume }) };
   if (missing) return { passed: 4, nearMiss: nearMisses.missingFile(missing) };
 
@@ -174,7 +174,7 @@ function judgeAnswer(events: readonly TraceEvent[], pod: Pod): Outcome {
     const hasCache = mounts.some(({ mountPath }) => mountPath.startsWith('/var/cache/nginx'));
     return { passed: 6, ...(hasCache && statusOf(pod) === 'CrashLoopBackOff' && { isHalfway: true }) };
   }
-  const probes = ofKind(events, 'probe.finished').flatMap(({ data }) => (data.pod === POD ? data : []));
+  const probes = ofKind(events, 'probe.finished').flatMap(({ data }) => (data.pod === INTRANET ? data : []));
   const lastProbes = new Map(probes.map((each) => [`${each.container} ${each.probe}`, each]));
   const failing = [...lastProbes.values()].find(({ result }) => result === 'failure');
   if (failing) return miss(nearMisses.failingProbe(failing));

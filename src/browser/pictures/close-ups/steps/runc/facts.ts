@@ -61,7 +61,7 @@ export interface Facts {
   readonly failure?: { readonly stage: RuncStage; readonly message: string } | undefined;
   /** The container's exit code, if it started and has since exited. */
   readonly exitCode?: number | undefined;
-  /** Whether the log that the program printed says that “ngnix” wasn't found. */
+  /** Whether the container's last log line says that “ngnix” wasn't found. */
   readonly hasLoggedTypo: boolean;
   /** Whether the kubelet has signaled the container to stop. */
   readonly isKilled: boolean;
@@ -136,9 +136,7 @@ export function read(
     done,
     failure: stage && { stage, message: readRuncError(run, answer.id, nodeOf(container)) },
     exitCode: stage ? undefined : containerStateOf(run, id)?.exitCode,
-    hasLoggedTypo: ofKind(run.events, 'command.finished').some(({ data }) =>
-      /\bngnix\b.*(not found|No such file)/.test(data.stdout),
-    ),
+    hasLoggedTypo: /\bngnix\b.*(not found|No such file)/.test(containerStateOf(run, id)?.lastLine ?? ''),
     isKilled: ofKind(run.events, 'container.signaled').some(({ data }) => data.id === id),
     isOutOfMemory: exitReasonOf(stored, id) === 'OOMKilled',
   };
