@@ -229,3 +229,31 @@ test.each([
   const { outputs } = await run(() => schedule({ name: 'Yours', score: () => score }));
   expect(outputs.find((output) => output.kind === 'error')?.error.expected).toContain(rule);
 });
+
+test.each<[string, object, string | undefined]>([
+  [
+    'swapped parameters',
+    { score: () => 1, normalizeScore: (pod: unknown, scores: unknown[]) => void scores.map(() => pod) },
+    'Here, the scheduler calls `normalizeScore(scores, pod, state)`. So your `pod` is the scores, and your `scores` is the pod.',
+  ],
+  [
+    'the parameters of a Go plugin',
+    { filter: (_ctx: unknown, _state: unknown, _pod: unknown, node: { name: string }) => void node.name },
+    'Here, the scheduler calls `filter(pod, node, state)`. So your `node` is undefined.',
+  ],
+  [
+    'the right parameters',
+    { score: (pod: { a: { b: number } }, node: unknown) => pod.a.b && node },
+    undefined,
+  ],
+])('a TypeError in a plugin with %s gets the right hint', async (_, methods, hint) => {
+  const { outputs } = await run(() => schedule({ name: 'Yours', ...methods }));
+  expect(outputs.flatMap((output) => (output.kind === 'error' ? [output.error.hint] : []))).toEqual([hint]);
+});
+
+test.each([3.5, Number.NaN, 2 ** 31])('a plugin with the weight %d is refused', (weight) => {
+  const plugins = [{ plugin: { name: 'Yours', score: () => 1 }, weight }];
+  expect(() => new Cluster({ scheduler: { plugins } })).toThrow(
+    `whole number, but it's the number ${weight}.`,
+  );
+});

@@ -50,12 +50,32 @@ export function recordedPlugin(plugin: IsolatedPlugin, recorder: CallRecorder): 
       return recorder.record(
         { callee, method, object, input },
         () => copies.byName(names, values, plugin.changedArguments?.(values)),
-        () => original.apply(plugin, values),
+        () => {
+          try {
+            return original.apply(plugin, values);
+          } catch (error) {
+            const hint = describeParameters(method, names, plugin.unwrapped?.[method as Method], error);
+            throw hint ? Object.assign(error as TypeError, { hint }) : error;
+          }
+        },
       );
     };
     return [method, recorded];
   });
   return { name: callee, ...Object.fromEntries(methods) };
+}
+
+/** Says what a method's parameters hold, if a TypeError may come from listing them in another order. */
+function describeParameters(method: string, names: readonly string[], code: unknown, error: unknown): string {
+  const declared = /^[^(=]*\(([\w\s,]*)\)/.exec(String(code))?.[1]?.match(/\w+/g) ?? [];
+  if (!(error instanceof TypeError)) return '';
+  const wrong = declared.flatMap((name, at) =>
+    name !== names[at] && (names.includes(name) || error.message.split(/\W/)[0] === name)
+      ? `your \`${name}\` ${names[at] ? `is the ${names[at]}` : 'is undefined'}`
+      : [],
+  );
+  const call = `${method}(${names.join(', ')})`;
+  return wrong.length > 0 ? `Here, the scheduler calls \`${call}\`. So ${wrong.join(', and ')}.` : '';
 }
 
 class ArgumentCopies {

@@ -43,12 +43,15 @@ const nodes: Shape = (value, path) => {
 
 const pluginMethods = [...extensionPoints.map(([, , method]) => method), 'normalizeScore', 'unreserve'];
 
+// In kube-scheduler's configuration, a weight is an int32.
+const weight = shape('a 32-bit whole number', (value) => value === (Number(value) | 0));
+
 const schedulerPlugins = listOf((value, path) => {
   object(value, path);
   const { name, plugin } = value as { name?: unknown; plugin?: unknown };
   if (typeof name === 'string' && plugin === undefined)
     throw new TypeError(`${path} is the plugin ${name} itself. Wrap it in an object: { plugin: ${name} }.`);
-  options<CustomPlugin>({ plugin: noMisspelledKeys(pluginMethods), weight: number }, 'plugin')(value, path);
+  options<CustomPlugin>({ plugin: noMisspelledKeys(pluginMethods), weight }, 'plugin')(value, path);
 });
 
 const hookRule = options<HookRule>(

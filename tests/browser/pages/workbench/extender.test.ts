@@ -53,7 +53,7 @@ test.for([
   [pluginWith("create: () => ({ score: () => 1, ['post' + 'Bind']() {} })"), 'Yours uses PostBind.'],
   [pluginWith('filter() {}, reserve() {}, permit() {}'), 'Yours uses Reserve and Permit.'],
   [pluginWith('preScore() {}'), 'no plugin that filters or scores'],
-  [`${SCORES}export const weight = 2.5;`, 'is 2.5'],
+  [`${SCORES}export const weight = -2;`, 'is -2'],
 ] as const)(
   'the page warns about a plugin that the extender would refuse (%#)',
   async ([plugin, expected]) => {

@@ -18,6 +18,7 @@ import { Copies, INSPECT } from './copies.ts';
 const METHODS = [...extensionPoints.map(([, , method]) => method), ...Object.keys(companions), 'signPod'];
 
 export interface IsolatedPlugin extends AnyPlugin {
+  readonly unwrapped?: AnyPlugin;
   /** The plugin's copies of these arguments, or undefined if it hasn't changed any copy in this cycle. */
   changedArguments?(values: readonly unknown[]): unknown[] | undefined;
 }
@@ -56,6 +57,7 @@ export function isolatedPlugin(plugin: AnyPlugin, factoryHandle?: Handle): Isola
   const methods = METHODS.filter((method) => Reflect.get(plugin, method) !== undefined);
   return {
     name: plugin.name,
+    unwrapped: plugin,
     ...Object.fromEntries(methods.map((method) => [method, isolated(method)])),
     changedArguments(values) {
       const copiedValues = values.map(copyOf);
