@@ -82,7 +82,9 @@ const methods = {
     "'objects.yaml'",
     {
       file: string,
-      options: optional(options({ request: string, user: string, groups: group, extra: recordOf(group) })),
+      options: optional(
+        options({ request: string, user: string, groups: group, extra: recordOf(group), findGaps: boolean }),
+      ),
     },
   ],
   pod: ["'nginx'", { name: string }],

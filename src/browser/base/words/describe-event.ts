@@ -97,6 +97,8 @@ export function describeEvent(event: TraceEvent): string {
       return `The program starts on the objects in ${data.file}`;
     case 'trial.read':
       return `${data.rule} has read ${data.absent.length === 0 ? 'the clock' : 'a field that no object has'}`;
+    case 'trial.searched':
+      return 'The program has looked for ways around the rules';
     case 'trial.failed':
     case 'manifest.noted':
       return data.message;

@@ -148,7 +148,7 @@ describe('the trace describes which requests a policy or webhook matches', () =>
     ['pods', 'UPDATE DELETE', ['update', 'delete']],
     ['pods/exec pods/attach', 'CONNECT', ['exec', 'attach']],
     ['deployments/*', 'UPDATE', ['update', 'scale']],
-    ['pods/*', 'UPDATE', ['update', 'ephemeralcontainers']],
+    ['pods/*', 'UPDATE', ['update', 'resize', 'ephemeralcontainers']],
     ['pods/status', '*', []],
   ])('for the resources %s and the operations %s', async (resources, operations, requests) => {
     expect(await ruleOf(policy('true', rule(resources, operations)), [service('a')])).toMatchObject({

@@ -71,7 +71,7 @@ test.for<[object, object, string]>([
 
 test.for<[object[] | undefined, string[]]>([
   [[rule('pods')], ['create', 'update', 'delete']],
-  [[rule('*/*', 'UPDATE')], ['update', 'scale', 'ephemeralcontainers']],
+  [[rule('*/*', 'UPDATE')], ['update', 'scale', 'resize', 'ephemeralcontainers']],
   [
     [rule('pods', 'DELETE'), rule('pods/eviction', 'CREATE')],
     ['delete', 'eviction'],

@@ -5,9 +5,9 @@ import type { Assumptions } from './assumptions.ts';
 import type { Guesses } from './guesses.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { SendOptions } from './send-options.ts';
-import { manifestName, type Sender, unsentReply } from './sender.ts';
+import { manifestName, type Reply, type Sender, unsentReply } from './sender.ts';
 import { webhookAdvice } from './webhook-advice.ts';
-import { buildDependents } from './workloads.ts';
+import { buildDependents, podSpecOf } from './workloads.ts';
 
 export interface TrialContext {
   readonly sender: Sender;
@@ -31,6 +31,10 @@ export async function prepareToSend(
     sender.report(manifest, unsentReply(options.request ?? 'create', error.message));
     return false;
   }
+  if (!podSpecOf(manifest.object) && hasContainers(manifest.object)) {
+    const message = `The ${manifest.object.kind} ${manifestName(manifest.object)} has a Pod template, but its controller doesn't run here, so its Pods went unchecked. To test them, paste one of them.`;
+    sender.note(manifest, manifest.lineOf(), message);
+  }
   if (manifest.object.kind === 'Pod' && sender.findStored(manifest) && !sender.wasCreatedByReader(manifest)) {
     await sender.remove(manifest);
     const message = `There already was a Pod ${manifestName(manifest.object)}. We deleted it to make room for yours.`;
@@ -39,11 +43,32 @@ export async function prepareToSend(
   return true;
 }
 
+/** Whether a value has a list of containers at any depth, as an Argo Rollout's Pod template does. */
+const hasContainers = (value: unknown): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (Object(value).containers?.[0]?.image !== undefined || Object.values(value).some(hasContainers));
+
 /** Copies the stored object's name into the manifest, because the API server may have generated it. */
 export const withStoredName = (manifest: Manifest, { metadata: { name = '' } }: KubeObject): Manifest => ({
   ...manifest,
   object: { ...manifest.object, metadata: { ...manifest.object.metadata, name } },
 });
+
+/** Stores one of the reader's objects with its status, as if it were older than their rules. */
+export async function storeAsOld(
+  { sender, guesses }: TrialContext,
+  manifest: Manifest,
+): Promise<Partial<Reply>> {
+  const reply = sender.wasCreatedByReader(manifest)
+    ? { body: sender.findStored(manifest) as KubeObject }
+    : await sender.store(sender.asApplied(manifest), 'assumed');
+  if (!reply.body) return reply;
+  const stored = withStoredName(manifest, reply.body);
+  sender.recordApplied(sender.asApplied(stored));
+  if (await sender.storeStatus(stored)) guesses.recordSuppliedStatus(reply.body);
+  return reply;
+}
 
 export const isWebhookConfiguration = ({ kind }: KubeObject): boolean =>
   kind.endsWith('ingWebhookConfiguration');

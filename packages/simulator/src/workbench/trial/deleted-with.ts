@@ -1,16 +1,9 @@
 /** Finds the objects that controllers delete along with another: its dependents, or a namespace's contents. */
 import type { KubeObject } from '../../api/object.ts';
-import type { ApiStatus } from '../../api/status.ts';
 import { FileError } from '../../workstation/program-files.ts';
-import { isWebhookConfiguration, type TrialContext, withStoredName } from './attempt.ts';
+import { isWebhookConfiguration, storeAsOld, type TrialContext, withStoredName } from './attempt.ts';
 import type { Manifest } from './manifest-file.ts';
 import { buildDependents } from './workloads.ts';
-
-interface StoredDependent {
-  readonly dependent: Manifest;
-  /** The error, if a placeholder object couldn't be stored. */
-  readonly refusal?: ApiStatus | undefined;
-}
 
 /**
  * Stores the objects that would be deleted with `stored`, bypassing the reader's admission rules. Uses the
@@ -21,7 +14,7 @@ export async function storeDependents(
   manifest: Manifest,
   stored: KubeObject,
   manifests: readonly Manifest[],
-): Promise<StoredDependent[]> {
+): Promise<Manifest[]> {
   const { sender } = trial;
   const isNamespace = stored.kind === 'Namespace';
   const { name = '' } = stored.metadata;
@@ -31,24 +24,21 @@ export async function storeDependents(
           sender.typeOf(object)?.namespaced && (object.metadata.namespace || 'default') === name,
       )
     : ownedIn(manifests, stored);
-  const dependents: StoredDependent[] = [];
+  const dependents: Manifest[] = [];
   const standIns = isNamespace
     ? [{ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: name } }]
     : standInsFor(stored);
   for (const each of pasted) {
     // Skip an object that can't be stored. Its own row in the results reports the error.
     const object = await storePasted(trial, each);
-    if (object) dependents.push({ dependent: withStoredName(each, object) });
+    if (object) dependents.push(withStoredName(each, object));
     if (object && isNamespace) standIns.push(...buildDependents(object).map(({ object }) => object));
   }
   for (const object of standIns) {
     const dependent = { ...manifest, object };
-    if (dependents.some((each) => sender.locate(each.dependent).path === sender.locate(dependent).path))
-      continue;
-    dependents.push({
-      dependent,
-      refusal: sender.findStored(dependent) ? undefined : (await sender.store(dependent, 'assumed')).refusal,
-    });
+    if (dependents.some((each) => sender.locate(each).path === sender.locate(dependent).path)) continue;
+    if (!sender.findStored(dependent)) await sender.store(dependent, 'assumed');
+    dependents.push(dependent);
   }
   return dependents;
 }
@@ -87,21 +77,12 @@ function ownedIn(manifests: readonly Manifest[], root: KubeObject): Manifest[] {
   return [...owned];
 }
 
-async function storePasted(
-  { sender, assumptions, guesses }: TrialContext,
-  manifest: Manifest,
-): Promise<KubeObject | undefined> {
+async function storePasted(trial: TrialContext, manifest: Manifest): Promise<KubeObject | undefined> {
   try {
-    await assumptions.createPrerequisites(manifest);
+    await trial.assumptions.createPrerequisites(manifest);
   } catch (error) {
     if (error instanceof FileError) return undefined;
     throw error;
   }
-  if (sender.wasCreatedByReader(manifest)) return sender.findStored(manifest);
-  const { body } = await sender.store(sender.asApplied(manifest), 'assumed');
-  if (!body) return undefined;
-  const stored = withStoredName(manifest, body);
-  sender.recordApplied(sender.asApplied(stored));
-  if (await sender.storeStatus(stored)) guesses.recordSuppliedStatus(body);
-  return body;
+  return (await storeAsOld(trial, manifest)).body;
 }

@@ -51,11 +51,10 @@ export function parseManifests(file: string, text: string): Manifest[] {
 }
 
 function manifestOf(value: unknown, document: Document, prefix: string): Manifest {
-  const { status, ...fields } = isJsonObject(value) ? value : ({} as Record<string, unknown>);
-  const { apiVersion, kind, metadata } = fields;
-  const userMetadata = Object.entries(metadata ?? {}).filter(([key]) => !SET_BY_SERVER.includes(key));
+  const fields = isJsonObject(value) ? value : {};
+  const { apiVersion, kind, status } = fields;
   const manifest: Manifest = {
-    object: { ...fields, metadata: Object.fromEntries(userMetadata) } as KubeObject,
+    object: withoutServerFields(Object(fields)),
     status,
     file: document.file,
     lineOf: (field = '', before) => lineIn(document, `${prefix}.${field}`, before),
@@ -99,6 +98,12 @@ const SET_BY_SERVER = [
   'generation',
   'managedFields',
 ];
+
+export function withoutServerFields<T extends KubeObject>(object: T): T {
+  const { status: _, ...fields } = Object(object);
+  const metadata = Object.entries(object.metadata ?? {}).filter(([key]) => !SET_BY_SERVER.includes(key));
+  return { ...fields, metadata: Object.fromEntries(metadata) };
+}
 
 function lineIn({ text, firstLine }: Document, field: string, before: string | undefined): number {
   const tree = parseDocument(text, { uniqueKeys: false });

@@ -57,6 +57,7 @@ const operationOf: Readonly<Record<TrialRequest, string>> = {
   update: 'UPDATE',
   delete: 'DELETE',
   scale: 'UPDATE',
+  resize: 'UPDATE',
   exec: 'CONNECT',
   attach: 'CONNECT',
   portforward: 'CONNECT',

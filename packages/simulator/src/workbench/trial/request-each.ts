@@ -7,11 +7,13 @@ import { deepEqual, type KubeObject } from '../../api/object.ts';
 import {
   isUnservedWebhook,
   prepareToSend,
+  storeAsOld,
   type TrialContext,
   tryTemplate,
   withStoredName,
 } from './attempt.ts';
 import { storeDependents } from './deleted-with.ts';
+import { scaleResources } from './gaps/pod-edits.ts';
 import { isNamespaceOrCrd } from './install-policies.ts';
 import type { Manifest } from './manifest-file.ts';
 import { coversPodUpdates } from './matched-requests.ts';
@@ -26,6 +28,8 @@ type Copies = [Manifest, ...Manifest[]];
 const notes: Partial<Record<Operation, string>> = {
   update: 'An update changes nothing, unless the file has a second copy of the object with your change.',
   scale: 'Each request asks for one more replica.',
+  resize:
+    'A resize doubles CPU and memory, unless the file has a second copy of the object with your values.',
   exec: 'Each request runs `sh` in the first container, with a terminal.',
   ephemeralcontainers: 'Each request adds a busybox container, as `kubectl debug` would.',
 };
@@ -39,7 +43,8 @@ export async function requestEach(
   const [first] = manifests;
   if (!first) return;
   // Make the note prominent if we made up the request's content, because that can decide the answer.
-  const fileHasUpdate = operation === 'update' && groupCopies(manifests).some(({ length }) => length > 1);
+  const changesObject = operation === 'update' || operation === 'resize';
+  const fileHasUpdate = changesObject && groupCopies(manifests).some(({ length }) => length > 1);
   sender.note(
     first,
     1,
@@ -51,21 +56,17 @@ export async function requestEach(
   for (const copies of groupCopies(manifests.toSorted((a, b) => rank(a) - rank(b)))) {
     if (!(await prepareToSend(trial, copies[0]))) continue;
     for (const copy of copies.slice(1)) await trial.assumptions.createPrerequisites(copy);
-    const original = operation === 'update' ? copies[0] : (copies.at(-1) ?? copies[0]);
+    const original = changesObject ? copies[0] : (copies.at(-1) ?? copies[0]);
     const isThere = sender.wasCreatedByReader(original);
-    const { refusal, body = sender.findStored(original) } = isThere
-      ? {}
-      : await sender.store(sender.asApplied(original), 'assumed');
-    if (refusal || !body) {
+    const status = original.status ?? copies.find((copy) => copy.status)?.status;
+    const { refusal, body } = await storeAsOld(trial, { ...original, status });
+    if (!body) {
       sender.report(original, unsentReply(operation, `We couldn't store it first: ${refusal?.message}`));
       continue;
     }
     const manifest = withStoredName(original, body);
-    sender.recordApplied(sender.asApplied(manifest));
-    const status = manifest.status ?? copies.find((copy) => copy.status)?.status;
-    if (await sender.storeStatus({ ...manifest, status })) trial.guesses.recordSuppliedStatus(body);
     if (operation === 'delete') await remove(trial, manifest, body, manifests);
-    else if (operation !== 'update') await requestSubresource(trial, manifest, body, operation);
+    else if (operation !== 'update') await requestSubresource(trial, manifest, body, operation, copies[1]);
     else await updateWith(trial, copies.length === 1 ? [manifest] : copies.slice(isThere ? 0 : 1), body);
     if (isUnservedWebhook(trial, manifest)) await sender.remove(manifest);
   }
@@ -116,11 +117,7 @@ async function updatePod(
 ): Promise<void> {
   if (!templateOf(stored) || !resourceRulesOf(rulesOf(sender.parts)).some(coversPodUpdates)) return;
   const pod = { ...manifest, object: buildPod(stored) };
-  const { refusal } = sender.findStored(pod) ? {} : await sender.store(pod, 'assumed');
-  const answer = refusal
-    ? unsentReply('update', `We couldn't store its Pod first: ${refusal.message}`)
-    : await send(sender, pod, 'update', options);
-  sender.report(pod, answer, workload);
+  sender.report(pod, await storeAndSend(sender, pod, 'update', options), workload);
 }
 
 const replicasOf = (object: KubeObject): number => Number(Object(object).spec?.replicas ?? 1);
@@ -130,17 +127,33 @@ async function requestSubresource(
   manifest: Manifest,
   stored: KubeObject,
   operation: Exclude<Operation, 'update' | 'delete'>,
+  edited: Manifest | undefined,
 ): Promise<void> {
   const { sender, options } = trial;
   const isWorkload = templateOf(stored) !== undefined;
   const target = isWorkload && operation !== 'scale' ? { ...manifest, object: buildPod(stored) } : manifest;
-  const { refusal } = target === manifest ? {} : await sender.store(target, 'assumed');
-  const answer = refusal
-    ? unsentReply(operation, `We couldn't store its Pod first: ${refusal.message}`)
-    : await send(sender, target, operation, options);
+  const answer = await storeAndSend(sender, target, operation, options, resizeOf(stored, edited?.object));
   const id = sender.report(manifest, answer);
   if (isWorkload && operation === 'scale' && !answer.refusal)
     await tryTemplate(trial, manifest, id, stored, true);
+}
+
+/** Returns the containers' resources after a resize: those of the `edited` copy, or else twice the stored ones. */
+function resizeOf(stored: KubeObject, edited: KubeObject | undefined): object {
+  const { containers, initContainers } = podSpecOf(edited ?? stored) ?? {};
+  // The edited copy hasn't been validated, so its lists may be anything.
+  const resize = (list: unknown): object[] =>
+    [list ?? []]
+      .flat()
+      .map(Object)
+      .map(({ name, resources }) => ({
+        name,
+        resources: edited ? (resources ?? {}) : scaleResources(resources, ['cpu', 'memory'], 2),
+      }));
+  return {
+    containers: resize(containers),
+    ...(initContainers && { initContainers: resize(initContainers) }),
+  };
 }
 
 /** Deletes the object, and then what the garbage collector or the namespace controller would delete with it. */
@@ -153,29 +166,30 @@ async function remove(
   const { sender, options } = trial;
   // Store the dependents first, because a terminating namespace accepts no new objects.
   const dependents = await storeDependents(trial, manifest, stored, manifests);
-  const answer = await send(sender, manifest, 'delete', options);
+  const answer = await storeAndSend(sender, manifest, 'delete', options);
   const id = sender.report(manifest, answer);
   if (answer.refusal) return;
   const who = asController(
     stored.kind === 'Namespace' ? 'namespace-controller' : 'generic-garbage-collector',
   );
-  for (const { dependent, refusal } of dependents) {
-    const reply = refusal
-      ? unsentReply('delete', `We couldn't store its ${dependent.object.kind} first: ${refusal.message}`)
-      : await send(sender, dependent, 'delete', who);
-    sender.report(dependent, reply, id);
-  }
+  for (const dependent of dependents)
+    sender.report(dependent, await storeAndSend(sender, dependent, 'delete', who), id);
 }
 
 /** Matches the errors that exec, attach and portforward get after admission has allowed them. */
 const NOT_CONNECTED = /^(?:pod \S+ does not have a host assigned|Upgrade request required)$/;
 
-async function send(
+/** Sends a request for an object. A placeholder, such as a workload's Pod, is stored first. */
+async function storeAndSend(
   sender: Sender,
   manifest: Manifest,
   operation: Operation,
   who: Requester,
+  resized: object = {},
 ): Promise<Reply> {
+  const { refusal } = sender.findStored(manifest) ? {} : await sender.store(manifest, 'assumed');
+  if (refusal)
+    return unsentReply(operation, `We couldn't store its ${manifest.object.kind} first: ${refusal.message}`);
   const { object } = manifest;
   const { path, namespace } = sender.locate(manifest);
   const container = podSpecOf(object)?.containers?.[0]?.name ?? '';
@@ -192,6 +206,7 @@ async function send(
     delete: { method: 'DELETE', body: { propagationPolicy: 'Background' } },
     update: patch('merge', {}),
     scale: patch('merge', { replicas: replicasOf(object) + 1 }),
+    resize: patch('strategic-merge', resized),
     exec: connect({ ...terminal, command: 'sh' }),
     attach: connect(terminal),
     portforward: connect({}),

@@ -5,6 +5,7 @@ export const TRIAL_REQUESTS = [
   'update',
   'delete',
   'scale',
+  'resize',
   'exec',
   'attach',
   'portforward',
@@ -25,4 +26,6 @@ export interface SendOptions {
   readonly groups?: readonly string[];
   /** The user's `extra`, such as `{ 'authentication.kubernetes.io/node-name': ['node-1'] }`. */
   readonly extra?: Readonly<Record<string, readonly string[]>>;
+  /** Whether to also look for requests that give an allowed Pod the values of a rejected one. */
+  readonly findGaps?: boolean;
 }

@@ -40,6 +40,17 @@ export interface FilledIn {
   readonly namespace?: string;
 }
 
+/** A request that gives an allowed Pod a value for which `rule` rejects new Pods. */
+export interface Gap {
+  readonly rule: string;
+  readonly request: 'update' | 'resize' | 'ephemeralcontainers';
+  readonly pod: string;
+  /** The kubectl command that sends the request. */
+  readonly command: string;
+  /** How to close the gap: instructions, in which backticks mark code, each with the code to paste. */
+  readonly fix: readonly (readonly [instruction: string, code?: string])[];
+}
+
 export interface TrialEvents {
   /** A rule read a guessed value, or such a value decided whether the rule ran. */
   'admission.guessed': Guess & {
@@ -74,6 +85,8 @@ export interface TrialEvents {
     /** The simulated time at which a hook first read `Date`, if it did. */
     readonly dateReadAt?: Micros;
   };
+  /** The search for gaps has ended. It tried this many of the `allowed` and of the `rejected` Pods. */
+  'trial.searched': { readonly allowed: number; readonly rejected: number; readonly gaps: readonly Gap[] };
   /** A file can't be used, so the program stops with this error. */
   'trial.failed': {
     readonly file: string;

@@ -56,7 +56,7 @@ export async function tryFile(
     wasRead = true;
     guesses.recordSupplied(manifests);
     const assumptions = new Assumptions(sender, manifests, guesses);
-    const options = { request, user, groups, extra };
+    const options = { ...sendOptions, request, user, groups, extra };
     await run({ sender, assumptions, guesses, options }, watch, file, wanted, manifests);
     return [...sender.output, ...watch.notes].join('\n');
   } catch (error) {
@@ -121,4 +121,8 @@ async function run(
   }
   for (const { summary } of watch.reads)
     if (summary) sender.emit('trial.read', STEP.validatingAdmission, summary);
+  if (!trial.options.findGaps) return;
+  // The search's requests aren't the reader's, so their guesses and reads don't count.
+  watch.reads = [];
+  await (await sender.parts.sim.load(() => import('./gaps/find-gaps.ts'))).findGaps(trial, objects);
 }
