@@ -3,7 +3,9 @@ waived:
     - The one-pod command runs
     - Replace MY_IP with
     - The namespace kube-system is exempt
+    - Start with validationActions
     - Run kubectl apply -f policy.yaml
+    - Once you only get the warnings
     - Run kubectl delete -f policy.yaml
     - Then create a Pod
     - This one is for the starter

@@ -1,11 +1,11 @@
 /** Exports a run's admission policies, bindings and params as one YAML file for a real cluster. */
 
-import { toYaml } from '@one-pod/simulator/api/encoding/yaml.ts';
 import { labelSelector } from '@one-pod/simulator/api/selectors.ts';
 import type {
   PolicyBinding,
   PolicySpec,
 } from '@one-pod/simulator/internal/apiserver/admission/policies/policy.ts';
+import { stringify } from 'yaml';
 import type { KubeObject } from '#engine';
 import { readAdmission, writeRequestsOf } from '../questions/admission.ts';
 import { isFromReader } from '../questions/requests.ts';
@@ -18,6 +18,11 @@ export interface PolicyFile {
   /** A sentence that lists the objects that the run assumed but the file omits. Empty if there are none. */
   readonly warning: string;
 }
+
+const ROLLOUT = [
+  'Start with validationActions: [Warn, Audit] in the binding, which reports violations but lets them in.',
+  'Change it back to [Deny] once you only get the warnings that you expect.',
+];
 
 const isRule = (object: KubeObject): object is Rule => /AdmissionPolicy(?:Binding)?$/.test(object.kind);
 
@@ -80,11 +85,21 @@ export function buildPolicyFile(run: Run): PolicyFile | undefined {
     omitted.length > 0
       ? `The file leaves out what we assumed about your cluster: ${[...new Set(omitted)].join(', ')}.`
       : '';
-  const notes = noted.flatMap(({ message, isWarning, pasted }) => (isWarning || pasted ? [] : message));
-  const comments = [...notes, warning]
-    .filter(Boolean)
-    .map((note) => `# ${note.replace(/[\s\p{Cc}]+/gu, ' ')}\n`);
-  return { text: comments.join('') + included.map((object) => toYaml(object)).join('---\n'), warning };
+  // The notes after this event are about the test objects.
+  const objectsAt = ofKind(run.events, 'trial.started').find(({ data }) => data.wanted === 'objects')?.id;
+  const notes = ofKind(run.events.slice(0, objectsAt), 'manifest.noted').flatMap(({ data }) =>
+    data.isWarning || data.pasted ? [] : data.message,
+  );
+  const denies = rules.some(({ spec }) => spec.validationActions?.includes('Deny'));
+  const comments = [...(denies ? ROLLOUT : []), ...notes].map(
+    (note) => `# ${note.replace(/[\s\p{Cc}]+/gu, ' ')}\n`,
+  );
+  // kubectl reads YAML 1.1, in which a string such as `yes` needs quotes.
+  const options = { version: '1.1', indentSeq: false, lineWidth: 0, aliasDuplicateObjects: false } as const;
+  return {
+    text: comments.join('') + included.map((each) => stringify(each, options)).join('---\n'),
+    warning,
+  };
 }
 
 const isParam = ({ kind, metadata }: KubeObject, rules: readonly Rule[]): boolean =>
