@@ -164,3 +164,16 @@ test('replacing a single-file program with a starter needs consent and can be un
   await card.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect.poll(() => codeOf(card)).toBe(editedCode);
 });
+
+test('the Score workbench only says how far the goal is if the plugin heads for it', async ({ page }) => {
+  const { closeUp, headline } = await openWorkbench(page, 'score');
+  const hint = closeUp.locator('.close-up-goal small');
+  await chooseStarter(page, 'Pack tightly');
+  await expect(hint).toContainText('meet the goal');
+  await chooseStarter(page, 'Prefer cheap nodes');
+  await expect(headline).toContainText('cost');
+  await expect(closeUp).not.toHaveAttribute('aria-busy');
+  await expect(hint).toHaveCount(0);
+  await closeUp.getByRole('button', { name: 'Next goal' }).click();
+  await expect(hint).toContainText('the goal');
+});

@@ -132,7 +132,7 @@ test('an edited plugin.ts carries over to the workbench and its download, but on
   await expect(noticeOf(page, 'lesson')).toContainText('Your plugin.ts from step 14 came along.');
   const filled = withFile(readCardText(WORKBENCH), 'plugin.ts', PLUGIN);
   expect(await codeOf(workbench)).toBe(filled);
-  await expect(page.locator('#picture')).toContainText('meet the goal');
+  await expect(page.locator('#picture')).toContainText(/your plugin/i);
   await workbench.getByRole('button', { name: 'Calls and logs' }).click();
   await expect(page.getByRole('region', { name: 'Calls and logs' })).toContainText(/node-2\s*returned 100/);
   const [file = ''] = await download(page, 'plugin.ts');

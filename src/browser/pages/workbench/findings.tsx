@@ -107,7 +107,8 @@ export function Findings(props: Props): VNode {
         <Goals
           goals={closeUp.goals}
           scene={scene}
-          isAttempt={program !== original}
+          // Each scheduling goal needs all Pods to fit. A plugin that doesn't help with that has another purpose.
+          isAttempt={program !== original && (!report || report.unplaced.verdict === 'better')}
           reached={props.reachedGoals}
           isJudged={props.isJudged === true && !props.isOld && !label && !props.waitsForRun}
         />

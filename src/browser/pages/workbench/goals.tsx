@@ -28,7 +28,7 @@ export function Goals({ goals, scene, reached = [], isAttempt, isJudged }: Props
     <GoalRow
       goal={goals[index]}
       scene={scene}
-      isAttempt={isAttempt}
+      isAttempt={isAttempt || chosen !== undefined}
       wasReached={reached[index]}
       isJudged={isJudged}
     >

@@ -18,6 +18,7 @@ import { readAdmissions } from '../../../../src/explain/questions/admission.ts';
 import { startersOf } from '../../../../src/generator/programs/starters.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { asSingleFile } from '../../../content/single-file.ts';
+import { MEMORY_CAP } from '../../../engine/workbench/trial/gaps.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 async function runWorkbench<Facts>(
@@ -115,6 +116,19 @@ test('a v1beta1 policy and its binding get a single note about their API version
 test('the goal’s hint only appears after the policy has changed', async () => {
   expect((await runWorkbench(validating)).hint).toBeUndefined();
   expect((await runWorkbench(validating, undefined, { readsInit: true })).hint).toContain('network plugin');
+});
+
+test('a rule about something else gets no hint for the goal', async () => {
+  const needsLabels = (text: string) =>
+    text.replace('  validations:\n', '$&  - expression: has(object.metadata.labels)\n');
+  expect((await runWorkbench(validating, needsLabels)).hint).toBeUndefined();
+  expect(
+    (await runWorkbench(validating, (text) => withFile(text, 'policy.yaml', MEMORY_CAP))).hint,
+  ).toBeUndefined();
+  const limitTo = (memory: string) =>
+    runHook(`spec.containers[0].resources = { limits: { memory: '${memory}' } };`);
+  expect((await limitTo('1Gi')).hint).toBeUndefined();
+  expect((await limitTo('128M')).hint).toContain('128Mi');
 });
 
 test('the digests in the goals match the book’s sample objects', async () => {

@@ -23,7 +23,8 @@ const limitsOf = (pod: unknown, name: string) =>
   containersOf(pod).find((each) => each?.name === name)?.resources?.limits;
 
 export function judgeLimits(requests: AdmissionsByTitle): Judgment {
-  const isTrying = limitsOf(requests.get('Pod plain')?.object, 'web')?.['memory'] !== undefined;
+  // A wrong unit is a near miss, but another amount is the reader's own rule.
+  const isTrying = /^128\D*$/.test(limitsOf(requests.get('Pod plain')?.object, 'web')?.['memory'] ?? '');
   return judgeGoal(requests, limitsGoalPods, isTrying, findMistake);
 }
 

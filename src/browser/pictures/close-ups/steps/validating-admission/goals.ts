@@ -36,8 +36,19 @@ export function judge(requests: AdmissionsByTitle, { events }: Run): Record<'two
       ? { isMet: false, hint: 'risky is out, but you’ve opened a new gap: no rule reads spec.containers.' }
       : judgment;
   };
-  return { twoPods: judgeTwoPods(), day: judgeGoal(requests, day, isTrying, describeMistake) };
+  const isTryingDay =
+    policyMentions(/\.\??privileged/) && ![...requests.values()].some(isDeniedForOtherFields);
+  return { twoPods: judgeTwoPods(), day: judgeGoal(requests, day, isTryingDay, describeMistake) };
 }
+
+/** Whether the reader has a rule about something else, such as labels, and so has left the workbench's goal. */
+const isDeniedForOtherFields = (admission: Admission): boolean =>
+  (admission.dependent ?? admission).verdicts.some(
+    ({ result, reads = [] }) =>
+      result === 'denied' &&
+      reads.some(({ path }) => path[0] === 'object') &&
+      !reads.some(({ path }) => path.includes('securityContext')),
+  );
 
 function describeMistake(admission: Admission, title: string): string | undefined {
   const { verdicts, namespace } = admission.dependent ?? admission;
