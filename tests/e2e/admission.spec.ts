@@ -4,6 +4,7 @@
  */
 import { Cluster } from '#engine';
 import { fileIn, withFile } from '../../src/runtime/card-text.ts';
+import { MEMORY_CAP } from '../engine/workbench/trial/gaps.ts';
 import { labelingPolicy } from '../engine/workbench/trial/trial.ts';
 import { codeOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
@@ -129,4 +130,19 @@ test('the mutating workbench says what a policy or a hook did', async ({ page })
     await expect(headline).toHaveText('Your hook fails on 10 of 11 objects.');
     await expect(page.locator('.problems')).toContainText('read the label tier, which no Pod here has');
   });
+});
+
+test('the Validate workbench finds a way around a memory cap, and none after its fix', async ({ page }) => {
+  const { card, closeUp } = await openWorkbench(page, 'validate');
+  await rewrite(card, (text) => withFile(text, 'policy.yaml', MEMORY_CAP));
+  await run(card);
+  await expect(closeUp).toContainText('A Pod can get around it with a resize.', { timeout: 60_000 });
+  await closeUp.getByText('Get around rule with a resize').click();
+  const [command = '', line] = await closeUp.locator('.request-gap .request-code').allInnerTexts();
+  await rewrite(card, (text) => withFile(text, 'policy.yaml', `${MEMORY_CAP}    ${line}`));
+  await run(card);
+  await expect(closeUp).toContainText('and found no way.', { timeout: 60_000 });
+  await openKubectl(page);
+  await kubectl(page, command);
+  await expect(lastAnswer(page)).toContainText("ValidatingAdmissionPolicy 'rule'");
 });

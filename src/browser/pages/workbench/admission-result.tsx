@@ -2,8 +2,13 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import { isObjection } from '../../../explain/questions/rule-verdicts.ts';
-import { count } from '../../../explain/words.ts';
+import { count, formatList } from '../../../explain/words.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
+import {
+  type GapState,
+  GapsContext,
+  gapRequestNames,
+} from '../../pictures/close-ups/steps/admission/gaps.tsx';
 import { describeTrialOutcome } from '../../pictures/close-ups/steps/admission/outcome-messages.ts';
 import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
 import {
@@ -12,7 +17,7 @@ import {
   StartupsContext,
 } from '../../pictures/close-ups/steps/admission/startups.ts';
 import { describeChecks, describePodProblems, describeSideEffects } from './describe-pods.ts';
-import { Finding } from './finding.tsx';
+import { Finding, Harm } from './finding.tsx';
 
 interface Props {
   readonly table: TrialTable;
@@ -23,6 +28,7 @@ interface Props {
 export function AdmissionFinding({ table, paste }: Props): VNode {
   const { failure, outcome, reads } = table;
   const startups = useContext(StartupsContext);
+  const gaps = useContext(GapsContext);
   if (failure) return <Finding headline={`Couldn’t use ${failure.file}.`} />;
   const [alarm, ...others] = describePodProblems(table, startups);
   const asides = [...others, ...describeSideEffects(table), ...reads];
@@ -34,6 +40,7 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
           <TextWithCode of={asides.join(' ')} />
         </p>
       )}
+      <p aria-live="polite">{describeGaps(gaps)}</p>
       <p class="caveat">
         {renderProgress(table, startups) ?? (
           <>
@@ -43,6 +50,16 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
       </p>
     </Finding>
   );
+}
+
+function describeGaps(search: GapState): ComponentChildren {
+  if (search === 'running') return 'Looking for ways around your rule…';
+  if (search === 'failed') return 'Couldn’t look for ways around your rule.';
+  const ways = [...new Set(search?.gaps.map(({ request }) => gapRequestNames[request]))];
+  if (ways.length > 0) return <Harm>A Pod can get around it with {formatList(ways, 'or')}.</Harm>;
+  if (!search?.rejected) return undefined;
+  if (search.allowed === 0) return 'To look for ways around your rule, we need a Pod that it allows.';
+  return `We tried to get around it with ${formatList(Object.values(gapRequestNames))}, and found no way.`;
 }
 
 /** Returns the headline for a rule whose changes never reach a stored object. */

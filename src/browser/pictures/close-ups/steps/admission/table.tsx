@@ -13,6 +13,7 @@ import { describeFilledValues } from './caveat-messages.ts';
 import { ChangeList } from './change-list.tsx';
 import { describeBroadRules, describeCoverage } from './coverage-messages.ts';
 import { useFold } from './fold.tsx';
+import { GapList } from './gaps.tsx';
 import { GroupCard } from './group-card.tsx';
 import type { TrialTable } from './rows.ts';
 import { SendControls } from './send-controls.tsx';
@@ -47,6 +48,7 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
         <Note key={note} text={note} />
       ))}
       {warnings.button}
+      <GapList />
       <ChangeList table={table} />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys come from the buttons in it */}
       <div class="request-groups" onKeyDown={(event) => moveFocus(event, () => pick?.(BUSY_DAY))}>

@@ -1,0 +1,62 @@
+/**
+ * Looks in the background for ways around the reader's rule. It repeats their program in the second sandbox,
+ * with the option `findGaps`, so the card's own run never waits for it.
+ */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Program } from '../../../runtime/protocol.ts';
+import type { GapSearch, GapState } from '../../pictures/close-ups/steps/admission/gaps.tsx';
+import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
+import type { PageStore } from '../../state/run/page-store.ts';
+import { runAside } from './run-aside.ts';
+
+/** A module that runs before the program. Replacing `clusterCreated` also keeps the trace from the page. */
+const PRELUDE = `import { display, host } from '#engine';
+host.clusterCreated = (cluster) => {
+  const sendEach = cluster.sendEach.bind(cluster);
+  cluster.sendEach = async (file, options) => {
+    const output = await sendEach(file, { ...options, findGaps: true });
+    display({ search: cluster.trace.ofKind('trial.searched').at(-1).data });
+    return output;
+  };
+};`;
+
+export const withGapSearch = ({ files, entry }: Program): Program => ({
+  entry: 'one-pod-search.ts',
+  files: {
+    ...files,
+    'one-pod-prelude.ts': PRELUDE,
+    'one-pod-search.ts': `import './one-pod-prelude.ts';\nimport './${entry}';`,
+  },
+});
+
+const mayRejectPods = ({ fileToCheck, rules, rows }: TrialTable): boolean =>
+  fileToCheck !== undefined &&
+  (rules.some(({ isValidating }) => isValidating) || rows.some(({ result }) => result === 'denied'));
+
+/** @param isCurrent whether `table` and the store's run belong to the code in the editor */
+export function searchForGaps(
+  { service, run, runtimes }: PageStore,
+  table: ReadonlySignal<TrialTable | undefined>,
+  isCurrent: ReadonlySignal<boolean>,
+): ReadonlySignal<GapState> {
+  const isWanted = computed(() => table.value !== undefined && mayRejectPods(table.value));
+  const slot = service.want<GapSearch>('verdict', () => {
+    const { status, program } = run.value ?? {};
+    if (!isCurrent.value || !isWanted.value || status !== 'done' || !program) return false;
+    return {
+      key: JSON.stringify(program),
+      graceMs: 0,
+      async run({ signal }) {
+        const search = (await runAside<GapSearch>(runtimes, withGapSearch(program), 'search', signal)).at(-1);
+        if (!search) throw new Error('The search ended early.');
+        return search;
+      },
+    };
+  });
+  return computed(() => {
+    if (slot.failure.value) return 'failed';
+    // Also say `running` while the reader types, so that the line doesn't come and go with each key.
+    const isTyping = isWanted.value && !isCurrent.value && run.value?.cell?.isOld?.value === false;
+    return slot.isPending.value || isTyping ? 'running' : slot.result.value;
+  });
+}
