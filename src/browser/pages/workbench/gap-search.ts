@@ -9,18 +9,25 @@ import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.t
 import type { PageStore } from '../../state/run/page-store.ts';
 import { runAside } from './run-aside.ts';
 
-/** A module that runs before the program. Replacing `clusterCreated` also keeps the trace from the page. */
+/**
+ * A module that runs before the program. Replacing `clusterCreated` also keeps the trace from the page. After a
+ * checkpoint, an edit cancels the search without starting a new worker, which would slow the edit's own run.
+ */
 const PRELUDE = `import { display, host } from '#engine';
 host.clusterCreated = (cluster) => {
   const sendEach = cluster.sendEach.bind(cluster);
   cluster.sendEach = async (file, options) => {
+    await host.checkpoint();
     const output = await sendEach(file, { ...options, findGaps: true });
     display({ search: cluster.trace.ofKind('trial.searched').at(-1).data });
     return output;
   };
 };`;
 
-export const withGapSearch = ({ files, entry }: Program): Program => ({
+/** A longer pause than between two keys, so that the search rarely competes with an edit's run for the CPU. */
+const PAUSE_MS = 1_500;
+
+const withGapSearch = ({ files, entry }: Program): Program => ({
   entry: 'one-pod-search.ts',
   files: {
     ...files,
@@ -45,6 +52,7 @@ export function searchForGaps(
     if (!isCurrent.value || !isWanted.value || status !== 'done' || !program) return false;
     return {
       key: JSON.stringify(program),
+      pauseMs: PAUSE_MS,
       graceMs: 0,
       async run({ signal }) {
         const search = (await runAside<GapSearch>(runtimes, withGapSearch(program), 'search', signal)).at(-1);

@@ -6,6 +6,7 @@ import type { Pod } from '../../../api/generated/core-v1.ts';
 import { deepEqual, type KubeObject } from '../../../api/object.ts';
 import { qosClass } from '../../../api/qos-class.ts';
 import { shellQuoted } from '../../../kubectl/command-line/shell-words.ts';
+import { host } from '../../../sim/host.ts';
 import { STEP } from '../../../sim/step.ts';
 import type { TrialContext } from '../attempt.ts';
 import { type Manifest, withoutServerFields } from '../manifest-file.ts';
@@ -54,6 +55,8 @@ export async function findGaps(trial: TrialContext, manifests: readonly Manifest
     for (const request of REQUESTS) {
       const route = new Route(trial, start, request);
       for (const wanted of targets.flatMap((target) => listEdits(start, target))) {
+        // A page can cancel the search here without losing its worker. `load` keeps the clock still meanwhile.
+        await sender.parts.sim.load(async () => host.checkpoint?.());
         const edits = await route.keepPossible(wanted);
         if (edits.length === 0) continue;
         for (const rule of (await route.judge(edits))?.rejecters ?? []) {
