@@ -15,7 +15,6 @@ import {
   digest,
   OBJECT_DIGESTS,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
-import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as step9 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
@@ -220,9 +219,7 @@ test.each([validating, mutating])(
   },
 );
 
-test('settings are read from a flag and a rule that the reader wrote', () => {
-  const flag = String.raw`kubectl('run nginx --image nginx --overrides \'{"spec":{"automountServiceAccountToken":false}}\'')`;
-  expect(readSettings(flag, step7.settings)['automount']).toBe(false);
+test('a setting is read from a rule that the reader wrote', () => {
   const saved = `spec:
   validations:
   - expression: 'true'

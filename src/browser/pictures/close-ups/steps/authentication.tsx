@@ -36,24 +36,14 @@ export const closeUp: CloseUp<Facts> = {
     ['Groups', user?.groups.join(', ') || 'none'],
   ],
   Controls: () => (
-    <>
-      <Choice
-        setting="name"
-        label="Name in me.crt"
-        options={[
-          ['kubernetes-admin', 'admin'],
-          ['sam', 'sam'],
-        ]}
-      />
-      <Choice
-        setting="issuer"
-        label="Signer"
-        options={[
-          ['kubernetes', 'CA'],
-          ['me', 'you'],
-        ]}
-      />
-    </>
+    <Choice
+      setting="issuer"
+      label="Signer"
+      options={[
+        ['kubernetes', 'CA'],
+        ['me', 'you'],
+      ]}
+    />
   ),
   Drawing,
   isWarmUpDone: ({ certificate, user }) =>

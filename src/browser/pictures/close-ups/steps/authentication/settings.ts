@@ -4,7 +4,7 @@ import { field } from '../../places/field.ts';
 import { type Places, unmarked } from '../../places/place.ts';
 
 export const settings: Places = {
-  name: between('CN=', '\n'),
+  name: unmarked(between('CN=', '\n')),
   issuer: between('issuer=CN=', '\n'),
   user: unmarked(field('users.yaml', 'contexts.0.context.user')),
 };

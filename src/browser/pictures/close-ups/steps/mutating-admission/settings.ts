@@ -1,23 +1,15 @@
 /** Where step 7's controls are in its program. */
-import { flagSwitch } from '../../places/command.ts';
 import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
 import { mapPlace, type Place, type Places, unmarked } from '../../places/place.ts';
 
-const command = mapPlace(
+const automount = mapPlace(
   oneOf({
     on: "cluster.kubectl('run nginx --image nginx')",
     off: "cluster.run('nginx', { image: 'nginx' }, {\n  automountServiceAccountToken: false,\n})",
   }),
   (name) => name === 'on',
   (isOn) => (isOn ? 'on' : 'off'),
-);
-
-/** Turns automount off with `--overrides`. It's the fallback for a `kubectl run` with additional flags. */
-const overrides = mapPlace(
-  flagSwitch('run nginx', `--overrides '{"spec":{"automountServiceAccountToken":false}}'`),
-  (isThere) => !isThere,
-  (isOn) => !isOn,
 );
 
 const reinvokes = mapPlace(
@@ -45,7 +37,7 @@ export const settings: Places = {
   swapsImage: inWebhook("for (const container of spec.containers)\n  container.image = 'redis';"),
   addsCache: inWebhook("spec.containers.push({ name: 'cache', image: 'redis' });"),
   // The step has no controls for these, but sites that embed the step may set them.
-  automount: unmarked({ find: (text) => command.find(text) ?? overrides.find(text) }),
+  automount: unmarked(automount),
   disabled: unmarked(disabled),
   reinvokes: { ...unmarked(reinvokes), file: 'webhook.ts' },
 };
