@@ -5,12 +5,6 @@
 import { type PagePart, whatIfPart } from '../../pictures/close-ups/shown-run.ts';
 
 /**
- * The minimum scroll distance, in px, for which the last cue stays active, so that one mouse wheel notch
- * can't skip it.
- */
-const LAST_CUE_MIN = 150;
-
-/**
  * A what-if's section ends at the next what-if, heading, outside cue or ending. It starts at its answer, or at
  * its button once that's been pressed.
  */
@@ -87,17 +81,9 @@ export const whatIfOf = (part: PagePart | undefined): Element | undefined =>
  * returns whether the picture should be at its start or its end.
  */
 export function cueAt(line: number, part: PagePart): HTMLElement | 'start' | 'end' {
-  if (part === 'card') return 'end';
-  const hasReached = (cue: HTMLElement): boolean => topOf(cue.nextElementSibling) <= line;
-  const [whatIf, mainCues] = [whatIfOf(part), queryAll('main [data-cue]:not(.what-if *)')];
-  const [isOpening, tryIt] = [part === '#opening', topOf(document.getElementById('try-it'))];
-  const cues = whatIf
-    ? queryAll('[data-cue]', whatIf)
-    : mainCues.filter((cue) => topOf(cue.nextElementSibling) < tryIt === isOpening);
-  if (!isOpening) return cues.findLast(hasReached) ?? cues[0] ?? 'end';
-  // Play to the end after the page's last cue, unless the text chooses the stop for the step's ending.
-  const last = mainCues.at(-1)?.nextElementSibling;
-  const isPastLast = Math.max(bottomOf(last), topOf(last) + LAST_CUE_MIN) < line;
-  if (isPastLast && !document.querySelector('[data-cue] + .step-ending')) return 'end';
-  return cues.findLast(hasReached) ?? 'start';
+  if (part === 'card' || part === '#ending') return 'end';
+  const whatIf = whatIfOf(part);
+  const cues = whatIf ? queryAll('[data-cue]', whatIf) : queryAll('.lesson > [data-cue]');
+  const reached = cues.findLast((cue) => topOf(cue.nextElementSibling) <= line);
+  return reached ?? (whatIf ? (cues[0] ?? 'end') : 'start');
 }
