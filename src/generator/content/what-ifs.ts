@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { type Places, withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import type { WhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import { readCardText } from '../programs/card-files.ts';
-import { attribute, childrenOf, componentNameOf, hasAttribute } from './mdx/mdx.ts';
+import { attribute, childrenOf, componentNameOf } from './mdx/mdx.ts';
 import { readText } from './read-text.ts';
 
 export function whatIfsIn(text: string): WhatIf[] {
@@ -14,7 +14,7 @@ export function whatIfsIn(text: string): WhatIf[] {
     if (componentNameOf(node) !== 'WhatIf') return childrenOf(node).flatMap(visit);
     // An object of literals is also valid YAML.
     const set = parse(attribute(node, 'set') ?? '{}');
-    return [{ button: attribute(node, 'button') ?? '', set, noSlides: hasAttribute(node, 'noSlides') }];
+    return [{ button: attribute(node, 'button') ?? '', set, slides: attribute(node, 'slides') !== 'false' }];
   };
   return visit(mdxToMdast(text));
 }

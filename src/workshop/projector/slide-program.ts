@@ -49,6 +49,6 @@ async function applyWhatIf(program: string, index: number): Promise<string> {
   const closeUp = await load('the picture', () =>
     loadCloseUp(picture?.querySelector('figure')?.dataset['closeUp']),
   );
-  const whatIf = whatIfs.filter(({ noSlides }) => !noSlides)[index];
+  const whatIf = whatIfs.filter(({ slides }) => slides)[index];
   return withSettings(program, whatIf?.set ?? {}, closeUp?.settings ?? {});
 }

@@ -35,8 +35,8 @@ const CONTINUED_TITLE = 'the program in the picture';
 export interface WhatIf {
   readonly button: string;
   readonly set: Settings;
-  /** Leaves it out of a workshop's slides. Agendas count a step's slides, so a new what-if would shift their notes. */
-  readonly noSlides?: boolean;
+  /** Whether workshops show it. Agendas count a step's slides, so a new what-if would shift their notes. */
+  readonly slides?: boolean;
 }
 
 export interface BuiltWhatIf extends WhatIf {

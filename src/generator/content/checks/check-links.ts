@@ -42,12 +42,9 @@ function checkLink(link: string, exists: (path: string) => boolean): string | un
   }
   const [, chapter, step] = /^\/([\w-]+)\/(?:([\w-]+)\/)?(?:#[\w-]+)?$/.exec(link) ?? [];
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
-  const paths = [
-    ...workbenches.map(workbenchPath),
-    ...puzzles.map(puzzlePath),
-    ...coursePages.map(({ path }) => path),
-  ];
-  if (paths.includes(`${chapter}/${step}/`)) return undefined;
+  if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;
+  if (puzzles.some((each) => puzzlePath(each) === `${chapter}/${step}/`)) return undefined;
+  if (coursePages.some(({ path }) => path === `${chapter}/${step}/`)) return undefined;
   if (chapter === 'guides' && step)
     return guides.some(({ name }) => name === step) ? undefined : `there's no page ${link}`;
   const file =

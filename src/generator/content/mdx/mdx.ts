@@ -29,15 +29,9 @@ export function textWithBackticks(node: MdastNode): string {
     .join(node.type === 'list' ? '\n\n' : '');
 }
 
-function findAttribute(node: MdastNode, name: string) {
-  if (!('attributes' in node) || !Array.isArray(node.attributes)) return undefined;
-  return node.attributes.find((each) => each.type === 'mdxJsxAttribute' && each.name === name);
-}
-
-export const hasAttribute = (node: MdastNode, name: string): boolean => !!findAttribute(node, name);
-
 /** Returns the value of a JSX attribute: its string, or the source code of its expression. */
 export function attribute(node: MdastNode, name: string): string | undefined {
-  const value = findAttribute(node, name)?.value;
+  if (!('attributes' in node) || !Array.isArray(node.attributes)) return undefined;
+  const value = node.attributes.find((each) => each.type === 'mdxJsxAttribute' && each.name === name)?.value;
   return typeof value === 'object' && value !== null ? value.value : (value ?? undefined);
 }

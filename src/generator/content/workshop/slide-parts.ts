@@ -18,10 +18,11 @@ import { prerenderChapter, prerenderGuess } from '../../programs/chapter-card.ts
 import { exampleStory } from '../../programs/story-examples.ts';
 import { renderHtml } from '../../stills/render-html.ts';
 import { closeUpOf, prerenderCloseUp, prerenderWhatIfs } from '../../stills/still-close-up.ts';
-import { attribute, childrenOf, componentNameOf, hasAttribute, textOf } from '../mdx/mdx.ts';
+import { attribute, childrenOf, componentNameOf, textOf } from '../mdx/mdx.ts';
 import { readText } from '../read-text.ts';
 import { slugOf } from '../slug.ts';
 import { bookSteps } from '../steps.ts';
+import { whatIfsIn } from '../what-ifs.ts';
 
 const SCENE_SENTENCES = 'content/workshop/scene-sentences.yaml';
 
@@ -36,7 +37,7 @@ export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 
       name,
       notes: paragraphs.get(name)?.join('\n\n') ?? captionText(caption),
     })),
-    whatIfs: questionsIn(text),
+    whatIfs: questionsIn(text).filter((_, index) => whatIfsIn(text)[index]?.slides),
   };
 }
 
@@ -106,7 +107,7 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
       prerenderCloseUp(step.name),
       prerenderWhatIfs(step),
     ]);
-    return [step.name, { program, scene, whatIfs: whatIfs.filter(({ noSlides }) => !noSlides) }];
+    return [step.name, { program, scene, whatIfs: whatIfs.filter(({ slides }) => slides) }];
   });
   const chapters = clusterChapters.map(async (chapter) => {
     const [{ log, without }, guess] = await Promise.all([prerenderChapter(chapter), prerenderGuess(chapter)]);
@@ -118,7 +119,7 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
 const isWhatIf = (node: MdastNode): boolean => componentNameOf(node) === 'WhatIf';
 
 /**
- * Returns a question for each `<WhatIf>` in a step, also in a fold, unless it has `noSlides`. If it's alone under a heading that starts
+ * Returns a question for each `<WhatIf>` in a step, also in a fold. If it's alone under a heading that starts
  * with "What if", that heading is the default question.
  */
 export function questionsIn(text: string): CatalogWhatIf[] {
@@ -130,20 +131,16 @@ export function questionsIn(text: string): CatalogWhatIf[] {
   return sections.flatMap((nodes) => {
     const whatIfs = nodes.filter(isWhatIf);
     const heading = nodes[0]?.type === 'heading' && whatIfs.length === 1 ? toSlideText(nodes[0]) : '';
-    return whatIfs
-      .filter((node) => !hasAttribute(node, 'noSlides'))
-      .map((node) => {
-        const button = attribute(node, 'button') ?? '';
-        const buttonQuestion = `What if you ${button.charAt(0).toLowerCase()}${button.slice(1)}?`;
-        const question =
-          attribute(node, 'question') ?? (heading.startsWith('What if') ? heading : buttonQuestion);
-        const before = nodes
-          .slice(0, nodes.indexOf(node))
-          .findLast((each) => componentNameOf(each) !== 'Cue');
-        const setup = before?.type === 'paragraph' ? toSlideText(before) : '';
-        const id = attribute(node, 'id') ?? slugOf(button);
-        return { id, question, button, answer: answerIn(node), ...(setup.endsWith('?') && { setup }) };
-      });
+    return whatIfs.map((node) => {
+      const button = attribute(node, 'button') ?? '';
+      const buttonQuestion = `What if you ${button.charAt(0).toLowerCase()}${button.slice(1)}?`;
+      const question =
+        attribute(node, 'question') ?? (heading.startsWith('What if') ? heading : buttonQuestion);
+      const before = nodes.slice(0, nodes.indexOf(node)).findLast((each) => componentNameOf(each) !== 'Cue');
+      const setup = before?.type === 'paragraph' ? toSlideText(before) : '';
+      const id = attribute(node, 'id') ?? slugOf(button);
+      return { id, question, button, answer: answerIn(node), ...(setup.endsWith('?') && { setup }) };
+    });
   });
 }
 

@@ -36,10 +36,10 @@ test('<WhatIf>s that share a heading get a question from their button’s label,
   ]);
 });
 
-test('a step’s slide questions match its <WhatIf>s, in order, including those in folds, except for `noSlides`', () => {
+test('a step’s slide questions match its <WhatIf>s, in order, including those in folds', () => {
   for (const { text } of bookSteps()) {
     const asked = questionsIn(text).map(({ button }) => button);
-    expect(whatIfsIn(text).flatMap(({ button, noSlides }) => (noSlides ? [] : button))).toEqual(asked);
+    expect(whatIfsIn(text).map(({ button }) => button)).toEqual(asked);
   }
 });
 
