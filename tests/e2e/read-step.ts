@@ -41,7 +41,7 @@ export async function readStep(bookRun = 'Your nginx'): Promise<string[]> {
     isInView(query('.close-up-name p'), query('one-pod-close-up')) && textOf('.close-up-name p');
 
   for (const part of document.querySelectorAll<HTMLElement>(
-    '.lesson :is([data-cue], .ask button, .step-ending)',
+    '.lesson :is([data-cue], .ask button, .step-ending:not([data-cue] + *))',
   )) {
     const whatIf = part.closest('.what-if')?.querySelector('button');
     const element = part.dataset['cue'] ? (part.nextElementSibling as Element) : part;
