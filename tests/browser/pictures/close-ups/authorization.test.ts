@@ -20,9 +20,9 @@ test('jane can’t read the Secret, but she can create a Pod whose kubelet can',
     'A role lets jane create pods.',
     'node-1 runs the Pod, so it may read the Secret.',
     'The kubelet hands the Secret to the Pod.',
-    'jane asks to get secrets.',
+    'May jane get secrets?',
     'The first 3 doors have no opinion, so it’s up to RBAC.',
-    'jane is refused. node-1’s kubelet read the Secret with its own permissions.',
+    'The API server refuses jane. node-1’s kubelet read the Secret with its own permissions.',
   ]);
   expect([at('Ask').text.includes('403'), text.includes('403')]).toEqual([false, true]);
 });
@@ -89,7 +89,7 @@ test.each<[string, string, [string, string], (string | undefined)[], boolean]>([
 test('a kubelet can’t read a Secret that no Pod on its node uses', async () => {
   const question = 'get secret db --as system:node:node-1 --as-group system:nodes';
   expect((await play(closeUp, { question })).caption).toBe(
-    'node-1 is refused. No Pod on node-1 uses this Secret.',
+    'The API server refuses node-1. No Pod on node-1 uses this Secret.',
   );
 });
 
@@ -115,9 +115,9 @@ test.each([
 );
 
 test.each([
-  ['--role missing --user jane', 'jane is refused. The role missing doesn’t exist.'],
-  ['--role reader --user joe', 'jane is refused. The binding is for someone else: joe.'],
-  ['--role reader --user jane', 'jane is refused. The role only allows “get pods.”'],
+  ['--role missing --user jane', 'The API server refuses jane. The role missing doesn’t exist.'],
+  ['--role reader --user joe', 'The API server refuses jane. The binding is for someone else: joe.'],
+  ['--role reader --user jane', 'The API server refuses jane. The role only allows “get pods.”'],
 ])('the caption says what’s wrong with a RoleBinding: %s', async (flags, caption) => {
   const run = await runText(`import { Cluster } from '#engine';
     const cluster = new Cluster();
@@ -139,7 +139,7 @@ test.each([
     "({ decision: 'NoOpinion', reason: '' })",
     'NoOpinion',
     'NoOpinion',
-    'jane is refused. No binding gives this user a role here.',
+    'The API server refuses jane. No binding gives this user a role here.',
   ],
   ["{ throw new Error('oops'); }", 'Error', 'NotAsked', 'Mine fails, so the request ends with an error.'],
 ])('draws a reader’s authorizer: %s', async (body, decision, rbac, caption) => {

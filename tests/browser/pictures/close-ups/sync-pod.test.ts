@@ -116,7 +116,7 @@ test('with the larger redis image, the pull is the longest phase, and the pictur
 
 test('the ConfigMap control mounts a missing ConfigMap, so the Pod is stuck', async () => {
   expect((await play(closeUp, { volume: 'configMap' })).caption).toBe(
-    'The Pod is stuck: configmap "pages" not found.',
+    'nginx is stuck: configmap "pages" not found.',
   );
 });
 

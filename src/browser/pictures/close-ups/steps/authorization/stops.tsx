@@ -94,7 +94,7 @@ function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
           ’s Pod has the Secret.{' '}
         </>
       )}
-      {asked.closest && (
+      {asked.closest && !asked.bound?.namespace && (
         <>
           The API server refuses <Who of={asked} />.{' '}
         </>
