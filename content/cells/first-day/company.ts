@@ -1,5 +1,9 @@
 /** The company's cluster, and your work laptop. */
-import { Cluster, type MutatingHook } from '#engine';
+import {
+  Cluster,
+  type CommandOptions,
+  type MutatingHook,
+} from '#engine';
 
 const team = (
   namespace: string,
@@ -105,31 +109,45 @@ spec:
   variables:
   - name: containers
     expression: |-
-      dyn(object.spec.containers) +
-      object.spec.?initContainers.orValue([])
-  - name: users
-    expression: |-
-      // Each container's runAsUser. Without one, it's 0,
-      // or is left out if runAsNonRoot is set.
-      variables.containers.map(c,
-        c.?securityContext.?runAsUser
-          .or(object.spec.?securityContext.?runAsUser)
-          .orValue(c.?securityContext.?runAsNonRoot
-            .or(object.spec.?securityContext.?runAsNonRoot)
-            .orValue(false) ? -1 : 0)
-      ).filter(user, user >= 0)
-  - name: labels
-    expression: namespaceObject.metadata.labels
+      // The Pod's containers, with any init containers.
+      // "a ? b : c" means "if a, then b, or else c".
+      has(object.spec.initContainers)
+        ? object.spec.containers + object.spec.initContainers
+        : object.spec.containers
+  - name: pod
+    expression: object.spec.securityContext
+  - name: min
+    expression: int(namespaceObject.metadata.labels['min-user'])
+  - name: max
+    expression: int(namespaceObject.metadata.labels['max-user'])
   - name: rule1
     expression: |-
       // Rule 1: no container may run as root, user 0.
-      !variables.users.exists(user, user == 0)
+      // The first of these four settings that's there decides.
+      variables.containers.all(c,
+        has(c.securityContext) &&
+        has(c.securityContext.runAsUser) ?
+          c.securityContext.runAsUser != 0 :
+        has(variables.pod.runAsUser) ?
+          variables.pod.runAsUser != 0 :
+        has(c.securityContext) &&
+        has(c.securityContext.runAsNonRoot) ?
+          c.securityContext.runAsNonRoot :
+        has(variables.pod.runAsNonRoot) &&
+          variables.pod.runAsNonRoot)
   - name: rule2
     expression: |-
-      // Rule 2: a namespace's labels limit its users.
-      !variables.users.exists(user,
-        user < int(variables.labels['min-user']) ||
-        user > int(variables.labels['max-user']))
+      // Rule 2: the namespace's labels min-user and max-user
+      // limit the user that a container or its Pod names.
+      variables.containers.all(c,
+        has(c.securityContext) &&
+        has(c.securityContext.runAsUser) ?
+          c.securityContext.runAsUser >= variables.min &&
+          c.securityContext.runAsUser <= variables.max :
+        has(variables.pod.runAsUser) ?
+          variables.pod.runAsUser >= variables.min &&
+          variables.pod.runAsUser <= variables.max :
+        true)
   validations:
   - message: This Pod breaks rule 1
     expression: variables.rule1
@@ -140,7 +158,9 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata: { name: house-rules }
 spec: { policyName: house-rules, validationActions: [Deny] }
----
+`;
+
+const webhookConfiguration = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata: { name: web-team }
@@ -161,7 +181,12 @@ webhooks:
 const teammatesPod = `
 apiVersion: v1
 kind: Pod
-metadata: { name: phonebook, namespace: web }
+metadata:
+  name: phonebook
+  namespace: web
+  annotations:
+    note: Priya started this Pod before the team had defaults
+      for new Pods, so it lacks their label and files.
 spec:
   securityContext: { runAsUser: 140 }
   imagePullSecrets: [{ name: company-registry }]
@@ -179,6 +204,47 @@ const files = {
   '/etc/ssl/cert.pem': 'subject=CN=Public CA\n',
 };
 
+const inPod = 'exec intranet -n web --';
+
+/**
+ * intranet.ts asks for the page at the Pod's first declared
+ * port. If there's none there, this tries the ports that are
+ * really open. It's here because readers' saved work has its
+ * own copy of intranet.ts, but not of this file.
+ */
+class CompanyCluster extends Cluster {
+  override async kubectl(
+    line: string,
+    options?: CommandOptions,
+  ) {
+    const first = await super.kubectl(line, options);
+    // The terminal's commands always have options.
+    const isCheck =
+      !options && line.startsWith(`${inPod} curl`);
+    if (!isCheck || hasPage(first.stdout)) return first;
+    const table = await super.kubectl(
+      `${inPod} cat /proc/net/tcp`,
+    );
+    // Each row has a socket's address and port, in hex.
+    const ports =
+      table.stdout.match(/(?<=: \w{8}:)\w{4}/g) ?? [];
+    let stdout = first.stdout + first.stderr;
+    for (const hex of new Set(ports)) {
+      const port = Number.parseInt(hex, 16);
+      const retry = line.replace(/:\d+\/$/, `:${port}/`);
+      if (retry === line) continue;
+      const next = await super.kubectl(retry);
+      stdout = `${stdout.trim()}\n$ kubectl ${retry}\n`;
+      stdout += next.stdout + next.stderr;
+      if (hasPage(next.stdout)) break;
+    }
+    return { ...first, stdout, stderr: '' };
+  }
+}
+
+const hasPage = (answer: string): boolean =>
+  /^HTTP\S+ 200 .*?\r\n\r\n\s*\S/s.test(answer);
+
 export async function companyCluster(
   webhook: MutatingHook,
   env: Record<string, string>,
@@ -189,7 +255,7 @@ export async function companyCluster(
   // Your teammate's Pod is older than the webhook.
   const review: MutatingHook['review'] = (...request) =>
     isSetUp ? webhook.review(...request) : { allowed: true };
-  const cluster = new Cluster({
+  const cluster = new CompanyCluster({
     nodes: [
       {
         name: 'control-plane',
@@ -225,7 +291,11 @@ export async function companyCluster(
     standIns: { webhooks: true },
     explainsWaits: false,
   });
-  for (const stdin of [objects, teammatesPod]) {
+  for (const stdin of [
+    objects,
+    teammatesPod,
+    webhookConfiguration,
+  ]) {
     const line = 'create --validate=false -f -';
     const result = await cluster.kubectl(line, { stdin });
     if (result.exitCode !== 0) throw new Error(result.stderr);

@@ -54,7 +54,11 @@ test.each([
   ['forbidden', 'auth can-i create pods -n data', /^no\n/],
   ['forbidden', 'auth can-i create pods -n web', /^yes\n/],
   ['forbidden', 'get rolebindings -A -o wide', /^web +developers +ClusterRole\/edit .* otters/m],
-  ['denied', 'get validatingadmissionpolicy house-rules -o yaml', 'min-user'],
+  [
+    'denied',
+    'get validatingadmissionpolicy house-rules -o yaml',
+    /Rule 1: .*Rule 2: .*min-user.*true\)\n +name: rule2\nstatus:/s,
+  ],
   ['denied', 'describe namespace web', 'min-user=100'],
   ['pending', 'describe node node-1', 'team=data:NoSchedule'],
   [
@@ -64,6 +68,7 @@ test.each([
   ],
   ['waiting', 'get mutatingwebhookconfigurations -o yaml', 'defaults.web.example.com'],
   ['waiting', 'get configmap company-certs-v2 -o yaml', 'root.crt: subject=CN=example.com'],
+  ['waiting', 'describe pod phonebook', 'note: Priya started this Pod before the team had defaults'],
   ['image', 'describe pod intranet', 'no basic auth credentials'],
   ['image', 'get secrets', /company-registry +kubernetes.io\/dockerconfigjson/],
   ['image', 'get pod phonebook -o yaml', 'imagePullSecrets:\n  - name: company-registry'],
