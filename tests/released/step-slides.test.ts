@@ -18,7 +18,7 @@ test('a row that shows a step has the released slides, in the same order and wit
   const catalog = await bookCatalog();
   const lines = catalog.steps.flatMap(({ id }) => {
     const result = parseAgenda(`format: 1\ntitle: Mine\nrows: [{ show: ${id}, minutes: 5 }]`, catalog);
-    const slides = 'agenda' in result ? buildSlides(result.agenda) : [];
+    const slides = 'agenda' in result ? buildSlides(result.agenda).filter((slide) => 'step' in slide) : [];
     const keys = listSlideKeys(slides);
     return slides.map((slide, index) => `${id}, ${keys[index]}: ${describeSlide(slide)}`);
   });
