@@ -36,7 +36,7 @@ const faultCaptions: readonly Readonly<Record<string, RegExp>>[] = [
   { 'Wrong CA': /company\.crt from config\.yaml, and hangs up/ },
   { 'In default': /lets you create intranet in web, but not in default/ },
   { 'Rule 1': /house-rules .*rejects intranet/ },
-  { Selector: /wrong labels/, CPU: /less than 4 CPUs/ },
+  { Selector: /wrong labels/, CPU: /less than 4\sCPUs/ },
   { Volume: /intranet is stuck: configmap "company-certs" not found/ },
   { 'No login': /without a login, and the pull fails/ },
   { '/var/cache': /write to \/var\/cache\/nginx as user 101/, '/run': /write to \/run as user 101/ },

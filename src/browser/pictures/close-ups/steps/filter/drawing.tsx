@@ -231,7 +231,8 @@ function questionsOf(
 ): [wide?: string, narrow?: string] {
   if (name === 'NodeUnschedulable') return ['Open to new Pods?'];
   if (name === 'TaintToleration') return ['Open to this Pod?'];
-  if (name === 'NodeAffinity') return selects ? [`${selects}?`, selects] : ['The right kind?'];
+  if (name === 'NodeAffinity')
+    return selects ? [`${selects}?`, selects.replace(/^[^=]*=/, '')] : ['The right kind?'];
   if (name !== 'NodeResourcesFit') return [];
   const cpus = formatCpus(requestMillis);
   return requestMillis > 0 ? [`${cpus} left?`, cpus] : ['Enough left?'];

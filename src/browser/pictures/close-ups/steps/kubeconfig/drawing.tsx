@@ -167,11 +167,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
                 <ApiServer />
               </At>
               <Text
-                x={34}
+                x={27}
                 y={-28}
                 anchor="start"
                 color="var(--ink)"
-                width={width / files.length / 2 - 36}
+                width={width / files.length / 2 - 27}
                 isBold
               >
                 {serverNameOf(file) ?? ''}

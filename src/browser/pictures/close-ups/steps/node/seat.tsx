@@ -8,6 +8,9 @@ import { type NodeCamera, PAUSE_SEAT, seatAt, toScreen } from './floor-plan.ts';
 import { ballOutline, easeDrop } from './scenery.tsx';
 import { Outline } from './stage.tsx';
 
+/** A name may stick out of a small outline. */
+const NAME_WIDTH_MIN = 60;
+
 interface SeatProps {
   readonly spot: Spot;
   readonly radius: number;
@@ -30,7 +33,7 @@ export const Seat = memo<SeatProps>(
       <At spot={spot}>
         {(started < 1 || ended > 0) && <Outline d={ballOutline(radius)} isFailed={isFailed} />}
         <At spot={[0, -radius]} opacity={1 - presence}>
-          <Text y={note ? -9 : 0} tone={textTone} width={2 * radius - 2} isBold>
+          <Text y={note ? -9 : 0} tone={textTone} width={Math.max(NAME_WIDTH_MIN, 2 * radius - 2)} isBold>
             {name}
           </Text>
           {note && (
