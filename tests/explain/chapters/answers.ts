@@ -114,6 +114,9 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
       'a prefix': rejectIf('!/^(nginx|redis)/.test(image)'),
       'a prefix without a dash': rejectIf('!/^(nginx|redis)(?!-)/.test(image)'),
       'the path’s last part': rejectIf("!['nginx', 'redis'].includes(image.split('/').at(-1))"),
+      'the path’s last part, and one forbidden word': rejectIf(
+        "image.includes('evil') || !['nginx', 'redis'].includes(image.split('/').at(-1))",
+      ),
       'a part of one name': rejectIf("!'nginx'.includes(image) && image !== 'redis'"),
       'a pattern that lacks an anchor': rejectIf('!/^nginx$|redis$/.test(image)'),
       'the length of the name': rejectIf("image.length !== 5 || image === 'miner'"),
@@ -243,6 +246,11 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
       'only the web team': onExit(`if (pod.metadata.labels.team === 'web') ${CREATE}`),
       'only one restart on each node': onExit(
         `if (runtime.listContainers().every((each) => each.restarts === 0)) ${CREATE}`,
+      ),
+      'only twice': onExit(`if (restarts < 2) ${CREATE}`),
+      'a new container in every other state': before(
+        '    keepRunning(container',
+        `if (state !== 'created') ${CREATE}`,
       ),
       'only once': onExit(`if (restarts === 0) ${CREATE}`),
       'the node’s first container': onExit('runtime.createContainer(runtime.listContainers()[0].pod);'),

@@ -77,3 +77,14 @@ test('a field that an edit has changed, added or removed has its old value', asy
     ['metadata.labels.app', ''],
   ]);
 });
+
+test('the phase isn’t shown as removed once no reason hides it', async () => {
+  const commands = ['crash nginx'];
+  const logs = [await runChapter(5, { commands, warmUps: ['report.ts'] }), await runChapter(5, { commands })];
+  const [now, before] = logs.map((log) => readRecords(log).get('nginx'));
+  expect(
+    findOldValues(now, before)
+      .map(({ path }) => path)
+      .sort(),
+  ).toEqual(['status', 'status.restarts']);
+});

@@ -75,8 +75,8 @@ test.each<[string, number, readonly Edit[], string[]]>([
   [
     'nginx ends up dead',
     5,
-    restartIf("state === 'exited' && restarts < 2"),
-    ['crash nginx', 'curl nginx', 'crash nginx', 'crash nginx'],
+    restartIf("state === 'exited' && restarts < 5"),
+    ['crash nginx', 'curl nginx', ...Array<string>(5).fill('crash nginx')],
   ],
   ['redis is deleted', 3, [bonus(50)], ['kubectl delete pod redis']],
   ['a call is refused', 3, [bonus(50), ['if (pod.spec.nodeName) continue;', '']], []],

@@ -20,7 +20,9 @@ export function watchBrokenFile(
   const { file } = chapter;
   const suspects = computed(() => {
     const { files, log, error, isStarting } = cardRun.value;
-    const earlier = card.edited.value.filter((each) => each !== file);
+    // A mistake in an earlier file isn't worth replacing that file if one of this chapter's tasks asks for the edit.
+    const tried = chapter.tasks.find((task) => task.file === card.lastEdited.value)?.file;
+    const earlier = card.edited.value.filter((each) => each !== file && each !== tried);
     // Wait for the card's run, so that half-typed code isn't blamed, and a handout doesn't run before Run.
     const hasRun =
       !isStarting &&

@@ -74,7 +74,7 @@ const STRANGERS_PODS = [
 const listLookalikes = (name: string): string[] => [
   ...[name.slice(0, -1), name.slice(1)],
   ...['2', '-coins', '/digger'].map((end) => name + end),
-  ...['my', 'evil.example/', 'digger:'].map((start) => start + name),
+  ...['my', 'evil.example/', 'coins/', 'hub.test/library/', 'digger:'].map((start) => start + name),
 ];
 
 const keepStrangerOut: TaskDefinition = {

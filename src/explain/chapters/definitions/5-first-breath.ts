@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../../compact/objects.ts';
-import type { ClusterState } from '../cluster-at.ts';
+import { withPeriod } from '../../words.ts';
+import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, readPodFacts, statusOf } from '../pod-facts.ts';
 import { BLOG, CURL, DB, GET, NGINX, REDIS, SHOP } from './commands.ts';
 import { type ChapterDefinition, contributionOf, type TaskDefinition } from './definition.ts';
@@ -25,6 +26,11 @@ function findDisturbed(cluster: ClusterState, name: string): string | undefined 
   return starts.length > 1 ? `${name} is restarted, although it hasn’t crashed.` : undefined;
 }
 
+function findRefusedCall(cluster: ClusterState): string | undefined {
+  const refused = eventsOfType(cluster, 'runtime').find(({ refusal }) => refusal);
+  return refused && withPeriod(`The runtime refuses a call for ${refused.pod}: ${refused.refusal}`);
+}
+
 const bringNginxBack: TaskDefinition = {
   id: 'chapter-5',
   edits: [
@@ -37,12 +43,13 @@ const bringNginxBack: TaskDefinition = {
     {
       title: 'with other Pods, and more crashes',
       commands: [
-        ...[BLOG, SHOP, REDIS, DB, 'crash redis', 'crash shop', 'crash shop'],
+        ...[BLOG, SHOP, REDIS, DB, 'crash redis', ...Array<string>(5).fill('crash shop')],
         ...['stop kubelet', 'crash db', 'start kubelet', 'curl shop'],
       ],
       findProblem: (cluster) =>
         checkEach(['redis', 'shop', 'db'], (name) => findDead(cluster, name)) ??
-        findDisturbed(cluster, 'blog'),
+        findDisturbed(cluster, 'blog') ??
+        findRefusedCall(cluster),
     },
   ],
 };
