@@ -2,13 +2,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
+import type { Gap } from '../../src/compact/chapters/chapter-log.ts';
 import { NO_EVENTS } from '../../src/compact/chapters/notes/left-out.ts';
 import { listFields, USED_FIELDS } from '../../src/compact/chapters/notes/used-fields.ts';
-import { storeLogIn } from '../../src/compact/driver/check.ts';
 import { withAssignmentNote } from '../../src/explain/chapters/assignment-note.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../src/explain/chapters/chapters.ts';
-import { runAtBuild } from '../../src/generator/programs/prerender.ts';
-import { buildChapterProgram, type ChapterChanges, runChapter } from './run-chapter.ts';
+import { type ChapterChanges, runChapter } from './run-chapter.ts';
 
 const insert = (file: ChapterFile, anchor: string, code: string): ChapterChanges => ({
   edits: { [file]: [[anchor, `${code}\n${anchor}`]] },
@@ -30,52 +29,21 @@ async function readNote(changes: ChapterChanges, chapter = 5): Promise<string | 
   return commands.at(changes.commands ? -1 : 0)?.note?.words;
 }
 
-describe('the referee', () => {
-  test.each<[string, string | RegExp]>([
-    ['metadata.annotations = { checked: true }', /refuse.*unmarshal bool.*annotations/],
-    ["pod.status = 'Running'", /refuse.*Pod.status/],
-    ["spec.nodeSelector = 'ssd'", /^Kubernetes would refuse this: `[^`]+`\.$/],
-    ["spec.serviceAccountName = 'shop'", /^A new Kubernetes cluster would refuse.*"shop" not found/],
-    ["first.resources = { limits: { memory: '1GB' } }", 'Check `spec.containers[0].resources`'],
-    ["spec.nodename = 'node-3'", /^A Pod has no field `spec.nodename`, so Kubernetes wouldn't store it.$/],
-    ['first.resources = { cpu: 1 }', /no field `spec.containers\[0].resources.cpu`.*Step 13/],
-    ["metadata.deletionTimestamp = '2020-01-01T00:00:00Z'", "wouldn't store `metadata.deletionTimestamp`"],
-    ["metadata.creationTimestamp = '2020-01-01T00:00:00Z'", "wouldn't store `metadata.creationTimestamp`"],
-    ['spec.securityContext = { runAsNonRoot: true }', /^Here, it's up to your files.*may refuse/],
-    ['first.livenessProbe = { httpGet: { port: 80 } }', /^Kubernetes uses.*no probes.*22/],
-    ["first.resources.limits = { cpu: '1' }", /^Kubernetes gives each container empty `resources`/],
-    ["spec.restartPolicy = 'Never'", 'up to your files'],
-  ])('answers %s with %s', async (code, expected) => {
-    expect(await readNote(inMutate(code))).toMatch(expected);
+describe('a run’s gaps', () => {
+  test.each<[ChapterChanges, Gap[]]>([
+    [inMutate('first.resources = {}'), [{ field: 'spec.containers[0].resources', file: 'admission.ts' }]],
+    [inMutate("metadata.labels.a = 'b@c'"), [{ field: 'metadata.labels', file: 'admission.ts' }]],
+    [inScore('pod.spec.priority;'), [{ field: 'spec.priority', file: 'scheduler.ts' }]],
+    [replace('run.ts', 'spec: {', 'spec: { a: 1,'), [{ field: 'spec.a', file: 'run.ts' }]],
+    [
+      { commands: [patchNode({ spec: { taints: [{ key: 'a' }] } })] },
+      [{ field: 'spec.taints', file: undefined }],
+    ],
+  ])('name each field once, with its file (%#)', async (changes, gaps) => {
+    expect((await runChapter(5, changes)).gaps).toEqual(gaps);
   });
 
-  test('refuses a hook’s mistake once, although each Pod has it', async () => {
-    const { commands } = await runChapter(3, inMutate("spec.restartPolicy = 'No'"));
-    expect(commands.filter(({ note }) => note?.words.includes('would refuse'))).toHaveLength(1);
-  });
-
-  const annotate = (pair: string): string => `k annotate pod nginx --overwrite "${pair}"`;
-  const tolerate = (...keys: string[]): string =>
-    patch({ spec: { tolerations: keys.map((key) => ({ key, operator: 'Exists' })) } });
-
-  test.each<[string[], RegExp]>([
-    [[annotate('my note=x'), annotate('a/b/c=me')], /^(?!.*my note).*refuse.*a\/b\/c/],
-    [[annotate('my note=x'), annotate('my note=y')], /refuse.*my note/],
-    [[annotate('my note=x'), 'k annotate pod redis "my note=x"'], /refuse.*my note/],
-    [[patch({ metadata: { annotations: { a: 1 } } }), annotate('a/b/c=me')], /refuse.*a\/b\/c/],
-    [[annotate('my note=x'), tolerate('a b')], /^(?!.*my note).*refuse.*tolerations/],
-    [[tolerate('a'), annotate('my note=x'), tolerate()], /existing toleration/],
-    [[tolerate('a b'), tolerate('a b', 'c d')], /^(?!.*"a b").*refuse.*"c d"/],
-    [['k run a.b --image nginx', 'k annotate pod a.b a/b/c=d'], /^(?!.*dots).*refuse.*a\/b\/c/],
-    [['k label node node-1 a/b/c=d', 'k label node node-1 e/f/g=h'], /^(?!.*a\/b\/c).*refuse.*e\/f\/g/],
-    [[annotate('my note=x'), annotate('note=x')], /^Here, it's up to your files/],
-    [[tolerate('a b'), annotate('note=x')], /^Here, it's up to your files/],
-    [['k annotate node node-1 a/b/c=d', 'k taint node node-1 a=b:NoSchedule'], /^That only marks/],
-  ])('judges the last of %j on its own', async (commands, expected) => {
-    expect(await readNote({ commands: ['k run redis --image redis', ...commands] })).toMatch(expected);
-  });
-
-  test('objects to a stored random Pod if, and only if, the engine refuses it or drops a field', async () => {
+  test('aren’t missing for a random Pod that the engine refuses, or drops a field of', async () => {
     const fields = {
       '': 'apiVersion status labels',
       metadata: 'name generateName namespace labels annotations uid resourceVersion finalizers label',
@@ -93,7 +61,7 @@ describe('the referee', () => {
     const scalar = fc.oneof(text, text, fc.constantFrom(null, true, 0, 80));
     const record = fc.dictionary(text, scalar, { maxKeys: 1 });
     const value = fc.oneof(scalar, scalar, record, fc.array(fc.oneof(scalar, record), { maxLength: 1 }));
-    const pods = (await fc.sample(fc.tuple(place, value), { numRuns: 380 })).map(
+    const pods = (await fc.sample(fc.tuple(place, value), { numRuns: 60 })).map(
       ([{ part, key }, changed], at) => {
         const container = { name: 'web', image: 'nginx' };
         const parts = { metadata: { name: `web-${at}` }, spec: { containers: [container] }, status: {} };
@@ -107,40 +75,19 @@ describe('the referee', () => {
       path: '/api/v1/namespaces/default/pods',
       query: { fieldValidation: 'Strict' },
     } as const;
-    const verdicts = new Set<boolean>();
-    while (pods.length > 0) {
-      // The compact cluster stores 20 Pods, and one is the book's.
-      const batch = pods.splice(0, 19);
-      const { commands } = await runChapter(1, {
-        edits: { 'run.ts': [["pods', pod)", `pods', [${batch}][name] ?? pod)`]] },
-        // After `clear`, a note may repeat an earlier one.
-        commands: batch.flatMap((_, at) => ['clear', `k run ${at} --image nginx`]),
-      });
-      const runs = commands.filter(({ line }) => line.startsWith('k run'));
-      for (const [at, { failed, note }] of runs.entries()) {
-        if (failed) continue;
-        const { status } = await new Cluster({ nodes: [] }).request({
-          ...request,
-          body: JSON.parse(batch[at] ?? ''),
-        });
-        const objects = /would refuse|has no field/.test(note?.words ?? '');
-        expect(objects, `${batch[at]}: ${note?.words}`).toBe(status >= 400);
-        verdicts.add(objects);
-      }
+    let refusedCount = 0;
+    for (const pod of pods) {
+      const { status } = await new Cluster({ nodes: [] }).request({ ...request, body: JSON.parse(pod) });
+      if (status < 400) continue;
+      const { commands, gaps } = await runChapter(1, replace('run.ts', "pods', pod)", `pods', ${pod})`));
+      if (commands[0]?.failed) continue;
+      expect(gaps, pod).toBeDefined();
+      refusedCount++;
     }
-    expect(verdicts.size).toBe(2);
+    expect(refusedCount).toBeGreaterThan(0);
   });
 
-  /** Runs a chapter with a referee that throws as soon as it's loaded. */
-  function runWithoutReferee(chapter: number, changes: ChapterChanges) {
-    const { entry, files } = buildChapterProgram(chapter, changes);
-    const path = Object.keys(files).find((name) => name.endsWith('/referee.ts')) ?? '';
-    return runAtBuild(entry, {
-      program: { entry, files: { ...files, [path]: "throw new Error('loaded');" } },
-    });
-  }
-
-  test('doesn’t load for the book’s runs, the warm-ups, the tasks or the guesses', async () => {
+  test('don’t exist in the book’s runs, the warm-ups, the tasks or the guesses', async () => {
     const images = ['miner:latest', 'docker.io/library/miner', 'evil.example/nginx', 'nginx:1.29'];
     const commands = [
       ...images.map((image, at) => `k run web-${at} --image ${image} -l app.kubernetes.io/name=web`),
@@ -148,39 +95,20 @@ describe('the referee', () => {
       'k label pod nginx team=data --overwrite',
       'k label node node-1 disk=ssd',
       'k cordon node-3',
+      'k taint node node-1 old=yes:NoSchedule',
       'stop scheduler',
       'start scheduler',
       'crash nginx',
     ];
     for (const chapter of [1, 2, 3, 4, 5])
-      for (const warmUps of [[], CHAPTER_FILES]) await runWithoutReferee(chapter, { warmUps, commands });
-    await runWithoutReferee(3, { warmUps: CHAPTER_FILES, edits: { 'admission.ts': [["'web'", "'data'"]] } });
-    await runWithoutReferee(4, { edits: { 'sync.ts': [['fieldSelector=', 'unused=']] } });
-    await expect(runWithoutReferee(2, inMutate('spec.a = 1'))).rejects.toThrow('loaded');
-  });
-
-  test('answers in a second log with the same rows, and leaves no trace', async () => {
-    const program = buildChapterProgram(2, inMutate('spec.a = 1'));
-    const { outputs, trace } = await runAtBuild(program.entry, { program });
-    const [first, second] = outputs.map((output) => storeLogIn(output)?.commands[0]);
-    expect(first?.note).toBeUndefined();
-    expect(second).toEqual({ ...first, note: { words: expect.stringContaining('spec.a') } });
-    expect(trace).toEqual([]);
+      for (const warmUps of [[], CHAPTER_FILES])
+        expect((await runChapter(chapter, { warmUps, commands })).gaps).toBeUndefined();
   });
 });
 
 test.each<[string[], string | RegExp]>([
-  [['k run nginx-1.29 --image nginx:1.29'], /containers\[0].name.*must not contain dots/],
-  [[patch({ metadata: { lables: {} } })], 'no field `metadata.lables`'],
-  [
-    [[{ operator: 'Exists' }], null].flatMap((tolerations) => ['clear', patch({ spec: { tolerations } })]),
-    'existing toleration',
-  ],
   [['k get pods --sort-by=.metadata.creationTimestamp'], 'Our Pods have no `creationTimestamp`'],
   [["k get nodes -o jsonpath='{..allocatable.cpu}'"], /Our Nodes have no `cpu`.*Step 13/],
-  [[patchNode({ spec: { unschedulable: 'false' } })], /^Kubernetes would refuse.*bool`.$/],
-  [[patchNode({ spec: { unscheduable: true } })], 'A Node has no field `spec.unscheduable`'],
-  [['k label node node-1 a/b/c=d'], /refuse.*metadata.labels/],
   [['k taint node node-1 a=b:NoSchedule'], /^That only marks.*`NoSchedule`, new Pods stay away/],
   [['k taint node node-1 a=b:PreferNoSchedule'], /^(?!.*`filter`).*fewer points, but may still use it/],
   [['k taint node node-1 a=b:NoExecute'], /evicts those that don't tolerate/],
@@ -191,7 +119,7 @@ test.each<[string[], string | RegExp]>([
   [['stop kubelet', 'k delete pod nginx'], 'Terminating'],
   [['k delete pod nginx --grace-period 60'], 'at once'],
   [['k get pods --as guest'], 'anyone'],
-  [['k run My_App --image nginx'], 'lowercase'],
+  [['k logs nginx'], "doesn't support"],
   [['k get events'], /no Events.*Step 13/],
   [['k set image pod/nginx nginx=redis', 'crash nginx'], 'the restart used the old image, `nginx`'],
   [['k label pod nginx a=b', 'crash nginx'], 'the old labels'],
@@ -239,9 +167,10 @@ test.each<[string | RegExp, ChapterChanges]>([
   ['namespace in this path', { edits: { 'run.ts': [['/namespaces/default', '']] } }],
   ['no `exitCode`', inReport('container.exitCode;')],
   ['no probes', inReport('runtime.probe(pod);')],
+  ['empty `resources`', inMutate("first.resources.limits = { cpu: '1' }")],
   ['no Events', inReport("await api.list('/events');")],
   ['no clock', inReport('Date.now();')],
-  ['no field `status.ready`', inStatus('ready: true,')],
+  ["can't tell what Kubernetes would do with `status.ready`", inStatus('ready: true,')],
   ['no phase `CrashLoopBackOff`', inStatus("phase: 'CrashLoopBackOff',")],
   ['stored this Pod as `web-nginx`', inMutate("metadata.name = 'web-' + metadata.name")],
   [
@@ -295,18 +224,17 @@ test('deleting an idle Node adds no note about its kubelet’s selector', async 
   expect(commands.slice(0, -1).flatMap(({ note }) => note ?? [])).toEqual([]);
 });
 
-test('a sentence only appears in one note, until the log is cleared', async () => {
-  const log = await runChapter(3, {
-    commands: ['k get events', 'k describe pod nginx', 'k get events', 'clear', 'k get events'],
-  });
-  const notes = log.commands.slice(-5).map(({ note }) => note?.words);
-  expect(notes).toEqual([
-    NO_EVENTS,
-    expect.stringMatching(/^Our status.*ours\.$/),
-    undefined,
-    undefined,
-    NO_EVENTS,
-  ]);
+test('a sentence only appears in one note until the log is cleared, unless it offers the full cluster', async () => {
+  const describe = 'k describe node node-1';
+  const log = await runChapter(3, { commands: [describe, describe, 'k get events', 'clear', describe] });
+  const [first, ...others] = log.commands.slice(-5).map(({ note }) => note);
+  expect(first?.words).toContain(NO_EVENTS);
+  expect(others).toEqual([undefined, { words: NO_EVENTS, needsPlayground: true }, undefined, first]);
+});
+
+test('a Status without a message is reported at its own line', async () => {
+  const { bug } = await runChapter(2, replace('admission.ts', "'Forbidden', ", ''));
+  expect(bug).toMatchObject({ message: expect.stringContaining('needs a reason'), line: 15 });
 });
 
 test.each([

@@ -272,8 +272,8 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
   await expect(card.locator('.outcome')).toContainText('nginx gets the SSD, too!');
   await test.step('an edit’s note is on the card, and not in the log', async () => {
     await page.keyboard.insertText(" pod.spec.restartPolicy = 'No';");
-    await expect(card.getByText('Kubernetes would refuse')).toBeInViewport();
-    await expect(log).not.toContainText('Kubernetes would refuse');
+    await expect(card.getByText('On the full cluster, nginx is rejected')).toBeInViewport();
+    await expect(log).not.toContainText('full cluster');
   });
   await page.reload();
   await expect(page.locator('.chapter-task[data-done]')).toHaveCount(2);

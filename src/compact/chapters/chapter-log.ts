@@ -96,6 +96,12 @@ export interface Question {
   sandboxes: (PodSandbox & { node: string })[];
 }
 
+/** A field whose effect only the full cluster can show. Without a `file`, a typed command has set it. */
+export interface Gap {
+  field: string;
+  file: string | undefined;
+}
+
 export interface ChapterLog extends StoreLog {
   /** How many of the five files ran, from 0 to 5. */
   fileCount: number;
@@ -104,4 +110,5 @@ export interface ChapterLog extends StoreLog {
   commands: ChapterCommand[];
   /** Whether one of our limits has ended the run early, so that its last state proves nothing. */
   isCutOff?: boolean;
+  gaps?: Gap[];
 }

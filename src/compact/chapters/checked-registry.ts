@@ -19,22 +19,20 @@ const PODS_MAX = 20;
 const CHANGES_SHOWN = 4;
 
 /** Creates a registry that calls the hooks in the reader's admission.ts, if that file runs. */
-export const createRegistry = (
-  store: Store,
-  files: ReaderFiles,
-  note: (words: string) => void,
-): PodRegistry =>
+export const createRegistry = (store: Store, files: ReaderFiles, getJournal: () => Journal): PodRegistry =>
   new PodRegistry(store, {
     mutate(pod) {
-      noteFilledInFields(pod, { note });
+      noteFilledInFields(pod, getJournal(), FILE);
       callHook(files, 'mutate', pod);
     },
     validate(pod) {
       const before = structuredClone(pod);
-      noteFilledInFields(pod, { note });
+      noteFilledInFields(pod, getJournal(), FILE);
       callHook(files, 'validate', pod);
       if (!isSame(before, pod))
-        note('`validate` only changed its own copy of the Pod. To change the stored Pod, use `mutate`.');
+        getJournal().note(
+          '`validate` only changed its own copy of the Pod. To change the stored Pod, use `mutate`.',
+        );
     },
   });
 
@@ -133,5 +131,7 @@ function describeChange({ path, value, was }: FieldChange): string {
 /** Explains a rejection that lacks a reason or a message, such as `throw 'no'`. Other errors stay as they are. */
 function explainThrown(hook: string, thrown: unknown): unknown {
   if (thrown instanceof Status ? thrown.message : Object(thrown).stack !== undefined) return thrown;
-  return new FunctionMistake(hook, 'A rejection needs a reason and a message.', WRITE_A_STATUS);
+  const mistake = new FunctionMistake(hook, 'A rejection needs a reason and a message.', WRITE_A_STATUS);
+  // A Status has a stack, which points to its own line.
+  return Object.assign(mistake, { stack: Object(thrown).stack ?? '' });
 }

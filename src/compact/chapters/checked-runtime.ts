@@ -59,7 +59,7 @@ export class CheckedRuntime extends Runtime {
 
   override listContainers(): Container[] {
     const containers = super.listContainers();
-    for (const { pod } of containers) noteFilledInFields(pod, this.#journal);
+    for (const { pod } of containers) noteFilledInFields(pod, this.#journal, 'report.ts');
     return containers.map((each) => noteMissingFields('container', each, this.#journal));
   }
 

@@ -48,7 +48,7 @@ export class CompactCluster {
     this.files = files;
     const store = new SortedStore();
     for (const each of NODES) store.put(`nodes/${each.metadata.name}`, structuredClone(each));
-    const registry = createRegistry(store, files, (words) => this.journal.note(words));
+    const registry = createRegistry(store, files, () => this.journal);
     this.terminal = new Terminal({
       store,
       own: CHAPTERS,

@@ -52,7 +52,7 @@ export function connect(
 
   function trackCopy(object: Pod): void {
     journal.copies.add(file, object);
-    noteFilledInFields(object, journal);
+    noteFilledInFields(object, journal, file);
   }
 
   function fail(error: unknown, call: Error | undefined): void {

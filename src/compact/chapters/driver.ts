@@ -11,10 +11,10 @@ import { hintAtMethods } from './checked-runtime.ts';
 import { CompactCluster } from './cluster.ts';
 import { runChapterLine } from './commands.ts';
 import { buildChapterCommand, COLUMNS } from './event-rows.ts';
-import { askReferee } from './notes/ask-referee.ts';
 import { withoutRepeatedNotes } from './notes/repeats.ts';
 import { noteOnSelector } from './notes/requests.ts';
 import { CHAPTER_NOTES } from './notes/rules.ts';
+import { recordUnusualFields } from './notes/used-fields.ts';
 import type { ReaderFiles } from './reader-files.ts';
 
 const LOG_IS_FULL = 'The log is full, so the run ends before this command. Remove some commands.';
@@ -66,22 +66,24 @@ export async function runCluster(files: ReaderFiles, lines: string[], chapter = 
     report(thrown, CHAPTERS);
     log.bug = thrown.bug;
   }
+  if (cluster.journal.gaps.length > 0) log.gaps = cluster.journal.gaps;
   const shown = withoutRepeatedNotes(log);
   host.output(shown as never, formatLog(shown));
-  await askReferee(log, terminal.typed);
 }
 
 /** Answers each command on a copy of its cluster. None of the reader's files run. */
 export async function answerQuestions(questions: Question[]): Promise<void> {
   const commands: ChapterCommand[] = [];
   for (const { line, objects, sandboxes } of questions) {
-    const { terminal, runtimes } = new CompactCluster({}, runChapterLine);
+    const cluster = new CompactCluster({}, runChapterLine);
+    const { terminal, runtimes } = cluster;
     const keyOf = ({ kind, metadata }: KubeObject): string => `${kind.toLowerCase()}s/${metadata.name}`;
     for (const each of terminal.store.list()) terminal.store.delete(keyOf(each));
     // Keep each object's `resourceVersion`, which the store replaces.
     for (const each of objects) terminal.store.put(keyOf(each), each).metadata = each.metadata;
     for (const each of sandboxes) runtimes.get(each.node)?.restore(each);
-    commands.push({ ...buildChapterCommand(await terminal.type(line)), rows: [] });
+    const { note, ...command } = await runCommand(line, cluster);
+    commands.push({ ...command, rows: [], ...(command.failed && { note }) });
   }
   host.output({ kind: 'store-log', columns: [], commands, folded: 0, nodes: [] } as never, '');
 }
@@ -89,6 +91,7 @@ export async function answerQuestions(questions: Question[]): Promise<void> {
 async function runCommand(line: string, cluster: CompactCluster): Promise<ChapterCommand> {
   const { terminal, journal } = cluster;
   const typed = await terminal.type(line);
+  recordUnusualFields(typed, journal);
   const aboutCopy = journal.copies.takeNote(typed.entries, terminal.objects('Pod'));
   if (aboutCopy) journal.note(aboutCopy);
   return { ...buildChapterCommand(typed), note: noteOn(typed, cluster, CHAPTER_NOTES) };

@@ -6,7 +6,7 @@ import type { Network } from '../driver/network.ts';
 import { joinNotes } from '../driver/notes.ts';
 import type { Place } from '../driver/store-log.ts';
 import type { Terminal } from '../driver/terminal.ts';
-import type { ChapterEvent, PodWrite, Sender } from './chapter-log.ts';
+import type { ChapterEvent, Gap, PodWrite, Sender } from './chapter-log.ts';
 import { OwnCopies } from './notes/own-copies.ts';
 
 export interface EventEntry extends Logged {
@@ -47,6 +47,7 @@ export class Journal {
   readonly copies = new OwnCopies();
   /** The paths that the reader's files have listed or watched, each with the index of its first command. */
   readonly queries = new Map<string, number>();
+  readonly gaps: Gap[] = [];
   #outcomes = new Map<string, string>();
 
   constructor(terminal: Terminal) {
@@ -75,6 +76,10 @@ export class Journal {
     const last = this.#outcomes.get(attempt);
     this.#outcomes.set(attempt, JSON.stringify(outcome));
     return last !== this.#outcomes.get(attempt);
+  }
+
+  addGap(gap: Gap): void {
+    if (!this.gaps.some(({ field, file }) => field === gap.field && file === gap.file)) this.gaps.push(gap);
   }
 
   note(words: string): void {

@@ -43,7 +43,7 @@ export interface Row extends Place {
 /** What the book says about a command. Backticks mark code. */
 export interface Note {
   words: string;
-  /** The page adds a link to the Playground. */
+  /** Whether the page offers a full cluster for the command: the Playground, or in a chapter, Part 2's. */
   needsPlayground?: boolean;
 }
 

@@ -2,7 +2,14 @@
 import { groupBy } from '../group-by.ts';
 import { capitalized, code, formatList } from '../words.ts';
 import type { ClusterComparison } from './compare-clusters.ts';
-import { compareAdmission, compareNodes, type Difference, describeMutation } from './difference.ts';
+import {
+  compareAdmission,
+  compareNodes,
+  type Difference,
+  describeMutation,
+  findFailure,
+  listDifferences,
+} from './difference.ts';
 import type { ComparedPod, FullOutcome } from './pod-outcome.ts';
 import { type BringableFile, PLUGIN_NAME } from './wrappers.ts';
 
@@ -39,8 +46,8 @@ export const buildExcuse = (excuse: Excuse, book: ClusterComparison): ClusterAns
 
 export function buildAnswer(comparison: ClusterComparison, book: ClusterComparison): ClusterAnswer {
   const { used, broken, leftOut, otherFiles, pods } = comparison;
-  const inAdmission = pods.map(compareAdmission).find(Boolean);
-  const difference = inAdmission ?? pods.map((pod) => compareNodes(pod, leftOut)).find(Boolean);
+  const inAdmission = listDifferences(pods, compareAdmission)[0];
+  const difference = inAdmission ?? listDifferences(pods, (pod) => compareNodes(pod, leftOut))[0];
   const verdict = chooseVerdict(comparison, difference !== undefined);
   if (used.length + broken.length === 0) return { verdict, sentences: [describeBookRun(comparison)] };
   const news = describeAdmission(pods, book.pods);
@@ -55,7 +62,7 @@ export function buildAnswer(comparison: ClusterComparison, book: ClusterComparis
     { text: describeFates(pods) },
     difference ?? explainAgreement(comparison, news || describeAdmission(pods, []) || 'changed nothing'),
     difference !== inAdmission && news !== '' && { text: `Your \`admission.ts\` ${news}.` },
-    ...describeFailures(pods),
+    ...listDifferences(pods, findFailure),
     behind.length > 0 && {
       text: `Your changes to ${formatList(behind)} don’t come along, because this cluster has its own code for that.`,
     },
@@ -73,12 +80,16 @@ function chooseVerdict({ used, broken }: ClusterComparison, differs: boolean): s
 const formatNames = (pods: readonly ComparedPod[]): string => formatList(pods.map(({ name }) => name));
 
 /** Says how the Pods end up, as in "nginx runs on node-1, and redis is rejected." */
-function describeFates(pods: readonly ComparedPod[]): string {
-  const describe = ({ rejection, node, state }: FullOutcome, isPlural = false): string => {
+export function describeFates(pods: readonly ComparedPod[]): string {
+  const describe = (
+    { rejection, node, state, containers, isDeleted }: FullOutcome,
+    isPlural = false,
+  ): string => {
     if (rejection) return `${isPlural ? 'are' : 'is'} rejected`;
+    if (isDeleted) return `${isPlural ? 'are' : 'is'} deleted`;
     if (!node) return `${isPlural ? 'stay' : 'stays'} Pending`;
     return state === 'ready'
-      ? `${isPlural ? 'run' : 'runs'} on ${node}`
+      ? `${isPlural ? 'run' : 'runs'} on ${node}${containers > 1 ? ` with ${containers} containers` : ''}`
       : `${isPlural ? 'go' : 'goes'} to ${node}`;
   };
   const groups = groupBy(pods, ({ full }) => describe(full));
@@ -129,21 +140,4 @@ function explainAgreement({ used, pods }: ClusterComparison, admission: string):
     text: capitalized(`${nameFile('admission.ts')} ${admission}${rest ?? ''}.`),
     quote: pods.find(({ full }) => full.rejection)?.full.rejection?.message,
   };
-}
-
-/** Returns one sentence for each reason why Pods that have a node aren't ready. */
-function describeFailures(pods: readonly ComparedPod[]): AnswerSentence[] {
-  const stuck = pods.filter(({ full }) => full.node && full.state !== 'ready');
-  return groupBy(stuck, describeFailure).map((group) => ({
-    text: `${formatNames(group)} ${describeFailure(group[0])}.`,
-  }));
-}
-
-function describeFailure({ full: { node, state, failure = '', isNodeMissing } }: ComparedPod): string {
-  if (isNodeMissing) return `can’t start, because there’s no ${node}`;
-  // These two don't quote the status, which alternates, as between ErrImagePull and ImagePullBackOff.
-  if (failure.includes('Image')) return 'can’t start, because the kubelet can’t get the image';
-  if (/^(Error|CrashLoopBackOff)$/.test(failure)) return 'can’t stay up, because a container keeps exiting';
-  if (failure) return `can’t start, and the kubelet reports ${code(failure)}`;
-  return state === 'starting' ? 'didn’t start during this run' : 'started, but didn’t end up ready';
 }

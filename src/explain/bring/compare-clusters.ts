@@ -6,13 +6,56 @@ import { CHAPTER_FILES } from '../chapters/chapters.ts';
 import { type ChapterFiles, editedFiles } from '../chapters/files.ts';
 import { CHAPTERS_FOLDER } from '../chapters/program.ts';
 import type { Run } from '../questions/run.ts';
-import { type BringableFiles, buildFullClusterProgram } from './full-cluster.ts';
-import { type ComparedPod, readComparedPods } from './pod-outcome.ts';
-import { wrapFile } from './wrap-file.ts';
+import { type BringableFiles, buildFullClusterProgram, type ClusterSetup } from './full-cluster.ts';
+import { listWrites } from './log-writes.ts';
+import { type ComparedWrites, readComparedWrites } from './pod-outcome.ts';
 import type { BringableFile } from './wrappers.ts';
 
 export interface ProgramRun extends Run {
   readonly outputs: readonly Output[];
+}
+
+export type RunProgram = (program: Program) => Promise<ProgramRun>;
+
+/** One of the compact cluster's runs, repeated on the full cluster. */
+export interface RepeatedRun extends ComparedWrites {
+  readonly program: Program;
+  /** The edited declarations of the two files that only the compact cluster runs, such as `schedule`. */
+  readonly leftOut: readonly string[];
+}
+
+/**
+ * Step 14's nodes, with as much room as in chapter 3, so that the reader's `score` returns the points that they
+ * know. With the usual room for 110 Pods, even the book's file would send redis to node-2.
+ */
+const PART_2: ClusterSetup = {
+  nodes: [
+    { name: 'node-1', pods: '5', cpu: '2', memory: '24Gi' },
+    { name: 'node-2', pods: '2', cpu: '1', labels: { disk: 'ssd' } },
+    {
+      name: 'node-3',
+      pods: '3',
+      cpu: '2',
+      labels: { disk: 'hdd' },
+      taints: [{ key: 'example.com/spot', effect: 'PreferNoSchedule' }],
+    },
+  ],
+  seconds: 10,
+};
+
+/** Sends a log's Pods and commands to the full cluster. Throws if the sandbox fails, which isn't the files' fault. */
+export async function repeatRun(
+  { files, log }: { readonly files: ChapterFiles; readonly log: ChapterLog },
+  book: ChapterFiles,
+  setup: ClusterSetup,
+  runProgram: RunProgram,
+): Promise<RepeatedRun | { problem: string }> {
+  const writes = listWrites(log);
+  const built = buildFullClusterProgram(files, book, setup, writes);
+  if ('obstacle' in built) return { problem: built.obstacle };
+  const run = await runProgram(built.program);
+  const problem = findProblem(run);
+  return problem ? { problem } : { ...built, ...readComparedWrites(log, writes, run) };
 }
 
 interface Breakage {
@@ -21,34 +64,31 @@ interface Breakage {
   readonly worksInChapters: boolean;
 }
 
-export interface ClusterComparison {
+export interface ClusterComparison extends RepeatedRun {
   /** The two files that ran. */
   readonly files: BringableFiles;
   /** The edited files that worked. The book's versions stand in for the others. */
   readonly used: readonly BringableFile[];
   readonly broken: readonly (Breakage & { readonly file: BringableFile })[];
-  /** The edited declarations of the two files that only the compact cluster runs, such as `schedule`. */
-  readonly leftOut: readonly string[];
   /** The other edited files, such as sync.ts. Neither cluster ran the reader's version. */
   readonly otherFiles: readonly string[];
-  readonly pods: readonly ComparedPod[];
 }
 
 /**
  * Adds the edited files one at a time, because an error doesn't always say which file it came from, as with an
- * endless loop. Throws if the sandbox fails, since that isn't the files' fault.
+ * endless loop.
  * @param chapters the last chapter's program, with the book's files
  */
 export async function compareClusters(
   own: ChapterFiles,
   chapters: Program,
-  runProgram: (program: Program) => Promise<ProgramRun>,
+  runProgram: RunProgram,
 ): Promise<ClusterComparison> {
   const book = Object.fromEntries(
     CHAPTER_FILES.map((file) => [file, chapters.files[`${CHAPTERS_FOLDER}/${file}`]]),
   ) as BringableFiles;
 
-  async function runBoth(files: BringableFiles, obstacle?: string): Promise<ComparedPod[] | Breakage> {
+  async function runBoth(files: BringableFiles): Promise<RepeatedRun | Breakage> {
     const texts = Object.entries(files).map(([file, code]) => [`${CHAPTERS_FOLDER}/${file}`, code]);
     const compact = await runProgram({
       ...chapters,
@@ -56,19 +96,15 @@ export async function compareClusters(
     });
     const mistake = findProblem(compact);
     if (mistake) return { problem: mistake, worksInChapters: false };
-    if (obstacle) return { problem: obstacle, worksInChapters: true };
-    const full = await runProgram(buildFullClusterProgram(files, book));
-    const problem = findProblem(full);
-    if (problem) return { problem, worksInChapters: true };
-    const log = compact.outputs.findLast((output) => output.kind === 'view')?.view;
-    return readComparedPods(log as unknown as ChapterLog, full);
+    const log = compact.outputs.findLast((output) => output.kind === 'view')?.view as unknown as ChapterLog;
+    const result = await repeatRun({ files, log }, book, PART_2, runProgram);
+    return 'problem' in result ? { ...result, worksInChapters: true } : result;
   }
 
   let files: BringableFiles = { 'admission.ts': book['admission.ts'], 'scheduler.ts': book['scheduler.ts'] };
-  let pods: ComparedPod[] | Breakage | undefined;
+  let run: RepeatedRun | Breakage | undefined;
   const used: BringableFile[] = [];
   const broken: ClusterComparison['broken'][number][] = [];
-  const leftOut: string[] = [];
   const otherFiles: string[] = [];
   for (const file of editedFiles(own, book)) {
     if (file !== 'admission.ts' && file !== 'scheduler.ts') {
@@ -76,18 +112,16 @@ export async function compareClusters(
       continue;
     }
     const tried = { ...files, [file]: own[file] };
-    const wrapped = wrapFile(file, tried[file], book[file]);
-    const result = await runBoth(tried, 'obstacle' in wrapped ? wrapped.obstacle : undefined);
+    const result = await runBoth(tried);
     if ('problem' in result) broken.push({ file, ...result });
-    else if ('leftOut' in wrapped) {
-      [files, pods] = [tried, result];
+    else {
+      [files, run] = [tried, result];
       used.push(file);
-      leftOut.push(...wrapped.leftOut);
     }
   }
-  pods ??= await runBoth(files);
-  if ('problem' in pods) throw new Error(pods.problem);
-  return { files, used, broken, leftOut, otherFiles, pods };
+  run ??= await runBoth(files);
+  if ('problem' in run) throw new Error(run.problem);
+  return { ...run, files, used, broken, otherFiles };
 }
 
 function findProblem({ outputs }: ProgramRun): string | undefined {

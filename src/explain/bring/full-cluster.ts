@@ -1,43 +1,53 @@
 /** The program that runs the chapters' admission.ts and scheduler.ts on the detailed engine. */
+import type { NodeOptions } from '#engine';
 import type { Program } from '../../runtime/protocol.ts';
+import type { LogWrite } from './log-writes.ts';
 import { wrapFile } from './wrap-file.ts';
 import type { BringableFile } from './wrappers.ts';
 
 export type BringableFiles = Readonly<Record<BringableFile, string>>;
 
-/**
- * Sends chapter 3's two Pods to step 14's nodes. Those have as much room as in the chapter, so that the reader's
- * `score` returns the points that they know. With the usual room for 110 Pods, even the book's
- * file would send redis to node-2.
- */
-const PROGRAM = `import { Cluster } from '#engine';
-import { plugin, weight } from './plugin.ts';
-import { webhook } from './webhook.ts';
+export interface ClusterSetup {
+  readonly nodes: readonly NodeOptions[];
+  /** How long the cluster runs after the last command. */
+  readonly seconds: number;
+}
 
-const spot = { key: 'example.com/spot', effect: 'PreferNoSchedule' };
-const cluster = new Cluster({
-  nodes: [
-    { name: 'node-1', pods: '5', cpu: '2', memory: '24Gi' },
-    { name: 'node-2', pods: '2', cpu: '1', labels: { disk: 'ssd' } },
-    { name: 'node-3', pods: '3', cpu: '2', labels: { disk: 'hdd' }, taints: [spot] },
-  ],
-  admission: { mutating: [webhook] },
-  scheduler: { plugins: [{ plugin, weight }] },
-});
-await cluster.kubectl('run nginx --image nginx');
-await cluster.sleep('5s');
-await cluster.kubectl('run redis --image redis --labels team=data');
-await cluster.sleep('10s');`;
-
-/** Builds the program for two files. Throws if one of them can't be wrapped. */
-export function buildFullClusterProgram(files: BringableFiles, book: BringableFiles): Program {
-  const wrap = (file: BringableFile): string => {
-    const wrapped = wrapFile(file, files[file], book[file]);
-    if ('obstacle' in wrapped) throw new Error(wrapped.obstacle);
-    return wrapped.code;
+/** Builds the program, or says why a file can't be wrapped. An early chapter lacks one file, or both. */
+export function buildFullClusterProgram(
+  files: Partial<BringableFiles>,
+  book: Partial<BringableFiles>,
+  { nodes, seconds }: ClusterSetup,
+  writes: readonly LogWrite[],
+): { program: Program; leftOut: string[] } | { obstacle: string } {
+  const [webhook, plugin] = (['admission.ts', 'scheduler.ts'] as const).map((file) =>
+    files[file] === undefined ? undefined : wrapFile(file, files[file], book[file] ?? ''),
+  );
+  if (webhook && 'obstacle' in webhook) return webhook;
+  if (plugin && 'obstacle' in plugin) return plugin;
+  const commands = writes.map(({ line, stdin }) => {
+    // A deletion waits forever if the Pod has a finalizer.
+    const options = stdin ? { stdin } : /\bdelete /.test(line) && { interruptAfter: '1m' };
+    return `await cluster.kubectl(${[line, options].flatMap((each) => (each ? JSON.stringify(each) : [])).join(', ')});`;
+  });
+  const lines = [
+    "import { Cluster } from '#engine';",
+    plugin && "import { plugin, weight } from './plugin.ts';",
+    webhook && "import { webhook } from './webhook.ts';",
+    'const cluster = new Cluster({',
+    `  nodes: ${JSON.stringify(nodes)},`,
+    webhook && '  admission: { mutating: [webhook] },',
+    plugin && '  scheduler: { plugins: [{ plugin, weight }] },',
+    '});',
+    commands.join("\nawait cluster.sleep('5s');\n"),
+    `await cluster.sleep('${seconds}s');`,
+  ];
+  const modules = {
+    ...(webhook && { 'webhook.ts': webhook.code }),
+    ...(plugin && { 'plugin.ts': plugin.code }),
   };
   return {
-    entry: 'cluster.ts',
-    files: { 'cluster.ts': PROGRAM, 'webhook.ts': wrap('admission.ts'), 'plugin.ts': wrap('scheduler.ts') },
+    program: { entry: 'cluster.ts', files: { 'cluster.ts': lines.filter(Boolean).join('\n'), ...modules } },
+    leftOut: [webhook, plugin].flatMap((wrapped) => wrapped?.leftOut ?? []),
   };
 }

@@ -1,12 +1,21 @@
 /** Reads what became of each Pod on the compact cluster and on the detailed engine. */
-import type { Pod, TraceEvent } from '#engine';
-import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
-import { clusterAt } from '../chapters/cluster-at.ts';
-import { conditionOf, failureReasonOf, type PodState, stateOf } from '../questions/pod-state.ts';
-import { type PodCreate, podCreates } from '../questions/requests.ts';
+import type { TraceEvent } from '#engine';
+import type { ChapterEvent, ChapterLog } from '../../compact/chapters/chapter-log.ts';
+import { type ClusterState, clusterAt, type EventOf } from '../chapters/cluster-at.ts';
+import { type PodHistory, readPodHistories } from '../questions/pod-history.ts';
+import {
+  conditionOf,
+  containerStatusesOf,
+  failureReasonOf,
+  type PodState,
+  stateOf,
+} from '../questions/pod-state.ts';
+import { requestBehind } from '../questions/requests.ts';
 import { nameOf, ofKind, ofRequest, type Run } from '../questions/run.ts';
 import { decidingCycleOf } from '../questions/scheduling.ts';
-import { objectsOf, writesOf } from '../questions/versions.ts';
+import { objectsOf } from '../questions/versions.ts';
+import { listFailures, type PodFailure } from '../why/causes/diagnose-run.ts';
+import type { LogWrite } from './log-writes.ts';
 import { PLUGIN_NAME, WEBHOOK_NAME } from './wrappers.ts';
 
 /** A path such as `spec.containers[0].image`, and its value. A removed field has no value. */
@@ -23,6 +32,7 @@ export interface PodOutcome {
   /** All fields of the Pod as it was first stored. */
   readonly fields: readonly PodField[];
   readonly node: string | undefined;
+  readonly isDeleted: boolean;
 }
 
 export interface FullOutcome extends PodOutcome {
@@ -37,22 +47,56 @@ export interface FullOutcome extends PodOutcome {
   readonly state: PodState | undefined;
   /** Why the Pod's containers fail, such as `ErrImagePull`. */
   readonly failure: string | undefined;
+  readonly diagnosis: PodFailure | undefined;
+  /** How many containers run in the end. */
+  readonly containers: number;
   readonly isNodeMissing: boolean;
+  readonly isTerminating: boolean;
 }
 
 export interface ComparedPod {
   readonly name: string;
   readonly compact: PodOutcome;
   readonly full: FullOutcome;
+  /** Whether the compact cluster's scheduler ran the whole time, so that its node can be compared. */
+  readonly hadScheduler: boolean;
 }
 
-/** Pairs the Pods by their commands' order, because `mutate` can rename them. */
-export const readComparedPods = (log: ChapterLog, run: Run): ComparedPod[] =>
-  podCreates(run).map((create, at) => ({
-    name: nameOf(create.pod),
-    compact: readCompactOutcome(log, at),
-    full: readFullOutcome(run, create),
-  }));
+export interface ComparedWrites {
+  readonly pods: readonly ComparedPod[];
+  /** The other commands that have got an error or a warning from the full cluster. */
+  readonly complaints: readonly {
+    readonly line: string;
+    readonly isRefused: boolean;
+    readonly message: string;
+  }[];
+}
+
+/** Pairs the writes by their commands' order, because `mutate` can rename a Pod. */
+export function readComparedWrites(log: ChapterLog, writes: readonly LogWrite[], run: Run): ComparedWrites {
+  const [starts, ends] = [ofKind(run.events, 'command.started'), ofKind(run.events, 'command.finished')];
+  const [cluster, histories] = [clusterAt(log), readPodHistories(run)];
+  const hadScheduler =
+    log.fileCount >= 3 && !cluster.events.some((event) => event.type === 'stopped' && !event.part.node);
+  const pods = writes.flatMap(({ events: [sent, ...events] = [] }, at): ComparedPod | [] => {
+    const request = ofKind(run.events.slice(starts[at]?.id, ends[at]?.id), 'request.received').find(
+      ({ data }) => data.method === 'POST' && /\/pods(\?|$)/.test(data.path),
+    )?.data.request;
+    if (sent?.type !== 'sent' || request === undefined) return [];
+    const history = histories.find(({ writes: [first] }) => first && requestBehind(run, first) === request);
+    return {
+      name: history ? nameOf(history.key) : sent.pod,
+      compact: readCompactOutcome(cluster, events),
+      full: readFullOutcome(run, request, history),
+      hadScheduler,
+    };
+  });
+  const complaints = ends.flatMap(({ data: { exitCode, stderr } }, at) => {
+    const { line = '', events } = writes[at] ?? {};
+    return !events && stderr ? { line, isRefused: exitCode !== 0, message: stderr.trim() } : [];
+  });
+  return { pods, complaints };
+}
 
 function listFields({ path, value }: PodField): PodField[] {
   if (typeof value !== 'object' || value === null) return [{ path, value }];
@@ -64,9 +108,11 @@ function listFields({ path, value }: PodField): PodField[] {
   );
 }
 
-function readCompactOutcome(log: ChapterLog, command: number): PodOutcome {
-  const events = log.commands[command]?.rows.flatMap(({ event }) => event ?? []) ?? [];
+function readCompactOutcome(cluster: ClusterState, events: readonly ChapterEvent[]): PodOutcome {
   const stored = events.find((event) => event.type === 'stored')?.object;
+  const isSamePod = (event: ChapterEvent): event is EventOf<'stored' | 'deleted'> =>
+    'object' in event && event.object.metadata.uid === stored?.metadata.uid;
+  const last = stored && cluster.events.findLast(isSamePod);
   const rejected = events.find((event) => event.type === 'rejected');
   return {
     rejection: stored
@@ -74,20 +120,20 @@ function readCompactOutcome(log: ChapterLog, command: number): PodOutcome {
       : { isByReader: rejected?.at !== 'server', message: rejected?.message ?? '' },
     changes: events.find((event) => event.type === 'mutated')?.changes.flatMap(listFields) ?? [],
     fields: listFields({ path: '', value: stored ?? {} }),
-    node: stored && clusterAt(log).pods.get(stored.metadata.name)?.spec?.nodeName,
+    node: last?.object.spec?.nodeName,
+    isDeleted: last?.type === 'deleted',
   };
 }
 
-function readFullOutcome(run: Run, { pod, request }: PodCreate): FullOutcome {
+function readFullOutcome(run: Run, request: number, history: PodHistory | undefined): FullOutcome {
   const events = ofRequest(run, request);
   const rejection = readRejection(events);
-  const versions = rejection ? [] : writesOf(run, pod).map(({ data }) => data.value as Pod);
-  const stored = versions.at(-1);
+  const stored = history?.last;
   const node = stored?.spec.nodeName;
   // Read the patch as the webhook returned it. The API server rewrites some values, such as `1.5` to `1500m`.
   const patch = ofKind(events, 'admission.mutated').find(({ data }) => data.hook === WEBHOOK_NAME)?.data
     .returned;
-  const { filtered, scored } = (stored && decidingCycleOf(run, pod)) ?? {};
+  const { filtered, scored } = (history && decidingCycleOf(run, history.key)) ?? {};
   const listNodesWith = (name: string, points: (all: readonly number[]) => number): string[] => {
     const all = scored?.data.plugins.find(({ plugin }) => plugin === name)?.normalized ?? [];
     return scored?.data.nodes.filter((_, at) => all[at] === points(all)).sort() ?? [];
@@ -95,14 +141,18 @@ function readFullOutcome(run: Run, { pod, request }: PodCreate): FullOutcome {
   return {
     rejection,
     changes: (patch ?? []).flatMap((change) => listFields({ ...change, path: formatPath(change.path) })),
-    fields: listFields({ path: '', value: versions[0] ?? {} }),
+    fields: listFields({ path: '', value: history?.writes[0]?.data.value ?? {} }),
     node,
+    isDeleted: !!history?.isRemoved,
+    isTerminating: !!history?.deletion && !history.isRemoved,
     refused: filtered?.data.refused ?? [],
     favorites: listNodesWith(PLUGIN_NAME, (all) => Math.max(...all)),
     tainted: listNodesWith('TaintToleration', () => 0),
     pendingMessage: conditionOf(stored, 'PodScheduled')?.message,
     state: stored && stateOf(stored),
     failure: stored && failureReasonOf(stored),
+    diagnosis: history && listFailures(run, history)[0],
+    containers: containerStatusesOf(stored).filter(({ state }) => state?.running).length,
     isNodeMissing: !objectsOf(run, 'Node').some(({ metadata }) => metadata.name === node),
   };
 }

@@ -39,7 +39,8 @@ export function chooseVerdict(chapter: ClusterChapter, attempt: Attempt): CardVe
   const cluster = clusterAt(log);
   const open = findOpenTask(chapter, log);
   const { shownTask = open } = attempt;
-  if (open && open === shownTask && !done.includes(open.id)) return judgeOpenTask(open, attempt);
+  if (open && open === shownTask && !done.includes(open.id))
+    return hasLeftTask(chapter, open, attempt) ? undefined : judgeOpenTask(open, attempt);
   const missed = findNearMiss(chapter, attempt);
   if (missed) return missed;
   // A task stays done, but its praise would be out of place next to a run that has gone wrong since.
@@ -86,6 +87,19 @@ function describeLack(
   return { isDone: false, problem: there, wasDone, testRun };
 }
 
+/**
+ * Whether the reader has gone their own way: they're editing another file than the task's, or their edit uses
+ * something that the compact cluster leaves out, which no task needs. A further task counts while it's on the card.
+ */
+function hasLeftTask(
+  { warmUp }: ClusterChapter,
+  task: ChapterTask,
+  { log, comparison, shownTask }: Attempt,
+): boolean {
+  if (!comparison || (task === shownTask && task !== warmUp)) return false;
+  return comparison.file !== task.file || !!log.gaps?.some(({ file }) => file === comparison.file);
+}
+
 /** Admission's rejections don't count, because the book's commands cause some. */
 const isFailure = (event: ChapterEvent): boolean =>
   (event.type === 'rejected' && event.at === 'server') || (event.type === 'runtime' && !!event.refusal);
@@ -94,7 +108,8 @@ const isFailure = (event: ChapterEvent): boolean =>
  * Says what's missing for the edited file's first task, if the edit looks like an attempt at it: it has changed
  * what's wrong in the card's run, or it passes the task's tests.
  */
-function findNearMiss({ tasks, commands }: ClusterChapter, attempt: Attempt): CardVerdict | undefined {
+function findNearMiss(chapter: ClusterChapter, attempt: Attempt): CardVerdict | undefined {
+  const { tasks, commands } = chapter;
   const { log, done, doneBefore = [], comparison, failures } = attempt;
   const task = tasks.find(({ file }) => file === comparison?.file);
   if (!task || !comparison || [...done, ...doneBefore].includes(task.id)) return undefined;
@@ -103,6 +118,9 @@ function findNearMiss({ tasks, commands }: ClusterChapter, attempt: Attempt): Ca
   const [problem, original] = [log, comparison.book.log].map((each) =>
     task.findProblem(clusterAt(each, momentAfter(each, count))),
   );
-  const isAttempt = !problem || problem !== original || (failures && !failures[task.id]);
+  const isAttempt =
+    !problem ||
+    (problem !== original && !hasLeftTask(chapter, task, attempt)) ||
+    (failures && !failures[task.id]);
   return isAttempt ? describeLack(task, problem, attempt) : undefined;
 }

@@ -137,7 +137,7 @@ test.each<[string, ChapterFiles, string]>([
   [
     'puts a container first',
     mutating("pod.spec.containers.unshift({ name: 'cache', image: 'redis' });"),
-    'nginx runs on node-1, and redis goes to node-1. Your `admission.ts` gave nginx and redis the new first container `cache`,',
+    'nginx runs on node-1 with 2 containers, and redis goes to node-1. Your `admission.ts` gave nginx and redis the new first container `cache`,',
   ],
   [
     'removes a label',
@@ -183,62 +183,62 @@ test.each<[string, ChapterFiles, string]>([
   [
     'the score is outvoted',
     scoring("10 * node.room + (node.labels.disk === 'hdd' ? 50 : 0)"),
-    'nginx and redis run on node-1. In the chapters, nginx goes to node-3. Here, other plugins outvote your `score`, because we gave that node a taint',
+    'nginx and redis run on node-1. On the full cluster, nginx goes to node-1 instead of node-3. Other plugins outvote your `score`, because node-3 has a taint there',
   ],
   [
     'a tie is broken differently',
     { ...scoring('7'), ...mutating(`pod.spec.affinity = ${JSON.stringify(PREFER_SSD)};`) },
-    'In the chapters, nginx goes to node-1. Your `score` gives node-2 just as many points',
+    'nginx goes to node-2 instead of node-1. Your `score` gives both nodes the same points',
   ],
   [
     'filter sees the taint',
     scoring("node.name === 'node-3' ? 9 : 1", 'node.taints.length === 0'),
-    'nginx and redis run on node-1. In the chapters, nginx goes to node-3. Your `filter` or `score` gives other results',
+    'nginx and redis run on node-1. On the full cluster, nginx goes to node-1 instead of node-3. Your `filter` or `score` gives other results',
   ],
   [
     'schedule holds nginx back',
     { ...PIN_REDIS, ...FREEZE_WEB },
-    'nginx runs on node-1, and redis runs on node-3. In the chapters, nginx gets no node. Your `schedule` decides that, and this scheduler only calls your `filter` and `score`. Your `admission.ts` gave redis the field `nodeName: node-3`.',
+    'nginx runs on node-1, and redis runs on node-3. On the full cluster, nginx goes to node-1 instead of staying Pending. Your `schedule` decides that, and the full scheduler only calls your `filter` and `score`. Your `admission.ts` gave redis the field `nodeName: node-3`.',
   ],
   [
     'a built-in filter leaves no node',
     mutating("pod.spec.nodeSelector = { disk: 'tape' };"),
-    'nginx and redis stay Pending. In the chapters, nginx goes to node-1. This scheduler has filters of its own, and `NodeAffinity` ruled out that node. [0/3 nodes are available',
+    'nginx and redis stay Pending. On the full cluster, nginx stays Pending. Its scheduler has filters of its own, and `NodeAffinity` ruled out node-1. The same goes for redis. [0/3 nodes are available',
   ],
   [
     'redis needs more CPU than node-1 has left',
     mutating(`${CONTAINER}.resources = { requests: { cpu: '1.5' } };`),
-    'redis runs on node-3. In the chapters, redis goes to node-1. This scheduler has filters of its own, and `NodeResourcesFit`',
+    'redis runs on node-3. On the full cluster, redis goes to node-3 instead of node-1. Its scheduler has filters of its own, and `NodeResourcesFit`',
   ],
   [
     'the Pods ask for another scheduler',
     mutating("pod.spec.schedulerName = 'mine';"),
-    'leaves nginx waiting. Your `admission.ts` gave nginx and redis the field `schedulerName: mine`.',
+    'leaves this one waiting. The same goes for redis. Your `admission.ts` gave nginx and redis the field `schedulerName: mine`.',
   ],
   [
     'only this API server refuses the Pods',
     mutating("pod.spec.priorityClassName = 'high';"),
-    'In the chapters, nginx gets in. This API server has other checks, and rejects it. [pods "nginx" is forbidden: no PriorityClass',
+    'nginx is rejected. Its API server has other checks. The same goes for redis. [pods "nginx" is forbidden: no PriorityClass',
   ],
   [
     'a default value makes admission.ts reject the Pods',
     mutating("if (pod.spec.tolerations) throw new Status('Forbidden', 'no tolerations');"),
-    'nginx and redis are rejected. In the chapters, nginx gets in. Here, your `admission.ts` sees Kubernetes’ default values in the Pod, and rejects it. [no tolerations]',
+    'nginx and redis are rejected. On the full cluster, nginx is rejected. There, your `admission.ts` sees Kubernetes’ default values in the Pod. The same goes for redis. [no tolerations]',
   ],
   [
     'a default value makes admission.ts accept the Pods',
     mutating("if (!pod.spec.restartPolicy) throw new Status('Forbidden', 'set a policy');"),
-    'nginx and redis run on node-1. In the chapters, nginx is rejected.',
+    'nginx and redis run on node-1. On the full cluster, nginx gets in.',
   ],
   [
     'a default value prevents a change',
     mutating(`${CONTAINER}.imagePullPolicy ??= 'IfNotPresent';`),
-    'gave nginx the field `imagePullPolicy: IfNotPresent` in the chapters, but not here.',
+    'gave nginx the field `imagePullPolicy: IfNotPresent` in the chapters, but not on the full cluster.',
   ],
   [
     'a default value causes a change',
     mutating("if (pod.spec.dnsPolicy) pod.metadata.labels.dns = 'yes';"),
-    'gave nginx the label `dns=yes` here, but not in the chapters.',
+    'gave nginx the label `dns=yes` on the full cluster, but not in the chapters.',
   ],
   [
     'a file only works in the chapters',
@@ -254,12 +254,20 @@ test.each<[string, ChapterFiles, string]>([
 test.each([
   [`${CONTAINER}.image = 'ngnix';`, 'node-1', 'can’t start, because the kubelet can’t get the image.'],
   ["pod.spec.nodeName = 'node-9';", 'node-9', 'can’t start, because there’s no node-9.'],
-  [`${CONTAINER}.command = ['false'];`, 'node-1', 'can’t stay up, because a container keeps exiting.'],
-  [`${CONTAINER}.readinessProbe = { httpGet: { port: 81 } };`, 'node-1', 'started, but didn’t end up ready.'],
+  [
+    `${CONTAINER}.command = ['false'];`,
+    'node-1',
+    'can’t stay up, because the container `nginx` exits with code 1.',
+  ],
+  [
+    `${CONTAINER}.readinessProbe = { httpGet: { port: 81 } };`,
+    'node-1',
+    'starts, but doesn’t get ready during this run.',
+  ],
 ])('a Pod that doesn’t get ready has a sentence of its own: %s', async (line, node, problem) => {
   const answer = await answerTo(mutating(line));
   expect(answer).toContain(`${YES_ADMISSION} nginx and redis go to ${node}.`);
-  expect(answer).toContain(`. nginx and redis ${problem}`);
+  expect(answer).toContain(`. On the full cluster, nginx ${problem}`);
 });
 
 describe('a broken file is named, and the book’s runs instead', () => {

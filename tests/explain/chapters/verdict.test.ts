@@ -148,3 +148,23 @@ test('before chapter 3’s warm-up, admission.ts only gets a hint if it changes 
     problem: expect.stringContaining('nginx goes to node-1'),
   });
 });
+
+test('an edit that goes its own way gets no “Not yet”', async () => {
+  const inMutate = (code: string): Edit[] => [['// This is', `${code}; //`]];
+  const invalid = await runEdit(2, inMutate("pod.metadata.labels.owner = 'a@b'"));
+  expect(invalid.verdict).toBeUndefined();
+  expect(invalid.view.pod).toBe('nginx');
+  const options = { file: 'admission.ts', commands: ['crash nginx', 'curl nginx'] } as const;
+  expect((await runEdit(5, inMutate("pod.metadata.labels.a = 'b'"), options)).verdict).toBeUndefined();
+});
+
+test('a new reason to reject an already rejected Pod isn’t the headline, if it rejects other Pods, too', async () => {
+  const earlier: Edit[] = [
+    [
+      'const { team }',
+      "if (pod.spec.containers[0].image !== 'miner') throw new Status('Forbidden', 'no'); const { team }",
+    ],
+  ];
+  const { view } = await runEdit(2, [['// This is', "pod.metadata.labels.owner = 'a@b'; //"]], { earlier });
+  expect(view.pod).not.toBe('miner');
+});

@@ -6,7 +6,7 @@ import { FRESH_ENTRY, withoutChapterFile } from '../../../explain/chapters/progr
 import { withQuestions } from '../../../explain/chapters/questions.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
 import { throwIfNotRun } from '../../state/run/outcome.ts';
-import { APPROVED, type PageRun } from '../../state/run/run.ts';
+import { APPROVED } from '../../state/run/run.ts';
 import type { Priority, RunSlot, Ticket } from '../../state/run/run-service.ts';
 import { originOfRun } from '../../widgets/cell/node/card-runtime.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
@@ -20,7 +20,6 @@ const VERDICT_PAUSE_MS = 250;
 interface RunOptions {
   /** The default is the sandbox. */
   readonly container?: CellRuntime | undefined;
-  readonly onNotes?: (log: ChapterLog) => void;
 }
 
 /** A job's ways to run files. The log is undefined if the files fail. If we can't run them, the job ends. */
@@ -40,12 +39,11 @@ export interface ChapterRunner {
 /**
  * Keeps a result up to date with its input.
  * @param readInput returns JSON data, or false while the result isn't needed
- * @param compute may call `update` later, to replace its result
  */
 export type WantRuns = <Input, Result>(
   priority: Priority,
   readInput: () => Input | false,
-  compute: (input: Input, runner: ChapterRunner, update: (result: Result) => void) => Promise<Result>,
+  compute: (input: Input, runner: ChapterRunner) => Promise<Result>,
 ) => RunSlot<Result>;
 
 export const connectRunService =
@@ -57,7 +55,7 @@ export const connectRunService =
         input !== false && {
           key: JSON.stringify(input),
           pauseMs: priority === 'verdict' ? VERDICT_PAUSE_MS : undefined,
-          run: (ticket, update) => compute(input, createRunner(card, built, ticket), update),
+          run: (ticket) => compute(input, createRunner(card, built, ticket)),
         }
       );
     });
@@ -68,25 +66,22 @@ function createRunner(card: ChapterCard, built: BuiltLogs, ticket: Ticket): Chap
     buildCardProgram(cell.source, card.withTyped(withFiles(cell.source.original, files), commands));
   async function runProgram(
     program: Program,
-    { container, onNotes }: RunOptions = {},
+    { container }: RunOptions = {},
   ): Promise<ChapterLog | undefined> {
     ticket.throwIfStale();
     const texts = Object.values(program.files);
     const hasEdits = card.edited.peek().some((file) => texts.includes(card.files.peek()[file] ?? ''));
     const origin = hasEdits || container ? originOfRun(cell) : APPROVED;
-    const logOf = (run: PageRun) => readLogOrError(run).log as ChapterLog | undefined;
-    // A chapter outputs its log, and after a checkpoint, that log again with notes.
-    const first = await new Promise<PageRun>((resolve) => {
-      const request = { program, origin, container, signal: ticket.signal, onCheckpoint: onNotes && resolve };
-      void cell.store.runner.run({ ...request, purpose: 'test' }).then((run) => {
-        resolve(run);
-        const log = logOf(run);
-        if (log) onNotes?.(log);
-      });
+    const run = await cell.store.runner.run({
+      program,
+      purpose: 'test',
+      origin,
+      container,
+      signal: ticket.signal,
     });
     ticket.signal.throwIfAborted();
-    throwIfNotRun(first);
-    return logOf(first);
+    throwIfNotRun(run);
+    return readLogOrError(run).log as ChapterLog | undefined;
   }
   return {
     async run(files, commands = [], options) {

@@ -25,6 +25,8 @@ export class CardRun {
   /** Whether we're still finding out why the latest edit has changed nothing. */
   readonly isProbing: ReadonlySignal<boolean>;
   readonly result: ReadonlySignal<CardResult>;
+  /** Loads after the first edit or command. */
+  readonly explainer: ReadonlySignal<Awaited<ReturnType<typeof loadExplainer>> | undefined>;
 
   constructor(card: ChapterCard, model: PageModel, want: WantRuns) {
     const [{ cell, chapter, bookFiles }, built] = [card, model.book];
@@ -47,6 +49,7 @@ export class CardRun {
       async () => load('the captions', loadExplainer),
     );
     const explainer = explainerSlot.lastResult;
+    this.explainer = explainer;
 
     // The baseline is false if its files don't run together.
     const { result: baseline, failure } = want<{ files: ChapterFiles; commands: string[] }, Baseline | false>(
@@ -57,12 +60,10 @@ export class CardRun {
         const files = file ? { ...card.files.value, [file]: bookFiles[file] } : bookFiles;
         return { files, commands: card.typedIn(cell.text.value) };
       },
-      async ({ files, commands }, { run }, update) => {
+      async ({ files, commands }, { run }) => {
         const bookLog = editedFiles(files, bookFiles).length > 0 && (await run(bookFiles, commands));
         const original = bookLog ? { log: bookLog, files: bookFiles } : undefined;
-        const log = await run(files, commands, {
-          onNotes: (log) => update({ log, files, original }),
-        });
+        const log = await run(files, commands);
         return log !== undefined && { log, files, original };
       },
     );

@@ -51,7 +51,6 @@ function TaskPrompt({ id, isDone, onClose }: PromptProps): VNode {
     const parts = document.querySelectorAll(`#${id} > :not(.chapter-button)`);
     text.current?.replaceChildren(...[...parts].map((part) => part.cloneNode(true)));
     for (const details of text.current?.querySelectorAll('details') ?? []) details.open = false;
-    keepHeightsInCss(text.current?.closest('one-pod-cell') as HTMLElement);
   }, [id]);
   return (
     <section class="task-prompt" tabIndex={-1} aria-label="Your task">
@@ -61,18 +60,4 @@ function TaskPrompt({ id, isDone, onClose }: PromptProps): VNode {
       </button>
     </section>
   );
-}
-
-let heights: ResizeObserver | undefined;
-
-/** Tells the style sheet how tall the task and the row with Run are, so that the tabs and the result can stick to them. */
-function keepHeightsInCss(card: HTMLElement): void {
-  heights ??= new ResizeObserver((entries) => {
-    for (const { target } of entries)
-      card.style.setProperty(
-        target.matches('.go') ? '--go-block' : '--task-block',
-        `${target.clientHeight}px`,
-      );
-  });
-  for (const part of card.querySelectorAll('.card-task, .card > .go')) heights.observe(part);
 }

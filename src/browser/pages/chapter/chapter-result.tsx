@@ -76,9 +76,22 @@ function keepCursorInView(result: HTMLElement | null): (() => void) | undefined 
   const uncoverSoon = (): number => requestAnimationFrame(uncover);
   const sizes = new ResizeObserver(uncoverSoon);
   sizes.observe(result);
+  // The tabs stick to the task, and the result to the row with Run, so the style sheet needs those two heights.
+  const heights = new ResizeObserver((entries) => {
+    for (const { target } of entries)
+      card.style.setProperty(
+        target.matches('.go') ? '--go-block' : '--task-block',
+        `${target.clientHeight}px`,
+      );
+  });
+  // Wait until the row with Run has been drawn, too.
+  requestAnimationFrame(() => {
+    for (const part of card.querySelectorAll('.card-task, .card > .go')) heights.observe(part);
+  });
   card.addEventListener('keyup', uncoverSoon);
   return () => {
     sizes.disconnect();
+    heights.disconnect();
     card.removeEventListener('keyup', uncoverSoon);
   };
 }

@@ -12,6 +12,7 @@ import { ChapterPicture } from './chapter-picture.tsx';
 import type { ChapterPlayback } from './chapter-playback.ts';
 import { ChapterTerminal } from './chapter-terminal.tsx';
 import { readGuessResult } from './choose-run.ts';
+import { openFullCluster } from './open-full-cluster.ts';
 import type { PageModel } from './page-model.ts';
 import { recordedPodOf } from './page-state.ts';
 import type { PicturedRun } from './pictured-run.ts';
@@ -88,6 +89,7 @@ export function drawChapter(
         answers={answers.value}
         onRead={(lines) => inText.type(lines, playback.isLed.peek() ? undefined : playback.current.peek())}
         hasClock={hasClock.value}
+        onOpenFullCluster={(command) => openFullCluster(cell, finished.peek().card.own, command)}
         recordedPod={recordedPod.value}
         onChoosePod={(pod) => model.dispatch({ type: 'picked', picked: { pod } })}
         onCommands={cell.origin.value.waitsForRun ? undefined : actions.changeCommands}
@@ -106,10 +108,8 @@ export function drawChapter(
 }
 
 /** Returns the pictured run. It's marked as outdated if the next one takes a while, as on a slow connection. */
-function useRunOrPlaceholder({ store, runs }: Cell, shown: ReadonlySignal<PicturedRun>): PicturedRun {
-  // A run outputs its log first, and notes about real Kubernetes later. The picture only needs the log.
-  const hasLog = store.isPending.value && store.latest.value?.outputs.length;
-  const isSlow = useDelayedFlag(runs.running.value !== undefined && !hasLog, SLOW_RUN_MS);
+function useRunOrPlaceholder({ runs }: Cell, shown: ReadonlySignal<PicturedRun>): PicturedRun {
+  const isSlow = useDelayedFlag(runs.running.value !== undefined, SLOW_RUN_MS);
   return isSlow && shown.value.kind === 'card'
     ? { ...shown.value, isOld: true, isStarting: true }
     : shown.value;

@@ -162,7 +162,7 @@ function derive(inputs: PageInputs, previous?: PageState): PageState {
   const atCard =
     previous && hasSameCard(inputs, previous) ? previous.atCard : chooseCardRun(inputs, previous?.atCard);
   const shown = chooseRun(inputs, atCard);
-  // A run's notes can arrive later, in a second log with the same rows. That mustn't restart the picture.
+  // An edit that leaves all rows as they were mustn't restart the picture.
   const rows = shown.log.commands.map((command) => command.rows.map(({ words }) => words));
   const sceneKey = JSON.stringify([shown.kind, shown.range, shown.cause, rows]);
   return {

@@ -24,7 +24,7 @@ export function AnswerView({ answer, root, action }: AnswerViewProps): VNode {
     <div>
       {answer.sentences.map((sentence, at) => (
         <p key={sentence.text}>
-          {at === 0 && (
+          {at === 0 && answer.verdict && (
             <b>
               <TextWithCode of={`${answer.verdict} `} />
             </b>

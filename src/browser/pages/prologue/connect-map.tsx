@@ -35,7 +35,7 @@ export function connectMap(
     <>
       {(store.run.value?.cell || store.isClusterChanged.value) && (
         <button type="button" class="plain-button" onClick={() => void play(true).then(() => place.focus())}>
-          Start over with nginx and redis
+          Start over with your Pods
         </button>
       )}
       <Player playback={playback} root={root} Picture={WholeWorld} />

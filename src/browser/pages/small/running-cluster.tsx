@@ -76,7 +76,14 @@ export function RunningCluster({
             before={before}
             onRemove={allowed && remove}
             onLine={actions?.goToLine}
-            drawNote={drawNote}
+            drawNote={(note) =>
+              drawNote(
+                note,
+                <>
+                  For a full cluster, use <a href="../../playground/">the Playground</a>.
+                </>,
+              )
+            }
           />
           {count <= 1 && (
             <p class="welcome">

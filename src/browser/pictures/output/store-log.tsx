@@ -49,7 +49,7 @@ interface SheetProps extends Pick<ErrorActions, 'onLine'> {
   /** Makes each row a button, instead of a fold with its object. `current` is the selected row. */
   readonly onSelect?: ((row: Row) => void) | undefined;
   readonly current?: Row | undefined;
-  readonly drawNote?: (note: Note) => VNode;
+  readonly drawNote?: (note: Note, line: string) => VNode;
 }
 
 /** Draws the commands and their writes. Must be inside an element with the class `store-log`. */
@@ -134,7 +134,7 @@ function CommandRows(props: CommandProps): VNode {
           />
         ))}
       {more > 0 && <p class="aside">… and {formatCount(more, 'more write')}</p>}
-      {note && drawNote?.(note)}
+      {note && drawNote?.(note, command.line)}
     </div>
   );
 }

@@ -65,8 +65,6 @@ export class LiveRun {
    */
   #loadedEvents = 0;
   #isLoading = false;
-  /** Whether a test was ended at its checkpoint. */
-  #hasResult = false;
   #progressShownAt = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -99,7 +97,7 @@ export class LiveRun {
     request.signal?.addEventListener('abort', stop);
     this.ended = this.realm.exit.then((exitCode) => {
       request.signal?.removeEventListener('abort', stop);
-      return this.#end(this.#hasResult ? exitCodes.ok : exitCode, this.realm.ranIn ?? runtime.kind);
+      return this.#end(exitCode, this.realm.ranIn ?? runtime.kind);
     });
   }
 
@@ -120,15 +118,9 @@ export class LiveRun {
   }
 
   #handleCheckpoint(): void {
-    const { purpose, onCheckpoint } = this.state.peek();
-    // What follows a chapter's checkpoint, its notes, would load the whole engine.
-    this.#hasResult = purpose === 'test' && !onCheckpoint;
-    if (this.#hasResult) this.kill();
-    else if (performance.now() - this.#progressShownAt >= PROGRESS_MS) {
-      this.#publish({ outputs: [...this.#outputs], programEvents: this.#events.length });
-      this.#progressShownAt = performance.now();
-      onCheckpoint?.(this.state.peek());
-    }
+    if (performance.now() - this.#progressShownAt < PROGRESS_MS) return;
+    this.#publish({ outputs: [...this.#outputs], programEvents: this.#events.length });
+    this.#progressShownAt = performance.now();
   }
 
   #buffer(change: Partial<PageRun>): void {

@@ -36,8 +36,7 @@ export interface Job<Result> {
   readonly pauseMs?: number | undefined;
   /** A job waits for the one that it replaces, for the shorter of their two graces, and then aborts it. */
   readonly graceMs?: number | undefined;
-  /** @param update replaces the result later, as when a chapter's notes arrive */
-  run(ticket: Ticket, update: (result: Result) => void): Promise<Result>;
+  run(ticket: Ticket): Promise<Result>;
 }
 
 interface Attempt<Result> {
@@ -209,10 +208,7 @@ export class RunSlot<Result> {
 
   async #run(attempt: Attempt<Result>): Promise<void> {
     const { job, ticket, end } = attempt;
-    const update = (result: Result): void => {
-      if (this.#last.peek()?.ticket === ticket) this.#last.value = { ...attempt, result };
-    };
-    const ending = await job.run(ticket, update).then(
+    const ending = await job.run(ticket).then(
       (result) => ({ result }),
       (thrown: unknown) => ({ failure: failureOf(thrown) }),
     );

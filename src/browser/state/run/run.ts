@@ -47,8 +47,6 @@ export interface RunRequest {
   /** Replaces the purpose's time limit. */
   readonly timeoutMs?: number | undefined;
   readonly onMessage?: ((message: RunMessage) => void) | undefined;
-  /** Gets the results so far. Without this callback, a `test` ends at its first checkpoint. */
-  readonly onCheckpoint?: ((run: PageRun) => void) | undefined;
   /** Called with the cluster's time while a long simulation makes progress. */
   readonly onProgress?: ((now: number) => void) | undefined;
   /** The runtime for a program that can't use the sandbox. */

@@ -63,11 +63,11 @@ export class Runner {
 
   /** Like `run`, but returns the program's handle too. Only a `reference` run's program is still alive. */
   async runLive(request: RunRequest): Promise<LiveRun> {
-    const { program, purpose, origin, onCheckpoint } = request;
+    const { program, purpose, origin } = request;
     const runtime = this.#chooseRuntime(request, {});
     const isCached = purposes[purpose].isCached && runtime.kind === 'sandbox' && !origin.waitsForRun;
     // A reference run with a network is listed too, under a key of its own, so that it's ended in time.
-    const key = isCached ? JSON.stringify([purpose, !onCheckpoint, program]) : `run ${this.#started}`;
+    const key = isCached ? JSON.stringify([purpose, program]) : `run ${this.#started}`;
     const live = this.#takeFromCache(key) ?? this.start(request);
     if (isCached || purpose === 'reference') this.#cache.set(key, live);
     const run = await live.ended;

@@ -3,14 +3,9 @@ import type { VNode } from 'preact';
 import type { Note } from '../../../compact/driver/store-log.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 
-/** @param root the relative path from the page to the title page */
-export const drawNote = ({ words, needsPlayground }: Note, root = '../../'): VNode => (
+/** @param offer leads to a full cluster, and follows the note if its command needs one */
+export const drawNote = ({ words, needsPlayground }: Note, offer?: VNode): VNode => (
   <p class="aside">
-    <TextWithCode of={words} />{' '}
-    {needsPlayground && (
-      <>
-        For a full cluster, use <a href={`${root}playground/`}>the Playground</a>.
-      </>
-    )}
+    <TextWithCode of={words} /> {needsPlayground && offer}
   </p>
 );

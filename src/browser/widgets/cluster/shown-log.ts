@@ -45,14 +45,6 @@ export function withPendingCommands<Log extends StoreLog>(
   return { ...log, commands: [...unchanged, ...rest], folded: Math.min(log.folded, unchanged.length) };
 }
 
-/** Copies the notes of the same commands in an earlier log, so that they don't flicker until the new ones arrive. */
-const withNotesOf = <Log extends StoreLog>({ commands: old }: Log, log: Log): Log => ({
-  ...log,
-  commands: log.commands.map((command, at) =>
-    command.line === old[at]?.line ? { ...command, note: old[at].note } : command,
-  ),
-});
-
 /**
  * Returns a signal with the log to show for the cell. It starts as `built`, the prebuilt log of the book's
  * cluster. `commandsIn` returns the commands that a text runs.
@@ -89,7 +81,7 @@ export function followLog<Log extends StoreLog>(
       shown.value = log
         ? {
             code,
-            log: cell.store.isPending.peek() ? withNotesOf(last.log, log) : log,
+            log,
             error: error && { ...error, message: log.bug?.message ?? error.message },
             before: error ? undefined : baseline,
           }
@@ -118,13 +110,6 @@ export function followLog<Log extends StoreLog>(
     } else if (result && isCurrent(result, text) && result.run === cell.store.latest.peek()?.id)
       return untracked(() => show(result));
     return undefined;
-  });
-  // A chapter's run outputs its log first, and then loads the detailed engine to add notes. Draw the log right away.
-  effect(() => {
-    const run = cell.store.latest.value;
-    const code = cell.text.value;
-    if (run?.status !== 'pending' || run.cell?.code !== code || !readLogOrError(run).log) return undefined;
-    return untracked(() => show({ code, outputs: run.outputs, wasAskedFor: run.purpose === 'button' }));
   });
   return shown;
 }

@@ -19,12 +19,15 @@ const EXPLANATIONS: Record<string, string> = {
   deletionTimestamp: 'Kubernetes sets it while a Pod shuts down, as step 25 shows. We delete Pods at once.',
 };
 
-export function noteFilledInFields(object: KubeObject, journal: Pick<Journal, 'note'>): void {
+/** @param file the reader's file that gets the object */
+export function noteFilledInFields(object: KubeObject, journal: Journal, file: string): void {
   for (const [path, fields] of Object.entries(FILLED_IN)) {
     const part = path.match(/\w+/g)?.reduce<unknown>((parent, key) => Object(parent)[key], object);
     if (!part || typeof part !== 'object' || Array.isArray(part)) continue;
     onMissingField(part, (key) => {
       if (!fields.test(key)) return;
+      if (file === 'admission.ts' || file === 'scheduler.ts')
+        journal.addGap({ field: `${path}.${key}`, file });
       const explanation = EXPLANATIONS[key] ?? withAdvice('Kubernetes fills that in.', [key]);
       journal.note(`Your code read \`${path}.${key}\`, which our ${object.kind}s lack. ${explanation}`);
     });

@@ -4,23 +4,18 @@ import type { Journal } from '../journal.ts';
 export const NO_CLOCK = 'This cluster has no clock. Step 22 has one.';
 export const NO_CPU = 'Our nodes only count Pods. Step 13 has CPU and memory.';
 export const NO_EVENTS = 'This cluster has no Events. Step 13 shows one.';
-export const NO_PROBES = 'This cluster has no probes or conditions. Steps 22 and 23 have them.';
 
 /** By a pattern for the name of a field or a function. */
 const TOPICS: [RegExp, string][] = [
   [/cpu|memory|resources|requests|limits|allocatable|capacity/i, NO_CPU],
-  [/probe|ready|readiness|health|conditions/i, NO_PROBES],
+  [
+    /probe|ready|readiness|health|conditions/i,
+    'This cluster has no probes or conditions. Steps 22 and 23 have them.',
+  ],
   [/Timestamp|Time$|Seconds$|At$|\b(age|uptime|sleep|wait|delay)$/, NO_CLOCK],
   [/events$|Event/, NO_EVENTS],
   [/containerStatuses|exitCode|restartPolicy/, 'Step 22 shows how a real kubelet handles exits.'],
-  [/securityContext/, 'A real node may refuse to start a container that breaks its `securityContext`.'],
-  [/affinity|topologySpread/i, 'Steps 13 and 14 have the full scheduler.'],
-  [
-    /containers\[[1-9]|initContainers/,
-    "A real node runs all of a Pod's containers. Ours only run the first of `containers`.",
-  ],
   [/volume/, 'Step 16 has volumes.'],
-  [/finalizers/, 'Step 25 has finalizers.'],
   [
     /^node\.pod/,
     "To find a node's Pods, call `api.list('/pods')` in `placePods`, and compare `spec.nodeName`.",
@@ -33,7 +28,10 @@ export const adviceOn = (name: string): string | undefined => TOPICS.find(([topi
 export const withAdvice = (sentence: string, paths: string[]): string =>
   [sentence, ...new Set(paths.flatMap((path) => adviceOn(path) ?? []))].join(' ');
 
-export const formatFields = (paths: string[]): string =>
+export const describeGap = (fields: string[]): string =>
+  `The compact cluster can't tell what Kubernetes would do with ${formatFields(fields)}.`;
+
+const formatFields = (paths: string[]): string =>
   paths
     .map((path) => `\`${path}\``)
     .join(', ')

@@ -2,14 +2,12 @@
 import { host } from '#engine';
 import { imageOf, isSame } from '../../cluster/objects.ts';
 import type { Typed } from '../../driver/entries.ts';
-import { ifFails, ifMatches, ifSucceeds, type NoteRule } from '../../driver/notes.ts';
+import { ifFails, ifSucceeds, type NoteRule } from '../../driver/notes.ts';
 import type { CompactCluster } from '../cluster.ts';
 import { eventsOf } from '../journal.ts';
-import { adviceOn, NO_CLOCK, NO_CPU, NO_EVENTS, NO_PROBES, withAdvice } from './left-out.ts';
+import { adviceOn, NO_CLOCK, NO_CPU, NO_EVENTS, withAdvice } from './left-out.ts';
 import { isKubeletStopped, noteOnFinalPhase, noteOnWrites } from './writes.ts';
 
-const NO_USERS =
-  'Our API server lets anyone do anything. Steps 5 and 6 check who you are, and what you may do.';
 const NO_EMPTY_FIELDS =
   'Kubernetes gives each container empty `resources`, and each Pod an empty `securityContext`. Here, both are missing until a file sets them, so use `?.` or `??=`.';
 const GET_NODES = /^.*\bget +(no|nodes?)\b/;
@@ -17,14 +15,9 @@ const GET_NODES = /^.*\bget +(no|nodes?)\b/;
 /** A command gets the first rule that applies. */
 export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
   ifFails(
-    /^(\S+ +)?(logs|exec|attach|cp|port-forward|debug) /,
-    'Our runtime only pretends, so it has no processes, logs or files to look at.',
+    /^(\S+ +)?(logs|exec|attach|cp|port-forward|debug|top|set resources|drain|wait .*condition|explain|auth)\b/,
+    "The compact cluster doesn't support this command.",
   ),
-  ifFails(/^(\S+ +)?(top|set resources) /, NO_CPU),
-  ifFails(/^(\S+ +)?drain /, 'This API server has no evictions. Use `kubectl delete pod`.'),
-  ifFails(/^(\S+ +)?wait .*condition/, NO_PROBES),
-  ifFails(/^(\S+ +)?explain /, 'This API server publishes no schemas, which `explain` needs.'),
-  ifFails(/^(\S+ +)?auth /, NO_USERS),
   ifFails(/support the selector/, 'Our selectors only take `=` and `!=`.'),
   ifFails(/^sleep /, NO_CLOCK),
   ifFails(/the path .* does not exist/, 'This prompt has no files. To send another Pod, change `run.ts`.'),
@@ -37,12 +30,11 @@ export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
     /(activeDeadlineSeconds|schedulingGates).*may only change images/s,
     'Kubernetes allows a few more changes, such as setting a deadline or removing a scheduling gate.',
   ),
-  ifMatches(
-    /RFC 1123 subdomain/,
-    'A name has up to 253 lowercase letters, digits, hyphens and dots. It starts and ends with a letter or a digit, as in `my-app`.',
-  ),
   noteOnError,
-  ifSucceeds(/^.* --(as|token|username|client-certificate)\b/, NO_USERS),
+  ifSucceeds(
+    /^.* --(as|token|username|client-certificate)\b/,
+    'Our API server lets anyone do anything. Steps 5 and 6 check who you are, and what you may do.',
+  ),
   noteOnRejection,
   noteOnFinalPhase,
   noteOnContainers,

@@ -1,11 +1,12 @@
 /**
- * Decides which writes need a second opinion from the detailed engine (referee.ts), which is slow to load. A
- * write needs none if it only has fields that the compact cluster uses, with values that are clearly valid.
+ * Finds the writes whose effect in Kubernetes the compact cluster can't tell. A write is safe if it only has
+ * fields that the compact cluster uses, with values that are clearly valid.
  */
 import { isSame } from '../../cluster/objects.ts';
-import type { Entry, Write } from '../../driver/entries.ts';
-import type { KubeObject } from '../../objects.ts';
+import type { Typed, Write } from '../../driver/entries.ts';
 import { isRecord } from '../field-changes.ts';
+import { eventsOf, type Journal } from '../journal.ts';
+import { describeGap, withAdvice } from './left-out.ts';
 
 const matches = (pattern: RegExp) => (value: unknown) => typeof value === 'string' && pattern.test(value);
 const isName = matches(/^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/);
@@ -40,15 +41,20 @@ const POD_FIELDS: UsedFields = new Map([
 const isPlainLabel = ([key, value]: [string, unknown]): boolean =>
   hasPlainPrefix(key) && isName(key.split('/').at(-1)) && isName(value);
 
+const isPlainTaint = (taint: unknown): boolean => {
+  const { key, value = 'none', effect, ...rest } = Object(taint);
+  const isEffect = matches(/^(NoSchedule|PreferNoSchedule|NoExecute)$/);
+  return isPlainLabel([key, value]) && isEffect(effect) && isSame(rest, {});
+};
+
 const NODE_FIELDS: UsedFields = new Map([
   ['apiVersion', matches(/^v1$/)],
   ['kind', isText],
   ['metadata.name', isName],
   ['metadata.labels', (labels) => isRecord(labels) && Object.entries(labels).every(isPlainLabel)],
   ['spec.unschedulable', (value) => typeof value === 'boolean'],
-  // We use the next two fields, but have no simple test for them, so the engine checks each change.
-  ['spec.taints', () => false],
-  ['status.allocatable', () => false],
+  ['spec.taints', (taints) => Array.isArray(taints) && taints.every(isPlainTaint)],
+  ['status.allocatable', (room) => /^\{"pods":"\d{1,3}"\}$/.test(JSON.stringify(room))],
 ]);
 
 export const USED_FIELDS: Record<string, UsedFields> = { Pod: POD_FIELDS, Node: NODE_FIELDS };
@@ -62,32 +68,38 @@ export function listFields(value: unknown, path = ''): [path: string, value: unk
   return Object.entries(value).flatMap(([key, field]) => listFields(field, path ? `${path}.${key}` : key));
 }
 
-/** A write of a Pod or a Node, with the fields that it changed to something other than a plain value. */
-export interface UnusualWrite extends Write {
-  after: KubeObject;
-  paths: string[];
+/** Lists the fields that a write has changed to something other than a plain value. */
+function listUnusualFields({ before, after, sent }: Write): string[] {
+  const used = after && USED_FIELDS[after.kind];
+  if (!used) return [];
+  const [old, fields] = [new Map(listFields(before ?? {})), new Map(listFields(sent ?? after))];
+  // A `resourceVersion` is only a mistake in a new Pod that a client has sent.
+  if (before || !sent) fields.delete('metadata.resourceVersion');
+  // Other removals are harmless, but Kubernetes refuses to remove tolerations.
+  if (old.has('spec.tolerations')) fields.set('spec.tolerations', fields.get('spec.tolerations'));
+  return [...fields]
+    .filter(([path, value]) => !used.get(path)?.(value) && !isSame(value, old.get(path)))
+    .map(([path]) => path);
 }
 
-export function findUnusualWrites(entries: Entry[]): UnusualWrite[] {
-  const writes = new Map<string, UnusualWrite>();
-  for (const entry of entries) {
-    if (entry.kind !== 'write' || !entry.after) continue;
-    const used = USED_FIELDS[entry.after.kind];
-    if (!used) continue;
-    const old = new Map(listFields(entry.before ?? {}));
-    const fields = new Map(listFields(entry.sent ?? entry.after));
-    // A `resourceVersion` is only a mistake in a new Pod that a client has sent.
-    if (entry.before || !entry.sent) fields.delete('metadata.resourceVersion');
-    const paths = [...fields]
-      .filter(([path, value]) => !used.get(path)?.(value) && !isSame(value, old.get(path)))
-      .map(([path]) => path);
-    // `paths` has no removed fields. Add this one, because Kubernetes refuses to remove tolerations.
-    if (old.has('spec.tolerations') && !fields.has('spec.tolerations')) paths.push('spec.tolerations');
-    if (paths.length === 0) continue;
-    // A part that loops may write the same fields 100 times, so join those updates into one.
-    const key = `${entry.key} ${entry.after.metadata.uid} ${entry.before ? 'update' : 'create'} ${paths}`;
-    const { before } = writes.get(key) ?? entry;
-    writes.set(key, { ...entry, before, after: entry.after, paths });
+/** Records a command's unusual fields as gaps, if the full cluster can repeat their write, or else in a note. */
+export function recordUnusualFields(typed: Typed, journal: Journal): void {
+  const mutated = eventsOf(typed, 'mutated').flatMap(({ changes }) => changes.map(({ path }) => path));
+  const addGap = (field: string, file: string | undefined): void => {
+    const isMutated = mutated.some((path) => path.startsWith(field) || field.startsWith(path));
+    journal.addGap({ field, file: isMutated ? 'admission.ts' : file });
+  };
+  for (const entry of typed.entries) {
+    if (entry.kind !== 'write') continue;
+    const fields = listUnusualFields(entry);
+    // The full cluster gets kubectl's new Pods and the typed commands, but has its own scheduler and kubelets.
+    if (entry.sender === 'kubectl' && !(entry.before && entry.file))
+      for (const field of fields) addGap(field, entry.file);
+    else if (fields.length > 0) journal.note(withAdvice(describeGap(fields), fields));
   }
-  return [...writes.values()];
+  // Our API server names an invalid value, but only Kubernetes says what's wrong with it.
+  for (const { at, message, request } of eventsOf(typed, 'rejected')) {
+    const [, field] = /is invalid: (?!metadata\.name)(\S+): Invalid value/.exec(message) ?? [];
+    if (field && at === 'server' && request === 'create') addGap(field, 'run.ts');
+  }
 }

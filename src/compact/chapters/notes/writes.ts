@@ -3,7 +3,7 @@ import { findUntoleratedTaint, type Taint, type Toleration } from '#engine';
 import { imageOf, isSame, type Pod } from '../../cluster/objects.ts';
 import type { Write } from '../../driver/entries.ts';
 import type { NoteRule } from '../../driver/notes.ts';
-import { hasFinished, hasLabels, type KubeObject } from '../../objects.ts';
+import { hasFinished, type KubeObject } from '../../objects.ts';
 import { roomOn } from '../../scheduling.ts';
 import type { CompactCluster } from '../cluster.ts';
 import { isRecord } from '../field-changes.ts';
@@ -96,8 +96,7 @@ function noteOnPlacement({ spec }: Pod, isNew: boolean, { terminal }: CompactClu
   if (isNew) return 'This Pod already names its node, so it needs no scheduler.';
   const skipped = (field: string): string =>
     `A real scheduler would have ruled out ${name}. To do that here, check \`${field}\` in \`filter\`.`;
-  if (!hasLabels(node, spec.nodeSelector ?? {})) return skipped('pod.spec.nodeSelector');
-  // The referee has the note for tolerations that are no list of objects.
+  // The reader's tolerations may not be a list of objects.
   const tolerations = [spec.tolerations].flat().filter(isRecord) as Toleration[];
   const isBarredBy = (taints: object[] = []) => findUntoleratedTaint(taints as Taint[], tolerations);
   const cordon = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };

@@ -50,7 +50,7 @@ export function compareRuns(
   const isSeen = (difference: Difference): number => Number(seen.has(identify(difference)));
   const bookNotes = book.log.commands.map(({ note }) => note?.words);
   const notes = now.log.commands.map(({ note }) =>
-    note && !bookNotes.includes(note.words) ? note : undefined,
+    note && !note.needsPlayground && !bookNotes.includes(note.words) ? note : undefined,
   );
   const typedNotes = notes.slice(clusterChapters[now.log.fileCount - 1]?.commands.length);
   const hasSameEvents = haveSameEvents(now.log, book.log);
