@@ -10,7 +10,6 @@ const edit = (file: ChapterFile, text: string, replacement: string): ChapterChan
 });
 const inMutate = (code: string) => edit('admission.ts', '// This is', `${code} //`);
 const inValidate = (code: string) => edit('admission.ts', '// The Pod', `${code} //`);
-const inSpec = (code: string) => edit('run.ts', 'spec: {', `spec: { ${code},`);
 const inKeepRunning = (code: string) => edit('report.ts', '// `state`', `${code} //`);
 const runPods = (count: number): string[] =>
   Array.from({ length: count }, (_, at) => `k run web-${at} --image nginx`);
@@ -50,8 +49,6 @@ test.each<[string[], string | RegExp]>([
   [['k set image pod/nginx nginx=redis'], 'A real kubelet would also replace the container'],
   [['k label pod nginx team=x --overwrite'], '(Forbidden): no team "x"'],
   [['k label pod nginx team=data --overwrite'], 'The Pod stays on its node'],
-  [['k cordon node-1', 'k run a --image nginx'], 'check `node.unschedulable`'],
-  [['k taint node node-1 a=b:NoSchedule', 'k run a --image nginx'], 'check `node.taints`'],
   [['k delete node node-2', 'k get nodes'], /node-1 .*\nnode-3 /],
   [
     ['k delete node node-2', 'stop kubelet', 'start kubelet', 'k get node node-2 --show-labels'],
@@ -59,8 +56,8 @@ test.each<[string[], string | RegExp]>([
   ],
   [['k delete node node-2', 'stop kubelet node-1', 'start kubelet node-1', 'k get node node-2'], 'NotFound'],
   [['k describe pod nginx'], /^Node: +node-1\n.*^IP: +10\.244\.1\.2\nContainers:/ms],
-  [['k create deployment web --image nginx'], 'It has no Deployments'],
-  [['k logs nginx'], 'Our runtime only pretends'],
+  [['k create deployment web --image nginx'], 'only has Pods, Nodes and ReplicaSets'],
+  [['k logs nginx'], "doesn't support this command"],
   [['curl redis'], /connection refused.*doesn't listen on port 80/s],
   [['curl redis:6379'], "doesn't speak HTTP"],
   [['curl nginx/nope'], '404 Not Found'],
@@ -101,9 +98,6 @@ test.each<[string, ChapterChanges, string | RegExp]>([
     'Node in version "v1" cannot be handled as a Pod',
   ],
   ['sends no name', edit('run.ts', '{ name, labels }', '{ labels }'), 'name or generateName is required'],
-  ['asks for replicas', inSpec('replicas: 3'), 'no field `spec.replicas`'],
-  ['adds a nodeSelector', inSpec("nodeSelector: { disk: 'ssd' }"), 'would have ruled out node-1'],
-  ['names an unknown node', inSpec("nodeName: 'node-9'"), 'no Node called node-9'],
   [
     'names the node in mutate',
     inMutate("pod.spec.nodeName = 'node-3';"),

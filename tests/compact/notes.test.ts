@@ -3,7 +3,6 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { Gap } from '../../src/compact/chapters/chapter-log.ts';
-import { NO_EVENTS } from '../../src/compact/chapters/notes/left-out.ts';
 import { listFields, USED_FIELDS } from '../../src/compact/chapters/notes/used-fields.ts';
 import { withAssignmentNote } from '../../src/explain/chapters/assignment-note.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../src/explain/chapters/chapters.ts';
@@ -95,7 +94,6 @@ describe('a run’s gaps', () => {
       'k label pod nginx team=data --overwrite',
       'k label node node-1 disk=ssd',
       'k cordon node-3',
-      'k taint node node-1 old=yes:NoSchedule',
       'stop scheduler',
       'start scheduler',
       'crash nginx',
@@ -107,20 +105,10 @@ describe('a run’s gaps', () => {
 });
 
 test.each<[string[], string | RegExp]>([
-  [['k get pods --sort-by=.metadata.creationTimestamp'], 'Our Pods have no `creationTimestamp`'],
-  [["k get nodes -o jsonpath='{..allocatable.cpu}'"], /Our Nodes have no `cpu`.*Step 13/],
-  [['k taint node node-1 a=b:NoSchedule'], /^That only marks.*`NoSchedule`, new Pods stay away/],
-  [['k taint node node-1 a=b:PreferNoSchedule'], /^(?!.*`filter`).*fewer points, but may still use it/],
-  [['k taint node node-1 a=b:NoExecute'], /evicts those that don't tolerate/],
+  [['k taint node node-1 a=b:NoSchedule'], /^That only marks.*`node.taints`/],
   [['k delete node node-2', 'stop kubelet', 'start kubelet'], /^A kubelet registers its Node[^`]*$/],
-  [['k get nodes -o wide'], 'no addresses'],
-  [['k get nodes --field-selector status.phase=Running'], 'would refuse'],
   [['stop kubelet node-1', 'k get nodes'], 'NotReady'],
   [['stop kubelet', 'k delete pod nginx'], 'Terminating'],
-  [['k delete pod nginx --grace-period 60'], 'at once'],
-  [['k get pods --as guest'], 'anyone'],
-  [['k logs nginx'], "doesn't support"],
-  [['k get events'], /no Events.*Step 13/],
   [['k set image pod/nginx nginx=redis', 'crash nginx'], 'the restart used the old image, `nginx`'],
   [['k label pod nginx a=b', 'crash nginx'], 'the old labels'],
   [['k delete pod nginx', 'crash nginx'], 'restarted a deleted Pod'],
@@ -129,10 +117,14 @@ test.each<[string[], string | RegExp]>([
 });
 
 test.each([
-  'crash nginx',
-  'k get pods --sort-by .metadata.name',
-  'k get pods -o custom-columns=A:.metadata.labels.a',
-])('%s gets no note', async (line) => {
+  ...['get events', 'logs nginx', 'exec nginx -- ls', 'top pods', 'get deployments', 'describe pod nginx'],
+  ...['get nodes -o wide', 'get pods --as guest', 'get pods -o yaml', 'delete pod nginx --grace-period 60'],
+])('kubectl %s offers the full cluster, each time', async (line) => {
+  const { commands } = await runChapter(5, { commands: ['k describe node node-1', `k ${line}`] });
+  expect(commands.at(-1)?.note?.needsPlayground).toBe(true);
+});
+
+test.each(['crash nginx', 'k get pods -o wide', 'k get nodes'])('%s gets no note', async (line) => {
   expect(await readNote({ commands: [line], warmUps: CHAPTER_FILES })).toBeUndefined();
 });
 
@@ -151,14 +143,9 @@ test.each<[string | RegExp, ChapterChanges]>([
   ['for each edit', { ...quota, commands: ['k label pod nginx a=b'] }],
   ['never for a deletion', { ...quota, commands: ['k delete pod redis', 'k run blog --image nginx'] }],
   ['run for each edit', { ...sidecar, commands: ['k label pod nginx a=b'] }],
-  ['`cache`, was never started', { ...sidecar, commands: ['curl nginx:6379'] }],
   ["api.list('/pods')", inScore('node.pods.length;')],
   [/no `cpu`.*Step 13/, inScore('node.cpu;')],
   [/a tie.*Step 14/, inScore('points = 0;')],
-  [
-    'FailedScheduling',
-    { ...insert('scheduler.ts', '// `room`', 'return false;'), commands: ['k describe pod nginx'] },
-  ],
   ['defaults to `Always`', inReport('pod.spec.restartPolicy;')],
   ['imagePullPolicy', inMutate('first.imagePullPolicy')],
   ['shuts down', insert('sync.ts', 'if (event', 'pod.metadata.deletionTimestamp;')],
@@ -224,12 +211,13 @@ test('deleting an idle Node adds no note about its kubelet’s selector', async 
   expect(commands.slice(0, -1).flatMap(({ note }) => note ?? [])).toEqual([]);
 });
 
-test('a sentence only appears in one note until the log is cleared, unless it offers the full cluster', async () => {
-  const describe = 'k describe node node-1';
-  const log = await runChapter(3, { commands: [describe, describe, 'k get events', 'clear', describe] });
-  const [first, ...others] = log.commands.slice(-5).map(({ note }) => note);
-  expect(first?.words).toContain(NO_EVENTS);
-  expect(others).toEqual([undefined, { words: NO_EVENTS, needsPlayground: true }, undefined, first]);
+test('a sentence only appears in one note, until the log is cleared', async () => {
+  const log = await runChapter(3, {
+    commands: ['k cordon node-1', 'k cordon node-2', 'clear', 'k cordon node-3'],
+  });
+  const [first, ...others] = log.commands.slice(-4).map(({ note }) => note?.words);
+  expect(first).toMatch(/^That only marks/);
+  expect(others).toEqual([undefined, undefined, first]);
 });
 
 test('a Status without a message is reported at its own line', async () => {
@@ -271,21 +259,6 @@ test('reading a field that only the engine’s running Pod has gets a note', asy
   const optional = 'nodeSelector affinity securityContext containers[0].resources'.split(' ');
   expect(await readNote(inScore(optional.map((path) => `pod.spec.${path};`).join('')))).toBeUndefined();
 });
-
-test.each([
-  ["{ key: 'gpu', value: 'yes' }", false],
-  ["{ operator: 'Exists' }", false],
-  ["{ key: 'gpu', value: 'no' }", true],
-  ["{ key: 'spot', operator: 'Exists' }", true],
-  ["{ key: 'gpu', operator: 'Exists', effect: 'NoExecute' }", true],
-])(
-  'with the toleration %s, a real scheduler rules out the tainted node: %s',
-  async (toleration, isRuledOut) => {
-    const commands = ['k taint node node-1 gpu=yes:NoSchedule', 'k run web --image nginx'];
-    const note = await readNote({ ...inMutate(`spec.tolerations = [${toleration}]`), commands }, 3);
-    expect(/would have ruled out node-1/.test(note ?? '')).toBe(isRuledOut);
-  },
-);
 
 test('a timer’s error says that there is no clock', async () => {
   const { bug } = await runChapter(5, inReport('setTimeout(() => {}, 1000);'));

@@ -93,6 +93,22 @@ test.each<[string, number, ChapterChanges]>([
   },
 );
 
+test.each<[ChapterChanges, string]>([
+  [{ commands: ['k cordon node-1', 'k run web --image nginx'] }, '`NodeUnschedulable` ruled out node-1'],
+  [
+    { commands: ['k taint node node-1 a=b:NoSchedule', 'k run web --image nginx'] },
+    '`TaintToleration` ruled out',
+  ],
+  [{ commands: ['k taint node node-1 a=b:NoExecute'] }, 'nginx is evicted from node-1'],
+  [mutating("spec.nodeName = 'node-9'"), 'there’s no node-9'],
+  [
+    { ...mutating("spec.nodeName = 'node-2'"), commands: ['k run web --image nginx'] },
+    'web fails: `OutOfpods`',
+  ],
+])('a Pod on a node that wouldn’t take it gets an answer (%#)', async (changes, expected) => {
+  expect(await readAnswer(3, changes)).toContain(expected);
+});
+
 test.each<[ChapterChanges, RegExp]>([
   [
     { edits: { 'run.ts': [['{ name, image }', "{ name, image, ports: 'a' }"]] } },

@@ -2,18 +2,19 @@
 import type { Journal } from '../journal.ts';
 
 export const NO_CLOCK = 'This cluster has no clock. Step 22 has one.';
-export const NO_CPU = 'Our nodes only count Pods. Step 13 has CPU and memory.';
-export const NO_EVENTS = 'This cluster has no Events. Step 13 shows one.';
 
 /** By a pattern for the name of a field or a function. */
 const TOPICS: [RegExp, string][] = [
-  [/cpu|memory|resources|requests|limits|allocatable|capacity/i, NO_CPU],
+  [
+    /cpu|memory|resources|requests|limits|allocatable|capacity/i,
+    'Our nodes only count Pods. Step 13 has CPU and memory.',
+  ],
   [
     /probe|ready|readiness|health|conditions/i,
     'This cluster has no probes or conditions. Steps 22 and 23 have them.',
   ],
   [/Timestamp|Time$|Seconds$|At$|\b(age|uptime|sleep|wait|delay)$/, NO_CLOCK],
-  [/events$|Event/, NO_EVENTS],
+  [/events$|Event/, 'This cluster has no Events. Step 13 shows one.'],
   [/containerStatuses|exitCode|restartPolicy/, 'Step 22 shows how a real kubelet handles exits.'],
   [/volume/, 'Step 16 has volumes.'],
   [

@@ -5,69 +5,37 @@ import type { Typed } from '../../driver/entries.ts';
 import { ifFails, ifSucceeds, type NoteRule } from '../../driver/notes.ts';
 import type { CompactCluster } from '../cluster.ts';
 import { eventsOf } from '../journal.ts';
-import { adviceOn, NO_CLOCK, NO_CPU, NO_EVENTS, withAdvice } from './left-out.ts';
+import { adviceOn, NO_CLOCK } from './left-out.ts';
 import { isKubeletStopped, noteOnFinalPhase, noteOnWrites } from './writes.ts';
 
 const NO_EMPTY_FIELDS =
   'Kubernetes gives each container empty `resources`, and each Pod an empty `securityContext`. Here, both are missing until a file sets them, so use `?.` or `??=`.';
-const GET_NODES = /^.*\bget +(no|nodes?)\b/;
+/** Matches a command that needs something that we leave out, or its error. */
+const UNSUPPORTED =
+  /^(\S+ +)?(logs|exec|attach|cp|port-forward|debug|top|set resources|drain|wait .*condition|explain|auth|scale|rollout|expose|autoscale|sleep)\b|support the selector|\/events\b|(activeDeadlineSeconds|schedulingGates).*may only change images/s;
+/** Matches a command whose answer depends on fields, users or time that we leave out. */
+const SIMPLIFIED =
+  /\b(describe|jq) |(-o|--output)[ =]*(yaml|json|custom-columns|go-template)|\bno(des?)? .*(wide|--field-selector)| (-w|--(watch|sort-by|as|token|username|grace-period|now))\b/;
 
 /** A command gets the first rule that applies. */
 export const CHAPTER_NOTES: NoteRule<CompactCluster>[] = [
-  ifFails(
-    /^(\S+ +)?(logs|exec|attach|cp|port-forward|debug|top|set resources|drain|wait .*condition|explain|auth)\b/,
-    "The compact cluster doesn't support this command.",
-  ),
-  ifFails(/support the selector/, 'Our selectors only take `=` and `!=`.'),
-  ifFails(/^sleep /, NO_CLOCK),
+  ifFails(UNSUPPORTED, "The compact cluster doesn't support this command."),
+  ifFails(/only has Pods|have a resource type/, 'The compact cluster only has Pods, Nodes and ReplicaSets.'),
   ifFails(/the path .* does not exist/, 'This prompt has no files. To send another Pod, change `run.ts`.'),
-  ifFails(/\/events\b|resource type "ev(ents?)?"/, NO_EVENTS),
-  ifFails(
-    /only has Pods|have a resource type|^(\S+ +)?(scale|rollout|expose|autoscale) /,
-    'This cluster runs Pods in one namespace. It has no Deployments or Services, and only stores ReplicaSets without acting on them.',
-  ),
-  ifFails(
-    /(activeDeadlineSeconds|schedulingGates).*may only change images/s,
-    'Kubernetes allows a few more changes, such as setting a deadline or removing a scheduling gate.',
-  ),
   noteOnError,
-  ifSucceeds(
-    /^.* --(as|token|username|client-certificate)\b/,
-    'Our API server lets anyone do anything. Steps 5 and 6 check who you are, and what you may do.',
-  ),
   noteOnRejection,
   noteOnFinalPhase,
   noteOnContainers,
   noteOnWrites,
   noteOnTie,
-  noteOnSidecar,
-  noteOnQueriedField,
-  noteOnNodeList,
-  ifSucceeds(
-    /^(?!.* --force).*\bdelete .*--(grace-period|now|wait)\b/,
-    'We delete a Pod at once. Kubernetes first gives its containers time to stop, as step 25 shows.',
-  ),
   ifSucceeds(
     /^.*\bstatus\.restarts\b/,
     'Only our Pods have `status.restarts`. Kubernetes has `status.containerStatuses[0].restartCount`.',
   ),
-  ifSucceeds(
-    /^.* (-w|--watch)\b/,
-    'A real watch would stay open. Ours ends, because nothing changes between your commands.',
-  ),
-  ifSucceeds(
-    /^Node: +<none>/m,
-    'This cluster has no Events. If no node fits a Pod, a real scheduler says why in a FailedScheduling event, as in step 13.',
-  ),
-  ifSucceeds(/^.*\bdescribe +no/, `${NO_CPU} ${NO_EVENTS}`),
-  ifSucceeds(
-    /^.*\bdescribe /,
-    `Our status has no \`containerStatuses\`, where \`describe\` looks for a container's state and restarts. Use \`kubectl get pods\` to see ours. ${NO_EVENTS}`,
-  ),
-  ifSucceeds(
-    /^.*\bget .*(-o|--output)[ =]*(yaml|json)\b/,
-    "Our objects are simplified. Kubernetes adds defaults, timestamps and conditions, and keeps a container's state and restarts in `containerStatuses`.",
-  ),
+  noteOnNodeList,
+  ({ line, failed }) =>
+    !failed &&
+    SIMPLIFIED.test(line) && { words: 'The compact cluster simplifies this answer.', needsPlayground: true },
   noteOnClock,
 ];
 
@@ -149,41 +117,10 @@ function noteOnTie({ entries }: Typed, cluster: CompactCluster): string | undefi
   return undefined;
 }
 
-function noteOnSidecar(typed: Typed, cluster: CompactCluster): string | undefined {
-  const refused = eventsOf(typed, 'curl').find(({ result }) => result === 'refused');
-  const second = refused && cluster.storedPod(refused.pod)?.spec.containers[1];
+function noteOnNodeList({ line }: Typed, cluster: CompactCluster): string | false {
   return (
-    second &&
-    `Our nodes only run a Pod's first container, so the second, \`${second.name}\`, was never started.`
-  );
-}
-
-function noteOnNodeList({ line, failed }: Typed, cluster: CompactCluster): string | undefined {
-  if (failed || !GET_NODES.test(line)) return undefined;
-  const [, field] = /--field-selector.*(status\.phase|spec\.nodeName)/.exec(line) ?? [];
-  if (field) return `Kubernetes would refuse to select Nodes by \`${field}\`.`;
-  if ([...cluster.runtimes.keys()].some((node) => isKubeletStopped(node, cluster)))
-    return 'Our Nodes are always Ready. Without its kubelet, a real one becomes NotReady within about a minute, as in step 28.';
-  if (/(-o|--output)[ =]*wide\b/.test(line))
-    return 'Our Nodes have no addresses or versions, which `-o wide` would add.';
-  return undefined;
-}
-
-/** Notes a field that no object has, in a flag such as `--sort-by` or `-o jsonpath`. */
-function noteOnQueriedField({ line }: Typed, { terminal }: CompactCluster): string | undefined {
-  const [, query] = /(?:sort-by|jsonpath|custom-columns|template|\| *jq)\b(.*)/.exec(line) ?? [];
-  const kind = / (no|nodes?)[ /]/.test(line) ? 'Node' : 'Pod';
-  const objects = terminal.objects(kind);
-  if (!query || objects.length === 0) return undefined;
-  const stored = JSON.stringify({ items: objects });
-  // A real object may lack these fields, too.
-  const optional = /\.(labels|annotations|nodeName|podIP|reason|taints|unschedulable)\b[\w.\\/-]*/g;
-  const keys = [...query.replace(optional, '').matchAll(/(?:\.|\[['"])([a-z]\w*)/gi)].map(([, key]) => key);
-  const missing = keys.find((key) => key !== 'spec' && !stored.includes(`"${key}":`));
-  return (
-    missing &&
-    withAdvice(`Our ${kind}s have no \`${missing}\`. Kubernetes fills in many fields that we leave out.`, [
-      missing,
-    ])
+    /\bget +(no|nodes?)\b/.test(line) &&
+    [...cluster.runtimes.keys()].some((node) => isKubeletStopped(node, cluster)) &&
+    'Our Nodes are always Ready. Without its kubelet, a real one becomes NotReady within about a minute, as in step 28.'
   );
 }

@@ -4,6 +4,8 @@
  */
 import { isSame } from '../../cluster/objects.ts';
 import type { Typed, Write } from '../../driver/entries.ts';
+import type { KubeObject } from '../../objects.ts';
+import { roomOn } from '../../scheduling.ts';
 import { isRecord } from '../field-changes.ts';
 import { eventsOf, type Journal } from '../journal.ts';
 import { describeGap, withAdvice } from './left-out.ts';
@@ -41,19 +43,12 @@ const POD_FIELDS: UsedFields = new Map([
 const isPlainLabel = ([key, value]: [string, unknown]): boolean =>
   hasPlainPrefix(key) && isName(key.split('/').at(-1)) && isName(value);
 
-const isPlainTaint = (taint: unknown): boolean => {
-  const { key, value = 'none', effect, ...rest } = Object(taint);
-  const isEffect = matches(/^(NoSchedule|PreferNoSchedule|NoExecute)$/);
-  return isPlainLabel([key, value]) && isEffect(effect) && isSame(rest, {});
-};
-
 const NODE_FIELDS: UsedFields = new Map([
   ['apiVersion', matches(/^v1$/)],
   ['kind', isText],
   ['metadata.name', isName],
   ['metadata.labels', (labels) => isRecord(labels) && Object.entries(labels).every(isPlainLabel)],
   ['spec.unschedulable', (value) => typeof value === 'boolean'],
-  ['spec.taints', (taints) => Array.isArray(taints) && taints.every(isPlainTaint)],
   ['status.allocatable', (room) => /^\{"pods":"\d{1,3}"\}$/.test(JSON.stringify(room))],
 ]);
 
@@ -82,6 +77,13 @@ function listUnusualFields({ before, after, sent }: Write): string[] {
     .map(([path]) => path);
 }
 
+/** Whether a Pod's node is missing, full or cordoned. A tainted node is already a gap. */
+function isOnUnfitNode(pod: KubeObject | undefined, { terminal }: Journal): boolean {
+  if (!pod?.spec?.nodeName) return false;
+  const node = terminal.store.get(`nodes/${pod.spec.nodeName}`);
+  return !node || !!node.spec?.unschedulable || roomOn(node, terminal.objects('Pod')) < 0;
+}
+
 /** Records a command's unusual fields as gaps, if the full cluster can repeat their write, or else in a note. */
 export function recordUnusualFields(typed: Typed, journal: Journal): void {
   const mutated = eventsOf(typed, 'mutated').flatMap(({ changes }) => changes.map(({ path }) => path));
@@ -92,6 +94,8 @@ export function recordUnusualFields(typed: Typed, journal: Journal): void {
   for (const entry of typed.entries) {
     if (entry.kind !== 'write') continue;
     const fields = listUnusualFields(entry);
+    if (!entry.before?.spec?.nodeName && isOnUnfitNode(entry.after, journal))
+      addGap('spec.nodeName', entry.file);
     // The full cluster gets kubectl's new Pods and the typed commands, but has its own scheduler and kubelets.
     if (entry.sender === 'kubectl' && !(entry.before && entry.file))
       for (const field of fields) addGap(field, entry.file);

@@ -1,12 +1,9 @@
 /** Notes a write that would have other consequences in Kubernetes. */
-import { findUntoleratedTaint, type Taint, type Toleration } from '#engine';
 import { imageOf, isSame, type Pod } from '../../cluster/objects.ts';
 import type { Write } from '../../driver/entries.ts';
 import type { NoteRule } from '../../driver/notes.ts';
 import { hasFinished, type KubeObject } from '../../objects.ts';
-import { roomOn } from '../../scheduling.ts';
 import type { CompactCluster } from '../cluster.ts';
-import { isRecord } from '../field-changes.ts';
 
 export const noteOnWrites: NoteRule<CompactCluster> = ({ entries }, cluster) =>
   entries.map((entry) => entry.kind === 'write' && noteOnWrite(entry, cluster)).find(Boolean);
@@ -47,8 +44,8 @@ function noteOnWrite({ key, sender, before, after }: Write, cluster: CompactClus
   if (!after) return undefined;
   if (after.kind !== 'Pod') return 'This cluster has no controllers, so a ReplicaSet gets no Pods.';
   const pod = after as Pod;
-  if (pod.spec.nodeName && !before?.spec?.nodeName) return noteOnPlacement(pod, !before, cluster);
-  if (!before) return undefined;
+  if (!before) return pod.spec.nodeName && 'This Pod already names its node, so it needs no scheduler.';
+  if (pod.spec.nodeName && !before.spec?.nodeName) return undefined;
   if (!cluster.runtimes.has(sender) && !isSame(before.status, pod.status))
     return "`/status` is the subresource that kubelets report to. Kubernetes lets an admin write there, too. That only changes the record, and doesn't start or stop anything.";
   const phase = pod.status?.phase ?? '';
@@ -71,35 +68,7 @@ function noteOnNode(before?: KubeObject, after?: KubeObject): string | undefined
     return "That only deletes the Node's record. In Kubernetes, a controller would then delete its Pods.";
   if (after.spec?.unschedulable && !before.spec?.unschedulable)
     return "That only marks the Node. New Pods stay away if the scheduler's `filter` checks `node.unschedulable`, as a real one does.";
-  const added = after.spec?.taints?.filter(
-    (taint) => !before.spec?.taints?.some((old) => isSame(old, taint)),
-  );
-  const effects = new Set(added?.flatMap(({ effect }) => TAINT_EFFECTS[effect] ?? []));
-  return effects.size > 0 ? ['That only marks the Node.', ...effects].join(' ') : undefined;
-}
-
-const TAINT_EFFECTS: Record<string, string> = {
-  NoSchedule:
-    "With `NoSchedule`, new Pods stay away if the scheduler's `filter` checks `node.taints`, as a real one does.",
-  PreferNoSchedule:
-    'With `PreferNoSchedule`, a real scheduler gives the node fewer points, but may still use it. To do that here, check `node.taints` in `score`.',
-  NoExecute:
-    "With `NoExecute`, Kubernetes keeps new Pods away, and evicts those that don't tolerate the taint. Here, `filter` can check `node.taints`, but nothing evicts Pods.",
-};
-
-function noteOnPlacement({ spec }: Pod, isNew: boolean, { terminal }: CompactCluster): string | undefined {
-  const name = spec.nodeName;
-  const node = terminal.store.get(`nodes/${name}`);
-  if (!node) return `There's no Node called ${name}. Kubernetes would soon delete this Pod.`;
-  if (roomOn(node, terminal.objects('Pod')) < 0)
-    return `${name} had no room. A real kubelet would reject this Pod with OutOfpods.`;
-  if (isNew) return 'This Pod already names its node, so it needs no scheduler.';
-  const skipped = (field: string): string =>
-    `A real scheduler would have ruled out ${name}. To do that here, check \`${field}\` in \`filter\`.`;
-  // The reader's tolerations may not be a list of objects.
-  const tolerations = [spec.tolerations].flat().filter(isRecord) as Toleration[];
-  const isBarredBy = (taints: object[] = []) => findUntoleratedTaint(taints as Taint[], tolerations);
-  const cordon = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
-  if (node.spec?.unschedulable && isBarredBy([cordon])) return skipped('node.unschedulable');
-  return isBarredBy(node.spec?.taints) && skipped('node.taints');
+  return after.spec?.taints?.length && !isSame(after.spec.taints, before.spec?.taints)
+    ? "That only marks the Node. Here, it's up to the scheduler's `filter` or `score` to check `node.taints`."
+    : undefined;
 }
