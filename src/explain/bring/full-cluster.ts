@@ -13,6 +13,13 @@ export interface ClusterSetup {
   readonly seconds: number;
 }
 
+/**
+ * The API server panics if it can't download one of its parts, which would look like a rejection. After an
+ * error, the sandbox reports the failed download instead.
+ */
+const THROW_AFTER_PANIC = `if (cluster.trace.ofKind('response.sent').some(({ data }) => data.message?.includes('apiserver to panic')))
+  throw new Error('The API server has crashed.');`;
+
 /** Builds the program, or says why a file can't be wrapped. An early chapter lacks one file, or both. */
 export function buildFullClusterProgram(
   files: Partial<BringableFiles>,
@@ -41,6 +48,7 @@ export function buildFullClusterProgram(
     '});',
     commands.join("\nawait cluster.sleep('5s');\n"),
     `await cluster.sleep('${seconds}s');`,
+    THROW_AFTER_PANIC,
   ];
   const modules = {
     ...(webhook && { 'webhook.ts': webhook.code }),
