@@ -7,7 +7,7 @@ export {
   type Labels,
 } from '../../../src/compact/objects.ts';
 
-/** Has all of a real Pod's fields, although we only use a few. */
+/** Has a real Pod's fields, although we only use a few. */
 export interface Pod extends CompactPod {
   metadata: WithRest<CompactPod['metadata'], real.ObjectMeta>;
   spec: WithRest<Omit<Spec, 'containers'>, RealSpec> & {

@@ -121,6 +121,8 @@ function checkRestingFrame(state: PageState): ClusterState {
   if (shown.cause) expect(shown.summary).toContain(pod);
   // In this test, a task's praise is its ID.
   if (verdict?.isDone) expect(taskWithId(verdict.text).findProblem(cluster)).toBeUndefined();
+  // A verdict is only about a test's run if the run on the screen has no problem.
+  else if (verdict?.testRun) expect(book.chapter.warmUp.findProblem(cluster)).toBeUndefined();
   else if (verdict)
     expect(verdict.text.toLowerCase()).toBe(
       `Not yet: ${book.chapter.warmUp.findProblem(cluster)}`.toLowerCase(),

@@ -5,12 +5,13 @@ import { useEffect, useMemo } from 'preact/hooks';
 import { describeGap } from '../../../compact/chapters/notes/left-out.ts';
 import type { ClusterAnswer } from '../../../explain/bring/answer.ts';
 import { labelGaps } from '../../../explain/bring/gaps.ts';
+import type { ChapterFiles } from '../../../explain/chapters/files.ts';
 import { code } from '../../../explain/words.ts';
 import { loadQuietly } from '../../base/loading/load.ts';
 import type { RunSlot } from '../../state/run/run-service.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { AnswerView } from '../../widgets/cluster/answer-view.tsx';
 import { drawNote } from '../../widgets/cluster/note.tsx';
-import { AnswerView } from '../prologue/answer-view.tsx';
-import type { ChapterCard } from './chapter-card.ts';
 import { openFullCluster } from './open-full-cluster.ts';
 import type { CardResult } from './page-state.ts';
 import type { PicturedRun } from './pictured-run.ts';
@@ -19,7 +20,7 @@ import type { PicturedRun } from './pictured-run.ts';
 const GRACE_MS = 250;
 
 interface Props {
-  readonly card: ChapterCard;
+  readonly card: { readonly cell: Cell; readonly bookFiles: ChapterFiles };
   readonly result: ReadonlySignal<CardResult>;
 }
 
@@ -28,7 +29,7 @@ const needsFullCluster = ({ log, error, isOld }: PicturedRun): boolean =>
 
 export function CardNotes({ card, result }: Props): VNode {
   const { own, edit } = result.value;
-  const slot = useAnswerSlot(card, result);
+  const slot = useAnswerSlot({ card, result });
   const fields = [...new Set(own.log.gaps?.map(({ field }) => field))];
   const status = slot.failure.value
     ? 'Couldn’t load the full cluster. Check your connection.'
@@ -51,7 +52,7 @@ export function CardNotes({ card, result }: Props): VNode {
 }
 
 /** Runs the card's files on the full cluster whenever its run has gaps. The code for that only loads then. */
-function useAnswerSlot({ cell, bookFiles }: ChapterCard, result: Props['result']): RunSlot<ClusterAnswer> {
+function useAnswerSlot({ card: { cell, bookFiles }, result }: Props): RunSlot<ClusterAnswer> {
   const loaded = useSignal<typeof import('../../../explain/bring/card-answer.ts') | undefined>(undefined);
   const isNeeded = needsFullCluster(result.value.own);
   useEffect(() => {

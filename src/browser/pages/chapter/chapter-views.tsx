@@ -6,13 +6,14 @@ import { announce } from '../../base/dom/announce.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
+import { loadForAction } from '../../base/loading/load.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { RuntimeStatus } from '../../widgets/cluster/runtime-status.tsx';
+import { loadExplainer } from './card-run.ts';
 import { ChapterPicture } from './chapter-picture.tsx';
 import type { ChapterPlayback } from './chapter-playback.ts';
 import { ChapterTerminal } from './chapter-terminal.tsx';
 import { readGuessResult } from './choose-run.ts';
-import { openFullCluster } from './open-full-cluster.ts';
 import type { PageModel } from './page-model.ts';
 import { recordedPodOf } from './page-state.ts';
 import type { PicturedRun } from './pictured-run.ts';
@@ -48,6 +49,13 @@ export function drawChapter(
     model.select((state) => state.runs),
     model.select((state) => state.runs.card.own.log),
   ];
+
+  const openFullCluster = async (command: string): Promise<void> =>
+    (await loadForAction('the full cluster', loadExplainer))?.openFullCluster(
+      cell,
+      finished.peek().card.own,
+      command,
+    );
 
   /** Offers the book's run, if the one in the picture differs from it. */
   const Sides = (): VNode | false => {
@@ -89,7 +97,7 @@ export function drawChapter(
         answers={answers.value}
         onRead={(lines) => inText.type(lines, playback.isLed.peek() ? undefined : playback.current.peek())}
         hasClock={hasClock.value}
-        onOpenFullCluster={(command) => openFullCluster(cell, finished.peek().card.own, command)}
+        onOpenFullCluster={(command) => void openFullCluster(command)}
         recordedPod={recordedPod.value}
         onChoosePod={(pod) => model.dispatch({ type: 'picked', picked: { pod } })}
         onCommands={cell.origin.value.waitsForRun ? undefined : actions.changeCommands}

@@ -5,3 +5,4 @@ export { findDifferingRows } from '../../../explain/chapters/edits/differences.t
 export { probeEdit } from '../../../explain/chapters/edits/probe.ts';
 export { announceChange } from '../../widgets/cell/announce-change.ts';
 export { CardNotes } from './card-notes.tsx';
+export { openFullCluster } from './open-full-cluster.ts';

@@ -5,7 +5,7 @@ import { chapterOfFile } from '../../../explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../../explain/chapters/key.ts';
 import { stepPaths } from '../../../explain/why/steps.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
-import type { CardAction } from '../../widgets/cell/notices.tsx';
+import type { CardAction } from '../cell/notices.tsx';
 
 interface AnswerViewProps {
   readonly answer: ClusterAnswer;
