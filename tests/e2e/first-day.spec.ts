@@ -241,6 +241,9 @@ test('a wide table scrolls with the keyboard, and only `describe` opens at its e
 test('/first-day/ lists the puzzles by their one name, and marks the solved ones', async ({ page }) => {
   const name = 'Puzzle 1: Why won’t kubectl connect?';
   await page.goto('1-client/tcp-and-tls/');
+  await page.locator('.step-ending').scrollIntoViewIfNeeded();
+  // The step only saves the reader's progress once they've begun to read.
+  await page.waitForFunction(() => localStorage.getItem('one-pod.kept'));
   await page
     .locator('.step-ending')
     .getByRole('link', { name: `Next: ${name}` })

@@ -87,7 +87,7 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     const steps = await openContents(page);
     await expect(steps.getByRole('link', { name: /^Step / })).toHaveCount(stepPages.length);
     await expect(steps.locator('[aria-current=page]')).toHaveText(/^4 /);
-    await expect(steps.getByRole('link', { name: /^Puzzle: / })).toHaveCount(7);
+    await expect(steps.getByRole('link', { name: /^Puzzle \d: / })).toHaveCount(7);
     await steps.getByRole('link', { name: 'Step 14:' }).click();
     await page.waitForURL(/3-handoff\/score\/$/);
     const question = await page.getByRole('heading', { level: 1 }).textContent();
@@ -116,7 +116,14 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
     await readMenus();
     await page.goto('glossary/');
     await readMenus();
-    expect(menus[0]).toEqual(['Playground', 'Fix my Pod', 'Scheduler workbench', 'Admission workbench', 'For instructors', 'More']);
+    expect(menus[0]).toEqual([
+      'Playground',
+      'Fix my Pod',
+      'Scheduler workbench',
+      'Admission workbench',
+      'For instructors',
+      'More',
+    ]);
     await expect(page.getByRole('contentinfo').getByRole('listitem')).toHaveText([
       'The story',
       'Part 1: Build a small cluster',

@@ -98,7 +98,7 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
       await expect(page.locator(`${place} > div > p`).first(), 'the task').toBeInViewport({ ratio: 1 });
       await page
         .locator('#gather')
-        .getByRole('link', { name: /^Continue: / })
+        .getByRole('link', { name: /^Continue with step 15: / })
         .click();
       await page.waitForURL(/\/bind\//);
       await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();

@@ -275,7 +275,7 @@ test.describe('on a phone', () => {
       expect(places).toHaveLength(5);
       for (const line of places) expect(line).toEqual(places[0]);
       expect(places[0]?.at(-1)?.[0]).toBeGreaterThan(phone.width);
-      await expect(nodes).toHaveCSS('overflow-x', 'auto');
+      await expect(logOf(page)).toHaveCSS('overflow-x', 'auto');
       await kubectl(page, 'clear');
       await expect(page.locator('#terminal .answer')).toHaveCount(0);
     });
