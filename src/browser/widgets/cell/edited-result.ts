@@ -21,6 +21,7 @@ export { dockResult } from './dock.ts';
 export { showFailedCall } from './failed-calls.ts';
 export { explainMistakes } from './mistakes.ts';
 export { PodTable } from './pod-table.tsx';
+export { saveSolved } from './save-solved.ts';
 export { findSuggestedLine } from './suggested-line.ts';
 export { findMissingLabel } from './together/missing-label.ts';
 

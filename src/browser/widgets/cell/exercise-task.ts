@@ -1,7 +1,7 @@
 /** Judges an exercise by its checks, which explain.ts runs. */
+import { load } from '../../base/loading/load.ts';
 import type { TaskJudge } from './card-tasks.ts';
 import type { Cell } from './cell.ts';
-import { saveSolved } from './save-solved.ts';
 
 export function createExerciseJudge(cell: Cell): TaskJudge {
   const { key } = cell.source;
@@ -14,6 +14,10 @@ export function createExerciseJudge(cell: Cell): TaskJudge {
       const isClose = result.checks.some(({ passed }) => passed);
       return [{ key, state: isClose ? 'near miss' : 'trying', sentence: failed.words }];
     },
-    saveMark: (_key, text) => void saveSolved(cell, text),
+    // The checks have loaded that module by now.
+    saveMark: (_key, text) =>
+      void load('the output', () => import('./edited-result.ts')).then(({ saveSolved }) =>
+        saveSolved(cell, text),
+      ),
   };
 }
