@@ -19,8 +19,8 @@ const questions: readonly ControlOption[] = [
 const isJanesRead = ({ user, verb, resource }: AccessCheck): boolean =>
   user === 'jane' && verb === 'get' && resource === 'secrets';
 
-const isJanesList = ({ user, verb, resource }: AccessCheck): boolean =>
-  user === 'jane' && verb === 'list' && resource === 'pods';
+const isJanesList = ({ user, verb, resource, namespace }: AccessCheck): boolean =>
+  user === 'jane' && verb === 'list' && resource === 'pods' && namespace === 'default';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/authorization.ts',

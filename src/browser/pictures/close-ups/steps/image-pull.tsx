@@ -44,11 +44,14 @@ export const closeUp: CloseUp<Facts> = {
     name.some(({ role, author }) => role === 'server' && author === 'containerd'),
   goals: [
     {
-      text: 'Make the node download nginx from a registry other than Docker Hub.',
+      text: 'Make the node download nginx from a public registry other than Docker Hub.',
       idea: 'The server `example.com` has a copy, in the same folder.',
       needsCode: true,
       isMet: (facts) =>
-        isNginx(facts) && !/(^|\.)docker\.io$/.test(facts.server) && facts.requests > 0 && !facts.error,
+        isNginx(facts) &&
+        !/(^|\.)docker\.io$|^private\./.test(facts.server) &&
+        facts.requests > 0 &&
+        !facts.error,
       finding: 'The name’s first part picks the server.',
       hint(facts) {
         const { name, server, error } = facts;
