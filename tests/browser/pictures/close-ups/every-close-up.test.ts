@@ -161,7 +161,9 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
   test('the step’s text includes the close-up, and its <Cue> tags are in the order of the animation’s stops', async () => {
     expect(text).toContain(`<CloseUp of="${step}" />`);
     const answers = /<WhatIf .*?<\/WhatIf>/gs;
-    const parts = [text.replace(answers, ''), ...(text.match(answers) ?? [])];
+    // The ending may go back to the stop that shows its answer.
+    const mainText = text.replace(answers, '').replace(/<Cue .*\s+<Ending /, '');
+    const parts = [mainText, ...(text.match(answers) ?? [])];
     for (const [index, part] of parts.entries()) {
       const cues = [...part.matchAll(/<Cue stop="([^"]+)"/g)].map(([, stop]) => stop);
       const { stops } = await play(closeUp, whatIfsIn(text)[index - 1]?.set);
@@ -216,7 +218,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
       expectShortCaptions(drawn);
       hints.push(drawn.hint, (await play(closeUp, { [name]: value }, 1)).hint);
     }
-    expect(hints.filter(Boolean)).not.toEqual([]);
+    if (!closeUp.goals.every(({ needsCode }) => needsCode)) expect(hints.filter(Boolean)).not.toEqual([]);
   });
 
   test.each(Object.keys(otherRuns))(

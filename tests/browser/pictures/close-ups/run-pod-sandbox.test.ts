@@ -28,9 +28,7 @@ test('a second nginx fails on the node’s network, and runs in its own network 
 
 test('the sandbox survives when nginx is killed, but is replaced when pause is killed', async () => {
   const restarted = await play(closeUp, { victim: 'nginx' });
-  expect(restarted.caption).toBe(
-    'A new nginx joins the same namespaces. containerd started pause to keep them open.',
-  );
+  expect(restarted.caption).toBe('A new nginx joins the same namespaces, which stayed open without it.');
   expect(restarted.at('Exit').text).toContain('pause holds shared memory hostname');
   const { facts, isGoalMet, at } = await play(closeUp, { victim: 'pause' }, 1);
   expect(at('Exit').text).toContain('10.244.1.2');
