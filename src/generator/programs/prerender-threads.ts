@@ -43,10 +43,12 @@ export async function runInThread(engine: PrerenderEngine, run: ThreadRun): Prom
   const thread = acquireThread(engine);
   thread.worker.ref();
   return new Promise<void>((done, fail) => {
-    let timer = setTimeout(() => {
+    const timeOut = (): void => {
       const inside = entered ? `, and the last of its code that was called is ${entered}` : '';
-      stop(new Error(`does not end within ${run.timeoutMs / 1000} s${inside}`));
-    }, run.timeoutMs);
+      if (!ended) stop(new Error(`does not end within ${run.timeoutMs / 1000} s${inside}`));
+    };
+    // Read the thread's messages first, because this thread may have been busy with a page for all that time.
+    let timer = setTimeout(() => setImmediate(timeOut), run.timeoutMs);
     let entered = '';
     let ended = false;
     const releaseThread = (): void => {
