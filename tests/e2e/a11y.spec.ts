@@ -231,6 +231,6 @@ test('the glossary’s header works by keyboard', async ({ page }) => {
       await page.keyboard.press('Tab');
     }
     await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/1-client\/command-line\/$/);
+    await expect(page).toHaveURL(/first-day\/$/);
   });
 });

@@ -58,7 +58,7 @@ export const puzzles: readonly Puzzle[] = [
   {
     id: 'waiting',
     question: 'What is intranet waiting for?',
-    station: 'Sandbox',
+    station: 'Volumes',
     steps: [14, 15, 16],
     tab: 'pod.yaml',
     newTab: 'webhook.ts',

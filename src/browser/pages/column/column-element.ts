@@ -3,13 +3,11 @@
  * map over the close-up. On other pages, it's always open. The player is only mounted while the map is open.
  */
 
-import { fetchJson } from '../../base/dom/fetch-json.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { load } from '../../base/loading/load.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { APPROVED } from '../../state/run/run.ts';
 import { storeOf } from '../../state/run/store-of.ts';
-import type { InitialRun } from '../../widgets/player/playback.ts';
 
 export class ColumnElement extends HTMLElement {
   #removePlayer: (() => void) | undefined;
@@ -71,44 +69,10 @@ export class ColumnElement extends HTMLElement {
   }
 
   async #show(store: PageStore, onClose?: () => void): Promise<void> {
-    const place = this.querySelector('.player-place') as HTMLElement;
-    const root = new URL(this.dataset['rootUrl'] ?? '', document.baseURI).href;
     if (onClose && !store.run.peek()) void store.open();
-    if (this.dataset['opensWith'] === 'card')
-      return (await load('the map', () => import('../../widgets/player/show-outcome.tsx'))).showOutcome(
-        place,
-        store,
-      );
-    const [{ showPlayer }, Picture, opening] = await load('the map', () =>
-      Promise.all([
-        import('../../widgets/player/show-player.tsx'),
-        document.querySelector('one-pod-playground')
-          ? import('../../widgets/player/run-fleet.tsx').then(({ RunFleet }) => RunFleet)
-          : import('../../widgets/player/run-world.tsx').then(({ WholeWorld }) => WholeWorld),
-        store.run.peek() ? undefined : this.#fetchOpening(root),
-      ]),
+    const show = await load('the map', async () =>
+      (await import('./download-map.ts')).downloadMap(this, store),
     );
-    const step = Number(this.dataset['opensAtStep']);
-    if (store.isMapOpen.peek())
-      this.#removePlayer ??= showPlayer(place, store, opening, { root, step, Picture, onClose });
-  }
-
-  /**
-   * Fetches the prebuilt trace that the map shows until there's a run: the headline run on a chapter's page,
-   * its empty cluster on a step, or the end of the sample app's run in the Playground.
-   */
-  async #fetchOpening(root: string): Promise<InitialRun> {
-    const { position } = this.dataset;
-    const fetchTrace = <Trace = Omit<InitialRun, 'position'>>(name: string): Promise<Trace> =>
-      fetchJson(`${root}traces/${name}.json`);
-    if (this.dataset['opensWith'] === 'sample') {
-      const run = await fetchTrace('playground');
-      return { ...run, position: run.events.length };
-    }
-    const [{ untraced }, events] = await Promise.all([
-      fetchTrace('headline-beginning'),
-      position ? fetchTrace<InitialRun['events']>('headline') : [],
-    ]);
-    return { events, untraced, position: Number(position ?? 0) };
+    if (store.isMapOpen.peek()) this.#removePlayer ??= show(onClose);
   }
 }

@@ -52,6 +52,7 @@ export function connectPictureButtons(section: HTMLElement, state: PuzzleState):
     await (await load('the replay', downloadReplay)).showReplay(run, words);
     button.ariaDisabled = null;
     isOpen.value = false;
+    section.querySelector('.day-replay > button')?.classList.replace('main-button', 'plain-button');
     section.querySelector('#puzzle > .onward a')?.classList.add('main-button');
   });
   const closeUps = faults.slice(words ? 0 : state.index, state.index + 1).map(

@@ -48,16 +48,20 @@ function Player({ stops, slot }: { stops: readonly PuzzleStop[]; slot: RunSlot<P
     if (stops.length > 1 && !browserDisplay.prefersReducedMotion()) clock.play();
     return clock.pause;
   }, [clock]);
-  const { step, isBooks } = currentStopOf({ stops, clock });
+  const stop = currentStopOf({ stops, clock });
+  const when =
+    stops.length === 1 ? 'intranet' : stop === stops.at(-1) ? 'After your repair' : 'Before your repair';
   const isOld = !slot.result.value && !slot.isPending.value;
   return (
     <>
       <p class="close-up-top">
         <span>
-          <b>intranet in step {stepNumber(step)}’s picture.</b>{' '}
+          <b>
+            {when}, in step {stepNumber(stop.step)}’s picture.
+          </b>{' '}
           {isOld
             ? 'Your files have changed since this run.'
-            : isBooks
+            : stop.isBooks
               ? 'This is the book’s run, because your files already got through.'
               : 'This is your own run.'}
         </span>

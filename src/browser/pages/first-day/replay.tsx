@@ -90,7 +90,7 @@ function Replay({ run, script: { story, pauses }, words, onClose }: Props): VNod
         <div class="replay-words" aria-live="polite">
           {pause ? (
             <p>
-              <TextWithCode of={faults[reached - 1]?.memory ?? ''} /> <b>Now it gets through.</b>
+              <TextWithCode of={faults[reached - 1]?.memory ?? ''} />
             </p>
           ) : (
             <div dangerouslySetInnerHTML={htmlOf(isOver ? '.last-words' : '.first-words')} />
@@ -98,6 +98,7 @@ function Replay({ run, script: { story, pauses }, words, onClose }: Props): VNod
         </div>
         {pause && (
           <figure class="close-up">
+            <b class="close-up-top">Now, with your files</b>
             <StopPicture stop={pause.stop} />
           </figure>
         )}
@@ -110,11 +111,10 @@ function Replay({ run, script: { story, pauses }, words, onClose }: Props): VNod
         <button
           type="button"
           class="plain-button"
-          aria-disabled={isOver}
           autofocus
-          onClick={() => clock.goTo(reached + 1)}
+          onClick={() => (isOver ? dialog.current?.close() : clock.goTo(reached + 1))}
         >
-          Next stop
+          {isOver ? 'Close' : 'Next stop'}
         </button>
       </div>
     </dialog>

@@ -9,7 +9,7 @@ export function ServedPage({ address, body }: NonNullable<Progress['welcome']>):
   heading?.remove();
   return (
     <figure class="served-page" aria-label="The page that intranet serves">
-      <figcaption>{address}</figcaption>
+      <figcaption>curl {address} (in the Pod)</figcaption>
       <b>{heading?.textContent}</b>
       <p>{(page.querySelector('p') ?? page).textContent}</p>
     </figure>

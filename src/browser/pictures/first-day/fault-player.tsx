@@ -9,7 +9,7 @@ import { stopAt } from '../close-ups/scene.ts';
 import { Caption, Stage } from '../close-ups/stage.tsx';
 import type { PuzzleStop } from './puzzle-stops.ts';
 
-const SECONDS = { move: 3.5, rest: 4.5 };
+const SECONDS = { move: 2.5, rest: 3.5 };
 
 /** Creates a clock that stands at the first stop. */
 export function createFaultClock(stops: readonly PuzzleStop[]): Clock {

@@ -1,5 +1,6 @@
 /** Draws intranet in the close-up of the step that a puzzle is about. Each stop of that picture is a whole run. */
 
+import type { Micros } from '@one-pod/simulator/sim/time.ts';
 import { type Fault, faults, findReason, INTRANET } from '../../../explain/first-day/faults.ts';
 import { readProgress } from '../../../explain/first-day/progress.ts';
 import { endOfSetup, ofKind, type Run } from '../../../explain/questions/run.ts';
@@ -25,7 +26,13 @@ export interface PuzzleStop {
  * Draws one run for the puzzle at `index`.
  * @param name the stop's name, unless the puzzle's fault has stopped the run
  */
-export async function buildPuzzleStop(index: number, run: Run, name: string): Promise<PuzzleStop> {
+export async function buildPuzzleStop(index: number, whole: Run, name: string): Promise<PuzzleStop> {
+  // The pictures' times count from the reader's command, as the replay's clock does.
+  const start = whole.events[endOfSetup(whole)]?.at ?? 0;
+  const run = {
+    ...whole,
+    events: whole.events.map((event) => ({ ...event, at: (event.at - start) as Micros })),
+  };
   const [fault, reason] = [faults[index] as Fault, findReason(index, run)];
   const step = reason?.step ?? fault.step;
   const closeUp = (await load('the picture', () => loadCloseUp(step))) as CloseUp;

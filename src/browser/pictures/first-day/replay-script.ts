@@ -17,7 +17,7 @@ const PLACES: readonly (readonly [scene: string, beat?: string])[] = [
   ['check', 'enter'],
   ['check'],
   ['schedule', 'filter'],
-  ['sandbox', 'mount'],
+  ['sandbox', 'tray'],
   ['image'],
   ['process'],
 ];

@@ -44,7 +44,7 @@ export interface VisibleAnswer {
   /** Where the what-if's section ends, in px from the top of the screen. */
   readonly end: number;
   readonly isWhole: boolean;
-  /** Whether a cue or another what-if follows. */
+  /** Whether a cue, another what-if or the ending follows. */
   readonly isBeforeCue: boolean;
 }
 
@@ -60,8 +60,8 @@ export function findVisibleAnswers(line: number, covered: number): VisibleAnswer
     if (!answer || later.length === 0) return [];
     const [top, bottom] = [topOf(answer), bottomOf(answer)];
     const isWhole = top > covered - LINE_HEIGHT;
-    const isBeforeCue = later.some((each) => !each.matches('h2, .step-ending'));
-    // A cue or another answer needs its own picture while it's on the screen, so it can't wait as long as a heading.
+    const isBeforeCue = later.some((each) => !each.matches('h2'));
+    // Anything but a heading needs its own picture while it's on the screen, so it can't wait as long.
     const isVisible = isBeforeCue
       ? isWhole
       : bottom - covered > Math.min((bottom - top) / 3, 3 * LINE_HEIGHT);

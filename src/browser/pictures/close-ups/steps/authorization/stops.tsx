@@ -122,7 +122,7 @@ function describeDecision(question: AccessCheck): ComponentChildren {
   if (bound?.namespace && (role || !bound.namespace.match))
     return (
       <>
-        The role {bound.role} lets {who} {verb} {object} in <Name tone="good">{bound.namespace.words}</Name>
+        The role “{bound.role}” lets {who} {verb} {object} in <Name tone="good">{bound.namespace.words}</Name>
         {!role && (
           <>
             , but not in <Name tone="bad">{namespace}</Name>

@@ -142,7 +142,10 @@ function summarizeFile(
   const { path, currentContext, contexts, clusters } = file;
   const context = findByName(contexts, loaded.context) ?? findByName(contexts, currentContext) ?? contexts[0];
   const cluster =
-    findByName(clusters, loaded.cluster) ?? findByName(clusters, context?.cluster) ?? clusters[0];
+    findByName(clusters, loaded.cluster) ??
+    clusters.find(({ server }) => server === loaded.server) ??
+    findByName(clusters, context?.cluster) ??
+    clusters[0];
   const isTaken = (list: 'contexts' | 'clusters', name: string): boolean =>
     earlier.some((other) => other[list].some((entry) => entry.name === name));
   const hasEarlierCurrent = earlier.some((other) => other.currentContext !== '');
