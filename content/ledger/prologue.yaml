@@ -22,7 +22,7 @@ waived:
     - Try kubectl get pods
     - Now it's your first day
     - You have one job
-    - Seven things are wrong
+    - It will get stuck in seven places
     - Then you go back to work
     - Next leads you through
     - Some take five minutes
