@@ -37,7 +37,8 @@ export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
       const wasInside = last.line - moved < end;
       return wasInside || (moved < 0 && isWhole && !isBeforeCue);
     });
-    if (!answer || mayLeaveAnswer()) return line;
+    // A leap of over a screen, such as to the card, isn't reading.
+    if (!answer || mayLeaveAnswer() || Math.abs(moved) > innerHeight) return line;
     // Drift back from here afterward, because a leap to the middle would skip the next cue.
     if (answer.isBeforeCue) readingLine.startAt(answer.end - INSIDE, scrollY);
     return answer.end - INSIDE;
