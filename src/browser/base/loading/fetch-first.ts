@@ -8,6 +8,12 @@ const downloads = new Map<string, Promise<void>>();
 /** The modules that `importUnhashed` has loaded, by URL. */
 const modules = new Map<string, unknown>();
 
+/** Whether the host's Content Security Policy has refused a `fetch`. It may still allow the import. */
+let isForbidden = false;
+globalThis.addEventListener?.('securitypolicyviolation', ({ effectiveDirective, blockedURI }) => {
+  isForbidden ||= effectiveDirective === 'connect-src' && blockedURI.startsWith(location.origin);
+});
+
 /** Fetches the files that the page doesn't have yet. The build calls this before each `import()` of a chunk. */
 export async function fetchChunks(urls: readonly string[]): Promise<void> {
   // The page has a link for each script that it opens with, and Vite adds one for each file that it imports.
@@ -32,7 +38,7 @@ function fetchOnce(url: string, cache: RequestCache): Promise<void> {
 }
 
 async function fetchCode(url: string, cache: RequestCache): Promise<void> {
-  if (location.protocol === 'file:') return;
+  if (location.protocol === 'file:' || isForbidden) return;
   const response = await fetch(url, { cache });
   // Only a response that has been read to its end is cached.
   await response.arrayBuffer();

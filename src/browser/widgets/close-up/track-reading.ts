@@ -25,7 +25,7 @@ const MOVES_PICTURE = '.lesson :is([data-cue] + *, .what-if.open .told, .what-if
 /** @param mayLeaveAnswer whether the line may move on while a what-if's answer is still on the screen */
 export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
   const readingLine = new ReadingLine();
-  let last = { line: 0, scrolled: scrollY };
+  let last = { line: middleOfText(), scrolled: scrollY };
   let isPaging = false;
   addEventListener('keydown', ({ key }) => (isPaging = key === 'PageDown' || key === ' '));
   for (const type of ['wheel', 'pointerdown', 'click', 'input'])
