@@ -16,6 +16,8 @@ test.use({ ...firstVisit, viewport: { width: 1280, height: 720 } });
 const cardOf = (page: Page): Locator => cell(page, FIRST_DAY_KEY);
 const verdictOf = (page: Page): Locator => page.locator('.verdict');
 const pictureOf = (page: Page): Locator => page.locator('.puzzle-picture');
+const mainButtonOf = (page: Page): Locator =>
+  page.locator(':is(.day-replay, #puzzle > .onward) > .main-button');
 const stopsOf = (page: Page): Locator => pictureOf(page).locator('.clock-track > span');
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true }).first();
 
@@ -114,11 +116,11 @@ test('a reader repairs all seven faults by typing, watches the replay, and finds
       await expect(page.getByRole('link', { name: ': passed' })).toHaveCount(index + 1);
       await button(page, 'Back to the terminal').click();
       for (const part of [page.locator('#run-map'), terminalOf(page)]) await expect(part).toBeVisible();
-      await expect(page.locator('#puzzle .main-button:visible')).toHaveText(index < 6 ? /^Next/ : /^Replay/);
+      await expect(mainButtonOf(page)).toHaveText(index < 6 ? /^Next/ : /^Replay/);
     });
   await test.step('under reduced motion, the keyboard steps through the replay', async () => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.locator('#puzzle .main-button:visible').click();
+    await mainButtonOf(page).click();
     const replay = page.getByRole('dialog');
     await expect(replay.locator('.replay-time')).toHaveText('0 ms');
     for (const { memory } of faults) {
@@ -235,7 +237,7 @@ test('a wide table scrolls with the keyboard, and only `describe` opens at its e
   await expect(lines.last().locator('.cell').last()).toBeInViewport({ ratio: 1 });
   await expect(command).not.toBeInViewport();
   await button(page, 'Wide').click();
-  expect((await terminalOf(page).boundingBox())?.width).toBe(1366);
+  expect((await terminalOf(page).boundingBox())?.width).toBe(page.viewportSize()?.width);
 });
 
 test('/first-day/ lists the puzzles by their one name, and marks the solved ones', async ({ page }) => {
