@@ -202,7 +202,9 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await expect(outputOf(cardOf(plain))).toContainText('ImagePullBackOff');
     await expect(plain.locator('#puzzle [rel="next"]')).toBeVisible();
     await plain.goto('first-day/crash/', { waitUntil: 'load' });
-    await expect(plain.getByText('this is the run with the book’s repairs')).toBeVisible();
+    // Playwright's search for text skips <noscript>.
+    const words = await plain.locator('#replay + p').innerText();
+    expect(words).toContain('this is the run with the book’s repairs');
     await expect(plain.locator('.close-up.still')).toHaveCount(puzzles.length);
     await context.close();
   });
