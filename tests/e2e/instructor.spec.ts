@@ -140,7 +140,7 @@ test('the projector’s arrow keys stay on the steps, or on the chapters', async
   await page.goto('3-handoff/questions/#projector');
   await expect(bar).toContainText('Three questions');
   await page.keyboard.press('ArrowLeft');
-  await page.waitForURL(/first-day\/pending\/#projector/);
+  await page.waitForURL(/3-handoff\/bind\/#projector/);
   await expect(bar).toContainText('program 1 of 1');
   await page.keyboard.press('ArrowRight');
   await page.waitForURL(/4-node\/sync-pod\/#projector/);
