@@ -21,7 +21,9 @@ export async function buildPackage(folder: string): Promise<void> {
     plugins: [nameEmitCalls(root), inlineDescriptions, threadScripts, onlyKubeconfigReader],
     logLevel: 'warn',
   });
-  const { output } = await bundle.write({ dir: folder, minify: true, comments: false });
+  // Nothing caches these files, and hashes in their names wouldn't compress.
+  const chunkFileNames = '[name].js';
+  const { output } = await bundle.write({ dir: folder, chunkFileNames, minify: true, comments: false });
   await chmod(join(folder, 'one-pod.js'), 0o755);
   const modules = output.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
   const files = {

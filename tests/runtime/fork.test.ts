@@ -102,7 +102,7 @@ const cases: [name: string, original: Program, edited: Program][] = [
   ['an added hook', addTeam(), addTeam('data')],
   ['a removed hook', addTeam('web'), addTeam()],
   ['a changed score plugin', scored('node-1', 5), scored('node-2', 5)],
-  ['a plugin with another weight', scored('node-1', 5), scored('node-1', 0.5)],
+  ['a plugin with another weight', scored('node-1', 5), scored('node-1', 1)],
   ['another order of the queue', queued(false), queued(true)],
   ['a controller that writes something else', controlled('web'), controlled('data')],
 ];

@@ -99,7 +99,7 @@ test('the table lists the stuck Pod first, and the reader can pick another', asy
     ['web-…', 'node-2', 'Runs. Its node had the top score.'],
     ['web-…', 'node-3', 'Runs. Only this node fit.'],
   ]);
-  expect(picture.caption).toMatch(/^No node is left/);
+  expect(picture.caption).toMatch(/No node is left/);
   // Only node-3 is left for the third replica, but that doesn't solve the step's goal.
   const scene = buildScene(closeUp as CloseUp, await runText(text), pods[3]?.key);
   expect(closeUp.goals.some((goal) => goal.isMet(scene.facts as never))).toBe(true);

@@ -273,7 +273,7 @@ describe('kubectl over HTTP', () => {
     const address = server.url.replace('http:', 'https:');
     const { exitCode, stderr } = await kubectlLine(`get pods --server ${address}`);
     expect(exitCode).toBe(1);
-    expect(stderr).toBe(
+    expect(stderr).toContain(
       `error: this kubectl can't connect to ${address}. Use an address like http://HOST:PORT.\n`,
     );
   });

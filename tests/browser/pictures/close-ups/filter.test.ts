@@ -54,7 +54,7 @@ test('with a cordon, an SSD selector and 1.5 CPUs, each node fails a different f
 test('without the cordon, node-1 fails a later filter, NodeAffinity', async () => {
   const { facts, caption } = await play(closeUp, { disk: 'ssd', cpu: '1500m' });
   expect(fatesOf(facts)).toContainEqual(['node-1', 'NodeAffinity']);
-  expect(caption).toBe('node-2 has less than 1.5 CPUs left. No node is left for nginx.');
+  expect(caption).toMatch(/^node-2 has less than 1\.5\sCPUs left\. No node is left for nginx\.$/);
 });
 
 test('editing the plugin changes a node’s reason, and the picture shows each call', async () => {

@@ -321,7 +321,7 @@ async function workbenches(): Promise<void> {
   };
   const cluster = new Cluster({ admission: { mutating: [hook, guessing] } });
   await cluster.applyPolicies('policy.yaml');
-  await cluster.sendEach('objects.yaml');
+  await cluster.sendEach('objects.yaml', { findGaps: true });
   await expect(cluster.applyPolicies('objects.yaml')).rejects.toThrow('has no ValidatingAdmissionPolicy');
   host.files = files;
   await cluster.kubectl('label namespace default pod-security.kubernetes.io/warn=restricted');
