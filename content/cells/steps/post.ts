@@ -4,11 +4,11 @@ const cluster = new Cluster();
 const env = {
   KUBECACHEDIR: '/tmp/empty-cache',
 };
-cluster.endSetup({ env }); // For all later commands
 
+// Runs a command, and lists the requests that it sent.
 async function kubectl(command: string) {
   const since = cluster.now;
-  display(await cluster.kubectl(command));
+  display(await cluster.kubectl(command, { env }));
   display(await cluster.requests({ client: 'kubectl', since }));
 }
 
