@@ -9,8 +9,8 @@ import { completeLock, type Lock } from '../scripts/complete-lock.ts';
 import { browserImportsRunDownward } from '../scripts/lint/browser-structure.ts';
 import { sharingIsConfirmed } from '../scripts/lint/confirmed-sharing.ts';
 import { engineImportsAreAllowed, findOutOfOrderImports } from '../scripts/lint/engine-structure.ts';
-import { onlyTheRunnerCallsRuntimes } from '../scripts/lint/one-runner.ts';
 import { importsUseTheLoader } from '../scripts/lint/lazy-imports.ts';
+import { onlyTheRunnerCallsRuntimes } from '../scripts/lint/one-runner.ts';
 import {
   bookImportsTheSimulatorByName,
   internalImportsAreListed,

@@ -28,7 +28,7 @@ test.each([
   ['kubectl', 'packages/simulator/tests/kubectl/kubectl'],
   ['kubectl', 'tests/engine/kubectl/exec'],
   ['apiserver/decoding/timeout.ts', 'packages/simulator/tests/apiserver/request-deadline'],
-  ['sim/host.ts', 'tests/cli/components'],
+  ['sim/host.ts', 'tests/engine/workstation/on-a-node'],
 ])('for the simulator’s %s, the nearby tests include %s', (path, name) => {
   expect(findRelatedTests(`packages/simulator/src/${path}`, files)?.near).toContain(`${name}.test.ts`);
 });

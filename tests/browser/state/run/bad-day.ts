@@ -29,6 +29,7 @@ export class BadDay {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
     stubEmptyWork();
     vi.stubGlobal('window', {});
+    vi.stubGlobal('addEventListener', () => {});
     vi.stubGlobal('matchMedia', () => new EventTarget());
     this.sandbox = { ...real, run: (program, options) => this.#run(real, program, options) };
     this.store = new PageStore(new Runtimes(async () => '{ "engine": [] }', 'sandbox', this.sandbox));

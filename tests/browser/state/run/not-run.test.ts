@@ -57,7 +57,7 @@ test('a class gets neither a verdict nor “has an error” from our failure', a
     computed(() => seat),
   )();
   for (let checks = 0; checks < 2; checks++) setInterval.mock.lastCall?.[0]();
-  expect(sendClassRequest.mock.lastCall?.[3]).toMatchObject({ activity: 'trying' });
+  expect(sendClassRequest.mock.lastCall?.[3]).toEqual({ task: 'task', hasEdited: false });
 });
 
 test('a puzzle neither judges nor repairs files that we couldn’t run', async () => {
