@@ -5,7 +5,7 @@ import { render, type VNode } from 'preact';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
-import { load, loadForAction, loadQuietly, preload } from '../../base/loading/load.ts';
+import { load, loadForAction, preload } from '../../base/loading/load.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.tsx';
