@@ -133,6 +133,8 @@ describe.each(Object.entries(cards))('%s', (_, readCardAndTabs) => {
       heal();
       const cell = openPage(source);
       await cell.whenOpen();
+      // Pages share the warning here, so a write that outlived this test would clear the next test's.
+      await pass(1_000);
       const history = cell.draft.history.value.map(({ text }) => text).join();
       for (const key of promised) expect(history).toContain(key);
       const [book, now] = [filesOf(source.original), filesOf(cell.text.value)];
