@@ -102,6 +102,7 @@ rows:
     stops: [request]
     whatIfs: []
     minutes: 1
+    optional: true
     notes: We're back with nginx, whose connection is open.
 
   - show: authentication
@@ -115,7 +116,7 @@ rows:
     whatIfs: []
     minutes: 2
     slideNotes:
-      - The administrator's group, `system:masters`, may do anything.
+      - The administrator's group, `system:masters`, may do anything. “Yours” is a place for a reader's own rule.
 
   - title: What if no rule covers the request?
     ask: >-
@@ -173,7 +174,7 @@ rows:
     break: true
     minutes: 7
     notes: >-
-      People's repairs are saved in their browsers. Use the time to help anyone who hasn't finished.
+      People's repairs are saved in their browsers. The room's panel lists who didn't finish, so help them now.
 
   - show: mutating-admission
     stops: [sent, token, webhook]
@@ -216,6 +217,7 @@ rows:
     stops: [defaults]
     whatIfs: []
     minutes: 1
+    optional: true
     notes: The API server fills in the fields that you leave out, as it did with that request.
 
   - show: validating-admission
@@ -259,11 +261,11 @@ rows:
     minutes: 2
     slideNotes:
       - >-
-        Ask a pair to say the policy's first rule in their own words. The wiki's Pod doesn't name a user, so it
-        could run as root.
+        Rule 1 says that no container may run as root. A Pod meets it with a `runAsUser` other than 0, or with
+        `runAsNonRoot: true`. The wiki's Pod has neither. Ask a pair how they found the rule.
       - >-
-        Now the Pod names a user from its namespace's range. Ask who met the second rule, and where they found the
-        range.
+        Rule 2 says that a user has to be within the namespace's labels `min-user` and `max-user`, which are 100 and
+        199. The Pod now names such a user. Ask who met this rule, and where they found the range.
 
   - show: answer/first-day-denied
     minutes: 1
@@ -278,23 +280,25 @@ rows:
     optional: true
     notes: The API server stores the Pod in etcd. Its leader sends copies to the other members, but doesn't wait for all.
 
-  - { ask: created, minutes: 2 }
+  - { ask: created, minutes: 2, optional: true }
 
   - show: watch-fan-out
     stops: [stored]
     whatIfs: []
     minutes: 1
+    optional: true
     notes: A watch is a request that stays open, and gets a message for each change. The scheduler has one.
 
   - show: filter
     stops: [taint, labels, room]
-    whatIfs: [request-1500m-too]
-    minutes: 4
+    whatIfs: []
+    minutes: 3
     slideNotes:
       - The scheduler goes through a checklist for each node. At the first no, that node is out.
       - Ask who has used a `nodeSelector`.
-      - Remind people of their vote about limits.
-      - In this run, node-1 is closed for an upgrade, and the Pod requires an SSD. That leaves node-2.
+      - >-
+        Remind people of their vote about limits. If no node is left, the Pod stays `Pending`. “Yours” is a place for
+        a reader's own filter, which we don't use today.
 
   - title: Pods without a node
     slide: |
@@ -327,7 +331,7 @@ rows:
 
   - show: picture/first-day-pending
     title: Why was intranet Pending?
-    minutes: 2
+    minutes: 3
     slideNotes:
       - >-
         Ask what the first event said. The selector only allows the data team's node, whose taint keeps intranet
@@ -349,13 +353,15 @@ rows:
       Four of the seven faults are repaired. The other three are on the node.
 
   - show: score
+    title: Which node wins?
     stops: [winner]
     whatIfs: []
     minutes: 1
     optional: true
-    notes: Several plugins give points to the nodes that pass the filters, and the highest total wins.
+    notes: Several plugins give points to the nodes that pass the filters, and the highest total wins. “Yours” gives none today.
 
   - show: sync-pod
+    title: What does the node do first?
     stops: [pod]
     whatIfs: []
     minutes: 1
@@ -408,7 +414,8 @@ rows:
         Ask who blamed the image, as Priya did. The kubelet hasn't asked for it yet, because one volume can't be
         mounted.
       - >-
-        With the ConfigMap's new name, the volume is ready. Ask how people found out who had added it.
+        With the ConfigMap's new name, the volume is ready. Ask how people found out who had added it. It's in
+        `describe pod`, but not in `pod.yaml`, so it came from the team's webhook.
 
   - show: answer/first-day-waiting
     minutes: 1

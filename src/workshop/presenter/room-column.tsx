@@ -14,7 +14,13 @@ import { cardOfCode } from '../protocol/shared-code.ts';
 import { labelForCount } from '../slides/count-labels.ts';
 import { ContestPanel } from './contest-panel.tsx';
 import { JoinAddress } from './join-address.tsx';
-import { describeProgress, type GroupKind, groupParticipants, type RoomPerson } from './room-groups.ts';
+import {
+  describeProgress,
+  findUnfinished,
+  type GroupKind,
+  groupParticipants,
+  type RoomPerson,
+} from './room-groups.ts';
 import { RoomNotices } from './room-notices.tsx';
 import { SkipOffer } from './skip-offer.tsx';
 import type { TeachingSession } from './teaching.tsx';
@@ -105,6 +111,9 @@ function Attendance({
   const peopleWho = (isOffline: boolean): RoomPerson[] =>
     others.filter(({ kind }) => (kind === 'offline') === isOffline).flatMap(({ people }) => people);
   const offline = peopleWho(true);
+  const unfinished = findUnfinished(teaching.show.agenda.rows, row, participants);
+  const isBehind = ({ number }: RoomPerson): boolean => unfinished.includes(number);
+  const behind = peopleWho(false).filter(isBehind);
   return (
     <>
       <h2>
@@ -114,7 +123,10 @@ function Attendance({
       </h2>
       {row.kind === 'task-answer' && <RoomAnswer instructor={instructor} task={row.task} />}
       <JoinAddress teaching={teaching} />
-      <Names {...names} people={peopleWho(false)} />
+      <Names {...names} people={peopleWho(false).filter((person) => !isBehind(person))} />
+      {behind.length > 0 && (
+        <Group {...names} kind="trying" label="didn’t finish the last task" people={behind} />
+      )}
       {offline.length > 0 && <Group {...names} kind="offline" people={offline} />}
     </>
   );

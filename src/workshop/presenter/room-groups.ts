@@ -1,6 +1,7 @@
 /** Groups the participants by their progress on a task, so that the instructor sees who needs help. */
 
 import { chapterTaskKey } from '../../explain/progress-keys.ts';
+import type { AgendaRow } from '../agenda/agenda.ts';
 import type { ClassState } from '../instructor/instructor.ts';
 import { formatParticipantName } from '../instructor/results.ts';
 import { chapterOfCard, isStageCard } from '../protocol/chapter-cards.ts';
@@ -71,6 +72,18 @@ export function groupParticipants(
       people: all.filter((person) => kindOf(person) === kind && !asking.includes(person)),
     })).filter((group) => group.people.length > 0),
   };
+}
+
+/** Returns the numbers of the participants who haven't solved the last task before a row. */
+export function findUnfinished(
+  rows: readonly AgendaRow[],
+  row: AgendaRow,
+  participants: ClassState['participants'],
+): number[] {
+  const key = rows.slice(0, rows.indexOf(row)).findLast((each) => each.kind === 'task')?.task.key;
+  return participants
+    .filter(({ solved }) => key && !solved.some(({ cell }) => cell === key))
+    .map(({ number }) => number);
 }
 
 /** Returns what follows a name, such as "near miss, 4 min". It leaves out a state that the group's heading has. */

@@ -41,6 +41,9 @@ const podiumNotes: Readonly<Record<number, string>> = {
   1: 'Congratulate the winners. Project their code, and let them explain it.',
 };
 
+/** A period inside code doesn't end a sentence. */
+const SENTENCE = /(?:`[^`]*`|[^`])+?(?:\.(?= )|$)/g;
+
 function bookNotesOf(slide: SlideContent): string | undefined {
   switch (slide.kind) {
     case 'scene':
@@ -57,7 +60,7 @@ function bookNotesOf(slide: SlideContent): string | undefined {
       return slide.experiment.notes;
     case 'guess': {
       // Two sentences are enough to judge a guess. The next slide's notes have the rest.
-      const answer = slide.step.whatIfs[slide.whatIf]?.answer?.split(/(?<=\.) /, 2).join(' ');
+      const answer = slide.step.whatIfs[slide.whatIf]?.answer?.match(SENTENCE)?.slice(0, 2).join('');
       return `Take two or three guesses before you go on.${answer ? `\n\nThe answer: ${answer}` : ''}`;
     }
     case 'outcome':

@@ -42,7 +42,7 @@ export const smallCatalog: Catalog = {
           id: 'fill-node-1',
           question: 'What if node-1 is busy?',
           button: 'Fill node-1',
-          answer: 'node-2 wins.',
+          answer: 'node-2 wins. It says `Done. Next`. That’s all.',
         },
       ],
     },

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { describeProgress, groupParticipants } from '../../../src/workshop/presenter/room-groups.ts';
+import type { AgendaRow } from '../../../src/workshop/agenda/agenda.ts';
+import {
+  describeProgress,
+  findUnfinished,
+  groupParticipants,
+} from '../../../src/workshop/presenter/room-groups.ts';
 import type { Participant } from '../../../src/workshop/protocol/participant.ts';
 import type { ParticipantActivity } from '../../../src/workshop/protocol/room.ts';
 import type { Submission } from '../../../src/workshop/protocol/shared-code.ts';
@@ -92,4 +97,14 @@ test('a request for help with a puzzle names that puzzle', () => {
     [{ cell: 'goals/a', title: 'Puzzle 1: Why?', step: 0 }],
   );
   expect(askedForHelp).toMatchObject([{ verdict: 'Puzzle 1: Why? Solved.' }]);
+});
+
+test('after a task, the presenter knows who didn’t finish it', () => {
+  const task = (key?: string) => ({ kind: 'task', task: { key } });
+  const rows = [{}, task('first'), {}, task('second'), {}, task(), {}] as AgendaRow[];
+  const participants = [['first'], ['first', 'second'], []].map(
+    (cells, index) => ({ number: index + 1, solved: cells.map((cell) => ({ cell, at: 0 })) }) as never,
+  );
+  const unfinishedAt = (at: number) => findUnfinished(rows, rows[at] as AgendaRow, participants);
+  expect([0, 2, 4, 6].map(unfinishedAt)).toEqual([[], [3], [1, 3], []]);
 });

@@ -22,8 +22,8 @@ test('each of a step’s slides has its own presenter notes, and a what-if’s n
   expect(notesOf('{ show: score, minutes: 1 }')).toEqual([
     'Three are left.',
     'node-1 wins.',
-    expect.stringContaining('The answer: node-2 wins.'),
-    'node-2 wins.',
+    expect.stringMatching(/The answer: node-2 wins. It says `Done. Next`.$/),
+    'node-2 wins. It says `Done. Next`. That’s all.',
   ]);
 });
 
