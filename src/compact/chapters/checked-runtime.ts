@@ -10,7 +10,7 @@ import { expectPod } from './reader-files.ts';
 
 const CHANGES_PER_COMMAND = 100;
 const KNOWN_IMAGES =
-  'We only pretend to have `nginx`, `redis` and `miner`, and some common tags, such as `nginx:1.29`.';
+  'We only pretend to have `nginx`, `redis` and `miner`, and some common tags, such as `nginx:1.29`. A real node can pull from any registry.';
 
 /** Lists the runtime's methods, if an error says that the reader has called one that doesn't exist. */
 export function hintAtMethods(message: string): string | undefined {

@@ -93,7 +93,8 @@ export function describeFates(pods: readonly ComparedPod[]): string {
       : `${isPlural ? 'go' : 'goes'} to ${node}`;
   };
   const groups = groupBy(pods, ({ full }) => describe(full));
-  return `${groups.map((group) => `${formatNames(group)} ${describe(group[0].full, group.length > 1)}`).join(', and ')}.`;
+  const fates = groups.map((group) => `${formatNames(group)} ${describe(group[0].full, group.length > 1)}`);
+  return `${[fates.slice(0, -1).join(', '), fates.at(-1)].filter(Boolean).join(', and ')}.`;
 }
 
 /** Says what admission.ts did, apart from the changes that the `known` Pods got too. */

@@ -79,7 +79,7 @@ function describeRun({ pods, complaints, leftOut }: RepeatedRun): Difference[] {
   if (!difference) {
     const fates = pods.length > 0 ? describeFates(pods) : 'no Pod arrives.';
     const caveat = leftOut.includes('schedule') ? ' Its scheduler doesn’t call your `schedule`.' : '';
-    return [{ text: `On the full cluster, ${fates}${caveat}` }];
+    return [{ text: `We found nothing that the full cluster treats differently. There, ${fates}${caveat}` }];
   }
   const running = pods.filter(
     (pod) => pod.full.state === 'ready' && !pod.full.isDeleted && !findFailure(pod),

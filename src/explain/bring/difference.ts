@@ -104,15 +104,18 @@ function explainNode(pod: ComparedPod, leftOut: readonly string[]): Difference {
   const { node, refused, favorites, tainted, pendingMessage: quote } = pod.full;
   const wanted = pod.compact.node ?? (pod.hadScheduler ? '' : refused[0]?.node) ?? '';
   const plugin = refused.find((each) => each.node === wanted)?.plugin;
+  const ruledOut = node
+    ? [wanted]
+    : refused.filter((each) => each.plugin === plugin).map((each) => each.node);
   if (plugin && plugin !== PLUGIN_NAME)
     return {
-      text: `Its scheduler has filters of its own, and ${code(plugin)} ruled out ${wanted}.`,
+      text: `Its scheduler has filters of its own, and ${code(plugin)} ruled out ${formatList(ruledOut.toSorted())}.`,
       quote,
       step: 13,
     };
   if (!node && refused.length === 0)
     return {
-      text: 'Its scheduler reads more of a Pod’s fields, and leaves this one waiting.',
+      text: explainWaiting(pod.full),
       quote,
       step: 12,
     };
@@ -132,6 +135,16 @@ function explainNode(pod: ComparedPod, leftOut: readonly string[]): Difference {
       };
 }
 
+/** Says why the scheduler hasn't tried any node. */
+function explainWaiting({ fields }: FullOutcome): string {
+  const scheduler = fields.find(({ path }) => path === 'spec.schedulerName')?.value ?? 'default-scheduler';
+  if (scheduler !== 'default-scheduler')
+    return `It gets no node, because it asks for the scheduler ${code(String(scheduler))}, which isn’t running.`;
+  return fields.some(({ path }) => path.startsWith('spec.schedulingGates'))
+    ? 'It gets no node until someone removes its `schedulingGates`.'
+    : 'Its scheduler reads more of a Pod’s fields, and leaves this one waiting.';
+}
+
 /** Says why a Pod that has a node doesn't end up ready on the full cluster. */
 export function findFailure({ name, compact, full }: ComparedPod): Difference | undefined {
   const { node, state, diagnosis, isNodeMissing, isTerminating, isDeleted } = full;
@@ -146,11 +159,13 @@ export function findFailure({ name, compact, full }: ComparedPod): Difference | 
   return { text: `${start} ${describeFailure(full)}.`, quote, step };
 }
 
-function describeFailure({ state, failure = '', diagnosis }: FullOutcome): string {
+function describeFailure({ state, failure = '', diagnosis, containers }: FullOutcome): string {
   const container = diagnosis?.container ? `the container ${code(diagnosis.container)}` : 'a container';
   if (diagnosis && wasKilled(diagnosis))
     return `can’t stay up, because ${container} fails its ${probeOf(diagnosis) ? `${probeOf(diagnosis)} probe` : 'hook'}`;
   // The next two don't quote the status, which alternates, as between ErrImagePull and ImagePullBackOff.
+  if (failure.includes('Image') && containers > 0)
+    return 'only starts in part, because the kubelet can’t get one of its images';
   if (failure.includes('Image')) return 'can’t start, because the kubelet can’t get the image';
   if (diagnosis?.exit)
     return `can’t stay up, because ${container} ${diagnosis.exit.reason === 'OOMKilled' ? 'runs out of memory' : `exits with code ${diagnosis.exit.exitCode}`}`;

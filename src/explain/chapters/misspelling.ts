@@ -1,4 +1,4 @@
-/** Explains an error that comes from a misspelled property, such as `pod.metadata.lables.team`. */
+/** Explains an error that comes from a misspelled property, such as `pod.metadata.lables.team`, or a missing label. */
 import type { CellError } from '../../runtime/protocol.ts';
 import { isLikelyTypo } from '../manifest/near-names.ts';
 import { CHAPTER_FILES } from './chapters.ts';
@@ -11,11 +11,18 @@ export function withSpellingHint(error: CellError, files: ChapterFiles, book: Ch
   const file = CHAPTER_FILES.find((name) => error.file?.endsWith(name));
   if (error.name !== 'TypeError' || !file || !error.line) return error;
   const known = listProperties(Object.values(book).join());
-  for (const name of listProperties(files[file]?.split('\n')[error.line - 1])) {
+  const line = files[file]?.split('\n')[error.line - 1] ?? '';
+  for (const name of listProperties(line)) {
     // A list's `find` isn't a typo of `bind`.
     const meant = !known.includes(name) && !(name in []) && known.find((each) => isLikelyTypo(name, each));
     if (meant)
       return { ...error, message: `There’s no \`${name}\` here.`, hint: `Did you mean \`${meant}\`?` };
   }
-  return error;
+  const [, label, method] = /\b(labels(?:\.\w+|\[[^\]]+]))\.(\w+)/.exec(line) ?? [];
+  return method && error.message.includes(method)
+    ? {
+        ...error,
+        hint: `Not every node or Pod has \`${label}\`. Write \`${label}?.${method}\` to allow for that.`,
+      }
+    : error;
 }

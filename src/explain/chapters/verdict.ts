@@ -5,6 +5,7 @@ import { clusterAt, momentAfter } from './cluster-at.ts';
 import type { Experiment } from './definitions/definition.ts';
 import { lowerFirstWord } from './describe-moment.ts';
 import type { Comparison } from './edits/comparison.ts';
+import type { ComparedRun } from './edits/history.ts';
 import { findOpenTask, findTaskCommands, type TestRun } from './tasks.ts';
 
 export type CardVerdict =
@@ -88,8 +89,9 @@ function describeLack(
 }
 
 /**
- * Whether the reader has gone their own way: they're editing another file than the task's, or their edit uses
- * something that the compact cluster leaves out, which no task needs. A further task counts while it's on the card.
+ * Whether the reader has gone their own way: they're editing another file than the task's, their edit is about
+ * something else, or it uses something that the compact cluster leaves out, which no task needs. A further task counts
+ * while it's on the card.
  */
 function hasLeftTask(
   { warmUp }: ClusterChapter,
@@ -97,7 +99,10 @@ function hasLeftTask(
   { log, comparison, shownTask }: Attempt,
 ): boolean {
   if (!comparison || (task === shownTask && task !== warmUp)) return false;
-  return comparison.file !== task.file || !!log.gaps?.some(({ file }) => file === comparison.file);
+  const { file, now, book } = comparison;
+  const countMentions = ({ files }: ComparedRun): number => files[file]?.split(task.topic ?? '').length ?? 0;
+  const isOffTopic = !!task.topic && countMentions(now) === countMentions(book);
+  return file !== task.file || isOffTopic || !!log.gaps?.some((gap) => gap.file === file);
 }
 
 /** Admission's rejections don't count, because the book's commands cause some. */
@@ -119,8 +124,7 @@ function findNearMiss(chapter: ClusterChapter, attempt: Attempt): CardVerdict | 
     task.findProblem(clusterAt(each, momentAfter(each, count))),
   );
   const isAttempt =
-    !problem ||
-    (problem !== original && !hasLeftTask(chapter, task, attempt)) ||
+    ((!problem || problem !== original) && !hasLeftTask(chapter, task, attempt)) ||
     (failures && !failures[task.id]);
   return isAttempt ? describeLack(task, problem, attempt) : undefined;
 }

@@ -203,7 +203,7 @@ test.each<[string, ChapterFiles, string]>([
   [
     'a built-in filter leaves no node',
     mutating("pod.spec.nodeSelector = { disk: 'tape' };"),
-    'nginx and redis stay Pending. On the full cluster, nginx stays Pending. Its scheduler has filters of its own, and `NodeAffinity` ruled out node-1. The same goes for redis. [0/3 nodes are available',
+    'nginx and redis stay Pending. On the full cluster, nginx stays Pending. Its scheduler has filters of its own, and `NodeAffinity` ruled out node-1, node-2 and node-3. The same goes for redis. [0/3 nodes are available',
   ],
   [
     'redis needs more CPU than node-1 has left',
@@ -213,7 +213,7 @@ test.each<[string, ChapterFiles, string]>([
   [
     'the Pods ask for another scheduler',
     mutating("pod.spec.schedulerName = 'mine';"),
-    'leaves this one waiting. The same goes for redis. Your `admission.ts` gave nginx and redis the field `schedulerName: mine`.',
+    'scheduler `mine`, which isn’t running. The same goes for redis. Your `admission.ts` gave nginx and redis the field `schedulerName: mine`.',
   ],
   [
     'only this API server refuses the Pods',

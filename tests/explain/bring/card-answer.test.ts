@@ -51,7 +51,7 @@ test.each<[number, string, string | RegExp]>([
   [
     2,
     "first.resources = { requests: { cpu: '64' } }",
-    /nginx stays Pending.*4 CPUs.*Step 13.*Insufficient cpu/,
+    /nginx stays Pending.*node-1, node-2 and node-3.*4 CPUs.*Step 13.*Insufficient cpu/,
   ],
   [2, "metadata.labels.owner = 'a@b'", /rejects nginx, too.*must be an empty string or consist of/],
   [2, 'metadata.annotations = { a: true }', /nginx is rejected.*unmarshal bool/],
@@ -68,6 +68,9 @@ test.each<[number, string, string | RegExp]>([
     "spec.containers.push({ name: 'a', image: 'envoyproxy/envoy' })",
     'We don’t have the image `envoyproxy/envoy`',
   ],
+  [3, "spec.schedulerName = 'batch'", 'it asks for the scheduler `batch`, which isn’t running'],
+  [3, "spec.schedulingGates = [{ name: 'a' }]", 'until someone removes its `schedulingGates`'],
+  [5, "spec.containers.push({ name: 'a', image: 'nginx:nope' })", /nginx only starts in part.*nginx:nope/],
   [5, 'first.livenessProbe = { httpGet: { port: 81 } }', 'fails its liveness probe'],
   [5, 'spec.activeDeadlineSeconds = 30', 'nginx fails: `DeadlineExceeded`'],
 ])('in chapter %i, a `mutate` with %s gets the answer %s', async (chapter, code, expected) => {
@@ -88,7 +91,7 @@ test.each<[string, number, ChapterChanges]>([
   async (_, chapter, { edits, commands = [] }) => {
     const harmless = mutating("metadata.annotations = { a: 'b' }");
     expect(await readAnswer(chapter, { commands, edits: { ...harmless.edits, ...edits } })).toMatch(
-      /^`admission.ts`: On the full cluster, nginx (and \w+ )?runs? on node-\d[^.]*\.$/,
+      /^`admission.ts`: We found nothing [^.]*\. There, nginx (and \w+ )?runs? on node-\d[^.]*\.$/,
     );
   },
 );

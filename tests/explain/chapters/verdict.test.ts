@@ -43,7 +43,6 @@ test.each<[string, number, Edit[], string[], string]>([
     'we also tried a run with other Pods. There, tool gets in with the image `miner`.',
   ],
   ['another phase', 1, [['spec: {', "status: { phase: 'Failed' }, spec: {"]], [], 'claims to be `Failed`'],
-  ['packing', 3, [['10 *', '-10 *']], [], 'nginx gets the SSD, too'],
   ['a restart without a crash', 5, restartIf("state === 'exited'"), [], 'hasn’t crashed yet'],
   ['a misspelled state', 5, restartIf("state === 'exit'"), ['crash nginx', 'curl nginx'], 'stays dead'],
 ])('%s in chapter %i is a near miss', async (_, number, edits, commands, problem) => {
@@ -156,6 +155,20 @@ test('an edit that goes its own way gets no “Not yet”', async () => {
   expect(invalid.view.pod).toBe('nginx');
   const options = { file: 'admission.ts', commands: ['crash nginx', 'curl nginx'] } as const;
   expect((await runEdit(5, inMutate("pod.metadata.labels.a = 'b'"), options)).verdict).toBeUndefined();
+});
+
+test.each<[number, Edit]>([
+  [
+    2,
+    [
+      'const { team }',
+      "if (!pod.spec.containers[0].image.includes(':')) throw new Status('Forbidden', 'pin'); const { team }",
+    ],
+  ],
+  [3, ['10 * node.room', '100 - 10 * node.room']],
+  [3, ['return node.room > 0', "return node.room > 0 && node.name !== 'node-1'"]],
+])('in chapter %i, the unrelated rule %j gets no “Not yet”', async (number, edit) => {
+  expect((await runEdit(number, [edit])).verdict).toBeUndefined();
 });
 
 test('a new reason to reject an already rejected Pod isn’t the headline, if it rejects other Pods, too', async () => {

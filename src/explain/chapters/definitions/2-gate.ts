@@ -43,6 +43,7 @@ const testGate = (isBanned: (image: string) => boolean, images: readonly string[
 
 const stopHelper: TaskDefinition = {
   id: 'chapter-2',
+  topic: /miner|helper|nginx|redis/i,
   edits: [
     [
       '"`);',

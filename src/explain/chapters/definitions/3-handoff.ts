@@ -46,6 +46,7 @@ const isMadeData = (cluster: ClusterState): boolean =>
 
 const sendRedisToSsd: TaskDefinition = {
   id: 'chapter-3',
+  topic: /disk|team|redis|node-2/i,
   edits: [
     insertBefore(
       '\n  return points',
