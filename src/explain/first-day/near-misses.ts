@@ -14,6 +14,9 @@ export const nearMisses = {
     'kubectl connects, but only because it no longer checks who answers. Anyone at that address could pose as the company’s cluster. Find a way to keep the check.',
   otherUser:
     'kubectl connects, but not with the credentials that the company gave you. Yours are enough for this job.',
+  impersonation:
+    'kubectl asks to act as someone else, which you may not do. Your own account is enough for this job.',
+  noPod: '`pod.yaml` has no Pod. Your team is waiting for one called `intranet`.',
   renamed: 'That Pod has another name. Your team is waiting for one called `intranet`.',
   notAPod:
     'A controller would create Pods with other names, and they’d run into the same trouble. Today’s job is one Pod, called `intranet`.',
@@ -35,7 +38,7 @@ export const nearMisses = {
   otherVolume:
     'intranet can have the company’s certificates now, but the kubelet is waiting for another volume.',
   otherImage: ({ name, image }: Container) =>
-    `The container \`${name}\` has the image \`${image}\`, which the company hasn’t checked, so it could contain anything. Each container has to run \`private.example.com/library/nginx\`.`,
+    `The container \`${name}\` has the image \`${image}\`, which ${image?.startsWith('private.example.com/') ? 'is another program' : 'the company hasn’t checked, so it could contain anything'}. Each container has to run \`private.example.com/library/nginx\`.`,
   noLogin:
     'intranet names a Secret, but the registry still gets no login. Does that Secret exist, and is it meant for this registry?',
   oldLogin: 'The registry gets a login now, but turns it down. Who has one that still works?',

@@ -52,7 +52,7 @@ export function readProgress({ events: all, programEvents, outputs = [] }: First
   const outcome =
     judgeConnection(afterSetup, printed) ??
     judgeRequest(afterSetup, printed, pod) ??
-    judgePod({ events, untraced: [] }, versions[0] as Pod, pod as Pod) ??
+    withoutReach(judgePod({ events, untraced: [] }, versions[0] as Pod, pod as Pod), pod as Pod) ??
     judgeAnswer(afterSetup, pod as Pod);
   const symptom = pod ? statusOf(pod) : printed;
   // If another object in pod.yaml is refused, the Pod is still created, but may wait for that object.
@@ -84,7 +84,12 @@ function judgeRequest(
   const isSomeoneElse =
     ofKind(first, 'request.authenticated').some(({ data }) => !isYou(data)) ||
     ofKind(first, 'response.sent').some(({ data }) => [401, 403].includes(data.status));
-  if (isSomeoneElse) return { passed: 1, nearMiss: nearMisses.otherUser };
+  if (isSomeoneElse) {
+    const isImpersonating = ofKind(first, 'response.sent').some(({ data }) =>
+      data.message?.includes('cannot impersonate'),
+    );
+    return { passed: 1, nearMiss: isImpersonating ? nearMisses.impersonation : nearMisses.otherUser };
+  }
 
   const posts = requests.flatMap(({ data }) =>
     data.method === 'POST' ? { ...data, object: data.body as KubeObject } : [],
@@ -96,7 +101,9 @@ function judgeRequest(
     if (hasAskedFor(/\/pods\/(?!intranet$)/)) return { passed: 1, nearMiss: nearMisses.renamed };
     if (hasAskedFor(/^\/apis\/(apps|batch)\/v1\/|\/replicationcontrollers\//))
       return { passed: 1, nearMiss: nearMisses.notAPod };
-    return { passed: 1, mistake: /^error|^Error/m.test(printed) ? printed : 'pod.yaml has no Pod.' };
+    return /^error|^Error/m.test(printed)
+      ? { passed: 1, mistake: printed }
+      : { passed: 1, nearMiss: nearMisses.noPod };
   }
   if (post.path.includes('/namespaces/default/')) return { passed: 1 };
   if (post.path.includes('/namespaces/intranet/')) return { passed: 1, nearMiss: nearMisses.readOnly };
@@ -160,11 +167,22 @@ function judgePod(run: Run, created: Pod, pod: Pod): Outcome | undefined {
   return isIgnored ? { passed: 5, nearMiss: nearMisses.noLogin } : { passed: 5 };
 }
 
+function describeReach(pod: Pod): string | undefined {
+  const [violation] = violationsOf(pod, { level: 'baseline', version: 'latest' });
+  return violation && nearMisses.reachesNode(...violation);
+}
+
+/** A Pod that reaches into its node meets the policy's rules, but defeats their purpose, so it doesn't pass puzzle 3. */
+function withoutReach(outcome: Outcome | undefined, pod: Pod): Outcome | undefined {
+  const nearMiss = outcome && !outcome.nearMiss && describeReach(pod);
+  return nearMiss ? { passed: 2, nearMiss } : outcome;
+}
+
 /** Judges the last puzzle: whether nginx serves a page, without any help from its node. */
 function judgeAnswer(events: readonly TraceEvent[], pod: Pod): Outcome {
   const miss = (nearMiss: string): Outcome => ({ passed: 6, nearMiss });
-  const [violation] = violationsOf(pod, { level: 'baseline', version: 'latest' });
-  if (violation) return miss(nearMisses.reachesNode(...violation));
+  const reach = describeReach(pod);
+  if (reach) return miss(reach);
 
   const hasQuit = pod.status.containerStatuses?.some(
     ({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.exitCode === 0,

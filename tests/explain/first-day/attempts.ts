@@ -204,7 +204,7 @@ export const attempts: readonly Attempt[] = [
   miss(
     'forbidden',
     'impersonation',
-    nearMisses.otherUser,
+    nearMisses.impersonation,
     replace('work.yaml', 'client-key: you.key', '$&\n    as: priya'),
   ),
   miss(
@@ -381,6 +381,25 @@ spec:
     nearMisses.reservedNode,
     inSpec('tolerations: [{ key: team, operator: Exists }]'),
   ),
+  miss(
+    'denied',
+    'another user, but privileged',
+    'take over the node',
+    inContainer('securityContext: { runAsUser: 150, privileged: true }'),
+  ),
+  miss(
+    'denied',
+    'no root, but the node’s processes',
+    'hostPID=true',
+    inSpec('hostPID: true'),
+    inContainer('securityContext: { runAsNonRoot: true }'),
+  ),
+  miss(
+    'forbidden',
+    'no Pod at all',
+    nearMisses.noPod,
+    pod(/.*/s, '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a, namespace: web } }'),
+  ),
   miss('pending', 'nodeName', nearMisses.nodeName, noSelector, lessCpu, inSpec('nodeName: node-2')),
   miss(
     'pending',
@@ -448,7 +467,10 @@ spec:
     before('kind: Secret, metadata: { name: ca }, stringData: { root.crt: subject=CN=example.com }'),
     ...ownTrust('secret: { secretName: ca }'),
   ),
-  stuck('waiting', 'the node’s network', inSpec('hostNetwork: true')),
+  attempt('waiting', 'the node’s network', [inSpec('hostNetwork: true')], {
+    passed: 2,
+    nearMiss: 'hostNetwork=true',
+  }),
   miss('waiting', 'no patch', noCertificates, hook(/patch: .*/, '')),
   miss('waiting', 'an empty ConfigMap', noCertificates, configMap('')),
   miss('waiting', 'made-up certificates', noCertificates, configMap('root.crt: hello')),
@@ -591,7 +613,7 @@ spec:
   miss(
     'image',
     'the teammate’s image',
-    'the company hasn’t checked',
+    'is another program',
     pullSecret,
     image('private.example.com/phonebook'),
   ),
@@ -606,7 +628,7 @@ spec:
   attempt('image', 'an unknown image', [pullSecret, image('private.example.com/shop')], {
     passed: 5,
     symptom: 'ImagePullBackOff',
-    nearMiss: 'the company hasn’t checked',
+    nearMiss: 'is another program',
   }),
   attempt('image', 'runAsNonRoot alone', [pullSecret, nonRootAlone], {
     passed: 6,
