@@ -12,7 +12,7 @@ import type { RunSlot, Ticket } from '../../state/run/run-service.ts';
 import type { RunStore } from '../../state/run/run-store.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import type { FileProblem } from '../editor/editor.ts';
-import type { Extensions } from './extensions.ts';
+import { type Extensions, QUICK_RERUNS } from './extensions.ts';
 
 /** What the page's parts have found out about a run. `chooseFeedback` decides which of it the card says. */
 interface ResultFacts extends FeedbackFacts {
@@ -51,13 +51,9 @@ export interface RunOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** The debounce delay after typing, long enough that the reader has probably finished a word. */
-const PAUSE_MS = 250;
-/**
- * A shorter debounce delay for programs that take less than `QUICK_RUN_MS`, and so finish before the next
- * keystroke.
- */
-const QUICK_PAUSE_MS = 80;
+/** The pause after typing is long enough that the reader has probably finished a word. */
+const SLOW_RERUNS = { pauseMs: 250, graceMs: 0 };
+/** A program that takes less than this gets `QUICK_RERUNS`. */
 const QUICK_RUN_MS = 100;
 
 export class Runs {
@@ -170,9 +166,7 @@ export class Runs {
     this.#purpose.value = purpose;
     // Let a control's run end, so that a dragged slider skips values, but keeps the warmed-up worker.
     const graceMs =
-      purpose === 'control'
-        ? BOOK_RUN_TIMEOUT_MS
-        : (purpose === 'typing' && this.#extensions.get('graceMs')) || 0;
+      purpose === 'control' ? BOOK_RUN_TIMEOUT_MS : purpose === 'typing' ? this.#timingOf('graceMs') : 0;
     const ended = this.#slot.request({ pauseMs, graceMs, run: (ticket) => this.#runNow(options, ticket) });
     if (purpose === 'button') this.#store.service.retry();
     await ended;
@@ -197,8 +191,11 @@ export class Runs {
   }
 
   rerunAfterPause(): void {
-    const usualMs = this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS;
-    void this.start({ purpose: 'typing' }, this.#extensions.get('pauseMs') ?? usualMs);
+    void this.start({ purpose: 'typing' }, this.#timingOf('pauseMs'));
+  }
+
+  #timingOf(name: 'pauseMs' | 'graceMs'): number {
+    return this.#extensions.get(name) ?? (this.#lastRunMs < QUICK_RUN_MS ? QUICK_RERUNS : SLOW_RERUNS)[name];
   }
 
   cancelRerun(): void {
