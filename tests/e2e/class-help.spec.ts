@@ -71,7 +71,7 @@ test('the book’s answer reaches the participant who asked, across a crash, and
     await restart();
     await press(column, /^Sam/);
     await press(column, 'Read: Sam');
-    await expect(dialog).toContainText('Stop helper. Not yet: nginx is rejected: no team');
+    await expect(dialog).toContainText('Stop helper. Not done yet. validate now rejects nginx: no team');
     await expect(dialog.locator('ins')).toHaveText([/'www'/]);
     await expect(dialog.locator('del')).toHaveText([/'web'/]);
     expect(await findAxeViolations(presenter)).toEqual([]);
