@@ -141,8 +141,10 @@ test('the projector’s arrow keys stay on the steps, or on the chapters', async
   await expect(bar).toContainText('Three questions');
   await page.keyboard.press('ArrowLeft');
   await page.waitForURL(/3-handoff\/bind\/#projector/);
-  await expect(bar).toContainText('program 1 of 1');
-  await page.keyboard.press('ArrowRight');
+  for (const program of [1, 2, 3, 4]) {
+    await expect(bar).toContainText(`program ${program} of 4`);
+    await page.keyboard.press('ArrowRight');
+  }
   await page.waitForURL(/4-node\/sync-pod\/#projector/);
 
   await page.goto('3-handoff/#projector');
