@@ -140,7 +140,8 @@ test('a what-if’s answer is hidden until the reader scrolls to it, and then st
   });
 
   await test.step('scrolling reveals an answer and its run, without moving the text', async () => {
-    await scrollToMiddle(page.getByRole('button', { name: 'Cordon node-1' }));
+    await scrollToMiddle(page.getByText('How many nodes are left without it?'));
+    await expect(answer(0)).toBeInViewport();
     await expect(answer(0)).toHaveCSS('color', TRANSPARENT);
     const height = await textHeight();
     await scrollToMiddle(answer(0));

@@ -39,6 +39,7 @@ test('the rehearsal’s npx command and the chapters’ downloads install the pa
   await clickTool(card, 'Download');
   const files = unzipSync(readFileSync(await (await saved).path()));
   await page.goto('2-gate/mutating-admission/');
+  await page.locator('summary', { hasText: 'Run the webhook as a real server' }).click();
   await page.getByRole('link', { name: 'file on a real cluster' }).click();
   const passage = page.locator('.take-along');
   const savedForCluster = page.waitForEvent('download');
