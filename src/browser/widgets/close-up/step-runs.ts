@@ -9,6 +9,7 @@ import type { Micros } from '#engine';
 import type { PodLife } from '../../../explain/questions/pod-life.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Program } from '../../../runtime/protocol.ts';
+import { idle } from '../../base/dom/first-interaction.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { connectCopy, type ProgramModel } from '../../pictures/close-ups/program-runs.ts';
@@ -131,6 +132,11 @@ export class StepRuns implements ClusterSource {
       });
     }
     void cell.warmUp();
+    // After a copy's run, preload the rest of the engine, in case the reader goes offline.
+    store.run.subscribe((run) => {
+      if (run?.purpose === 'copy' && run.status === 'done')
+        void idle().then(() => Promise.allSettled([store.runtimes.warmEngine()]));
+    });
     store.isAtPicture.subscribe((isAtPicture) => isAtPicture && this.dispatch({ type: 'returned' }));
     store.answer.subscribe((answer) => {
       const part = this.#partOf(store.run.peek());
