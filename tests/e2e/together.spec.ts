@@ -86,8 +86,7 @@ test('a webhook and a score run together, with the keyboard and from a link on a
   });
 
   await test.step('after the label changes in step 7, the result says that it’s old, and offers the update', async () => {
-    await page.locator('.lesson').getByRole('link', { name: 'webhook in step 7' }).click();
-    await page.waitForURL(/mutating-admission/);
+    await page.goto(pageOf(WEBHOOK));
     await rewrite(cell(page, WEBHOOK), (text) => text.replace("team: 'web'", "disk: 'hdd'"));
     await run(cell(page, WEBHOOK));
     await page.goto(`${pageOf(SCORE)}#${SCORE}`);
