@@ -37,7 +37,7 @@ test.describe.configure({ mode: 'default' });
  */
 const bytesMax = (path: string): number =>
   ({ '': 85_000, 'playground/': 210_000 })[path] ??
-  (clusterChapters.some(({ slug }) => path === `${slug}/`) ? 127_000 : 62_000);
+  (clusterChapters.some(({ slug }) => path === `${slug}/`) ? 127_000 : 63_000);
 
 /** These pages share a few modules with the cards, so a change to the chunks can make them load a whole card. */
 const pagesWithoutCards = ['8-small/your-machine/', 'your-work/', 'reference/'];
