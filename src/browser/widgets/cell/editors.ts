@@ -91,13 +91,20 @@ export class Editors {
       loadForAction('the editor', () => this.#loadPane(), isTyping),
       cell.whenOpen(),
     ]);
-    await this.mouseReleased;
+    await this.#waitForMouse();
     if (createPane && tab === cell.tabs.open.peek()) {
       this.#panes.get(tab)?.dispose();
       this.#panes.set(tab, (this.#pane.value = createPane()));
     }
     if (cell.status.peek()?.tone === 'running' && !cell.runs.running.peek()) cell.showStatus(undefined);
     await waitForRender();
+  }
+
+  /** Waits until the mouse button is up. A double click presses it again while the first release is awaited. */
+  async #waitForMouse(): Promise<void> {
+    const released = this.mouseReleased;
+    await released;
+    if (released !== this.mouseReleased) await this.#waitForMouse();
   }
 
   attach(editor: Editor): void {
