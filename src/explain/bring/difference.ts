@@ -163,7 +163,7 @@ function describeFailure({ state, failure = '', diagnosis, containers }: FullOut
   const container = diagnosis?.container ? `the container ${code(diagnosis.container)}` : 'a container';
   if (diagnosis && wasKilled(diagnosis))
     return `can’t stay up, because ${container} fails its ${probeOf(diagnosis) ? `${probeOf(diagnosis)} probe` : 'hook'}`;
-  // The next two don't quote the status, which alternates, as between ErrImagePull and ImagePullBackOff.
+  // The next three don't quote the status, which alternates, as between ErrImagePull and ImagePullBackOff.
   if (failure.includes('Image') && containers > 0)
     return 'only starts in part, because the kubelet can’t get one of its images';
   if (failure.includes('Image')) return 'can’t start, because the kubelet can’t get the image';

@@ -19,7 +19,7 @@ export function withSpellingHint(error: CellError, files: ChapterFiles, book: Ch
       return { ...error, message: `There’s no \`${name}\` here.`, hint: `Did you mean \`${meant}\`?` };
   }
   const [, label, method] = /\b(labels(?:\.\w+|\[[^\]]+]))\.(\w+)/.exec(line) ?? [];
-  return method && error.message.includes(method)
+  return method && error.message.includes(method) && !error.message.includes('not a function')
     ? {
         ...error,
         hint: `Not every node or Pod has \`${label}\`. Write \`${label}?.${method}\` to allow for that.`,

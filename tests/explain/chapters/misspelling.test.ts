@@ -9,6 +9,7 @@ test.each([
   ['pod.spec.container[0].image', 'Did you mean `containers`?'],
   ['node.Labels.disk', 'Did you mean `labels`?'],
   ["node.labels.disk.startsWith('s')", expect.stringContaining('Write `labels.disk?.startsWith`')],
+  ["pod.metadata.labels.team.hasPrefix('w')", undefined],
   ['[].find(Boolean).name', undefined],
 ])('the error in %s gets the hint %s', async (code, hint) => {
   const [book, edits] = [readBookFiles(3), [['return points', `${code}; return points`]] as const];
