@@ -2,7 +2,7 @@
 import { render } from 'preact-render-to-string';
 import { expect, onTestFinished, test } from 'vitest';
 import { SafeAdvice, withSafeAdvice } from '../../../../src/browser/base/dom/reload-advice.tsx';
-import { reportWrite } from '../../../../src/browser/base/dom/unsaved-edits.ts';
+import { refusedTexts, reportWrite } from '../../../../src/browser/base/dom/unsaved-edits.ts';
 import {
   type BootFacts,
   describeContainerError,
@@ -13,6 +13,8 @@ test.each<[string, BootFacts['browser']]>([
   ['No cookies', 'other'],
   ['No cookies', 'Brave'],
 ])('the advice for “%s” (browser: %s) only has a reload while all edits are saved', (error, browser) => {
+  // Another file in this worker may have ended with a refused write.
+  for (const place of refusedTexts.keys()) reportWrite(place, undefined);
   const facts = { connected: true, hasKey: false, origin: 'https://example.org', online: true, browser };
   const message = describeContainerError(error, facts);
   expect(withSafeAdvice(message)).toContain('reload');
