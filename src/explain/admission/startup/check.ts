@@ -5,8 +5,9 @@
  * 2. A new failure counts if known.ts says that it can't come from our simulation.
  * 3. Otherwise, needs.ts lists what the change asks of the reader's cluster.
  *
- * Two failures follow from the spec, even if the Pod has unknown parts: a mount that hides a known image's
- * program, and a container that never exits, in a Job or among the init containers.
+ * Four failures count even if the Pod has unknown parts. With a known image: a mount that hides its program,
+ * and a refusal because of `runAsNonRoot`. With any image: a memory limit below 1Mi, such as `128m`, and an
+ * added container that never exits, in a Job or among the init containers.
  *
  * No result promises that a Pod works, because real programs fail in many ways that ours don't.
  */
