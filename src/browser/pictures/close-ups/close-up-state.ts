@@ -18,7 +18,7 @@ import {
   isUndrawable,
   type ProgramState,
 } from './program-state.ts';
-import { buildScene, meetsGoal, type Scene, stopsOf, withSubjects } from './scene.ts';
+import { buildScene, type Scene, stopsOf, withSubjects } from './scene.ts';
 import { hasEditedCode, type Settings, withSettings } from './settings.ts';
 
 /** A status message about the displayed run, such as "Showing the run without your change." */
@@ -162,12 +162,6 @@ export class CloseUpState {
     if (tickedRulesOf(this.closeUp.program, this.program.value).length > 0) return undefined;
     return this.isPending.value || this.label.value?.isElsewhere ? undefined : this.program.value;
   });
-
-  readonly metGoals: ReadonlySignal<readonly boolean[]> = computed(() =>
-    this.closeUp.goals.map(
-      (goal) => this.judgedText.value !== undefined && meetsGoal(goal, this.scene.value),
-    ),
-  );
 
   #buildSceneWithoutCommands(run: PageRun, picked: string | undefined): Scene {
     // A lesson's text describes the whole run, even if a command has replaced the run's end.

@@ -21,6 +21,10 @@ import { programOf, runText } from './play.ts';
 /** The settings that meet step 14's first goal. */
 const NODE_3_WINS = { favorite: 'node-3', yourWeight: 4 };
 
+/** Whether the first goal counts as met. Like `createGoalJudge`, this only judges a run that has `judgedText`. */
+const isFirstGoalMet = ({ judgedText, closeUp, scene }: CloseUpState): boolean =>
+  judgedText.value !== undefined && meetsGoal(closeUp.goals[0], scene.value);
+
 async function openStep(closeUp: CloseUp) {
   const { store } = nodeStore();
   const original = programOf(closeUp);
@@ -54,11 +58,11 @@ async function openStep(closeUp: CloseUp) {
 test('until a control’s run finishes, the picture is pending and the goal doesn’t count as met', async () => {
   const { state } = await openStep(score as CloseUp);
   await state.set(NODE_3_WINS);
-  expect([state.isPending.value, state.metGoals.value[0]]).toEqual([false, true]);
+  expect([state.isPending.value, isFirstGoalMet(state)]).toEqual([false, true]);
   const solved = state.scene.value;
   const running = state.set({ taintWeight: 9 });
   expect(readSettings(state.program.value, score.settings)['taintWeight']).toBe(9);
-  expect([state.isPending.value, state.metGoals.value[0], state.scene.value]).toEqual([true, false, solved]);
+  expect([state.isPending.value, isFirstGoalMet(state), state.scene.value]).toEqual([true, false, solved]);
   await running;
   expect(state.isPending.value).toBe(false);
   expect(state.scene.value).not.toEqual(solved);
@@ -88,14 +92,14 @@ test.each([
     await state.set(solution);
     const { facts } = state.scene.value;
     await kubectl('get pods');
-    expect([state.scene.value.facts, state.metGoals.value[0]]).toEqual([facts, true]);
+    expect([state.scene.value.facts, isFirstGoalMet(state)]).toEqual([facts, true]);
 
     for (const line of writes) await kubectl(line);
     expect(state.label.value).toMatchObject({
       text: 'Showing the cluster after your commands.',
       isElsewhere: true,
     });
-    expect(state.metGoals.value[0]).toBe(false);
+    expect(isFirstGoalMet(state)).toBe(false);
     await state.run();
     expect([state.scene.value.facts, state.label.value]).toEqual([facts, undefined]);
   },
@@ -106,14 +110,14 @@ test('a program that throws doesn’t meet a goal, even if its picture would', a
   const solved = withSettings(state.original, NODE_3_WINS, score.settings);
   const failing = withFile(solved, undefined, `${fileIn(solved)}\nthrow new Error('Oops');`);
   await edit(failing);
-  expect([meetsGoal(state.closeUp.goals[0], state.scene.value), state.metGoals.value[0]]).toEqual([
+  expect([meetsGoal(state.closeUp.goals[0], state.scene.value), isFirstGoalMet(state)]).toEqual([
     true,
     false,
   ]);
   await edit(solved);
-  expect([state.judgedText.value, state.metGoals.value[0]]).toEqual([solved, true]);
+  expect([state.judgedText.value, isFirstGoalMet(state)]).toEqual([solved, true]);
   await edit(`const = ;\n${solved}`, { purpose: 'typing' });
-  expect([state.judgedText.value, state.metGoals.value[0]]).toEqual([undefined, false]);
+  expect([state.judgedText.value, isFirstGoalMet(state)]).toEqual([undefined, false]);
 });
 
 const staleRunLabel = 'Your program has an error. This is the last run that worked.';
