@@ -128,7 +128,6 @@ export class Scheduler {
       registered: this.#collectRegisteredEvents(profiles),
       initialBackoffMicros: seconds(setup.podInitialBackoffSeconds),
       maxBackoffMicros: seconds(setup.podMaxBackoffSeconds),
-      namespaceLabels: (namespace) => this.#otherObjects.store('namespaces')?.get(namespace)?.metadata.labels,
       emit: this.#emit,
     });
     const hostname = options.hostname ?? 'control-plane';

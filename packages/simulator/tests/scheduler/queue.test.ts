@@ -24,7 +24,6 @@ function queueAt(
         ]),
       ],
     ]),
-    namespaceLabels: () => undefined,
   });
 }
 

@@ -9,8 +9,6 @@
  * Source: pkg/scheduler/backend/queue, scheduling_queue.go, active_queue.go, backoff_queue.go, 1.36.4.
  */
 import { type DeepReadonly, type KubeObject, objectKey } from '../../api/object.ts';
-import type { Labels } from '../../api/selectors.ts';
-import { termMatches } from '../../plugin-api/scheduling/affinity-terms.ts';
 import {
   type ClusterEvent,
   type ClusterEventWithHint,
@@ -69,7 +67,6 @@ export interface QueueOptions {
   registered: ReadonlyMap<string, ReadonlyMap<string, readonly ClusterEventWithHint[] | undefined>>;
   readonly initialBackoffMicros?: number;
   readonly maxBackoffMicros?: number;
-  namespaceLabels(namespace: string): Labels | undefined;
   /** Adds a trace entry each time a Pod moves between queues. */
   readonly emit?: Emit;
 }
@@ -263,18 +260,6 @@ export class SchedulingQueue {
     if (!this.hasWaitingPods || !this.#isOfInterest(event)) return;
     const concerned = [...this.#unschedulable.values()].filter(({ pod }) => concerns(pod));
     this.#move(concerned, { event, before, after });
-  }
-
-  /** Call this when `pod` is bound. Retries waiting Pods whose affinity or spread rules might now be met. */
-  assignedPodAdded(pod: ReadonlyPod): void {
-    const labels = this.#options.namespaceLabels(pod.metadata.namespace ?? '');
-    const concerned = [...this.#unschedulable.values()].filter(
-      ({ info, unschedulablePlugins }) =>
-        (unschedulablePlugins.has('PodTopologySpread') &&
-          info.pod.metadata.namespace === pod.metadata.namespace) ||
-        info.terms.requiredAffinity.some((term) => termMatches(term, pod, labels)),
-    );
-    this.#move(concerned, { event: { resource: 'AssignedPod', action: 'Add' }, after: pod });
   }
 
   /** Moves Pods to activeQ, no matter which plugins rejected them. */

@@ -2,7 +2,6 @@
 import { ApiClient, type Transport } from '../../../src/api/client/client.ts';
 import type { Node, Pod } from '../../../src/api/generated/core-v1.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../../src/api/object.ts';
-import type { Labels } from '../../../src/api/selectors.ts';
 import type { Handle, ListedResource } from '../../../src/plugin-api/scheduling/framework.ts';
 import { SchedulerCache } from '../../../src/scheduler/cache/cache.ts';
 import { loadConfiguration } from '../../../src/scheduler/configuration/configuration.ts';
@@ -78,14 +77,11 @@ export function schedulingBench(options: BenchOptions): SchedulingBench {
     fastPathSnapshot,
     order,
   );
-  const namespaces = options.objects?.namespaces ?? [];
   const queue: SchedulingQueue = new SchedulingQueue({
     now: () => sim.now,
     less: framework.less,
     preEnqueue: (pod) => framework.runPreEnqueue(pod),
     registered: new Map([[schedulerName, registeredEvents(plugins)]]),
-    namespaceLabels: (name): Labels | undefined =>
-      namespaces.find(({ metadata }) => metadata.name === name)?.metadata.labels,
   });
   const context: SchedulingContext = {
     handle,

@@ -64,7 +64,6 @@ function replay(steps: readonly Step[]): unknown[] {
     less: framework.less,
     preEnqueue: (pod) => framework.runPreEnqueue(pod),
     registered: new Map([['default-scheduler', registeredEvents(framework.plugins)]]),
-    namespaceLabels: () => undefined,
   });
   const pods = new Map<string, ReadonlyPod>();
   const inFlight = new Map<string, QueuedPodInfo>();
@@ -112,7 +111,8 @@ function apply(
       queue.moveAll({ resource: 'Node', action: 'Add', label: 'NodeAdd' }, before, object);
       return undefined;
     case 'assignedPodAdded':
-      queue.assignedPodAdded(newPod);
+      // The same call that scheduler.ts makes when a bound Pod appears.
+      queue.moveAll({ resource: 'AssignedPod', action: 'Add' }, undefined, newPod);
       return undefined;
     case 'update':
       pods.set(name, newPod);
