@@ -3,6 +3,7 @@
  * k8s.io/kubectl/pkg/describe/describe.go.
  */
 
+import { formatAccessModes } from '../../api/access-modes.ts';
 import { isDefaultClass } from '../../api/default-class.ts';
 import type {
   NodeSelectorRequirement,
@@ -19,19 +20,6 @@ import type { VolumeAttributesClass } from '../../api/types/volume-attributes-cl
 import { formatLongTime } from './describe-object.ts';
 import { attributesText, sourceFields, volumeSourceOf, writeVolumeSource } from './describe-volumes.ts';
 import { formatOptionalBool, type ObjectDescription } from './describer.ts';
-
-const modes: Readonly<Record<string, string>> = {
-  ReadWriteOnce: 'RWO',
-  ReadOnlyMany: 'ROX',
-  ReadWriteMany: 'RWX',
-  ReadWriteOncePod: 'RWOP',
-};
-
-/** Abbreviates access modes, such as `RWO,RWX`, in a fixed order and without duplicates. */
-const modesText = (accessModes: readonly string[] = []): string =>
-  Object.entries(modes)
-    .flatMap(([mode, short]) => (accessModes.includes(mode) ? short : []))
-    .join(',');
 
 const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 
@@ -56,7 +44,7 @@ export function describePersistentVolume(description: ObjectDescription): void {
   writeClassAndStatus(description, volume);
   description.line('Claim', spec.claimRef ? `${spec.claimRef.namespace}/${spec.claimRef.name}` : '');
   description.line('Reclaim Policy', spec.persistentVolumeReclaimPolicy ?? '');
-  description.line('Access Modes', modesText(spec.accessModes));
+  description.line('Access Modes', formatAccessModes(spec.accessModes));
   if (spec.volumeMode) description.line('VolumeMode', spec.volumeMode);
   description.line('Capacity', spec.capacity?.['storage'] ?? '0');
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms;
@@ -96,7 +84,7 @@ export async function describePersistentVolumeClaim(description: ObjectDescripti
   description.writeLabelsAndAnnotations();
   description.line('Finalizers', `[${(metadata.finalizers ?? []).join(' ')}]`);
   description.line('Capacity', spec.volumeName ? (status.capacity?.['storage'] ?? '0') : '');
-  description.line('Access Modes', spec.volumeName ? modesText(status.accessModes) : '');
+  description.line('Access Modes', spec.volumeName ? formatAccessModes(status.accessModes) : '');
   if (spec.volumeMode) description.line('VolumeMode', spec.volumeMode);
   if (spec.dataSource) {
     const { apiGroup, kind, name } = spec.dataSource;

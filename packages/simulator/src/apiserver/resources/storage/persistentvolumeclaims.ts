@@ -1,9 +1,10 @@
+import { formatAccessModes } from '../../../api/access-modes.ts';
 import type { PersistentVolumeClaim } from '../../../api/generated/core-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table, wideColumn } from '../columns.ts';
 import { resourceNames } from '../served-names.ts';
 import { keepStatus, statusSubresource } from '../spec-and-status.ts';
-import { formatAccessModes, storageClassNameOf } from './volume-claims.ts';
+import { storageClassNameOf } from './volume-claims.ts';
 
 /** Defines the PersistentVolumeClaim resource. Source: pkg/registry/core/persistentvolumeclaim. */
 export const persistentVolumeClaims: Resource<PersistentVolumeClaim> = {

@@ -1,10 +1,11 @@
+import { formatAccessModes } from '../../../api/access-modes.ts';
 import type { PersistentVolume, Volume } from '../../../api/generated/core-v1.ts';
 import { defaultVolumeSource } from '../../defaults/optional-fields.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table, wideColumn } from '../columns.ts';
 import { resourceNames } from '../served-names.ts';
 import { keepStatus, statusSubresource } from '../spec-and-status.ts';
-import { formatAccessModes, storageClassNameOf } from './volume-claims.ts';
+import { storageClassNameOf } from './volume-claims.ts';
 
 /** Defines the PersistentVolume resource. Source: pkg/registry/core/persistentvolume. */
 export const persistentVolumes: Resource<PersistentVolume> = {

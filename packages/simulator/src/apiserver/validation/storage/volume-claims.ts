@@ -3,11 +3,11 @@
  * pkg/apis/core/validation.
  */
 
+import { shortModes } from '../../../api/access-modes.ts';
 import type { Quantity } from '../../../api/object.ts';
 import { compareQuantities, quantityValue } from '../../../api/quantities.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { dnsSubdomainErrors } from '../../../api/validation/names.ts';
-import { shortModes } from '../../resources/storage/volume-claims.ts';
 
 interface VolumeSpec {
   readonly accessModes?: readonly string[];
