@@ -51,11 +51,10 @@ export class PodControl {
   }
 
   /** Creates a Pod and records an Event. Throws a StatusError if the API server rejects the Pod. */
-  async create(pod: Pod, owner: KubeObject): Promise<Pod> {
+  async create(pod: Pod, owner: KubeObject): Promise<void> {
     try {
       const created = await this.#client.create<Pod>(podsPath(owner.metadata.namespace), pod);
       this.#events.event(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${created.metadata.name}`);
-      return created;
     } catch (error) {
       if (error instanceof StatusError && !isNamespaceTerminating(error))
         this.#events.event(owner, 'Warning', 'FailedCreate', `Error creating: ${error.message}`);

@@ -14,7 +14,7 @@ import { groupVersion } from '../../api/group-version.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
 import type { ExpectedKind, Fail } from './codec.ts';
-import { inputMediaType } from './media-type.ts';
+import { checkMediaType } from './media-type.ts';
 import type { FieldValidation, WriteRequestOptions } from './options.ts';
 import { normalizeDraft } from './shape.ts';
 import {
@@ -54,7 +54,7 @@ export function decodeBody(
   warnings: string[],
   read: BodyReader = readJson,
 ): { readonly draft: KubeObject; readonly options: WriteRequestOptions } {
-  inputMediaType(request);
+  checkMediaType(request);
   checkBodySize(request);
   const options = readOptions();
   let body: ReturnType<BodyReader>;

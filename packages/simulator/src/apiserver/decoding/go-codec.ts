@@ -8,7 +8,7 @@ import { goType } from '../../api/go-types/go-types.ts';
 import { badRequest } from '../../api/status.ts';
 import type { Codec } from './codec.ts';
 import { bodyText, checkBodySize, decodeBody, kindOf } from './decode.ts';
-import { inputMediaType } from './media-type.ts';
+import { checkMediaType } from './media-type.ts';
 import type { RawDeleteOptions } from './options.ts';
 import { draftOf, finalizeDraft } from './shape.ts';
 import { describeUnregisteredKind } from './wrong-kind.ts';
@@ -28,7 +28,7 @@ export function deleteOptionsOf(
 ): RawDeleteOptions | undefined {
   const text = bodyText(request);
   if (text === '') return undefined;
-  inputMediaType(request);
+  checkMediaType(request);
   try {
     const value = read(text);
     const options = decodeAs(goType('meta.DeleteOptions'), value).value as RawDeleteOptions;

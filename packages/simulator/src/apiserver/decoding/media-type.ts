@@ -27,11 +27,10 @@ const hasType =
 export const isProtobuf = hasType('application/vnd.kubernetes.protobuf');
 export const isYaml = hasType('application/yaml');
 
-/** Reads the body's format from Content-Type, or throws HTTP 415. The caller must handle protobuf first. */
-export function inputMediaType({ headers }: ApiRequest): 'json' | 'yaml' {
+/** Throws HTTP 415 unless Content-Type is JSON or YAML. The caller must handle protobuf first. */
+export function checkMediaType({ headers }: ApiRequest): void {
   const type = parseMediaType(headers?.['content-type'] || 'application/json');
-  if (type === 'application/json') return 'json';
-  if (type === 'application/yaml') return 'yaml';
+  if (type === 'application/json' || type === 'application/yaml') return;
   throw new StatusError(
     415,
     'UnsupportedMediaType',
