@@ -111,6 +111,8 @@ describe.each([step, puzzle].map((open) => [open.name, open] as const))(
         track(cell.run());
         await day.pass(10_000, check);
         other.write(page.solved, 'typed');
+        // If an import has brought this text, it waits until the reader presses Run in either tab.
+        other.allowRuns();
         await day.pass(10_000, check);
         expect([unfinished, cell.runs.isBusy.value, cell.runs.result.value?.code]).toEqual([
           0,
