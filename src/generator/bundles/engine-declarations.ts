@@ -1,8 +1,9 @@
 /** The engine's public types as declaration files, for the editor's hover, completion and errors. */
-import { join, posix, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { isolatedDeclarationSync } from 'rolldown/experimental';
-import { relativeImports, withImportPaths } from '../../runtime/scan-code.ts';
+import { withImportPaths } from '../../runtime/scan-code.ts';
 import { readText } from '../content/read-text.ts';
+import { readWithImports } from '../read-with-imports.ts';
 import { cacheUntilFilesChange } from '../until-files-change.ts';
 
 const engine = resolve(import.meta.dirname, '../../../packages/simulator/src');
@@ -12,18 +13,15 @@ const engine = resolve(import.meta.dirname, '../../../packages/simulator/src');
  * packages/simulator/src. The editor doesn't need the other files, and the plugins' inferred types alone would be
  * megabytes.
  */
-export const buildEngineDeclarations = cacheUntilFilesChange((): Readonly<Record<string, string>> => {
-  const files: Record<string, string> = {};
-  const add = (path: string): void => {
-    const name = path.replace(/\.ts$/, '.d.ts');
-    if (name in files) return;
-    const text = declarationsOf(path);
-    files[name] = withImportPaths(text, (from) => from.replace(/\.ts$/, '.js'));
-    for (const { path: from } of relativeImports(text)) add(posix.join(path, '..', from));
-  };
-  add('index.ts');
-  return files;
-});
+export const buildEngineDeclarations = cacheUntilFilesChange(
+  (): Readonly<Record<string, string>> =>
+    Object.fromEntries(
+      Object.entries(readWithImports('index.ts', declarationsOf)).map(([path, text]) => [
+        path.replace(/\.ts$/, '.d.ts'),
+        withImportPaths(text, (from) => from.replace(/\.ts$/, '.js')),
+      ]),
+    ),
+);
 
 /**
  * Generates one file's declarations with Rolldown, which is 100 times as fast as TypeScript. Throws if an

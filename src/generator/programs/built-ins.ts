@@ -3,9 +3,10 @@
  * comes from content/cells, where each has a program that imports it and swaps it in.
  */
 import { readdirSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { relativeImports } from '../../runtime/scan-code.ts';
 import { readText } from '../content/read-text.ts';
+import { readWithImports } from '../read-with-imports.ts';
 import { cacheUntilFilesChange } from '../until-files-change.ts';
 
 export interface BuiltIn {
@@ -53,14 +54,11 @@ export function readBuiltInProgram({ file, program }: BuiltIn): {
   entry: string;
 } {
   const entry = `content/cells/${program}`;
-  const files: Record<string, string> = { [entry]: readText(join(process.cwd(), entry)) };
-  const add = (path: string): void => {
-    if (files[path] !== undefined) return;
-    const text = readText(join(process.cwd(), path));
-    files[path] = text;
-    for (const { path: specifier, isType, isDynamic } of relativeImports(text))
-      if (!isType && !isDynamic) add(posix.join(posix.dirname(path), specifier));
-  };
-  add(`packages/simulator/src/${file}`);
-  return { files, entry };
+  const read = (path: string): string => readText(join(process.cwd(), path));
+  const source = readWithImports(
+    `packages/simulator/src/${file}`,
+    read,
+    ({ isType, isDynamic }) => !isType && !isDynamic,
+  );
+  return { files: { [entry]: read(entry), ...source }, entry };
 }

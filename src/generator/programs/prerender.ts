@@ -5,12 +5,12 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { programOfText } from '../../runtime/card-text.ts';
 import { errorText } from '../../runtime/errors/errors.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { exitCodes, type Program } from '../../runtime/protocol.ts';
-import { relativeImports } from '../../runtime/scan-code.ts';
+import { readWithImports } from '../read-with-imports.ts';
 import { readCardText } from './card-files.ts';
 import { loadPrerenderEngine, type PrerenderEngine } from './prerender-engine.ts';
 import { runInNode } from './prerender-node.ts';
@@ -134,19 +134,7 @@ async function runProgram({ root, engine, ...request }: BuildRun): Promise<Prere
 export async function readProgramAt(root: string, path: string, text = readCardText(path)): Promise<Program> {
   const pathOf = (file: string): string => relative(root, file).replaceAll('\\', '/');
   const entry = isSmallPart(pathOf(path)) ? driverOf(pathOf(path)) : pathOf(path);
-  const texts = (await importedFiles(resolve(root, entry))).map((file) => [
-    pathOf(file),
-    readProgramFile(file),
-  ]);
-  const cardFiles = programOfText(text, pathOf(path)).files;
-  return { entry, files: { ...Object.fromEntries(texts), ...cardFiles } };
-}
-
-/** Returns the absolute paths of a file and of its static relative imports, recursively. */
-async function importedFiles(path: string, visited: string[] = []): Promise<string[]> {
-  if (visited.includes(path)) return visited;
-  visited.push(path);
-  for (const { path: specifier, isDynamic } of relativeImports(readProgramFile(path)))
-    if (!isDynamic) await importedFiles(resolve(dirname(path), specifier), visited);
-  return visited;
+  const read = (file: string): string => readProgramFile(resolve(root, file));
+  const imported = readWithImports(entry, read, ({ isDynamic }) => !isDynamic);
+  return { entry, files: { ...imported, ...programOfText(text, pathOf(path)).files } };
 }

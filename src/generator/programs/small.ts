@@ -4,11 +4,11 @@
  * in a program, such as `content/cells/small/store.ts` (see src/explain/course-folder.ts).
  */
 import { existsSync } from 'node:fs';
-import { posix } from 'node:path';
 import { courseExercises, LOOP_EXERCISE } from '../../explain/course.ts';
 import { COURSE_FOLDER } from '../../explain/course-folder.ts';
 import type { Files } from '../../runtime/card-text.ts';
-import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
+import { withoutImportFolder } from '../../runtime/scan-code.ts';
+import { readWithImports } from '../read-with-imports.ts';
 import { readProgramFile } from './program-file.ts';
 
 /** The file that checks all of the course's exercises, as a path below content/cells. */
@@ -38,14 +38,7 @@ export const smallStarter = (part: string): string =>
 
 /** Reads a part's driver and everything that it imports, except the part itself, keyed by path. */
 export function readSupportingFiles(part: string, driver = driverOf(part)): Files {
-  const files = new Map<string, string>();
-  const add = (path: string): void => {
-    if (files.has(path)) return;
-    const text = readProgramFile(path).trimEnd();
-    files.set(path, text);
-    for (const { path: name } of relativeImports(text)) add(posix.join(posix.dirname(path), name));
-  };
-  add(driver);
-  files.delete(part);
-  return Object.fromEntries(files);
+  const files = readWithImports(driver, (path) => readProgramFile(path).trimEnd());
+  delete files[part];
+  return files;
 }
