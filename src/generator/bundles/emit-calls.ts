@@ -3,11 +3,12 @@
  * event to its source. A call counts if the function's name starts with `emit` and its first argument is a
  * literal, the event's kind.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import type { Plugin } from 'rolldown';
 import { parseSync, Visitor } from 'rolldown/utils';
 import type { EmitCall } from '../../explain/emit-call.ts';
+import { listFiles } from '../list-files.ts';
 import { cacheUntilFilesChange } from '../until-files-change.ts';
 
 /** A part of a file's text. */
@@ -96,10 +97,8 @@ function instrumentCalls({ file, code, calls }: EmittingFile, source: number | s
 
 const emittingFiles = cacheUntilFilesChange((root: string): EmittingFile[] => {
   const engine = join(root, ENGINE);
-  return readdirSync(engine, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts'))
-    .map((path) => pathInEngine(root, join(engine, path)))
-    .sort()
+  return listFiles(engine)
+    .filter((file) => file.endsWith('.ts'))
     .map((file) => parseFile(file, readFileSync(join(engine, file), 'utf8')))
     .filter(({ calls }) => calls.length > 0);
 });

@@ -3,10 +3,11 @@
  * `fetch`. It adds a folder `from-file` with classic scripts, which the pages load instead when they're
  * opened that way.
  */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type Plugin, rolldown } from 'rolldown';
 import { SEPARATE_PARTS } from '../../runtime/assets.ts';
+import { listFiles } from '../list-files.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 const source = join(root, 'src/browser/base/from-file');
@@ -31,14 +32,7 @@ const isText = /\.(?:js|json)$/;
  */
 async function generateFiles(folder: string): Promise<Record<string, string>> {
   const dist = resolve(folder);
-  const names = readdirSync(dist, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) =>
-      join(entry.parentPath, entry.name)
-        .slice(dist.length + 1)
-        .replaceAll('\\', '/'),
-    )
-    .sort();
+  const names = listFiles(dist);
   const files = names
     .filter((name) => fetched.test(name) || SEPARATE_PARTS.includes(name.replace(/^runtime\/\w+\//, '')))
     .map((name) => {

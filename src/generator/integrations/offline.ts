@@ -3,7 +3,6 @@
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
@@ -11,6 +10,7 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants } from 'node:zlib';
 import type { AstroIntegration } from 'astro';
 import { BuildCache } from '../build-cache.ts';
+import { listFiles } from '../list-files.ts';
 import { builtIns } from '../programs/built-ins.ts';
 
 const worker = join(import.meta.dirname, '../../browser/widgets/offline/worker.js');
@@ -106,11 +106,7 @@ function listPagesWithAssets(folder: string, names: readonly string[], pattern: 
 
 export async function writeWorker(folder: string): Promise<{ count: number; bytes: number }> {
   const editable = listEditableSources();
-  const names = (await readdir(folder, { recursive: true, withFileTypes: true }))
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name).slice(join(folder, '/').length).replaceAll('\\', '/'))
-    .filter((name) => !isLeftOut(name) || editable.includes(name))
-    .sort();
+  const names = listFiles(folder).filter((name) => !isLeftOut(name) || editable.includes(name));
   const fallbackFiles = listPagesWithAssets(folder, names, FALLBACK_PAGE);
   // The connection may drop while the worker is saving, so the most useful files come first.
   const savingOrder = new Set([

@@ -2,7 +2,7 @@
  * Builds Pagefind's search index from the built pages. Each step, `<More>` section, glossary term and export
  * is an entry. We use our own search UI, because Pagefind's is larger and doesn't look like the book.
  */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
@@ -11,6 +11,7 @@ import { TEXT_BEGINS } from '../../browser/widgets/search/excerpt.ts';
 import { normalizedName, type SearchResultKind, unescapeHtml } from '../../browser/widgets/search/ranking.ts';
 import { guidePath, guides } from '../content/guides.ts';
 import { extractSearchEntries, type SearchEntry } from '../html/search-entries.ts';
+import { listFiles } from '../list-files.ts';
 
 /**
  * Pages that aren't indexed: those that repeat other pages or contain wrong answers, the instructor's notes,
@@ -47,8 +48,7 @@ export async function writeIndex(root: string): Promise<number> {
   const { index, errors } = await createIndex({ excludeSelectors: excludedSelectors });
   if (!index) throw new Error(`pagefind makes no index: ${errors.join('; ')}`);
   let count = 0;
-  const paths = readdirSync(root, { recursive: true, encoding: 'utf8' });
-  for (const file of paths.map((path) => path.replaceAll('\\', '/')).sort()) {
+  for (const file of listFiles(root)) {
     if (!file.endsWith('.html') || notSearched.test(file)) continue;
     const entries = extractSearchEntries(readFileSync(join(root, file), 'utf8'));
     // The one-page book repeats the steps, so only index its introduction.

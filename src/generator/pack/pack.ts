@@ -5,7 +5,7 @@
  *     npm run pack                       builds the book, and copies the pack out of it
  *     node src/generator/pack/pack.ts [FILE.zip]    copies the pack from the existing dist
  */
-import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { unzipSync } from 'fflate';
 import { rolldown } from 'rolldown';
@@ -13,6 +13,7 @@ import { ON_DEMAND, parseParts } from '../../runtime/assets.ts';
 import { addPackAttribute, createZip, PACK_FILE } from '../../workshop/pack/pack-zip.ts';
 import { findRuntimePath } from '../bundles/runtime-path.ts';
 import { noticeOf, packagesOf } from '../integrations/third-party-notices.ts';
+import { listFiles } from '../list-files.ts';
 import { packedDocs } from './packed-docs.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -61,13 +62,9 @@ function readBookFiles(dist: string): Record<string, Uint8Array> {
   const runtime = findRuntimePath(dist);
   const parts = Object.keys(parseParts(readFileSync(join(dist, runtime, ON_DEMAND), 'utf8')));
   const leftOut = new Set([PACK_FILE, ...parts.map((name) => `${runtime}/${name}`)]);
-  const names = readdirSync(dist, { recursive: true, encoding: 'utf8' })
-    .map((name) => name.replaceAll('\\', '/'))
-    .filter(
-      (name) => !name.startsWith('cards/') && !leftOut.has(name) && statSync(join(dist, name)).isFile(),
-    );
+  const names = listFiles(dist).filter((name) => !name.startsWith('cards/') && !leftOut.has(name));
   return Object.fromEntries(
-    names.sort().map((name) => [`book/${name}`, addPackAttribute(name, readFileSync(join(dist, name)))]),
+    names.map((name) => [`book/${name}`, addPackAttribute(name, readFileSync(join(dist, name)))]),
   );
 }
 
