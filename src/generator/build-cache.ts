@@ -1,7 +1,7 @@
 /** A disk cache in `.cache/` for slow build results. The key is a hash of the input and package-lock.json. */
 import { createHash, type Hash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 export class BuildCache {
   readonly #folder: string;
@@ -22,12 +22,7 @@ export class BuildCache {
   }
 
   write<Content extends string | Uint8Array>(input: string, content: Content): Content {
-    const file = this.#fileOf(input);
-    mkdirSync(this.#folder, { recursive: true });
-    // Two builds may write the same entry at once, so write a temporary file and rename it atomically.
-    const tempFile = `${file}.${process.pid}`;
-    writeFileSync(tempFile, content);
-    renameSync(tempFile, file);
+    writeAtomically(this.#fileOf(input), content);
     return content;
   }
 
@@ -38,4 +33,12 @@ export class BuildCache {
     const hash = this.#lockfileHash.copy().update(input).digest('hex');
     return join(this.#folder, hash.slice(0, 32));
   }
+}
+
+/** Writes a temporary file and renames it, because two builds may write the same cache entry at once. */
+export function writeAtomically(file: string, content: string | Uint8Array): void {
+  mkdirSync(dirname(file), { recursive: true });
+  const tempFile = `${file}.${process.pid}`;
+  writeFileSync(tempFile, content);
+  renameSync(tempFile, file);
 }

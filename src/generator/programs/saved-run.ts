@@ -1,8 +1,8 @@
 /** A program's result in the build's cache. It has two JSON files: one for the output, and one for the trace. */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { readFileSync } from 'node:fs';
 import type { TraceEvent, UntracedWrite } from '#engine';
 import type { Output } from '../../runtime/protocol.ts';
+import { writeAtomically } from '../build-cache.ts';
 
 export interface Prerendered {
   outputs: Output[];
@@ -19,17 +19,9 @@ type Events = Pick<Prerendered, 'trace' | 'untraced'>;
 const traceFileOf = (file: string): string => file.replace(/run\.json$/, 'trace.json');
 
 export function saveRun(file: string, { outputs, modules, ...events }: Prerendered): void {
-  mkdirSync(dirname(file), { recursive: true });
   // Write the trace first, because a run counts as cached once `file` exists.
-  writeJson(traceFileOf(file), events);
-  writeJson(file, { outputs, modules });
-}
-
-/** Two builds may write the same result at once, so this writes a temporary file and renames it atomically. */
-function writeJson(file: string, value: object): void {
-  const tempFile = `${file}.${process.pid}`;
-  writeFileSync(tempFile, JSON.stringify(value));
-  renameSync(tempFile, file);
+  writeAtomically(traceFileOf(file), JSON.stringify(events));
+  writeAtomically(file, JSON.stringify({ outputs, modules }));
 }
 
 const readJson = <Value>(file: string): Value => JSON.parse(readFileSync(file, 'utf8'));
