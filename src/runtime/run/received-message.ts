@@ -12,38 +12,37 @@ import type { CellError, Output, RunMessage } from '../protocol.ts';
  */
 export function validateRunMessage(value: unknown): RunMessage | undefined {
   if (!isJsonObject(value)) return undefined;
-  switch (value['type']) {
-    case 'output':
-      return isOutput(value['output'])
-        ? ({ type: 'output', output: value['output'] } as RunMessage)
-        : undefined;
+  if (value['type'] === 'output')
+    return isOutput(value['output']) ? { type: 'output', output: value['output'] } : undefined;
+  if (value['type'] === 'checkpoint') return { type: 'checkpoint' };
+  return hasFieldsOfItsType(value) ? (value as unknown as RunMessage) : undefined;
+}
+
+function hasFieldsOfItsType(message: JsonRecord): boolean {
+  const { answer, result, progress, names } = message;
+  switch (message['type']) {
     case 'trace':
-      return isEvents(value['events']) &&
-        hasOptionalFields(value, 'number', 'kept', 'clusters') &&
-        maybeWrites(value['untraced'])
-        ? (value as unknown as RunMessage)
-        : undefined;
-    case 'checkpoint':
-      return { type: 'checkpoint' };
-    case 'answer': {
-      const { answer } = value;
-      const isValid =
-        hasFields(value, 'number', 'id') &&
+      return (
+        isEvents(message['events']) &&
+        hasOptionalFields(message, 'number', 'kept', 'clusters') &&
+        maybeWrites(message['untraced'])
+      );
+    case 'answer':
+      return (
+        hasFields(message, 'number', 'id') &&
         isJsonObject(answer) &&
         isEvents(answer['events']) &&
-        maybeWrites(answer['untraced']);
-      return isValid ? (value as unknown as RunMessage) : undefined;
-    }
+        maybeWrites(answer['untraced'])
+      );
     case 'entering':
-      return hasFields(value, 'string', 'name') ? (value as unknown as RunMessage) : undefined;
+      return hasFields(message, 'string', 'name');
     case 'clock':
-      return hasFields(value, 'number', 'now', 'events') ? (value as unknown as RunMessage) : undefined;
+      return hasFields(message, 'number', 'now', 'events');
     case 'ended':
-      return hasFields(value, 'number', 'exitCode') ? (value as unknown as RunMessage) : undefined;
-    case 'command-result': {
-      const { result } = value;
-      const isValid =
-        hasFields(value, 'number', 'id') &&
+      return hasFields(message, 'number', 'exitCode');
+    case 'command-result':
+      return (
+        hasFields(message, 'number', 'id') &&
         isJsonObject(result) &&
         hasFields(result, 'string', 'stdout', 'stderr') &&
         hasFields(result, 'number', 'exitCode') &&
@@ -55,33 +54,25 @@ export function validateRunMessage(value: unknown): RunMessage | undefined {
         (result['saved'] === undefined ||
           (isJsonObject(result['saved']) &&
             isTexts(result['saved']['env']) &&
-            isTexts(result['saved']['files'])));
-      return isValid ? (value as unknown as RunMessage) : undefined;
-    }
-    case 'command-progress': {
-      const { progress } = value;
-      const isValid =
-        hasFields(value, 'number', 'id') &&
+            isTexts(result['saved']['files'])))
+      );
+    case 'command-progress':
+      return (
+        hasFields(message, 'number', 'id') &&
         isJsonObject(progress) &&
         hasFields(progress, 'number', 'now') &&
         hasFields(progress, 'string', 'stdout', 'stderr') &&
         typeof progress['streams'] === 'boolean' &&
         (progress['opens'] === undefined ||
-          (isJsonObject(progress['opens']) && hasFields(progress['opens'], 'string', 'name', 'text')));
-      return isValid ? (value as unknown as RunMessage) : undefined;
-    }
+          (isJsonObject(progress['opens']) && hasFields(progress['opens'], 'string', 'name', 'text')))
+      );
     case 'completions':
-      return hasFields(value, 'number', 'id') && isCompletions(value['completions'])
-        ? (value as unknown as RunMessage)
-        : undefined;
-    case 'swapped': {
-      const { names } = value;
-      return Array.isArray(names) && names.every((name) => typeof name === 'string')
-        ? (value as unknown as RunMessage)
-        : undefined;
-    }
+      return hasFields(message, 'number', 'id') && isCompletions(message['completions']);
+    case 'swapped':
+      return Array.isArray(names) && names.every((name) => typeof name === 'string');
+    default:
+      return false;
   }
-  return undefined;
 }
 
 function isCompletions(value: unknown): boolean {
