@@ -244,16 +244,12 @@ export interface RunningProgram {
   readonly ranIn?: CellRuntime['kind'];
   /** Whether the program itself caused a timeout, so that retrying in another runtime wouldn't help. */
   isOutOfTime?: boolean | undefined;
-  /**
-   * Runs a command against the program's last Cluster, once the program has ended. It never rejects: if the realm is
-   * gone or has no Cluster, stderr says so.
-   */
-  kubectl(line: string): Promise<CommandResult>;
   /** Answers from the trace of the last Cluster once the program has ended; undefined when the realm is gone. */
   ask(question: TraceQuestion): Promise<TraceAnswer | undefined>;
   /**
-   * Like `kubectl`, but the request can have files and an earlier moment. `pace` gets a long command's progress, and
-   * may interrupt it. Without `pace`, a streaming command such as `get -w` is interrupted at once.
+   * Runs a command against the program's last Cluster, once the program has ended. It never rejects: if the
+   * realm is gone or has no Cluster, stderr says so. `pace` gets a long command's progress, and may interrupt
+   * it. Without `pace`, a streaming command such as `get -w` is interrupted at once.
    */
   command(request: Exclude<PromptRequest, { kind: 'complete' }>, pace?: Pace): Promise<CommandResult>;
   /** Tab completions for a line. It waits for a running command, and finds none if the realm is gone. */

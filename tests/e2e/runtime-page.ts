@@ -106,7 +106,7 @@ globalThis.runtimePage = {
       },
     );
     if (killAtOnce) run.kill();
-    const commands = kubectl.map((line) => run.kubectl(line));
+    const commands = kubectl.map((line) => run.command({ kind: 'kubectl', line }));
     const exit = await run.exit;
     const results = await Promise.all(commands);
     if (draw) {

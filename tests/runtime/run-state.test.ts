@@ -52,7 +52,7 @@ test('the time limit ends with the program, and restarts for each terminal comma
   state.message({ type: 'ended', exitCode: 0 });
   await vi.advanceTimersByTimeAsync(60_000);
   expect(calls).toEqual([]);
-  const answer = state.run.kubectl('get pods');
+  const answer = state.run.command({ kind: 'kubectl', line: 'get pods' });
   await vi.advanceTimersByTimeAsync(5_000);
   expect(calls).toEqual(['command 1 get pods', 'stop']);
   state.stopped('looping');
@@ -144,7 +144,7 @@ test('the time limit pauses while an engine file loads', async () => {
 test("a command's time limit pauses while an engine file loads", async () => {
   const { state, calls } = newRun();
   state.message({ type: 'ended', exitCode: 0 });
-  void state.run.kubectl('get pods');
+  void state.run.command({ kind: 'kubectl', line: 'get pods' });
   state.loading();
   await vi.advanceTimersByTimeAsync(60_000);
   state.loaded();
@@ -183,8 +183,8 @@ test('the timeout message gives the limit in seconds', async () => {
 test('commands run one at a time', async () => {
   const { state, calls } = newRun();
   state.message({ type: 'ended', exitCode: 0 });
-  state.run.kubectl('first');
-  state.run.kubectl('second');
+  state.run.command({ kind: 'kubectl', line: 'first' });
+  state.run.command({ kind: 'kubectl', line: 'second' });
   await vi.advanceTimersByTimeAsync(1);
   expect(calls).toEqual(['command 1 first']);
   state.message({ type: 'command-result', id: 1, result: { stdout: '', stderr: '', exitCode: 0 } });
@@ -224,7 +224,7 @@ test('a command that reports progress runs past the time limit, until its progre
 test('without a progress handler, a streaming command is interrupted, but a slow one continues', async () => {
   const { state, calls } = newRun();
   state.message({ type: 'ended', exitCode: 0 });
-  void state.run.kubectl('get pods -w');
+  void state.run.command({ kind: 'kubectl', line: 'get pods -w' });
   await vi.advanceTimersByTimeAsync(1);
   for (const streams of [false, true]) {
     state.message({ type: 'command-progress', id: 1, progress: progress(streams) });
@@ -241,7 +241,7 @@ test('tab completion waits for the running command to finish', async () => {
   await vi.advanceTimersByTimeAsync(1);
   state.message({ type: 'completions', id: 1, completions });
   expect(await asked).toEqual(completions);
-  void state.run.kubectl('get pods');
+  void state.run.command({ kind: 'kubectl', line: 'get pods' });
   await vi.advanceTimersByTimeAsync(1);
   const later = state.run.complete('get p', []);
   await vi.advanceTimersByTimeAsync(1);

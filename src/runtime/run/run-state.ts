@@ -179,7 +179,6 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   const state: RunState = {
     run: {
       exit,
-      kubectl: (line) => command({ kind: 'kubectl', line }),
       command,
       async complete(line, files) {
         await exit;

@@ -115,7 +115,6 @@ export function withFallback(
       get isOutOfTime() {
         return answering?.run.isOutOfTime;
       },
-      kubectl: async (line) => terminal.until((await realm).kubectl(line)),
       ask: async (question) => terminal.until((await realm).ask(question)),
       command: async (request, pace) =>
         terminal.until((await realm).command(request, pace && terminal.paced(pace))),

@@ -119,7 +119,7 @@ test('an internal WebContainer error immediately moves the run to the sandbox', 
 test('a container is disabled after 3 s of silence during a command, but not while it’s idle', async () => {
   const { run, health } = start('works', 'works');
   await vi.advanceTimersByTimeAsync(20_000);
-  const result = run.kubectl('get pods');
+  const result = run.command({ kind: 'kubectl', line: 'get pods' });
   await vi.advanceTimersByTimeAsync(2_999);
   expect(health.signal.aborted).toBe(false);
   await vi.advanceTimersByTimeAsync(1);
@@ -128,7 +128,7 @@ test('a container is disabled after 3 s of silence during a command, but not whi
 
 test('a command that’s stuck in the reader’s hook times out without disabling the container', async () => {
   const { run, health } = start('works', 'works');
-  const result = run.kubectl('run web --image nginx');
+  const result = run.command({ kind: 'kubectl', line: 'run web --image nginx' });
   await vi.advanceTimersByTimeAsync(10);
   lastState.message({ type: 'entering', name: 'MyHook' });
   await vi.advanceTimersByTimeAsync(6_000);
