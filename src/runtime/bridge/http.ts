@@ -18,8 +18,6 @@ export const DEFAULT_PORT = 8080;
 export interface ListenOptions {
   /** The port to listen on, or 0 for any free port. The default is 8080. */
   readonly port?: number;
-  /** A loopback address. The default is 127.0.0.1. */
-  readonly host?: '127.0.0.1' | '::1' | 'localhost';
   /** Identifies each caller. By default, a caller without credentials is the administrator. */
   readonly identify?: IdentifyCaller;
 }
@@ -41,7 +39,7 @@ export interface ListeningServer {
  */
 export async function listen(
   cluster: Cluster,
-  { port = DEFAULT_PORT, host = '127.0.0.1', identify = loopbackAdministrator }: ListenOptions = {},
+  { port = DEFAULT_PORT, identify = loopbackAdministrator }: ListenOptions = {},
 ): Promise<ListeningServer> {
   const open = new Set<ServerResponse>();
   const server = createServer((request, response) => {
@@ -64,12 +62,12 @@ export async function listen(
   });
   const clients = new Promise<void>((listening, failed) => {
     server.once('error', failed);
-    server.listen(port, host, listening);
+    server.listen(port, '127.0.0.1', listening);
   }).then(() => cluster.serve({ wallClock }));
   const serving = await clients;
   const { port: boundPort } = server.address() as AddressInfo;
   return {
-    url: `http://${host.includes(':') ? `[${host}]` : host}:${boundPort}`,
+    url: `http://127.0.0.1:${boundPort}`,
     get injections() {
       return serving.injections;
     },

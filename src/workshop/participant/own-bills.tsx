@@ -4,12 +4,11 @@
  */
 import { Runner } from '../../browser/state/run/runner.ts';
 import './own-bills.css';
-import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useAnnouncement } from '../../browser/base/dom/announce.ts';
 import { classTask } from '../../browser/pages/workbench/class-task.ts';
 import { wasNotRun } from '../../browser/state/run/outcome.ts';
-import { firstError, type PageRun } from '../../browser/state/run/run.ts';
+import { firstError } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { readComparison } from '../../explain/questions/comparison.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../runtime/protocol.ts';
@@ -27,10 +26,8 @@ import {
 import { Practice, type PracticeBill } from './practice.ts';
 import { NO_BUSY_DAY, runContestProgram } from './run-entry.ts';
 
-export function showPracticeBills(
-  cell: Cell,
-  ownRun: ReadonlySignal<PageRun | undefined> = trackCardRun(cell),
-): Practice {
+export function showPracticeBills(cell: Cell): Practice {
+  const ownRun = trackCardRun(cell);
   const { original, key } = cell.source;
   const others: string[] = JSON.parse(document.getElementById(key)?.dataset['contest'] ?? '[]');
   const runner = new Runner(cell.store.runtimes.load);
