@@ -35,7 +35,7 @@ const mergeKeys: ReadonlyMap<string, readonly string[]> = new Map([
   ['tolerations', ['key', 'operator']],
 ]);
 
-const isNested = (value: unknown): value is Record<string, unknown> =>
+export const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
 
 /**
@@ -43,11 +43,11 @@ const isNested = (value: unknown): value is Record<string, unknown> =>
  * key, and an item without a merge key has its index. Duplicate keys get trailing spaces to make them unique.
  */
 export function keyedEntries(value: unknown, field = ''): Map<string, unknown> {
-  if (!Array.isArray(value)) return new Map(isNested(value) ? Object.entries(value) : []);
+  if (!Array.isArray(value)) return new Map(isObjectOrArray(value) ? Object.entries(value) : []);
   const names = mergeKeys.get(field) ?? ['name', 'key'];
   const items = new Map<string, unknown>();
   for (const [index, item] of value.entries()) {
-    const candidates = isNested(item) ? names.map((name) => item[name]) : [item];
+    const candidates = isObjectOrArray(item) ? names.map((name) => item[name]) : [item];
     let key = String(candidates.find((each) => each !== undefined) ?? index);
     while (items.has(key)) key += ' ';
     items.set(key, item);

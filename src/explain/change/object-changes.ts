@@ -2,7 +2,7 @@
  * Finds and describes the fields that differ between two stored objects, ignoring those that vary in every
  * run.
  */
-import { keyedEntries } from './compare-objects.ts';
+import { isObjectOrArray, keyedEntries } from './compare-objects.ts';
 import type { SentencePart } from './sentence.ts';
 
 export interface FieldChange {
@@ -56,9 +56,6 @@ function findListChanges(
 
 const withoutIds = (value: unknown): string =>
   (JSON.stringify(value) ?? '').replace(/kube-api-access-\w{5}|[0-9a-f]{8}-[0-9a-f-]{27}/g, '');
-
-const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null;
 
 /** Ranks a change by interest: `spec` and `data` first, then labels. A set field beats a removed one. */
 export const importanceOf = ({ path, after }: FieldChange): number =>
