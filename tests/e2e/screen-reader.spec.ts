@@ -165,6 +165,9 @@ test('in a chapter, a screen reader gets each press’s result once, and no answ
     await expectSpeech(() => heading.evaluate((element) => element.scrollIntoView()), /^$/);
     await expect(heading).not.toHaveAttribute('data-pale');
     await expect(guess).not.toHaveClass(/revealed/);
+    // A phone's toolbar resizes the window while the reader is thinking.
+    await expectSpeech(() => page.setViewportSize({ width: 1366, height: 770 }), /^$/);
+    await expect(guess, 'after a resize').not.toHaveClass(/revealed/);
   });
 
   await test.step('scrolling on uncovers the answer silently, and marks no option', async () => {
