@@ -6,4 +6,5 @@ waived:
     - Replace MY_IP with
     - webhook.yaml tells the API server
     - When you're done
-    - Unlike in the book, the namespaces
+    - Unlike in the book, your webhook
+    - To cover the others

@@ -2,7 +2,7 @@ waived:
   direction:
     - The one-pod command runs
     - Replace MY_IP with
-    - The namespace kube-system is exempt
+    - It only sees the namespace default
     - Start with validationActions
     - Run kubectl apply -f policy.yaml
     - Once you only get the warnings

@@ -78,14 +78,18 @@ describe('the validating hook of chapter 2’s file', () => {
   test('gets creates and updates, and only the mutating hook blocks Pods without the server', () => {
     const [mutating, validating] = objectsIn(webhook.printed);
     expect(mutating.webhooks).toMatchObject([{ failurePolicy: 'Fail', rules: [{ operations: ['CREATE'] }] }]);
-    const resources = ['pods', 'pods/ephemeralcontainers', 'pods/resize'];
+    const rules = [
+      { operations: ['CREATE', 'UPDATE'], resources: ['pods'] },
+      { operations: ['UPDATE'], resources: ['pods/status', 'pods/ephemeralcontainers', 'pods/resize'] },
+    ];
     expect(validating).toMatchObject({
       kind: 'ValidatingWebhookConfiguration',
       metadata: { name: 'one-pod-admission' },
       webhooks: [
         {
           failurePolicy: 'Ignore',
-          rules: [{ operations: ['CREATE', 'UPDATE'], resources }],
+          rules,
+          matchConditions: [{ name: 'skip-status-reports' }],
           namespaceSelector: mutating.webhooks[0].namespaceSelector,
           clientConfig: { url: `${webhook.url}/validate/validate.yours.example.com` },
         },
@@ -93,7 +97,11 @@ describe('the validating hook of chapter 2’s file', () => {
     });
   });
 
-  const deleting = { metadata: { labels: { team: 'web' }, deletionTimestamp: '2026-11-23T09:00:00Z' } };
+  const holding = (team: string, more: object = {}): object => ({
+    ...podOf(team),
+    metadata: { name: 'pod', labels: { team }, finalizers: ['example.com/hold'], ...more },
+  });
+  const deleting = holding('web', { deletionTimestamp: '2026-11-23T09:00:00Z' });
   const crash = `the hook failed: admission.ts:${positionOf(code, 'new Error')}: Error: oops`;
   test.each([
     ['allows a new Pod with a known team', null, 'data', undefined],
@@ -102,9 +110,21 @@ describe('the validating hook of chapter 2’s file', () => {
     ['allows an update that follows the rule', podOf('web'), 'data', undefined],
     ['denies an update that breaks the rule', podOf('web'), 'nobody', 'no team "nobody"'],
     ['denies an update that crashes `validate`', podOf('web'), 'odd', crash],
-    ['allows an update of a Pod that already broke the rule', podOf('nobody'), 'other', undefined],
+    [
+      'allows an update of a Pod that already broke the rule in that way',
+      podOf('nobody'),
+      'nobody',
+      undefined,
+    ],
+    ['denies an update that breaks the rule in another way', podOf(), 'nobody', 'no team "nobody"'],
+    [
+      'denies an update that hides behind a finalizer’s removal',
+      holding('web'),
+      'nobody',
+      'no team "nobody"',
+    ],
     ['allows an update of a Pod that already crashed `validate`', podOf('odd'), 'odd', undefined],
-    ['allows an update of a Pod that’s being deleted', deleting, 'nobody', undefined],
+    ['allows a Pod that’s being deleted to lose its finalizers', deleting, 'nobody', undefined],
   ])('%s', async (_, oldObject, team, denial) => {
     const { response } = await webhook.post('/validate/validate.yours.example.com', {
       apiVersion: 'admission.k8s.io/v1',
@@ -142,7 +162,7 @@ const isKnown = (pod: Pod): boolean => pod.metadata.labels.team.length > 0;`;
 
 test.each(['\r', '\r\r\n'])('a chapter’s file can have the line ending %j', async (ending) => {
   const files = { 'a.ts': admission.replaceAll('\n', ending) };
-  const { stdout } = await runOnePod('webhook a.ts --image mine', files);
+  const { stdout } = await runOnePod('webhook a.ts --image mine --all-namespaces', files);
   expect(objectsIn(stdout).find(({ kind }) => kind === 'ConfigMap').data).toEqual({ '0-a.ts': admission });
 });
 
@@ -167,7 +187,7 @@ test('the README’s cleanup names every object in the manifests, and reads no f
 
 test('--image stores a chapter’s file as it is, without the chapter’s other files', async () => {
   const files = { 'admission.ts': admission, 'status.ts': 'export class Status {}' };
-  const { stdout } = await runOnePod('webhook admission.ts --image mine', files);
+  const { stdout } = await runOnePod('webhook admission.ts --image mine --all-namespaces', files);
   expect(objectsIn(stdout).find(({ kind }) => kind === 'ConfigMap').data).toEqual({
     '0-admission.ts': admission,
   });

@@ -13,7 +13,7 @@ const flags = {
   book: '--port=x --host=x --class',
   serve:
     '--port=x --host=x --tls-san=x --data=x --kubeconfig=x --nodes=x --without=x --token-auth-file=x --disable-admission-plugins=x',
-  webhook: `${SERVICE_FLAGS} --only-namespace=x --validating`,
+  webhook: `${SERVICE_FLAGS} --only-namespace=x --all-namespaces --validating`,
   extender: `${SERVICE_FLAGS} --config=x --weight=x --kubeconfig=x --manifests --scheduler-image=x`,
   trace: '--format=x --output=x --seed=x',
   why: '--namespace=x -nx --all-namespaces -A --filename=x -fx --config=x --context=x --kubeconfig=x',

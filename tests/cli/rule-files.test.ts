@@ -90,7 +90,7 @@ const hookCalled = (name: string, rules = '[]'): string =>
   `{ name: '${name}.example.com', rules: ${rules}, review: () => ({ allowed: true }) }`;
 
 test('each exported hook is registered as the kind that its type names', async () => {
-  const { stdout } = await runOnePod('webhook hooks.ts --image mine', {
+  const { stdout } = await runOnePod('webhook hooks.ts --image mine --all-namespaces', {
     'hooks.ts': `
       import type * as engine from '#engine';
       import type { Deployment, MutatingHook, ValidatingHook } from '#engine';
@@ -111,7 +111,8 @@ test('each exported hook is registered as the kind that its type names', async (
 });
 
 test('a hook without a type is mutating, but is refused if its type could be ValidatingHook', async () => {
-  const run = (code: string) => runOnePod('webhook hooks.ts --image mine', { 'hooks.ts': code });
+  const run = (code: string) =>
+    runOnePod('webhook hooks.ts --image mine --all-namespaces', { 'hooks.ts': code });
   const plain = await run(`// Not a ValidatingHook.\nexport const webhook = ${hookCalled('a')};`);
   expect(plain.stdout).toContain('path: /mutate/a');
   const aliased = await run(

@@ -36,7 +36,8 @@ describe('one-pod webhook with the book’s add-team.ts', () => {
       .toMatchObject({ level: 'info', result: 'patched', uid: request.request.uid, name: 'nginx' });
   });
 
-  test('prints manifests that skip kube-system and kube-node-lease', async () => {
+  test('only covers the namespace default, and says so at the start', async () => {
+    expect(webhook.log[0].msg).toContain('only cover objects in the namespace default');
     const cluster = new Cluster();
     await cluster.kubectl('apply -f webhook.yaml', { files: { 'webhook.yaml': webhook.printed } });
     const teamIn = async (namespace: string) => {
@@ -44,6 +45,7 @@ describe('one-pod webhook with the book’s add-team.ts', () => {
       return cluster.pod(`${namespace}/nginx`)?.metadata.labels;
     };
     expect(await teamIn('default')).toEqual({ run: 'nginx', team: 'web' });
+    expect(await teamIn('kube-public')).toEqual({ run: 'nginx' });
     expect(await teamIn('kube-system')).toEqual({ run: 'nginx' });
     expect(await teamIn('kube-node-lease')).toEqual({ run: 'nginx' });
   });
@@ -55,8 +57,22 @@ describe('one-pod webhook with the book’s add-team.ts', () => {
   test('survives random requests', async () => {
     expect(await sendRandomRequests(webhook, [path], request)).toEqual([200, 400, 404, 405, 415]);
     expect(await webhook.post(path, request)).toEqual(response);
-    expect(webhook.log.filter(({ msg }) => msg !== 'request' && msg !== 'listening')).toEqual([]);
+    expect(webhook.log.slice(1).filter(({ msg }) => msg !== 'request' && msg !== 'listening')).toEqual([]);
   });
+});
+
+test.skipIf(process.platform === 'win32').each([
+  ['Add_Team.ts', 'one-pod-add-team'],
+  ['Add_Team.ts --name mine', 'one-pod-mine'],
+])('when the server for %s stops, it prints the command that removes %s', async (args, name) => {
+  const webhook = await startService(`webhook ${args}`, {
+    'Add_Team.ts': readCellFile('gate/add-team.ts'),
+  });
+  await webhook.stop();
+  const cluster = new Cluster();
+  await cluster.kubectl('apply -f -', { stdin: webhook.printed });
+  const { stdout, exitCode } = await cluster.kubectl(webhook.log.at(-1).command.replace('kubectl ', ''));
+  expect([stdout, exitCode]).toEqual([expect.stringContaining(`"${name}" deleted`), 0]);
 });
 
 describe('a hook that misbehaves', () => {
@@ -137,9 +153,15 @@ test("--image prints manifests with all of the program's files, and a certificat
     'hooks/Add_Team.ts': "import './My Hook.ts'; import '../team.ts';",
     'team.ts': readCellFile('gate/add-team.ts'),
   };
-  const { stdout } = await runOnePod('webhook hooks/Add_Team.ts --image example.com/one-pod', files);
+  const { stdout } = await runOnePod(
+    'webhook hooks/Add_Team.ts --image example.com/one-pod --all-namespaces',
+    files,
+  );
   const [, , secret, deployment, , , configuration] = objectsIn(stdout);
   const { containers, volumes } = deployment.spec.template.spec;
+  expect(configuration.webhooks[0].namespaceSelector.matchExpressions).toMatchObject([
+    { operator: 'NotIn', values: ['kube-system', 'kube-node-lease', 'one-pod-add-team'] },
+  ]);
   expect(containers[0].args[1]).toBe('/app/program/hooks/Add_Team.ts');
   expect(volumes[0].configMap.items.map(({ path }: { path: string }) => path).sort()).toEqual(
     Object.keys(files).sort(),
@@ -167,7 +189,10 @@ describe('a hook that queries the simulated cluster', () => {
 
   test('is rejected at startup, if the program itself triggers it', async () => {
     const files = { 'hook.ts': `${program} await cluster.kubectl('run nginx --image nginx');` };
-    const { stdout, stderr } = await runOnePod('webhook hook.ts --image example.com/one-pod', files);
+    const { stdout, stderr } = await runOnePod(
+      'webhook hook.ts --image example.com/one-pod --all-namespaces',
+      files,
+    );
     expect([stdout, stderr]).toEqual(['', expect.stringContaining("calls cluster.kubectl('get ingress')")]);
   });
 

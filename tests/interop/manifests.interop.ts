@@ -80,7 +80,7 @@ test('both webhook replicas and the extender are scheduled if the control plane 
   const cluster = await startCluster(context, [controlPlane]);
   await install(cluster, 'extender extender.ts');
   expect(nodesOf(await waitForRollout(cluster, 'extender'))).toEqual(['control-plane']);
-  await install(cluster, 'webhook webhook.ts');
+  await install(cluster, 'webhook webhook.ts --all-namespaces');
   expect(nodesOf(await waitForRollout(cluster, 'webhook'))).toEqual(['control-plane', 'control-plane']);
 });
 
@@ -88,7 +88,7 @@ test('with 200 workers, the webhook replicas get different nodes, and nothing ru
   const cluster = await startCluster(context, [controlPlane, ...manyWorkers]);
   await install(cluster, 'extender extender.ts');
   expect(nodesOf(await waitForRollout(cluster, 'extender'))).not.toContain('control-plane');
-  await install(cluster, 'webhook webhook.ts');
+  await install(cluster, 'webhook webhook.ts --all-namespaces');
   const nodes = nodesOf(await waitForRollout(cluster, 'webhook'));
   expect(new Set(nodes).size).toBe(2);
   expect(nodes).not.toContain('control-plane');
@@ -97,7 +97,7 @@ test('with 200 workers, the webhook replicas get different nodes, and nothing ru
 test('the webhook replicas stay on different nodes after an update, and only one can be evicted', async (context) => {
   const cluster = await startCluster(context, unequalWorkers);
   for (const version of [1, 2, 3]) {
-    await install(cluster, 'webhook webhook.ts', {
+    await install(cluster, 'webhook webhook.ts --all-namespaces', {
       ...files,
       'webhook.ts': `${files['webhook.ts']}// ${version}`,
     });
@@ -118,7 +118,7 @@ test('while a webhook for all resources is down, its Pods are replaced and nodes
     "['CREATE'], resources: ['pods']",
     "['*'], resources: ['*']",
   );
-  await install(cluster, 'webhook webhook.ts', { ...files, 'webhook.ts': everything });
+  await install(cluster, 'webhook webhook.ts --all-namespaces', { ...files, 'webhook.ts': everything });
   await untilWebhookIsAsked(cluster);
   await waitForRollout(cluster, 'webhook');
   await cluster.kubectl('-n one-pod-webhook delete pods --all --force');
@@ -131,7 +131,7 @@ test("two webhooks in one namespace don't block each other's rollout", async (co
   const cluster = await startCluster(context, unequalWorkers);
   await cluster.kubectl('create namespace hooks');
   for (const name of ['first', 'second']) {
-    await install(cluster, `webhook webhook.ts --name ${name} --namespace hooks`);
+    await install(cluster, `webhook webhook.ts --all-namespaces --name ${name} --namespace hooks`);
     await untilWebhookIsAsked(cluster);
     expect(await waitForRollout(cluster, name, 'hooks')).toHaveLength(2);
   }

@@ -105,7 +105,7 @@ test("the real API server applies the patch and the failure policy of a reader's
 
 test('chapter 2’s `validate` has the last word, and its hook blocks nothing once the server is gone', async (context) => {
   const cluster = await startRealCluster(context);
-  await cluster.kubectl('run old --image nginx --overrides {"metadata":{"finalizers":["example.com/hold"]}}');
+  await cluster.kubectl('run old --image nginx --overrides {"metadata":{"finalizers":["a.io/a","a.io/b"]}}');
   const chapter = await startService('webhook admission.ts', {
     'admission.ts': readCellFile('cluster/admission.ts'),
   });
@@ -121,9 +121,19 @@ test('chapter 2’s `validate` has the last word, and its hook blocks nothing on
   await cluster.apply(`${chapter.printed}---\n${later.printed}`);
   await sleep(TYPING_MS);
   await cluster.kubectl('run nginx --image nginx');
-  for (const line of ['run stranger --image nginx', 'label pod nginx team=nobody --overwrite'])
+  const patchStatus = (patch: object): string =>
+    `patch pod nginx --subresource status -p ${JSON.stringify(patch)}`;
+  await cluster.kubectl(patchStatus({ status: { phase: 'Running' } }));
+  expect(chapter.log.filter(({ operation }) => operation === 'UPDATE')).toEqual([]);
+  for (const line of [
+    'run stranger --image nginx',
+    'label pod nginx team=nobody --overwrite',
+    'label pod old team=nobody',
+    patchStatus({ metadata: { labels: { team: 'nobody' } } }),
+  ])
     await expect(cluster.kubectl(line)).rejects.toThrow('denied the request: no team "nobody"');
   await cluster.kubectl('label pod old edited=yes');
+  await cluster.kubectl('patch pod old --type merge -p {"metadata":{"finalizers":["a.io/a"]}}');
   await cluster.kubectl('delete pod old --wait=false');
   await cluster.kubectl('patch pod old -p {"metadata":{"finalizers":null}}');
   expect(await cluster.kubectl('get pods -o name')).toBe('pod/nginx\n');
@@ -133,6 +143,27 @@ test('chapter 2’s `validate` has the last word, and its hook blocks nothing on
   await sleep(TYPING_MS);
   expect(await cluster.kubectl('run plain --image nginx')).toBe('pod/plain created\n');
 });
+
+test.for([
+  ['webhook.ts', 'workbench/mutate/webhook.ts'],
+  ['admission.ts', 'cluster/admission.ts'],
+] as const)(
+  'a stopped server for %s only blocks the namespace default, until you run the command that it prints',
+  async ([file, cell], context) => {
+    const cluster = await startRealCluster(context);
+    await cluster.kubectl('create namespace other');
+    await cluster.kubectl('-n other create serviceaccount default');
+    const webhook = await startService(`webhook ${file}`, { [file]: readCellFile(cell) });
+    await cluster.apply(webhook.printed);
+    await webhook.stop();
+    await sleep(TYPING_MS);
+    await expect(cluster.kubectl('run nginx --image nginx')).rejects.toThrow('failed calling webhook');
+    await cluster.kubectl('-n other run nginx --image nginx');
+    expect(await cluster.shell(webhook.log.at(-1).command)).toMatchObject({ exitCode: 0 });
+    await sleep(TYPING_MS);
+    await cluster.kubectl('run nginx --image nginx');
+  },
+);
 
 test("the real scheduler obeys a reader's extender when seven Pods are pending at once", async (context) => {
   const cluster = await startRealCluster(context, nodes);
@@ -366,9 +397,9 @@ test('the real API server accepts the webhook and extender manifests without Pod
     'webhook.ts': readCellFile('gate/add-team.ts'),
     'extender.ts': readCellFile('handoff/gather/solution.ts'),
   };
-  for (const command of ['extender', 'webhook']) {
+  for (const [command, flags] of Object.entries({ extender: '', webhook: ' --all-namespaces' })) {
     const { stdout } = await runOnePod(
-      `${command} ${command}.ts --image example.com/one-pod --namespace default`,
+      `${command} ${command}.ts --image example.com/one-pod --namespace default${flags}`,
       files,
     );
     writeFileSync(join(cluster.folder, 'all.yaml'), stdout);

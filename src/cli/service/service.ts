@@ -29,6 +29,9 @@ export interface Service {
   readonly failed: Promise<never>;
   /** What to print on standard output, given the URL that the cluster uses. */
   instructions(url: string): string;
+  onStart?(): void;
+  /** Called when a service that has started is interrupted, or fails. */
+  onStop?(): void;
 }
 
 type HttpAnswer = readonly [status: number, body: string, contentType?: string];
@@ -60,9 +63,13 @@ export async function runService(service: Service): Promise<void> {
   try {
     const stopped = waitForInterrupt();
     await new Promise((written) => process.stdout.write(service.instructions(url ?? listener.url), written));
+    service.onStart?.();
     log('info', 'listening', { url: listener.url, paths: [...service.routes.keys()] });
     await Promise.race([stopped, service.failed]);
   } finally {
+    // Don't wait for open requests first, because a second signal, such as the one that npx forwards, ends the
+    // process.
+    service.onStop?.();
     clearInterval(reloading);
     await listener.close();
   }

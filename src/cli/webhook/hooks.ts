@@ -13,7 +13,7 @@ import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from 
 import { type ProgramRun, programFiles } from '../program.ts';
 import { selectExports } from '../service/select-exports.ts';
 import { UserError } from '../user-error.ts';
-import { buildChapterValidator, type ReviewUnchanged } from './chapter-validator.ts';
+import { adaptChapterHooks } from './chapter-hooks.ts';
 import { isMutatingExport } from './declared-kind.ts';
 
 type Hook = MutatingHook<KubeObject>;
@@ -27,7 +27,6 @@ export interface HookSettings extends Pick<Hook, 'name' | 'rules'> {
   readonly timeoutSeconds: number;
   readonly sideEffects: 'None' | 'NoneOnDryRun';
   readonly namespaceSelector: Hook['namespaceSelector'];
-  readonly onlyNamespace: string | undefined;
   readonly objectSelector: Hook['objectSelector'];
   readonly matchConditions: Hook['matchConditions'];
   readonly reinvocationPolicy: Hook['reinvocationPolicy'];
@@ -42,8 +41,6 @@ export interface HookOptions {
   readonly file: string;
   /** Whether to treat all exported hooks as validating, whatever their types say. */
   readonly validating: boolean;
-  /** Limits every hook to this namespace. */
-  readonly onlyNamespace?: string | undefined;
 }
 
 /** The `response` of an AdmissionReview, without its uid. */
@@ -54,16 +51,15 @@ export interface WireResponse extends Omit<ReviewResponse, 'patch'> {
 
 /**
  * Returns the hooks of the program's last cluster that has any, or else the exported hooks. A chapter's file
- * also gets a validating hook. Throws a UserError if there are none.
+ * gets two hooks. Throws a UserError if there are none.
  */
-export function findHooks(
-  program: ProgramRun,
-  { file, validating, onlyNamespace }: HookOptions,
-): ServedHook[] {
+export function findHooks(program: ProgramRun, { file, validating }: HookOptions): ServedHook[] {
   const collectHooks = (values: readonly unknown[] = [], mutates: boolean): ServedHook[] =>
-    [...new Set(values)]
-      .filter(isHook)
-      .map((hook) => ({ hook, settings: settingsOf(hook, mutates, onlyNamespace) }));
+    [...new Set(values)].filter(isHook).map((hook) => ({ hook, settings: settingsOf(hook, mutates) }));
+  if (program.isWrapped) {
+    const [mutating, validator] = adaptChapterHooks(program.exports);
+    return [...collectHooks([mutating], !validating), ...collectHooks([validator], false)];
+  }
   const sources = programFiles().map(({ source }) => source);
   const isMutating = (hook: Hook): boolean => {
     const names = Object.keys(program.exports).filter((name) =>
@@ -83,10 +79,6 @@ export function findHooks(
     throw new UserError(
       `${file} has no hook with a review function. Export one: export const webhook = { name, rules, review(request) { … } }.`,
     );
-  if (program.isWrapped) {
-    const validator = buildChapterValidator(program.exports['reviewUnchanged'] as ReviewUnchanged);
-    servedHooks.push(...collectHooks([validator], false));
-  }
   const paths = servedHooks.map(({ settings }) => settings.path);
   const duplicate = servedHooks.find(({ settings }, index) => paths.indexOf(settings.path) < index);
   if (duplicate)
@@ -97,7 +89,7 @@ export function findHooks(
 export const isHook = (value: unknown): value is Hook =>
   isJsonObject(value) && typeof value['review'] === 'function';
 
-function settingsOf(hook: Hook, mutates: boolean, onlyNamespace?: string): HookSettings {
+function settingsOf(hook: Hook, mutates: boolean): HookSettings {
   const { name, rules, failurePolicy = 'Fail', timeoutSeconds = 10, sideEffects = 'None' } = hook;
   const need = (condition: boolean, what: string): void => {
     if (!condition) throw new UserError(`The hook "${name}" needs ${what}.`);
@@ -122,7 +114,6 @@ function settingsOf(hook: Hook, mutates: boolean, onlyNamespace?: string): HookS
     // Kubernetes doesn't accept `Some` or `Unknown` here, so `callHook` rejects dry runs for such hooks.
     sideEffects: sideEffects === 'None' ? 'None' : 'NoneOnDryRun',
     namespaceSelector: hook.namespaceSelector,
-    onlyNamespace,
     objectSelector: hook.objectSelector,
     matchConditions: hook.matchConditions,
     reinvocationPolicy: mutates ? hook.reinvocationPolicy : undefined,

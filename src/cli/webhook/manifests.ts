@@ -12,29 +12,30 @@ import {
   toYaml,
 } from '../service/manifests.ts';
 import type { HookSettings } from './hooks.ts';
+import { describeReach, type Reach } from './reach.ts';
 import type { HookProgram } from './thread.ts';
 
 export const PORT = 9443;
 
-/**
- * The namespaces that hooks skip. They hold the cluster's own Pods and the nodes' heartbeats, and if a hook
- * blocked those, the webhook might never come back.
- */
-const SYSTEM_NAMESPACES = ['kube-system', 'kube-node-lease'];
+/** Names both kinds, so that it also removes a hook of the other kind from an earlier version of the file. */
+export const formatRemovalCommand = (installation: Installation): string =>
+  `kubectl delete mutatingwebhookconfiguration,validatingwebhookconfiguration ${clusterWideName(installation)} --ignore-not-found`;
 
 /** Returns the YAML that registers a webhook server that runs outside the cluster. */
 export function manifestsForUrl(
   hooks: readonly HookSettings[],
   installation: Installation,
+  reach: Reach,
   url: string,
   ca: string,
 ): string {
   return toYaml(
     [
-      'Install this with kubectl apply -f. Remove it with kubectl delete -f before you stop the server.',
-      exemptNote(SYSTEM_NAMESPACES),
+      describeReach(reach),
+      'Install this with kubectl apply -f. Before you stop the server, remove the hooks with:',
+      formatRemovalCommand(installation),
     ],
-    buildWebhookConfigurations(hooks, installation, SYSTEM_NAMESPACES, (path) => ({
+    buildWebhookConfigurations(hooks, installation, reach, (path) => ({
       url: url + path,
       caBundle: base64(ca),
     })),
@@ -45,6 +46,7 @@ export function manifestsForUrl(
 export async function manifestsForImage(
   { hooks, files }: HookProgram,
   installation: Installation,
+  reach: Reach,
   image: string,
   authority: KeyPair,
 ): Promise<string> {
@@ -64,6 +66,7 @@ export async function manifestsForImage(
       '--tls-cert=/tls/tls.crt',
       '--tls-key=/tls/tls.key',
       '--quiet',
+      `--name=${name}`,
       ...(hooks.some(({ mutates }) => mutates) ? [] : ['--validating']),
     ],
     env: [{ name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } }],
@@ -92,13 +95,14 @@ export async function manifestsForImage(
     containers: [container],
     volumes: [program.volume, { name: 'tls', secret: { secretName: name } }],
   };
-  const exempt = [...new Set([...SYSTEM_NAMESPACES, namespace])];
   const caBundle = base64(authority.cert);
   return toYaml(
     [
+      describeReach(reach),
       'Install this with kubectl apply -f. It contains a private key, so keep it out of Git.',
       'The certificate expires in a year. To renew it, run the same command and apply the result.',
-      exemptNote(exempt),
+      'If the hooks block your cluster, remove them with:',
+      formatRemovalCommand(installation),
     ],
     [
       ...namespaceManifests(installation),
@@ -123,16 +127,13 @@ export async function manifestsForImage(
         metadata,
         spec: { selector, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' },
       },
-      ...buildWebhookConfigurations(hooks, installation, exempt, (path) => ({
+      ...buildWebhookConfigurations(hooks, installation, reach, (path) => ({
         service: { ...installation, path },
         caBundle,
       })),
     ],
   );
 }
-
-const exemptNote = (namespaces: readonly string[]): string =>
-  `The hooks skip these namespaces, so the cluster can recover if the webhook is down: ${namespaces.join(', ')}.`;
 
 /** A `namespaceSelector` doesn't skip cluster-scoped objects, such as nodes, so the rules have to. */
 const limitToNamespaced = (rules: HookSettings['rules']): HookSettings['rules'] =>
@@ -141,7 +142,7 @@ const limitToNamespaced = (rules: HookSettings['rules']): HookSettings['rules'] 
 function buildWebhookConfigurations(
   hooks: readonly HookSettings[],
   installation: Installation,
-  exempt: readonly string[],
+  { only, exempt }: Reach,
   clientConfig: (path: string) => object,
 ): object[] {
   const key = 'kubernetes.io/metadata.name';
@@ -153,10 +154,10 @@ function buildWebhookConfigurations(
       metadata: { name: clusterWideName(installation) },
       webhooks: hooks
         .filter(({ mutates }) => mutates === mutating)
-        .map(({ mutates: _, path, rules, namespaceSelector, onlyNamespace, ...settings }) => ({
+        .map(({ mutates: _, path, rules, namespaceSelector, ...settings }) => ({
           ...settings,
           admissionReviewVersions: ['v1'],
-          rules: (onlyNamespace ? limitToNamespaced(rules) : rules).map(
+          rules: (only ? limitToNamespaced(rules) : rules).map(
             ({ apiGroups = ['*'], apiVersions = ['*'], ...rule }) => ({
               apiGroups,
               apiVersions,
@@ -168,7 +169,7 @@ function buildWebhookConfigurations(
             matchExpressions: [
               ...(namespaceSelector?.matchExpressions ?? []),
               notExempt,
-              ...(onlyNamespace ? [{ key, operator: 'In', values: [onlyNamespace] }] : []),
+              ...(only ? [{ key, operator: 'In', values: [only] }] : []),
             ],
           },
           clientConfig: clientConfig(path),

@@ -29,6 +29,8 @@ const NODE_SIZE = { cpu: '4', memory: '16Gi' };
 /** Enough for a probe with the usual delays to fail three times. */
 const SECONDS = 120;
 
+const RESULT_VERBS = { refused: 'is refused', warned: 'gets a warning', accepted: 'goes through' };
+
 /** There's no `program` if the files don't work on the full cluster. */
 export async function answerCard(
   card: CardCluster,
@@ -58,7 +60,7 @@ export async function answerCard(
 }
 
 /** Describes the difference that comes first on a Pod's way, or else how all Pods end up. */
-function describeRun({ pods, complaints, leftOut }: RepeatedRun): Difference[] {
+function describeRun({ pods, commands, leftOut }: RepeatedRun): Difference[] {
   const moved = pods.find((pod) => compareNodes(pod, leftOut));
   // The clusters break ties differently, which isn't the edit's doing, and changes the room for later Pods.
   const placed = pods.filter((pod) => !moved || !isTie(moved) || !pod.full.node);
@@ -69,9 +71,9 @@ function describeRun({ pods, complaints, leftOut }: RepeatedRun): Difference[] {
   const [difference] = [
     ...listDifferences(pods, compareAdmission),
     ...listDifferences(pods, explainInvalidValue),
-    ...complaints.map(({ line, isRefused, message }) => ({
-      text: `On the full cluster, ${code(`kubectl ${line}`)} ${isRefused ? 'is refused' : 'gets a warning'}.`,
-      quote: message,
+    ...commands.map(({ line, result, message }) => ({
+      text: `On the full cluster, ${code(`kubectl ${line}`)} ${RESULT_VERBS[result]}.`,
+      quote: message || undefined,
     })),
     ...failures,
     ...listDifferences(placed, (pod) => withNodeSize(compareNodes(pod, leftOut))),

@@ -40,10 +40,10 @@ export function buildFullClusterProgram(
   const lines = [
     "import { Cluster } from '#engine';",
     plugin && "import { plugin, weight } from './plugin.ts';",
-    webhook && "import { webhook } from './webhook.ts';",
+    webhook && "import { buildValidator, webhook } from './webhook.ts';",
     'const cluster = new Cluster({',
     `  nodes: ${JSON.stringify(nodes)},`,
-    webhook && '  admission: { mutating: [webhook] },',
+    webhook && '  admission: { mutating: [webhook], validating: [buildValidator()] },',
     plugin && '  scheduler: { plugins: [{ plugin, weight }] },',
     '});',
     commands.join("\nawait cluster.sleep('5s');\n"),

@@ -5,6 +5,8 @@ import { isSame } from '../../compact/cluster/objects.ts';
 export interface LogWrite {
   readonly line: string;
   readonly stdin?: string;
+  /** For a command that creates no Pod: whether the compact cluster's API server refused it. */
+  readonly isRefused?: boolean;
   /** For a new Pod: the compact cluster's events, from `sent` to the next Pod's. */
   readonly events?: readonly ChapterEvent[];
 }
@@ -14,7 +16,9 @@ export const listWrites = ({ commands }: ChapterLog): LogWrite[] =>
     const events = rows.flatMap(({ event }) => event ?? []);
     const sent = events.filter((event) => event.type === 'sent');
     const isWrite = events.some((event) => 'object' in event && event.by.part === 'kubectl');
-    if (sent.length === 0) return isWrite ? { line: line.replace(/^k(ubectl)?\s+/, '') } : [];
+    const isRefused = events.some((event) => event.type === 'rejected' && event.by.part === 'kubectl');
+    if (sent.length === 0)
+      return isWrite || isRefused ? { line: line.replace(/^k(ubectl)?\s+/, ''), isRefused } : [];
     return sent.map((event, at) => {
       const next = sent[at + 1];
       const own = events.slice(events.indexOf(event), next && events.indexOf(next));

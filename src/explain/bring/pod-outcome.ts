@@ -64,12 +64,15 @@ export interface ComparedPod {
 
 export interface ComparedWrites {
   readonly pods: readonly ComparedPod[];
-  /** The other commands that have got an error or a warning from the full cluster. */
-  readonly complaints: readonly {
-    readonly line: string;
-    readonly isRefused: boolean;
-    readonly message: string;
-  }[];
+  /** The other commands that only one cluster has refused, or that the full cluster has warned about. */
+  readonly commands: readonly DifferingCommand[];
+}
+
+export interface DifferingCommand {
+  readonly line: string;
+  /** What the full cluster did. */
+  readonly result: 'refused' | 'warned' | 'accepted';
+  readonly message: string;
 }
 
 /** Pairs the writes by their commands' order, because `mutate` can rename a Pod. */
@@ -91,11 +94,13 @@ export function readComparedWrites(log: ChapterLog, writes: readonly LogWrite[],
       hadScheduler,
     };
   });
-  const complaints = ends.flatMap(({ data: { exitCode, stderr } }, at) => {
-    const { line = '', events } = writes[at] ?? {};
-    return !events && stderr ? { line, isRefused: exitCode !== 0, message: stderr.trim() } : [];
+  const commands = ends.flatMap(({ data: { exitCode, stderr } }, at): DifferingCommand | [] => {
+    const { line = '', events, isRefused } = writes[at] ?? {};
+    if (events || (isRefused ? exitCode !== 0 : !stderr)) return [];
+    const result = isRefused ? 'accepted' : exitCode === 0 ? 'warned' : 'refused';
+    return { line, result, message: stderr.trim() };
   });
-  return { pods, complaints };
+  return { pods, commands };
 }
 
 function listFields({ path, value }: PodField): PodField[] {

@@ -30,7 +30,7 @@ export const realClusterInstructions = (packageUrl: string): Instruction[] => [
     commands: [],
   },
   {
-    text: "Once the webhook has logged `listening`, register it in the first terminal. That adds two hooks, so that `validate` also checks what other webhooks and later edits do to a Pod. They only get Pods in the namespace `one-pod`, so they can't change or reject the cluster's other Pods. A failed start empties `webhook.yaml`, so if kubectl finds no objects, stop the webhook and start it again.",
+    text: "Once the webhook has logged `listening`, register it in the first terminal. That adds two hooks. Your `mutate` only gets new Pods, but `validate` also checks what other webhooks and later edits do to a Pod. They only get Pods in the namespace `one-pod`, so they can't change or reject the cluster's other Pods. A failed start empties `webhook.yaml`, so if kubectl finds no objects, stop the webhook and start it again.",
     commands: ['kubectl apply -f webhook.yaml'],
   },
   {

@@ -15,19 +15,82 @@ export const ENGINE_IMPORT = "import * as $engine from '#engine';";
 export const WEBHOOK_NAME = 'yours.example.com';
 export const PLUGIN_NAME = 'Yours';
 
-const WEBHOOK = `// The rest turns your functions into a webhook. It only sees
-// new Pods, after the built-in plugins have changed them.
+const WEBHOOK = `// The rest turns your functions into a webhook. It sees new
+// and edited Pods, after the built-in plugins' changes.
 export const $webhook: $engine.MutatingHook = {
   name: '${WEBHOOK_NAME}',
-  rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+  rules: [
+    { operations: ['CREATE', 'UPDATE'], resources: ['pods'] },
+  ],
   reinvocationPolicy: 'Never',
-  review: ({ object }) => $review(object, $mutate),
+  review: (request) =>
+    $removesFinalizer(request)
+      ? { allowed: true }
+      : $review(request.object, $mutate),
 };
 
-// On a real cluster, a validating webhook (step 9) calls this,
-// so that your rule also sees later changes to the Pod.
-export const $reviewUnchanged = (object: unknown) =>
-  $review(object, () => {});
+// A validating webhook (step 9) checks the other requests that
+// can change a Pod's labels or containers.
+export const $buildValidator = (
+  describe: (error: unknown) => string = String,
+): $engine.ValidatingHook => ({
+  name: 'validate.${WEBHOOK_NAME}',
+  rules: [
+    {
+      operations: ['UPDATE'],
+      resources: [
+        'pods/status',
+        'pods/ephemeralcontainers',
+        'pods/resize',
+      ],
+    },
+  ],
+  review(request) {
+    const check = (pod: unknown): $engine.ReviewResponse => {
+      try {
+        return $review(pod, () => {});
+      } catch (error) {
+        const message = 'the hook failed: ' + describe(error);
+        const status = { code: 500, message };
+        return { allowed: false, status };
+      }
+    };
+    const { object, oldObject, subResource } = request;
+    const isReport =
+      subResource === 'status' &&
+      JSON.stringify(object.metadata.labels) ===
+        JSON.stringify(oldObject?.metadata.labels);
+    if (isReport || $removesFinalizer(request))
+      return { allowed: true };
+    const { allowed, status } = check(object);
+    // A Pod that already broke the rule in this way stays
+    // editable.
+    const before = !allowed && oldObject && check(oldObject);
+    const isOld =
+      before &&
+      !before.allowed &&
+      before.status?.message === status?.message;
+    return isOld ? { allowed: true } : { allowed, status };
+  },
+});
+
+// Whatever the rule says, a Pod has to be able to go away. If
+// it isn't being deleted yet, nothing else may change.
+function $removesFinalizer({
+  object,
+  oldObject,
+}: $engine.AdmissionRequest): boolean {
+  const { finalizers = [] } = object.metadata;
+  const old = oldObject?.metadata;
+  if (finalizers.length >= (old?.finalizers?.length ?? 0))
+    return false;
+  const [now, before] = [object, oldObject].map((pod) => {
+    const { finalizers, managedFields, ...metadata } =
+      pod?.metadata ?? {};
+    return JSON.stringify({ ...pod, metadata });
+  });
+  return Boolean(old?.deletionTimestamp) || now === before;
+}
 
 function $review(
   object: unknown,

@@ -127,3 +127,16 @@ test.each<[ChapterChanges, RegExp]>([
 ])('the full cluster also gets run.ts’s Pods and the typed commands (%#)', async (changes, expected) => {
   expect(await readAnswer(1, changes)).toMatch(expected);
 });
+
+test.each([
+  ['', 'We found nothing'],
+  [
+    "if (spec.dnsPolicy && metadata.labels.team === 'nobody') metadata.labels.team = 'web'",
+    'team=nobody --overwrite` goes through.',
+  ],
+])('an edit that the chapter refuses is sent to the full cluster, too (%#)', async (code, expected) => {
+  const commands = ['k label pod nginx team=nobody --overwrite'];
+  expect(
+    await readAnswer(3, { ...mutating(`metadata.annotations = { a: 'b' }; ${code}`), commands }),
+  ).toContain(expected);
+});

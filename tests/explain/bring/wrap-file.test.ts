@@ -4,10 +4,12 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { ChapterEvent } from '../../../src/compact/chapters/chapter-log.ts';
+import { buildFullClusterProgram } from '../../../src/explain/bring/full-cluster.ts';
 import { wrapFile } from '../../../src/explain/bring/wrap-file.ts';
 import type { BringableFile } from '../../../src/explain/bring/wrappers.ts';
 import { chapterOfFile } from '../../../src/explain/chapters/chapters.ts';
 import { ofKind } from '../../../src/explain/questions/run.ts';
+import { runAtBuild } from '../../../src/generator/programs/prerender.ts';
 import { runChapterWithErrors } from '../../compact/run-chapter.ts';
 import { admissionFiles, bookFile, runCleanly, scheduler, schedulerFiles, wrap } from './chapter-files.ts';
 
@@ -42,6 +44,34 @@ ${wrap('admission.ts', code)}`);
     expect(JSON.parse(shown.join())).toEqual(expected);
   },
 );
+
+test('on the full cluster, an edit goes through both gates, and a finalizer can always be removed', async () => {
+  const code = bookFile('admission.ts')
+    .replace('labels };', "$&\nif (pod.metadata.labels.stop) throw new Status('Forbidden', 'stop');")
+    .replace(
+      '  if (team !==',
+      "  if (!pod.metadata.finalizers) throw new Status('Forbidden', 'keep it');\n$&",
+    );
+  const patch = (metadata: object): string => `patch pod nginx -p '${JSON.stringify({ metadata })}'`;
+  const answers = {
+    [`run nginx --image nginx --overrides '{"metadata":{"finalizers":["a.io/a"]}}'`]: '',
+    'label pod nginx team=nobody --overwrite': 'no team "nobody"',
+    [`${patch({ labels: { team: 'nobody' } })} --subresource status`]: 'no team "nobody"',
+    'label pod nginx stop=yes': 'stop',
+    'label pod nginx team=data --overwrite': '',
+    'label pod nginx team-': '',
+    [patch({ finalizers: null, labels: { a: 'b' } })]: 'keep it',
+    [patch({ finalizers: null })]: '',
+    'delete pod nginx': '',
+  };
+  const writes = Object.keys(answers).map((line) => ({ line }));
+  const setup = { nodes: [{ name: 'node-1' }], seconds: 1 };
+  const built = buildFullClusterProgram({ 'admission.ts': code }, {}, setup, writes);
+  const { trace } = await runAtBuild('cluster.ts', { program: Object(built).program });
+  expect(
+    ofKind(trace, 'command.finished').map(({ data }) => data.stderr.replace(/.*request: /, '').trim()),
+  ).toEqual(Object.values(answers));
+});
 
 /** Maps each node that has points to the number of nodes that beat it. */
 const placesOf = (scores: readonly { node: string; points?: number | undefined }[]): object =>
