@@ -95,7 +95,7 @@ async function fetchNamedPods(session: Session, word: string): Promise<readonly 
     const pods = await findPodsFor(session, object, 'get the logs from');
     const [first] = pods;
     if (pods.length === 1) return pods;
-    if (session.flags.on('all-pods')) return await findPodsFor(session, object);
+    if (session.flags.on('all-pods')) return await findPodsFor(session, object, 'get the logs from');
     session.stderr += `Found ${pods.length} pods, using pod/${first.metadata.name}\n`;
     return [first];
   } catch (error) {

@@ -14,6 +14,7 @@ import { logVerbose } from '../errors/klog.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { getNamed } from './named-object.ts';
+import { attachOrder, loggingOrder, sortPods } from './pod-order.ts';
 import { resourcePath } from './resources.ts';
 import { resolveTargets } from './targets.ts';
 
@@ -34,7 +35,7 @@ export async function fetchTargetObject(session: Session, word: string | undefin
   return getNamed(session, { method: 'GET', path }, target.type.namespaced ? namespace : '');
 }
 
-/** The first object in the file that `-f` names. kubectl doesn't ask the server for the object. */
+/** The object in the file that `-f` names. kubectl doesn't ask the server for the object. */
 async function objectInFile(session: Session): Promise<KubeObject> {
   const { sim } = session.environment;
   const [{ readOrFetchInfos }, { asGoPrints }] = await sim.load(() =>
@@ -43,23 +44,24 @@ async function objectInFile(session: Session): Promise<KubeObject> {
   const { infos, errors } = await readOrFetchInfos(session, []);
   const [info] = infos;
   if (!info) throw errors[0] ?? new CommandError('expected a resource');
+  if (infos.length > 1) throw new CommandError('cannot exec into multiple objects at a time');
   return asGoPrints(info.type.group, { ...info.object }) as unknown as KubeObject;
 }
 
 /**
- * Returns the Pods that the object selects, ready ones first, or the object itself if it's a Pod. If there
- * are none, waits up to `--pod-running-timeout` for one.
+ * Returns the Pods that the object selects, the best for `action` first, or the object itself if it's a Pod.
+ * If there are none, waits up to `--pod-running-timeout` for one.
  */
 export async function findPodsFor(
   session: Session,
   object: KubeObject,
-  action = 'attach to',
+  action: 'attach to' | 'get the logs from' = 'attach to',
 ): Promise<readonly [Pod, ...Pod[]]> {
   if (object.kind === 'Pod') return [object as Pod];
   const path = `/api/v1/namespaces/${object.metadata.namespace}/pods`;
-  const query = { labelSelector: selectorOf(object, `cannot ${action} *v1.${object.kind}: `) };
+  const query = { labelSelector: selectorOf(object, action) };
   const list = await session.request<KubeList<Pod>>({ method: 'GET', path, query, accept: accept.protobuf });
-  const [first, ...others] = (list.items ?? []).toSorted((a, b) => rank(b) - rank(a));
+  const [first, ...others] = sortPods(list.items ?? [], action === 'attach to' ? attachOrder : loggingOrder);
   if (first) return [first, ...others];
   const resourceVersion = list.metadata.resourceVersion ?? '';
   const watch = await session.watch(path, { ...query, resourceVersion }, accept.protobuf);
@@ -73,26 +75,17 @@ export async function findPodsFor(
   return [event.object as Pod];
 }
 
-/** Scores a Pod for sorting: ready beats running, which beats scheduled. */
-function rank({ spec, status }: Pod): number {
-  const isReady = status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True');
-  return (
-    Number(Boolean(spec.nodeName)) + 2 * Number(status?.phase === 'Running') + 4 * Number(isReady ?? false)
-  );
-}
+const kindsWithPods = /^(DaemonSet|Deployment|Job|ReplicaSet|ReplicationController|Service|StatefulSet)$/;
 
-function selectorOf(object: KubeObject, errorPrefix: string): string {
-  const { kind } = object;
-  const { selector } =
-    (object as KubeObject & { spec?: { selector?: Readonly<Record<string, unknown>> } }).spec ?? {};
+function selectorOf(object: KubeObject, action: string): string {
+  const { kind, apiVersion, metadata } = object;
+  const { selector } = (object as KubeObject & { spec?: { selector?: object } }).spec ?? {};
+  const goType = `*${apiVersion.split('/').at(-1)}.${kind}`;
+  const fail = (why: string): CommandError => new CommandError(`cannot ${action} ${goType}: ${why}`);
+  if (!kindsWithPods.test(kind)) throw fail(`selector for ${goType} not implemented`);
   if (kind === 'Service' && !selector)
-    throw new CommandError(
-      `${errorPrefix}invalid service '${object.metadata.name}': Service is defined without a selector`,
-    );
-  if (!selector) throw new CommandError(`${errorPrefix}selector for *v1.${kind} not implemented`);
-  return selectorText(
-    ['Service', 'ReplicationController'].includes(kind) ? { matchLabels: selector as Labels } : selector,
-  );
+    throw fail(`invalid service '${metadata.name}': Service is defined without a selector`);
+  return selectorText(apiVersion === 'v1' ? { matchLabels: selector as Labels } : selector);
 }
 
 /** Lists a Pod's containers for a message, such as `nginx, debugger-x (ephem), setup (init)`. */
