@@ -2,23 +2,58 @@
 
 import { ownValue } from './own-value.ts';
 import { type Labels, requirementMatches, type Selector, SelectorError } from './selectors.ts';
+import { sortByKey } from './sorted-keys.ts';
 import { labelValueErrors, qualifiedNameErrors } from './validation/names.ts';
 
-type Requirement = (labels: Labels | undefined) => boolean;
+/** One term of a label selector. `exists` stands for a bare key, and `!` for a negated one. */
+export interface LabelRequirement {
+  readonly key: string;
+  readonly operator: '=' | '!=' | 'in' | 'notin' | 'gt' | 'lt' | 'exists' | '!';
+  readonly values: readonly string[];
+}
 
-const operators = ['in', 'notin', '=', '==', '!=', 'gt', 'lt'];
+const operatorsByToken: Readonly<Record<string, LabelRequirement['operator']>> = {
+  in: 'in',
+  notin: 'notin',
+  '=': '=',
+  '==': '=',
+  '!=': '!=',
+  '>': 'gt',
+  '<': 'lt',
+};
+
+const isInteger = (text: string): boolean => /^[+-]?\d+$/.test(text);
+
+/** Parses `app=web,tier in (a,b),!x`. Throws a SelectorError with the API server's message. */
+export function parseLabelSelector(text: string): Selector {
+  const requirements = parseRequirements(text);
+  return {
+    matches: (labels) => requirements.every((requirement) => holds(requirement, labels)),
+    empty: requirements.length === 0,
+  };
+}
+
+function holds({ key, operator, values }: LabelRequirement, labels: Labels | undefined): boolean {
+  const value = ownValue(labels, key);
+  if (operator === 'exists' || operator === '!') return (value === undefined) === (operator === '!');
+  if (operator !== 'gt' && operator !== 'lt')
+    return requirementMatches(value, operator === '=' || operator === 'in' ? 'In' : 'NotIn', values);
+  if (value === undefined || !isInteger(value)) return false;
+  const bound = BigInt(values[0] ?? 0);
+  return operator === 'gt' ? BigInt(value) > bound : BigInt(value) < bound;
+}
 
 /**
- * Parses `app=web,tier in (a,b),!x`. Throws a SelectorError with the API server's message.
+ * Returns a selector's terms, sorted by key, or throws a SelectorError.
  * Source: k8s.io/apimachinery/pkg/labels/selector.go, `Parser`.
  */
-export function parseLabelSelector(text: string): Selector {
+export function parseRequirements(text: string): LabelRequirement[] {
   const tokens = text.match(/[=!]=?|[<>(),]|[^\s=!<>(),]+/g) ?? [];
   let at = 0;
   const next = (): string => tokens[at++] ?? '';
   const peek = (): string => tokens[at] ?? '';
   const isIdentifier = (token: string): boolean => token !== '' && !/^([=!]=?|[<>(),])$/.test(token);
-  const requirements: Requirement[] = [];
+  const requirements: LabelRequirement[] = [];
   if (tokens.length > 0) {
     for (;;) {
       const token = peek();
@@ -34,39 +69,32 @@ export function parseLabelSelector(text: string): Selector {
         throw new SelectorError(`found '${peek()}', expected: identifier after ','`);
     }
   }
-  return {
-    matches: (labels) => requirements.every((holds) => holds(labels)),
-    empty: requirements.length === 0,
-  };
+  return sortByKey(requirements, ({ key }) => key);
 
-  function requirement(): Requirement {
+  function requirement(): LabelRequirement {
     const negated = peek() === '!';
     if (negated) next();
     const key = next();
     if (!isIdentifier(key)) fail(`found '${key}', expected: identifier`);
     const error = qualifiedNameErrors(key).join('; ');
     if (error) fail(`<nil>: Invalid value: ${JSON.stringify(key)}: ${error}`);
-    if (negated) return (labels) => ownValue(labels, key) === undefined;
-    if (peek() === '' || peek() === ',') return (labels) => ownValue(labels, key) !== undefined;
-    const operator = next();
-    if (operator === '>' || operator === '<') {
-      const bound = exactValue();
-      const noInteger = `values[0]: Invalid value: ${JSON.stringify(bound)}: for 'Gt', 'Lt' operators, the value must be an integer`;
-      checkValues(key, [bound], /^[+-]?\d+$/.test(bound) ? [] : [noInteger]);
-      return (labels) => {
-        const value = ownValue(labels, key);
-        if (value === undefined || !/^[+-]?\d+$/.test(value)) return false;
-        return operator === '>' ? BigInt(value) > BigInt(bound) : BigInt(value) < BigInt(bound);
-      };
-    }
-    const positive = operator === '=' || operator === '==' || operator === 'in';
-    if (!operators.includes(operator)) fail(`found '${operator}', expected: ${operators.join(', ')}`);
+    if (negated) return { key, operator: '!', values: [] };
+    if (peek() === '' || peek() === ',') return { key, operator: 'exists', values: [] };
+    const token = next();
+    const operator =
+      ownValue(operatorsByToken, token) ?? fail(`found '${token}', expected: in, notin, =, ==, !=, gt, lt`);
     const values = operator === 'in' || operator === 'notin' ? list() : [exactValue()];
-    checkValues(key, values);
-    return (labels) => requirementMatches(ownValue(labels, key), positive ? 'In' : 'NotIn', values);
+    const [bound = ''] = values;
+    const noInteger = `values[0]: Invalid value: ${JSON.stringify(bound)}: for 'Gt', 'Lt' operators, the value must be an integer`;
+    checkValues(
+      key,
+      values,
+      (operator === 'gt' || operator === 'lt') && !isInteger(bound) ? [noInteger] : [],
+    );
+    return { key, operator, values };
   }
 
-  function checkValues(key: string, values: readonly string[], earlier: readonly string[] = []): void {
+  function checkValues(key: string, values: readonly string[], earlier: readonly string[]): void {
     const errors = [...earlier];
     values.forEach((value, index) => {
       const wrong = labelValueErrors(value).join('; ');
@@ -98,7 +126,8 @@ export function parseLabelSelector(text: string): Selector {
         if (token === ')') return [...values].sort();
         wantsValue = true;
       } else {
-        fail(`found '${token}', expected: ${wantsValue ? "',', ')' or identifier" : "',' or ')'"}`);
+        const valueStarts = values.size > 0 ? "',', or identifier" : "',', ')' or identifier";
+        fail(`found '${token}', expected: ${wantsValue ? valueStarts : "',' or ')'"}`);
       }
     }
   }

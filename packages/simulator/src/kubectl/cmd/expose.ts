@@ -8,6 +8,7 @@ import type { Container, LabelSelector } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { withSortedKeys } from '../../api/sorted-keys.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
+import { formatExpressions } from '../command-line/selector-flags.ts';
 import { finalizeObject } from '../create/generator.ts';
 import { CommandError } from '../errors/errors.ts';
 import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
@@ -152,10 +153,12 @@ function selectorOf({ type, object }: ResourceInfo): StringMap {
   if (type.kind === 'Service' && !selector) throw selectorError('the service has no pod selector set');
   if (type.group === '') return (selector ?? {}) as StringMap;
   const { matchLabels = {}, matchExpressions = [] } = (selector ?? {}) as LabelSelector;
-  if (matchExpressions.length > 0)
-    throw selectorError("couldn't convert expressions to map-based selector format");
   if (Object.keys(matchLabels).length === 0)
     throw selectorError(`invalid ${type.kind.toLowerCase()}: no selectors, therefore cannot be exposed`);
+  if (matchExpressions.length > 0)
+    throw selectorError(
+      `couldn't convert expressions - "${formatExpressions(matchExpressions, true)}" to map-based selector format`,
+    );
   return matchLabels;
 }
 

@@ -8,6 +8,7 @@ import type { Subject } from '../../api/types/rbac-v1.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { parsePairs } from '../command-line/pairs.ts';
 import { splitResourcesAndPairs } from '../command-line/resources-and-pairs.ts';
+import { formatExpressions, toLabelSelector } from '../command-line/selector-flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { writingFlags } from '../printers/reporting.ts';
 import { fetchInfos, fileFlags, hasFileFlags, MISSING_RESOURCE_MESSAGE } from '../resource/builder.ts';
@@ -159,18 +160,19 @@ export async function setSelector(session: Session): Promise<void> {
   const words = session.flags.args;
   const text = words.at(-1);
   if (text === undefined) throw new CommandError('one selector is required');
-  const [, key, operator = '', values = ''] = /([^\s,]+) +(in|notin) *\((.*?)\)/.exec(text) ?? [];
-  const { changes } = parsePairs(key ? [] : text.split(','), 'selector', false);
+  const { matchLabels, matchExpressions } = toLabelSelector(text);
   await changeEach(session, await fetchInfos(session, words.slice(0, -1)), {
     operation: 'selector updated',
+    sendsEmptyPatch: true,
+    resourceVersion: session.flags.get('resource-version'),
     change: ({ type, object }) => {
       if (type.kind !== 'Service')
         throw new CommandError('setting a selector is only supported for Services');
-      if (key)
+      if (matchExpressions.length > 0)
         throw new CommandError(
-          `match expression [{${key} ${operator === 'in' ? 'In' : 'NotIn'} [${values.split(/, */).sort().join(' ')}]}] not supported on this object`,
+          `match expression ${formatExpressions(matchExpressions)} not supported on this object`,
         );
-      return updateAtPath(object as unknown as Json, ['spec', 'selector'], () => changes) as never;
+      return updateAtPath(object as unknown as Json, ['spec', 'selector'], () => matchLabels) as never;
     },
   });
 }

@@ -5,6 +5,7 @@ import type { KubeList, KubeObject } from '../../api/object.ts';
 import { quantityMillis, quantityValue } from '../../api/quantities.ts';
 import { sortByKey } from '../../api/sorted-keys.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
+import { parseSelectorFlag } from '../command-line/selector-flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { alignColumns } from '../printers/table.ts';
 import { discoverGroups } from '../resource/discovery.ts';
@@ -46,6 +47,7 @@ async function fetchMetrics<T extends KubeObject>(session: Session, path: string
     throw new CommandError('--sort-by accepts only cpu or memory');
   if (name && (flags.get('selector') || flags.get('field-selector')))
     throw new CommandError('only one of NAME or selector can be provided');
+  parseSelectorFlag(flags.get('selector'));
   const groups = await discoverGroups(session, {});
   if (!groups.some(({ metadata }) => metadata?.name === 'metrics.k8s.io'))
     throw new CommandError('Metrics API not available');

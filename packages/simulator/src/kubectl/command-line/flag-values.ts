@@ -9,7 +9,8 @@ export const parseFlagValue: ValueReader = (kind, value, flag) => {
     (kind === 'bool' && parseGoBool(value) === undefined && syntaxError('Bool', value)) ||
     (kind === 'int' && intError(value, number)) ||
     (kind === 'duration' && durationError(value)) ||
-    (flag === '--vmodule' && modulesError(value));
+    (flag === '--vmodule' && modulesError(value)) ||
+    (flag === '--aggregation-rule' && pairsError(value));
   if (error) throw new Error(`invalid argument ${quote(value)} for ${quote(flag)} flag: ${error}`);
   return number?.toString() ?? value;
 };
@@ -32,6 +33,11 @@ function intError(value: string, number: bigint | undefined): string | undefined
     ? undefined
     : `strconv.ParseInt: parsing ${quote(value)}: value out of range`;
 }
+
+const pairsError = (value: string): string | undefined =>
+  value.split(',').every((pair) => pair === '' || pair.includes('='))
+    ? undefined
+    : 'malformed pair, expect string=string';
 
 const modulesError = (value: string): string | undefined =>
   value.split(',').every((part) => /^([^=]+=\d+)?$/.test(part))

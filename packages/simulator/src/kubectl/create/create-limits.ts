@@ -5,7 +5,7 @@
 
 import { omitEmpty } from '../cmd/records.ts';
 import { parseResourceList } from '../cmd/set.ts';
-import { parsePairs } from '../command-line/pairs.ts';
+import { toLabelSelector } from '../command-line/selector-flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import type { ObjectGenerator } from './generator.ts';
 
@@ -37,9 +37,8 @@ export const podDisruptionBudget: ObjectGenerator = {
     if (most && least) throw new CommandError('min-available and max-unavailable cannot be both specified');
     if (!/^\d+%?$/.test(most || least))
       throw new CommandError(`invalid format specified for ${least ? 'min-available' : 'max-unavailable'}`);
-    const { changes } = parsePairs(selector.split(','), 'selector', false);
     const budget = least ? { minAvailable: amount(least) } : { maxUnavailable: amount(most) };
-    return { spec: { ...budget, selector: { matchLabels: changes } } };
+    return { spec: { ...budget, selector: toLabelSelector(selector) } };
   },
 };
 

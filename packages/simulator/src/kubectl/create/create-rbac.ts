@@ -25,17 +25,19 @@ export const role: ObjectGenerator = {
 export const clusterRole: ObjectGenerator = {
   flags: {
     ...roleFlags,
-    'aggregation-rule': { kind: 'string', shownInitial: '' },
+    'aggregation-rule': { kind: 'strings', shownInitial: '' },
     'non-resource-url': { kind: 'strings' },
   },
   async build(session) {
-    const labels = session.flags.get('aggregation-rule');
-    if (labels) {
+    const pairs = listFlag(session.flags, 'aggregation-rule').filter(Boolean);
+    if (pairs.length > 0) {
       if (['non-resource-url', ...Object.keys(roleFlags)].some((name) => session.flags.changed(name)))
         throw new CommandError(
           'aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames',
         );
-      const matchLabels = Object.fromEntries(labels.split(',').map((pair) => pair.split('=')));
+      const matchLabels = Object.fromEntries(
+        pairs.map((pair) => pair.split(/=(.*)/s, 2).map((part) => part.trim())),
+      );
       return { rules: null, aggregationRule: { clusterRoleSelectors: [{ matchLabels }] } };
     }
     return { rules: await buildRules(session, 'clusterrole') };

@@ -22,22 +22,29 @@ export interface ObjectChange {
   readonly operation: string;
   /** The prefix for the server's errors, such as `failed to patch image update to pod template: `. */
   readonly failure?: string;
+  /** Whether to patch and report an object that needs no change. By default, it's skipped silently. */
+  readonly sendsEmptyPatch?: boolean;
+  /** Makes the patch fail with a conflict unless the object is at this version. */
+  readonly resourceVersion?: string;
   /** Returns the changed object. Throws a CommandError if the change doesn't apply to it. */
   change(info: ResourceInfo): KubeObject;
 }
 
-/** Patches each object and reports it. Objects that need no change are skipped silently. */
+/** Patches each object and reports it. */
 export async function changeEach(
   session: Session,
   { infos, errors }: ResourceInfos,
-  { operation, failure, change }: ObjectChange,
+  { operation, failure, sendsEmptyPatch, resourceVersion, change }: ObjectChange,
 ): Promise<void> {
   const { dryRun, report } = await createReporter(session, true);
   await forEachCollectingErrors(infos, errors, async (original) => {
     const info = { ...original, object: await toTypedObject(session, original) };
     const wanted = await toTypedObject(session, { ...info, object: withChangeCause(session, change(info)) });
-    const patch = await calculatePatch(session, info, wanted);
-    if (Object.keys(patch).length === 0) return;
+    const difference = await calculatePatch(session, info, wanted);
+    if (Object.keys(difference).length === 0 && !sendsEmptyPatch) return;
+    const patch = resourceVersion
+      ? updateAtPath(difference, ['metadata'], (metadata) => ({ ...metadata, resourceVersion }))
+      : difference;
     if (dryRun === 'client') return report(wanted, operation);
     try {
       report(await patchObject(session, info, patch, writeQuery(session, dryRun)), operation);
