@@ -154,6 +154,11 @@ export function invalid(
 export const success = (code: number): KubeObject =>
   ({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code }) as unknown as KubeObject;
 
+/** Whether a create failed because its namespace is being deleted. */
+export const isNamespaceTerminating = (error: unknown): boolean =>
+  error instanceof StatusError &&
+  (error.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating') ?? false);
+
 export const isNotFound = (error: unknown): boolean =>
   error instanceof StatusError && error.status.code === 404;
 

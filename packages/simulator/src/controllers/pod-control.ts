@@ -6,7 +6,7 @@
 import type { ApiClient } from '../api/client/client.ts';
 import type { Pod } from '../api/generated/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
-import { StatusError } from '../api/status.ts';
+import { isNamespaceTerminating, StatusError } from '../api/status.ts';
 import type { PodTemplateSpec } from '../api/types/apps-v1.ts';
 import type { ControllerContext } from './controller-context.ts';
 import { controllerRef } from './controller-ref.ts';
@@ -73,8 +73,3 @@ export class PodControl {
     }
   }
 }
-
-/** Whether a create failed because the namespace is being deleted. There's no point in retrying it. */
-export const isNamespaceTerminating = (error: unknown): boolean =>
-  error instanceof StatusError &&
-  (error.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating') ?? false);

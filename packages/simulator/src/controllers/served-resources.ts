@@ -13,6 +13,7 @@ export interface ServedResource {
   readonly kind: string;
   readonly namespaced: boolean;
   readonly verbs: readonly string[];
+  readonly hasScale: boolean;
 }
 
 /** The response to aggregated discovery. Source: k8s.io/api/apidiscovery/v2. */
@@ -28,6 +29,7 @@ interface Discovered {
   readonly resource: string;
   readonly responseKind: { readonly kind: string };
   readonly scope: 'Cluster' | 'Namespaced';
+  readonly subresources?: readonly { readonly subresource: string }[];
   readonly verbs: readonly string[];
 }
 
@@ -41,7 +43,7 @@ export async function discoverDeletableResources(client: ApiClient): Promise<rea
     for (const { metadata, versions } of items) {
       const group = metadata.name ?? '';
       const [preferred] = versions;
-      for (const { resource, responseKind, scope, verbs } of preferred?.resources ?? []) {
+      for (const { resource, responseKind, scope, verbs, subresources = [] } of preferred?.resources ?? []) {
         if (!verbs.includes('delete')) continue;
         const apiVersion = `${group && `${group}/`}${preferred?.version}`;
         const { kind } = responseKind;
@@ -52,6 +54,7 @@ export async function discoverDeletableResources(client: ApiClient): Promise<rea
           kind,
           namespaced: scope === 'Namespaced',
           verbs,
+          hasScale: subresources.some(({ subresource }) => subresource === 'scale'),
         });
       }
     }

@@ -69,3 +69,17 @@ test('maxUnavailable allows no disruptions of Pods that have no controller', asy
     /^UnmanagedPods: Pods selected by this PodDisruptionBudget \(selector: &LabelSelector{MatchLabels:map\[string\]string{app: web,},MatchExpressions:\[\]LabelSelectorRequirement{},}\) were found to be unmanaged\./,
   );
 });
+
+test('a budget without a number expects no Pods, and blocks a drain', async () => {
+  const cluster = await deployWithBudget(3, '');
+  expect(await status(cluster)).toMatchObject({ currentHealthy: 3, expectedPods: 0, disruptionsAllowed: 0 });
+  expect((await cluster.kubectl('drain node-1 --timeout 3s')).stderr).toContain('would violate');
+});
+
+test('a Pod that two budgets select gets a warning', async () => {
+  const cluster = await deployWithBudget(1, 'minAvailable: 1');
+  await cluster.kubectl('create pdb other --selector app --min-available 1');
+  await cluster.kubectl('label pods --all touched=yes');
+  await cluster.sleep('1s');
+  expect(eventsAbout(cluster, 'Pod').at(-1)).toMatch(/^MultiplePodDisruptionBudgets: Pod "default"\/"web-/);
+});

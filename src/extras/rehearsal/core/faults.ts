@@ -186,15 +186,18 @@ function diagnoseBlockedDrain(played: PlayedEvent): RehearsalFault {
       remedies: [],
     };
   const { currentHealthy = 0, desiredHealthy = 0 } = first.budget.status ?? {};
-  const { minAvailable } = first.budget.spec ?? {};
-  const obstacle = played.cause && faultFrom(played.cause, 'fatal');
+  const { minAvailable, maxUnavailable } = first.budget.spec ?? {};
+  const hasNumber = (minAvailable ?? maxUnavailable) !== undefined;
+  const obstacle = hasNumber && played.cause ? faultFrom(played.cause, 'fatal') : undefined;
   const isSingle = stage.desiredReplicas(subject) === 1;
-  const second = isSingle ? remedies.addSecondReplica(subject) : [];
+  const second = isSingle && hasNumber ? remedies.addSecondReplica(subject) : [];
   const looser = remedies.allowOneDisruption(subject, first.document);
   return {
     ...common,
     id: 'budget',
-    title: `The budget needs ${count(desiredHealthy, 'ready Pod')}, and you have ${currentHealthy}.`,
+    title: hasNumber
+      ? `The budget needs ${count(desiredHealthy, 'ready Pod')}, and you have ${currentHealthy}.`
+      : 'The budget sets neither minAvailable nor maxUnavailable.',
     text: obstacle
       ? `The drain waits for a replacement that can't start. ${obstacle.title} ${obstacle.text}`
       : `So it refuses every eviction, and the node can't be emptied for an upgrade.${isSingle ? ' With one replica, a drain can only finish if the budget allows an outage.' : ''}`,

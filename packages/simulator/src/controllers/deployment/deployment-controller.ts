@@ -12,10 +12,10 @@
 
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { controllerOf, deepCopy, deepEqual } from '../../api/object.ts';
+import { isNamespaceTerminating } from '../../api/status.ts';
 import type { Deployment, ReplicaSet } from '../../api/types/apps-v1.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
 import { claimObjects, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
-import { isNamespaceTerminating } from '../pod-control.ts';
 import { syncReplicaSets, wasScaled } from './deployment-replica-sets.ts';
 import { scale } from './deployment-scale.ts';
 import { writeStatus } from './deployment-status.ts';

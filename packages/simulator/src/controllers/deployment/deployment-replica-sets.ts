@@ -5,11 +5,10 @@
  */
 
 import { deepEqual, type KubeObject } from '../../api/object.ts';
-import { ifFound, StatusError } from '../../api/status.ts';
+import { ifFound, isNamespaceTerminating, StatusError } from '../../api/status.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '../../api/types/apps-v1.ts';
 import { controllerRef, isControlledBy } from '../controller-ref.ts';
 import { pathOf } from '../object-requests.ts';
-import { isNamespaceTerminating } from '../pod-control.ts';
 import { deploymentCondition, hasProgressDeadline } from './deployment-conditions.ts';
 import type { DeploymentSync } from './deployment-sync.ts';
 import { podTemplateHash } from './pod-template-hash.ts';

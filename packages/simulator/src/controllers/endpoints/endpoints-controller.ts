@@ -13,10 +13,9 @@ import type {
 } from '../../api/generated/endpoints-v1.ts';
 import { deepEqual } from '../../api/object.ts';
 import { isReady } from '../../api/pod-state.ts';
-import { ifFound, StatusError } from '../../api/status.ts';
+import { ifFound, isNamespaceTerminating, StatusError } from '../../api/status.ts';
 import type { ControllerContext } from '../controller-context.ts';
 import { NewestVersions } from '../newest-versions.ts';
-import { isNamespaceTerminating } from '../pod-control.ts';
 import {
   HEADLESS,
   hasEndpoint,

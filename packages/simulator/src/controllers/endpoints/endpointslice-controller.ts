@@ -7,11 +7,10 @@
 import type { Service } from '../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
 import { objectKey } from '../../api/object.ts';
-import { StatusError } from '../../api/status.ts';
+import { isNamespaceTerminating, StatusError } from '../../api/status.ts';
 import { seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { ExpectedVersions } from '../expected-versions.ts';
-import { isNamespaceTerminating } from '../pod-control.ts';
 import { Retry } from '../work-queue.ts';
 import { isManagedSlice, planSlices, SERVICE_NAME, type SlicePlan } from './endpoint-slices.ts';
 import {

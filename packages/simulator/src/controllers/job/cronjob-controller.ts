@@ -5,12 +5,11 @@ import type { CronJob, CronJobStatus, Job } from '../../api/generated/batch-v1.t
 import { deepCopy, deepEqual } from '../../api/object.ts';
 import { objectReference } from '../../api/object-reference.ts';
 import { timeOf } from '../../api/pod-state.ts';
-import { StatusError } from '../../api/status.ts';
+import { isNamespaceTerminating, StatusError } from '../../api/status.ts';
 import { EPOCH_SECONDS, type Micros, millis, rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate, onAnyChange } from '../controller-context.ts';
 import { controllerRef, isControlledBy, ownerOf } from '../controller-ref.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
-import { isNamespaceTerminating } from '../pod-control.ts';
 import { findLastDueRun, formatZonedTime } from './cron-times.ts';
 import { isFinished, trueJobCondition } from './job-sync.ts';
 

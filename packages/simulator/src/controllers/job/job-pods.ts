@@ -6,14 +6,14 @@
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
 import { objectKey } from '../../api/object.ts';
 import { isReady, isTerminating } from '../../api/pod-state.ts';
-import { isNotFound } from '../../api/status.ts';
+import { isNamespaceTerminating, isNotFound } from '../../api/status.ts';
 import type { PodTemplateSpec } from '../../api/types/apps-v1.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
 import type { Expectations } from '../expectations.ts';
 import { inParallel, slowStart } from '../in-parallel.ts';
 import { pathOf } from '../object-requests.ts';
-import { buildPodFromTemplate, isNamespaceTerminating, type PodControl } from '../pod-control.ts';
+import { buildPodFromTemplate, type PodControl } from '../pod-control.ts';
 import type { WorkQueue } from '../work-queue.ts';
 import { podsToDelete } from '../workloads/pods-to-delete.ts';
 import { finishedAt, remainingBackOff } from './job-back-off.ts';

@@ -6,7 +6,7 @@
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import { controllerOf, deepEqual, objectKey } from '../../api/object.ts';
 import { isReady, isTerminal, timeUntilAvailable } from '../../api/pod-state.ts';
-import { isNotFound, succeeds } from '../../api/status.ts';
+import { isNamespaceTerminating, isNotFound, succeeds } from '../../api/status.ts';
 import type { ControllerRevision, DaemonSet, DaemonSetStatus } from '../../api/types/daemonsets-v1.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
@@ -16,7 +16,7 @@ import { resolveIntOrPercent } from '../deployment/rolling-limits.ts';
 import { Expectations } from '../expectations.ts';
 import { inParallel, slowStart } from '../in-parallel.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
-import { isNamespaceTerminating, PodControl } from '../pod-control.ts';
+import { PodControl } from '../pod-control.ts';
 import {
   createRevision,
   hasTemplateOf,

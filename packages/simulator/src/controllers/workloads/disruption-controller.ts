@@ -45,8 +45,13 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     onAddOrUpdate(work.enqueue),
   );
   const enqueueFor = (pod: Pod): void => {
-    const budget = [...budgets.values()].find((candidate) => selects(candidate, pod));
-    if (budget) work.enqueue(budget);
+    const [budget, another] = [...budgets.values()].filter((candidate) => selects(candidate, pod));
+    if (!budget) return;
+    if (another) {
+      const message = `Pod "${pod.metadata.namespace}"/"${pod.metadata.name}" matches multiple PodDisruptionBudgets.  Chose "${budget.metadata.name}" arbitrarily.`;
+      events.event(pod, 'Warning', 'MultiplePodDisruptionBudgets', message);
+    }
+    work.enqueue(budget);
   };
   const pods = watch<Pod>('/api/v1/pods', onAnyChange(enqueueFor));
   const replicaSets = watch<Scale>('/apis/apps/v1/replicasets');
@@ -137,8 +142,9 @@ export function startController({ sim, client, events, watch, queue }: Controlle
   /** How many Pods there should be, and how many of them have to be healthy. */
   async function countExpectedPods(budget: PodDisruptionBudget, covered: readonly Pod[]) {
     const { minAvailable, maxUnavailable } = budget.spec ?? {};
+    // A budget without a number expects no Pods, and so allows no disruptions.
     if (maxUnavailable === undefined && typeof minAvailable !== 'string')
-      return { expected: covered.length, desired: minAvailable ?? 0 };
+      return { expected: minAvailable === undefined ? 0 : covered.length, desired: minAvailable ?? 0 };
     const expected = await expectedScale(budget, covered);
     const desired =
       maxUnavailable === undefined
@@ -188,7 +194,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     } catch (error) {
       if (!isNotFound(error)) throw error;
       const plural = resource.group ? `${resource.name}.${resource.group}` : resource.name;
-      throw new UnknownScale(`${plural} does not implement the scale subresource`);
+      if (!resource.hasScale) throw new UnknownScale(`${plural} does not implement the scale subresource`);
     }
     throw new UnknownScale(`found no controllers for pod "${name}"`);
   }

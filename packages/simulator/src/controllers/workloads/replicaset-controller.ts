@@ -4,7 +4,7 @@ import type { Condition, Pod } from '../../api/generated/core-v1.ts';
 import { controllerOf, deepEqual, objectKey } from '../../api/object.ts';
 import { isActive, isReady, isTerminating, timeUntilAvailable } from '../../api/pod-state.ts';
 import { selectorFromSet } from '../../api/selectors.ts';
-import { isNotFound, succeeds } from '../../api/status.ts';
+import { isNamespaceTerminating, isNotFound, succeeds } from '../../api/status.ts';
 import type { ReplicaSet, ReplicationController } from '../../api/types/apps-v1.ts';
 import { type Micros, rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
@@ -12,7 +12,7 @@ import { claimObjects, isControlledBy, ownerOf, selects } from '../controller-re
 import { Expectations } from '../expectations.ts';
 import { inParallel, slowStart } from '../in-parallel.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
-import { buildPodFromTemplate, isNamespaceTerminating, PodControl } from '../pod-control.ts';
+import { buildPodFromTemplate, PodControl } from '../pod-control.ts';
 import { podsToDelete } from './pods-to-delete.ts';
 
 /** The most Pods that one sync creates or deletes. */

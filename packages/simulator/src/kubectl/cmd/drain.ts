@@ -1,16 +1,15 @@
 /**
  * `kubectl drain` cordons a node and evicts its Pods. A disruption budget can refuse an eviction.
- * Source: k8s.io/kubectl/pkg/drain, where filters.go decides which Pods block a drain.
+ * Source: k8s.io/kubectl/pkg/drain/drain.go.
  */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
-import type { KubeObject } from '../../api/object.ts';
-import { controllerOf, type KubeList, objectKey } from '../../api/object.ts';
+import { objectKey } from '../../api/object.ts';
 import { describePendingDeletion } from '../../api/pending-deletion.ts';
-import { isTerminal } from '../../api/pod-state.ts';
-import { ifFound, StatusError } from '../../api/status.ts';
-import { seconds } from '../../sim/time.ts';
+import { ifFound, isNamespaceTerminating, StatusError } from '../../api/status.ts';
+import { formatDuration, seconds } from '../../sim/time.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
+import { parseSelectorFlag } from '../command-line/selector-flags.ts';
 import { AggregateCommandError, aggregate, CommandError, ExitError, INTERRUPTED } from '../errors/errors.ts';
 import { isFailure } from '../errors/printed-error.ts';
 import { createWaitDeadline, type WaitDeadline } from '../errors/wait-limit.ts';
@@ -18,8 +17,8 @@ import { createReporter } from '../printers/reporting.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { cordonFlags, fetchSelectedNodes, setUnschedulable } from './cordon.ts';
+import { isOverdue, listPodsToEvict } from './drain-filters.ts';
 import { podPath } from './pods.ts';
-import { omitEmpty } from './records.ts';
 import { sendDelete, sendGet, sendPost } from './requests.ts';
 
 export const drainFlags: FlagSpecs = {
@@ -40,6 +39,10 @@ const RETRY_MICROS = seconds(5);
 const POLL_MICROS = seconds(1);
 
 export async function drain(session: Session): Promise<void> {
+  parseSelectorFlag(
+    session.flags.get('pod-selector'),
+    () => '--pod-selector=<pod_selector> must be a valid label selector',
+  );
   const nodes = await fetchSelectedNodes(session);
   const reporting = await createReporter(session);
   await setUnschedulable(session, nodes, true, reporting);
@@ -94,77 +97,6 @@ async function reportPendingPods(session: Session, node: string, cause: Error): 
   }
 }
 
-/**
- * A category of Pod that blocks a drain unless `flag` is set. `refused` is the error's text, and `allowed` is
- * the warning's.
- */
-interface Obstacle {
-  readonly refused: string;
-  readonly allowed: string;
-  readonly flag: string;
-  /** Whether the flag makes the drain skip the Pod, instead of evicting it. */
-  readonly stays?: boolean;
-  is(pod: Pod): boolean;
-}
-
-const obstacles: readonly Obstacle[] = [
-  {
-    refused: 'DaemonSet-managed Pods (use --ignore-daemonsets to ignore)',
-    allowed: 'ignoring DaemonSet-managed Pods',
-    flag: 'ignore-daemonsets',
-    stays: true,
-    is: (pod) => controllerOf(pod)?.kind === 'DaemonSet',
-  },
-  {
-    refused: 'Pods with local storage (use --delete-emptydir-data to override)',
-    allowed: 'deleting Pods with local storage',
-    flag: 'delete-emptydir-data',
-    is: ({ spec }) => spec.volumes?.some(({ emptyDir }) => emptyDir !== undefined) ?? false,
-  },
-  {
-    refused: 'Pods that declare no controller (use --force to override)',
-    allowed: 'deleting Pods that declare no controller',
-    flag: 'force',
-    is: (pod) => controllerOf(pod) === undefined,
-  },
-];
-
-interface PodsToEvict {
-  readonly pods: readonly Pod[];
-  /** The error about the Pods that block the drain, if there are any. */
-  readonly refusal: Error | undefined;
-  readonly warning: string;
-}
-
-async function listPodsToEvict(session: Session, node: string): Promise<PodsToEvict> {
-  const query = {
-    fieldSelector: `spec.nodeName=${node}`,
-    ...omitEmpty({ labelSelector: session.flags.get('pod-selector') }),
-    limit: session.flags.get('chunk-size'),
-  };
-  const { items } = await sendGet<KubeList<Pod>>(session, '/api/v1/pods', { query });
-  const refusals = new Map<string, string[]>();
-  const warnings = new Map<string, string[]>();
-  const note = (notes: Map<string, string[]>, message: string, pod: Pod): void => {
-    notes.set(message, [...(notes.get(message) ?? []), objectKey(pod)]);
-  };
-  const pods = items.filter((pod) => {
-    if (pod.metadata.annotations?.['kubernetes.io/config.mirror']) return false;
-    const matching = isTerminal(pod) ? [] : obstacles.filter((one) => one.is(pod));
-    // kubectl stops checking a Pod once it has decided to leave it on the node.
-    if (matching[0]?.stays) matching.length = 1;
-    const refused = matching.find(({ flag }) => !session.flags.on(flag));
-    if (refused) note(refusals, refused.refused, pod);
-    const last = matching.at(-1);
-    if (!refused && last) note(warnings, last.allowed, pod);
-    return !refused && !last?.stays;
-  });
-  const format = (notes: Map<string, string[]>): string[] =>
-    [...notes].map(([message, names]) => `${message}: ${names.join(', ')}`);
-  const refusal = aggregate(format(refusals).map((text) => new CommandError(`cannot delete ${text}`)));
-  return { pods, refusal, warning: format(warnings).join('; ') };
-}
-
 function deleteOptionsOf({ flags }: Session, dry: boolean): object {
   const grace = flags.int('grace-period');
   return { ...(grace >= 0 && { gracePeriodSeconds: grace }), ...(dry && { dryRun: ['All'] }) };
@@ -174,7 +106,8 @@ function deleteOptionsOf({ flags }: Session, dry: boolean): object {
 async function deleteAll(session: Session, pods: readonly Pod[], dry: boolean): Promise<void> {
   for (const pod of pods) await ifFound(sendDelete(session, podPath(pod), deleteOptionsOf(session, dry)));
   const deadline = createWaitDeadline(session, session.flags.micros('timeout'));
-  if (!dry) await waitUntilGone(session, pods, deadline, 'deleted');
+  // The real kubectl also waits after a dry run, although the Pods never go.
+  await waitUntilGone(session, pods, deadline, 'deleted');
 }
 
 /** Evicts all Pods at the same time, and collects the errors. */
@@ -209,26 +142,36 @@ async function evict(session: Session, pod: Pod, deadline: WaitDeadline, dry: bo
     metadata: { name, namespace },
     deleteOptions: deleteOptionsOf(session, dry),
   };
+  const what = `pods/"${name}" -n "${namespace}"`;
+  let current = pod;
   for (;;) {
     session.stdout += `evicting pod ${namespace}/${name}${dry ? ' (server dry run)' : ''}\n`;
+    if (environment.sim.now >= deadline.until)
+      throw deadline.timeoutError(
+        `a disruption budget keeps pod ${namespace}/${name} on its node`,
+        `error when evicting ${what}: global timeout reached: ${formatDuration(flags.micros('timeout'))}`,
+      );
     try {
       await sendPost(session, `${podPath(pod)}/eviction`, eviction, { accept: accept.any });
       break;
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;
       if (error.status.code === 404) return;
-      const what = `pods/"${name}" -n "${namespace}"`;
-      if (error.status.code !== 429) throw new CommandError(`error when evicting ${what}: ${error.message}`);
-      session.stderr += `error when evicting ${what} (will retry after 5s): ${error.message}\n`;
-      if (environment.sim.now + RETRY_MICROS > deadline.until)
-        throw deadline.timeoutError(
-          `a disruption budget keeps pod ${namespace}/${name} on its node`,
-          `error when evicting ${what}: global timeout reached: ${flags.get('timeout')}`,
-        );
-      await environment.sim.sleep(RETRY_MICROS);
+      // A terminating namespace refuses evictions, but deletes its Pods by itself.
+      const isTerminating = isNamespaceTerminating(error);
+      if (isTerminating && current.metadata.deletionTimestamp) break;
+      if (!isTerminating && error.status.code !== 429)
+        throw new CommandError(`error when evicting ${what}: ${error.message}`);
+      const subject = isTerminating ? `pod "${name}" from terminating namespace "${namespace}"` : what;
+      session.stderr += `error when evicting ${subject} (will retry after 5s): ${error.message}\n`;
     }
+    await environment.sim.sleep(RETRY_MICROS);
+    current = await sendGet<Pod>(session, podPath(pod)).catch((error: unknown) => {
+      if (!isFailure(error)) throw error;
+      return current;
+    });
   }
-  if (!dry) await waitUntilGone(session, [pod], deadline, 'evicted');
+  if (!dry) await waitUntilGone(session, [current], deadline, 'evicted');
 }
 
 /** Polls the Pods, and prints a line such as `pod/web evicted` as each one disappears. */
@@ -240,16 +183,20 @@ async function waitUntilGone(
 ): Promise<void> {
   const { sim } = session.environment;
   /** Maps each Pod that still exists to its latest version. */
-  const pending = new Map(pods.map((pod): [Pod, KubeObject] => [pod, pod]));
+  const pending = new Map(pods.map((pod) => [pod, pod]));
   for (;;) {
     for (const pod of pending.keys()) {
-      const current = await ifFound(sendGet(session, podPath(pod)));
-      if (current && current.metadata.uid === pod.metadata.uid) {
+      const { name, uid } = pod.metadata;
+      const current = await ifFound(sendGet<Pod>(session, podPath(pod)));
+      const isGone = !current || current.metadata.uid !== uid;
+      if (!isGone && !isOverdue(session, current)) {
         pending.set(pod, current);
         continue;
       }
       pending.delete(pod);
-      session.stdout += `pod/${pod.metadata.name} ${verb}\n`;
+      session.stdout += isGone
+        ? `pod/${name} ${verb}\n`
+        : `pod "${name}" has DeletionTimestamp older than ${session.flags.int('skip-wait-for-delete-timeout')} seconds, skipping\n`;
     }
     const [first] = pending.values();
     if (!first) return;

@@ -113,6 +113,13 @@ async function decrement(
       const draft = deepCopy<PodDisruptionBudget>(current);
       const status = (draft.status ??= {});
       status.disruptionsAllowed = disruptionsAllowed - 1;
+      const allowed = status.conditions?.find(({ type }) => type === 'DisruptionAllowed');
+      if (allowed && status.disruptionsAllowed === 0)
+        Object.assign(allowed, {
+          status: 'False',
+          reason: 'InsufficientPods',
+          lastTransitionTime: rfc3339(server.sim.now),
+        });
       status.disruptedPods = { ...status.disruptedPods, [info.name]: rfc3339(server.sim.now) };
       return codec.finished(draft, podDisruptionBudgets);
     },
