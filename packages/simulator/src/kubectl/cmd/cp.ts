@@ -18,7 +18,7 @@ import { passOnExitCode, throwIfPodEnded } from './exec.ts';
 export const cpFlags: FlagSpecs = {
   container: { kind: 'string', short: 'c' },
   'no-preserve': { kind: 'bool' },
-  retries: { kind: 'int' },
+  retries: { kind: 'int', isIgnored: true },
 };
 
 /** A source or destination, parsed from `[[namespace/]pod:]path`. A local path has no `pod`. */

@@ -25,7 +25,7 @@ const commonFlags: FlagSpecs = {
 export const execFlags: FlagSpecs = { ...commonFlags, filename: { kind: 'strings', short: 'f' } };
 export const attachFlags: FlagSpecs = {
   ...commonFlags,
-  'detach-keys': { kind: 'string', initial: 'ctrl-p,ctrl-q' },
+  'detach-keys': { kind: 'string', initial: 'ctrl-p,ctrl-q', isIgnored: true },
 };
 
 export async function exec(session: Session): Promise<void> {

@@ -15,7 +15,7 @@ export const proxyFlags: FlagSpecs = {
   'accept-paths': { kind: 'string', initial: '^.*' },
   address: { kind: 'string', initial: '127.0.0.1' },
   'api-prefix': { kind: 'string', initial: '/' },
-  'append-server-path': { kind: 'bool' },
+  'append-server-path': { kind: 'bool', isIgnored: true },
   'disable-filter': { kind: 'bool' },
   keepalive: { kind: 'duration' },
   'reject-methods': { kind: 'string', initial: '^$' },

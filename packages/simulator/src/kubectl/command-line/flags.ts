@@ -23,6 +23,8 @@ export interface FlagSpec {
   readonly shownInitial?: string;
   /** The flag works, but `--help` doesn't list it. */
   readonly isHidden?: boolean;
+  /** The flag isn't simulated, although it could change the real kubectl's result. Using it prints a note. */
+  readonly isIgnored?: boolean;
 }
 
 export type FlagSpecs = Readonly<Record<string, FlagSpec>>;

@@ -27,11 +27,11 @@ export const globalFlags: FlagSpecs = {
   'cache-dir': { kind: 'string', shownInitial: "'/home/user/.kube/cache'" },
   'disable-compression': { kind: 'bool' },
   'match-server-version': { kind: 'bool' },
-  profile: { kind: 'string', initial: 'none' },
+  profile: { kind: 'string', initial: 'none', isIgnored: true },
   'profile-output': { kind: 'string', initial: 'profile.pprof' },
   'log-flush-frequency': { kind: 'duration', initial: '5s' },
   v: { kind: 'int', short: 'v' },
-  vmodule: { kind: 'string', shownInitial: '' },
+  vmodule: { kind: 'string', shownInitial: '', isIgnored: true },
 };
 
 export const outputFlags: FlagSpecs = {

@@ -68,6 +68,9 @@ export async function parseInvocation(
       session.stderr += 'Flag --record has been deprecated, --record will be removed in the future\n';
     if (!verb.flags.profile && !profiles.test(flags.get('profile')))
       throw new CommandError(`unknown profile '${flags.get('profile')}'`);
+    if (session.environment.notesHiddenErrors)
+      for (const flag of flags.names.filter((each) => specs[each]?.isIgnored))
+        session.stderr += `Note: --${flag} isn't simulated, so it has no effect here.\n`;
     session.accept = acceptOf(name);
     await verb.body(session).catch(async (error: unknown) => {
       if (error instanceof WrongArguments) {

@@ -8,7 +8,7 @@ export const runFlags: FlagSpecs = {
   attach: { kind: 'bool' },
   cascade: { kind: 'string', initial: 'background', bare: 'background' },
   command: { kind: 'bool' },
-  'detach-keys': { kind: 'string', initial: 'ctrl-p,ctrl-q' },
+  'detach-keys': { kind: 'string', initial: 'ctrl-p,ctrl-q', isIgnored: true },
   'dry-run': { kind: 'string', initial: 'none', bare: 'unchanged' },
   env: { kind: 'strings' },
   expose: { kind: 'bool' },

@@ -102,9 +102,8 @@ function formatObjects(infos: readonly ResourceInfo[], print: Printer): string {
 
 async function runEditor(session: Session, text: string, last: EditedFile | undefined): Promise<EditedFile> {
   const { flags } = session;
-  const lines = flags.on('windows-line-endings') ? text.replace(/\r?\n/g, '\r\n') : text;
   try {
-    return await openInEditor(session, lines, flags.get('output') === 'json' ? '.json' : '.yaml');
+    return await openInEditor(session, text, flags.get('output') === 'json' ? '.json' : '.yaml');
   } catch (error) {
     throw last ? preserveEdits(session, last, error) : error;
   }

@@ -15,7 +15,14 @@ export interface EditedFile {
 }
 
 /** Resolves with what the editor saves. Throws a CommandError if there's no editor, or if it fails. */
-export async function openInEditor(session: Session, text: string, extension: string): Promise<EditedFile> {
+export async function openInEditor(
+  session: Session,
+  content: string,
+  extension: string,
+): Promise<EditedFile> {
+  // The real `kubectl create --edit` accepts the flag, but ignores it.
+  const usesCrlf = session.flags.on('windows-line-endings') && session.command !== 'kubectl create';
+  const text = usesCrlf ? content.replace(/\r?\n/g, '\r\n') : content;
   const { sim, env = {}, terminal, shell } = session.environment;
   const name = `/tmp/kubectl-edit-${sim.random('kubectl-edit').text(10, '0123456789')}${extension}`;
   const editor = env['KUBE_EDITOR'] || env['EDITOR'];
