@@ -11,5 +11,8 @@ export interface TaskStatus {
   readonly sentence: string;
 }
 
+/** The sentence for a run that ended early without an error, as after Stop. */
+export const UNFINISHED = 'The program hasn’t run to its end.';
+
 /** The key of a step's suggested change. Only its own card shows its mark, and a class never hears of it. */
 export const WARM_UP = 'warm-up';

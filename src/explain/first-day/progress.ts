@@ -6,6 +6,7 @@ import { criCallsFor } from '../questions/containers.ts';
 import { columnsOf } from '../questions/pod-columns.ts';
 import { conditionOf, containerStatusesOf } from '../questions/pod-state.ts';
 import { endOfSetup, ofKind, ofRequest, PODS, type Run } from '../questions/run.ts';
+import { UNFINISHED } from '../task-status.ts';
 import { INTRANET } from './faults.ts';
 import { nearMisses } from './near-misses.ts';
 import { findMissingFile } from './team-files.ts';
@@ -15,6 +16,7 @@ export interface FirstDayRun {
   /** How many events the program caused. Later ones come from the terminal, and don't count. */
   readonly programEvents?: number;
   readonly outputs?: readonly Output[];
+  readonly exitCode?: number;
 }
 
 interface Outcome {
@@ -39,15 +41,19 @@ export interface Progress extends Outcome {
 
 export const IMAGE = 'private.example.com/library/nginx';
 
-export function readProgress({ events: all, programEvents, outputs = [] }: FirstDayRun): Progress {
+export function readProgress({ events: all, programEvents, outputs = [], exitCode }: FirstDayRun): Progress {
   const events = all.slice(0, programEvents || undefined);
-  const afterSetup = events.slice(endOfSetup({ events }));
+  const start = endOfSetup({ events });
+  const error = outputs.find((output) => output.kind === 'error')?.error.message;
+  // An unfinished run proves no repair. If it ended during the setup, its commands aren't even the reader's.
+  if (exitCode || start === 0)
+    return { passed: 0, symptom: error ?? UNFINISHED, mistake: error ?? UNFINISHED };
+  const afterSetup = events.slice(start);
   const applied = ofKind(afterSetup, 'command.finished')[0]?.data;
   const versions = ofKind(afterSetup, 'etcd.put').flatMap(({ data }) =>
     data.key === PODS + INTRANET ? (data.value as Pod) : [],
   );
   const pod = versions.at(-1);
-  const error = outputs.find((output) => output.kind === 'error')?.error.message;
   const printed = (applied?.stderr || applied?.stdout || error || '').trim();
   const outcome =
     judgeConnection(afterSetup, printed) ??

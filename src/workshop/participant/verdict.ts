@@ -5,7 +5,7 @@ import { outcomeOf, throwIfNotRun, wasNotRun } from '../../browser/state/run/out
 import { isCurrent } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
-import { type TaskStatus, WARM_UP } from '../../explain/task-status.ts';
+import { type TaskStatus, UNFINISHED, WARM_UP } from '../../explain/task-status.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { PENDING_VERDICT } from '../protocol/saved-ranking.ts';
 import { isPassing, type SubmissionPurpose } from '../protocol/shared-code.ts';
@@ -86,10 +86,12 @@ export async function computeVerdict(
     await cell.run({ purpose: 'typing' });
   await waitUntilJudged(cell);
   const result = readResult();
-  if (!result) return { task: '', verdict: 'The program hasn’t run to its end.' };
+  if (!result) return { task: '', verdict: UNFINISHED };
   throwIfNotRun(result);
   const outcome = outcomeOf(result);
   const error = outcome.kind === 'failed' ? `Error: ${outcome.error.message}` : undefined;
+  if (result.isUnfinished && !error && (practice || tasks.all.peek().length === 0))
+    return { task: '', verdict: UNFINISHED };
   if (practice)
     return { task: '', verdict: error ?? (await practice.describeVerdict(text)) ?? 'It has no bill yet.' };
   const preferred = [...(focus.preferred ?? []), tasks.focus];

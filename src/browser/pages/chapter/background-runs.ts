@@ -10,7 +10,7 @@ import { APPROVED } from '../../state/run/run.ts';
 import type { Priority, RunSlot, Ticket } from '../../state/run/run-service.ts';
 import { originOfRun } from '../../widgets/cell/node/card-runtime.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
-import { readLogOrError } from '../../widgets/cluster/log-or-error.ts';
+import { readFinishedLog } from '../../widgets/cluster/log-or-error.ts';
 import type { ChapterCard } from './chapter-card.ts';
 import type { BuiltLogs } from './page-state.ts';
 
@@ -81,7 +81,7 @@ function createRunner(card: ChapterCard, built: BuiltLogs, ticket: Ticket): Chap
     });
     ticket.signal.throwIfAborted();
     throwIfNotRun(run);
-    return readLogOrError(run).log as ChapterLog | undefined;
+    return readFinishedLog(run).log as ChapterLog | undefined;
   }
   return {
     async run(files, commands = [], options) {

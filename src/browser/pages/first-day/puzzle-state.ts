@@ -8,7 +8,7 @@ import type { TaskStatus } from '../../../explain/task-status.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
 import { throwIfNotRun, wasNotRun } from '../../state/run/outcome.ts';
-import { type Consent, isCurrent, type PageRun } from '../../state/run/run.ts';
+import { type Consent, isCurrent, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
@@ -77,7 +77,8 @@ export class PuzzleState {
     const { cell, index } = this;
     // A half-typed file's run is only in `latest`.
     const run = [cell.store.latest.peek(), cell.store.run.peek()].find((each) => each && each.id === id);
-    const hasEnded = run?.status === 'done' || run?.status === 'failed';
+    // A timeout may be a busy computer's fault, so it isn't a mistake in the reader's files.
+    const hasEnded = run?.status === 'done' || (run?.status === 'failed' && !longerMsOf(run));
     const progress = hasEnded && !wasNotRun(run) ? readProgress(run) : undefined;
     this.#run = run && { ...run, events: run.events.slice(0, run.programEvents) };
     const reason = this.#run && progress?.passed === index && findReason(index, this.#run);

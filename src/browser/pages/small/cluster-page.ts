@@ -14,7 +14,7 @@ import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { undo } from '../../widgets/cell/reset.ts';
 import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
-import { readLogOrError } from '../../widgets/cluster/log-or-error.ts';
+import { readFinishedLog } from '../../widgets/cluster/log-or-error.ts';
 import { followLog, type ShownLog } from '../../widgets/cluster/shown-log.ts';
 import { showSide } from '../workbench/sides.ts';
 import type { ChallengeSheetState } from './challenge-sheet.tsx';
@@ -154,7 +154,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     this.sheet.value = pending;
     showSide('result');
     const program = programs.buildChallengeProgram(text, challenge.id);
-    const { log, error } = readLogOrError(await cell.store.runner.run({ program, purpose: 'test', origin }));
+    const { log, error } = readFinishedLog(await cell.store.runner.run({ program, purpose: 'test', origin }));
     const { isSolved, words } = readChallengeVerdict({ log, error });
     const wasAllSolved = this.#isAllSolved;
     if (!error?.failure) {

@@ -1,9 +1,9 @@
 /**
  * A card's tasks. Each kind of task only judges a result. This file does the rest for all of them: it knows when
- * to ask, what an error or our own failure means, and when a task gets its mark.
+ * to ask, what an error, an unfinished run or our own failure means, and when a task gets its mark.
  */
 import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
-import type { TaskStatus } from '../../../explain/task-status.ts';
+import { type TaskStatus, UNFINISHED } from '../../../explain/task-status.ts';
 import { outcomeOf, wasNotRun } from '../../state/run/outcome.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { isCurrent } from '../../state/run/run.ts';
@@ -87,7 +87,10 @@ export class CardTasks {
       // A result from an earlier visit has no run to judge.
       const result = isCurrent(last, code) && last?.run !== undefined ? last : undefined;
       if (draft.origin.value.waitsForRun || wasNotRun(result)) return;
-      const all = judge.judge(result) ?? describeFailure(judge.keys, result);
+      const judged = judge.judge(result);
+      // An unfinished run earns nothing, however far it got. Its judge may only word the error.
+      const isTrusted = !result?.isUnfinished || judged?.every(({ state }) => state === 'has an error');
+      const all = (isTrusted && judged) || describeFailure(judge.keys, result);
       if (all) untracked(() => this.#record(judge, code, all));
     });
   }
@@ -107,6 +110,9 @@ function describeFailure(
   result: CardResultData | undefined,
 ): TaskStatus[] | undefined {
   const outcome = result && outcomeOf(result);
-  if (outcome?.kind !== 'failed') return undefined;
-  return keys.map((key) => ({ key, state: 'has an error', sentence: `Error: ${outcome.error.message}` }));
+  if (outcome?.kind === 'failed')
+    return keys.map((key) => ({ key, state: 'has an error', sentence: `Error: ${outcome.error.message}` }));
+  return result?.isUnfinished
+    ? keys.map((key) => ({ key, state: 'trying', sentence: UNFINISHED }))
+    : undefined;
 }

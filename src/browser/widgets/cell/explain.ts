@@ -96,6 +96,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     outputs: run.purpose === 'typing' && hasError ? firstErrorAndLogs(outputs) : outputs,
     run: id,
     wasAskedFor,
+    isUnfinished: run.status !== 'done',
     hasBrokenYaml: hasBrokenYaml(run.events),
     note: describeSwapped(swapped),
   });

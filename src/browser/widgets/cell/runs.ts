@@ -34,6 +34,8 @@ interface RunOutput {
   readonly run?: number;
   /** Whether the reader pressed Run, as opposed to typing or using a control in the picture. */
   readonly wasAskedFor?: boolean;
+  /** Whether a timeout, Stop, a crash or a limit ended the program. */
+  readonly isUnfinished?: boolean;
   readonly hasBrokenYaml?: boolean;
   /** Which built-in plugins the program has replaced. */
   readonly note?: string | undefined;

@@ -17,3 +17,9 @@ export function readLogOrError({ outputs, ranIn }: Pick<PageRun, 'outputs' | 'ra
     error: outputs.find((output) => output.kind === 'error')?.error,
   };
 }
+
+/** Reads a run that a verdict depends on. If it ended early, its log only counts as the report of a bug. */
+export function readFinishedLog(run: PageRun): LogOrError {
+  const { log, error } = readLogOrError(run);
+  return { log: run.status === 'done' || log?.bug ? log : undefined, error };
+}

@@ -45,7 +45,8 @@ export async function checkGoal(
   variant: MysteryVariant,
   commands: readonly TypedCommand[],
 ): Promise<MysteryVerdict | undefined> {
-  return parseVerdict((await runInBackground(store, buildCheckProgram(variant, commands))).outputs);
+  const { status, outputs } = await runInBackground(store, buildCheckProgram(variant, commands));
+  return status === 'done' ? parseVerdict(outputs) : undefined;
 }
 
 /**

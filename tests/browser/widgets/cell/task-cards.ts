@@ -8,9 +8,13 @@ import { PageModel } from '../../../../src/browser/pages/chapter/page-model.ts';
 import { PuzzleState } from '../../../../src/browser/pages/first-day/puzzle-state.ts';
 import { ClusterCard } from '../../../../src/browser/pages/small/cluster-card.ts';
 import { ClusterPage } from '../../../../src/browser/pages/small/cluster-page.ts';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
 import { buildScene } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { closeUp as mutateCloseUp } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import { connectCard } from '../../../../src/browser/widgets/cell/card-program.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { createExerciseJudge } from '../../../../src/browser/widgets/cell/exercise-task.ts';
 import { runCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
@@ -22,6 +26,10 @@ import { challengeKey } from '../../../../src/explain/course.ts';
 import { FIRST_DAY_KEY, puzzleKey } from '../../../../src/explain/first-day/puzzles.ts';
 import { bookTextAfter } from '../../../../src/explain/first-day/repairs.ts';
 import { chapterTaskKey } from '../../../../src/explain/progress-keys.ts';
+import {
+  type codeSolution,
+  workbenchSolutions,
+} from '../../../../src/generator/content/workshop/goal-solutions.ts';
 import { readCard } from '../../../../src/generator/programs/card-files.ts';
 import { prerenderChapter } from '../../../../src/generator/programs/chapter-card.ts';
 import { readProgramFile } from '../../../../src/generator/programs/program-file.ts';
@@ -70,6 +78,18 @@ export async function openStep(store: PageStore): Promise<TaskCard & { readonly 
   return { cell, key: 'goals/command-line/1', solved, runs };
 }
 
+async function openWorkbench(store: PageStore): Promise<TaskCard> {
+  const closeUp = mutateCloseUp as CloseUp;
+  const source = readCard(closeUp.program);
+  const { trace } = await resultOf(buildCardProgram(source, source.original));
+  const cell = new Cell(source, store, runCell);
+  const scene = buildScene(closeUp, { events: trace, untraced: [] });
+  const state = new CloseUpState(closeUp, scene, connectCard(cell));
+  cell.tasks.judgeWith(createGoalJudge('mutating-admission', cell, state));
+  const solve = workbenchSolutions.mutate[0] as ReturnType<typeof codeSolution>;
+  return { cell, key: 'goals/mutating-admission/2', solved: solve(source.original, closeUp.settings) };
+}
+
 export async function openPuzzle(
   store: PageStore,
   index = 0,
@@ -100,6 +120,7 @@ async function openChallenge(store: PageStore): Promise<TaskCard> {
 export const taskCards: Readonly<Record<string, (store: PageStore) => Promise<TaskCard>>> = {
   'a chapter’s task': openChapter,
   'a step’s goal': openStep,
+  'a workbench’s goal': openWorkbench,
   'a puzzle': openPuzzle,
   'an exercise': openExercise,
   'a challenge': openChallenge,
