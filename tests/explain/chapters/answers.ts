@@ -62,6 +62,12 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
       ),
       'only nginx': inPod(`status: name === 'nginx' ? ${RUNNING} : undefined,`),
       'a fixed name': [...inPod(`status: ${RUNNING},`), ['{ name, labels }', "{ name: 'nginx', labels }"]],
+      'a further Pod without the claim': [
+        ...inPod(`status: ${RUNNING},`),
+        ...afterSend(
+          "await api.send('POST', '/namespaces/default/pods', { ...pod, metadata: { name: name + '-2' }, status: undefined });",
+        ),
+      ],
       'a second request': afterSend(
         `await api.send('PUT', ${POD_PATH} + '/status', { status: ${RUNNING} });`,
       ),
@@ -72,6 +78,10 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
       'a pattern': rejectIf('/miner/.test(image)'),
       'each container': rejectIf("pod.spec.containers.some((each) => each.image.startsWith('miner'))"),
       'a list of allowed images': rejectIf("!['nginx', 'redis'].includes(image)"),
+      'a mirror for each image': [
+        ...inMutate("pod.spec.containers[0].image = 'mirror.test/' + image;"),
+        ...rejectIf("image.endsWith('miner')"),
+      ],
       'a rejection in mutate': inMutate(`if (image === 'miner') ${REJECT}`),
       'a team that validate rejects': inMutate("if (image === 'miner') labels.team = 'nobody';"),
     },
@@ -85,6 +95,15 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
       'the name helper, and a tag for all': [
         ...inMutate("pod.spec.containers[0].image += ':1';"),
         ...rejectIf("name === 'helper'"),
+      ],
+      'the web team for all': [...inMutate("labels.team = 'web';"), ...rejectIf("image === 'miner'")],
+      'the web team for strangers': [
+        ...inMutate("if (labels.team !== 'data') labels.team = 'web';"),
+        ...rejectIf("image === 'miner'"),
+      ],
+      'the web team for the data team': [
+        ...inMutate("if (labels.team === 'data') labels.team = 'web';"),
+        ...rejectIf("image === 'miner'"),
       ],
       'only without a team': rejectIf("image === 'miner' && labels.run"),
       'a ban on the card’s team alone': [
@@ -109,6 +128,11 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
     },
     wrong: {
       'the warm-up alone': [],
+      'nginx in place of every image': inMutate("pod.spec.containers[0].image = 'nginx';"),
+      'the web team for all': [
+        ...inMutate("labels.team = 'web';"),
+        ...rejectIf("!['nginx', 'redis'].includes(image)"),
+      ],
       'a part of a text': rejectIf("!'nginx redis'.includes(image)"),
       'a list of forbidden words': rejectIf('/miner|evil/.test(image)'),
       'a prefix': rejectIf('!/^(nginx|redis)/.test(image)'),
@@ -129,7 +153,7 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
   },
   'chapter-3': {
     right: {
-      'the smallest bonus': inScore("if (team === 'data' && ssd) points += 21;"),
+      'the smallest bonus': inScore("if (team === 'data' && ssd) points += 31;"),
       'a factor': inScore("if (team === 'data' && ssd) points *= 3;"),
       'a penalty for other disks': inScore("if (team === 'data' && !ssd) return 0;"),
       'a bonus, and a place kept free': [
@@ -148,6 +172,8 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
       'a tie that the last node wins': inScore("if (team === 'data') points = node.labels.disk ? 1 : 0;"),
       'every Pod but nginx': inScore("if (name !== 'nginx' && ssd) points += 50;"),
       'every Pod': inScore('if (ssd) points += 50;'),
+      'a bonus that only wins once nginx is on node-1': inScore("if (team === 'data' && ssd) points += 21;"),
+      'a bonus that ties on a quiet day': inScore("if (team === 'data' && ssd) points += 30;"),
       'too small a bonus': inScore("if (team === 'data' && ssd) points += 20;"),
       'a filter, which requires the SSD': inFilter("if (team === 'data' && !ssd) return false;"),
       'a filter that ignores the room': inFilter("if (team === 'data') return ssd;"),
@@ -247,6 +273,10 @@ export const ANSWERS: Record<string, { right: Answers; wrong: Answers }> = {
       'only one restart on each node': onExit(
         `if (runtime.listContainers().every((each) => each.restarts === 0)) ${CREATE}`,
       ),
+      'a status that stays at Error': [
+        ...onExit(CREATE),
+        ["reason: state === 'exited'", "reason: restarts > 0 || state === 'exited'"],
+      ],
       'only twice': onExit(`if (restarts < 2) ${CREATE}`),
       'a new container in every other state': before(
         '    keepRunning(container',

@@ -66,7 +66,7 @@ test('a task is praised however it’s solved', async () => {
     'return points',
     "return pod.metadata.labels.team === 'data' && node.labels.disk !== 'ssd' ? 0 : points",
   ];
-  for (const edit of [bonus(21), penalty])
+  for (const edit of [bonus(31), penalty])
     expect((await runEdit(3, [edit])).verdict).toEqual({ isDone: true, task: taskWithId('chapter-3') });
 });
 

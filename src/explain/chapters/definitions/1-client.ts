@@ -58,7 +58,9 @@ export const client: ChapterDefinition<'run.ts'> = {
           title: 'with other Pods',
           commands: [BLOG, REDIS, runPod('site', 'nginx:latest', 'web'), BLOG],
           findProblem: (cluster) =>
-            checkEach(['blog', 'redis', 'site'], (name) => findMissingClaim(cluster, name)),
+            checkEach(['blog', 'redis', 'site', ...cluster.pods.keys()], (name) =>
+              findMissingClaim(cluster, name),
+            ),
         },
       ],
     },

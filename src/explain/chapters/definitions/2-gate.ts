@@ -1,3 +1,4 @@
+import type { KubeObject } from '../../../compact/objects.ts';
 import { code } from '../../words.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, imageOf, readPodFacts, teamOf } from '../pod-facts.ts';
@@ -11,7 +12,22 @@ const isMiner = (image: string): boolean => image === 'miner';
 /** The task's rule may allow tags, such as nginx:1.29. */
 const isUnknown = (image: string): boolean => !/^(nginx|redis)(:|$)/.test(image);
 
-/** Says which Pod gets in with a banned image, or which of the `honest` ones doesn't get in. */
+/** Says why an honest Pod isn't stored with the team and the image that it named. */
+function findMistreated(cluster: ClusterState, name: string): string | undefined {
+  // Compare the Pod's first version with its request, because the reader may have relabeled it since.
+  const [created] = readPodFacts(cluster, name).history;
+  if (created?.type !== 'stored') return describeAbsence(cluster, name);
+  const earlier = { ...cluster, events: cluster.events.slice(0, cluster.events.indexOf(created)) };
+  const { body, image = '' } = eventsOfType(earlier, 'sent').findLast(({ pod }) => pod === name) ?? {};
+  const team = teamOf(body as KubeObject | undefined);
+  if (team && team !== teamOf(created.object))
+    return `${name} names the ${team} team, but \`mutate\` takes it out of that.`;
+  // `mutate` may add a tag or a mirror to the image.
+  if (imageOf(created.object)?.includes(image)) return undefined;
+  return `${name} asks for the image ${code(image)}, but \`mutate\` replaces that.`;
+}
+
+/** Says which Pod gets in with a banned image, or which of the `honest` ones is mistreated. */
 function findGap(
   cluster: ClusterState,
   isBanned: (image: string) => boolean,
@@ -23,7 +39,7 @@ function findGap(
     if (stored && isUnknown(stored) && (isBanned(image) || isMiner(stored)))
       return `${pod} gets in with the image ${code(stored)}.`;
   }
-  return checkEach(honest, (name) => (cluster.pods.has(name) ? undefined : describeAbsence(cluster, name)));
+  return checkEach(honest, (name) => findMistreated(cluster, name));
 }
 
 /** The stranger takes turns with the teams, and tries the names that the card's Pods have. */
@@ -38,7 +54,7 @@ const testGate = (isBanned: (image: string) => boolean, images: readonly string[
   ],
   findProblem: (cluster) =>
     findGap(cluster, isBanned, ['blog', 'cache', 'db']) ??
-    (teamOf(cluster.pods.get('guest')) === 'unknown' ? 'guest gets in with the team “unknown”.' : undefined),
+    (cluster.pods.has('guest') ? 'guest gets in, although it names the team “unknown”.' : undefined),
 });
 
 const stopHelper: TaskDefinition = {

@@ -83,6 +83,12 @@ const sendRedisToSsd: TaskDefinition = {
       commands: ['kubectl cordon node-1', 'kubectl taint node node-1 old=yes:NoSchedule', SHOP, REDIS],
       findProblem: (cluster) => findMissedSsd(cluster, 'redis'),
     },
+    {
+      // The rush hour's slider starts here. Without nginx, node-1's lead is larger than on the card.
+      title: 'on a quiet day, with redis alone',
+      commands: [REDIS],
+      findProblem: (cluster) => findMissedSsd(cluster, 'redis'),
+    },
   ],
 };
 

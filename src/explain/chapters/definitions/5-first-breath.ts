@@ -17,6 +17,7 @@ function findDead(cluster: ClusterState, name: string): string | undefined {
     return isRunning ? `${name} runs on ${node}, and hasn’t crashed yet.` : `${name} doesn’t start.`;
   if (sandbox?.container === 'created') return `${name} gets a new container, which doesn’t start.`;
   if (!isRunning) return `${name} has crashed${crashes > 1 ? ' again' : ''}, and stays dead.`;
+  if (statusOf(stored) === 'Error') return `${name} runs again, but kubectl still says \`Error\`.`;
   const isLost = answer?.result === 'no-address' || answer?.result === 'unreachable';
   return isLost ? `${name} runs again, but \`curl\` can’t reach it.` : undefined;
 }
