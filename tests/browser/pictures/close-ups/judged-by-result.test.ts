@@ -175,6 +175,32 @@ const goals: readonly [step: string, goal: number, isMet: boolean, settings: Set
   ['pleg', 2, true, {}, inContainer('livenessProbe: { httpGet: { path: /no, port: 80 }, periodSeconds: 1 }')],
   ['pleg', 2, true, {}, inContainer('startupProbe: { exec: { command: [cat, /no] } }')],
   ['status-patch', 2, true, {}, ['image: nginx', 'image: redis']],
+  ['sync-pod', 1, false, { automount: false, volume: 'emptyDir' }, ['image: nginx', 'image: redis']],
+  ['first-request', 0, false, {}, ['seq 12', 'seq 1']],
+  ['first-request', 0, true, {}, ['  selector:', '  sessionAffinity: ClientIP\n  selector:']],
+  ['coming-back', 0, false, {}, ['count < wanted', 'count <= wanted']],
+  ['coming-back', 0, false, {}, ['count < wanted', 'count < 72']],
+  ['coming-back', 0, false, { firstPod: 'relabel' }, ['count < wanted', 'count <= wanted']],
+  ['coming-back', 0, false, { firstPod: 'relabel', secondPod: 'relabel' }],
+  ['coming-back', 0, true, { firstPod: 'relabel', isYours: false }],
+  ['coming-back', 0, true, { secondPod: 'relabel' }],
+  ['coming-back', 0, true, { firstPod: 'relabel' }, ['app=debug --overwrite', 'app-']],
+  ['coming-back', 1, false, { secondPod: 'relabel' }, ['count < wanted', 'count < 0']],
+  [
+    'node-dies',
+    0,
+    true,
+    {},
+    ["sleep('6m');", "sleep('2m');\nawait cluster.setFaults([]);\nawait cluster.sleep('15s');"],
+  ],
+  ['node-dies', 1, false, { failure: 'network', isRepaired: true }, ['replicas 2', 'replicas 4']],
+  // These runs end before they can show what the goal claims.
+  ['cni-add', 0, false, {}, ["until({ pod: 'nginx', settled: true })", "sleep('500ms')"]],
+  ['status-patch', 2, false, { startSeconds: 3 }, ['tries <= 12', 'tries <= 1']],
+  ['coming-back', 0, false, { firstPod: 'relabel' }, ["sleep('2s')", "sleep('100ms')"]],
+  ['rollout', 0, false, {}, ['seq 65', 'seq 12']],
+  ['node-dies', 0, false, {}, ["sleep('6m');", "sleep('2m');\nawait cluster.setFaults([]);"]],
+  ['logs-and-exec', 1, false, { isDeleted: true }, ['--timeout 5s', '--wait=false']],
 ];
 
 for (const { name, text } of bookSteps())

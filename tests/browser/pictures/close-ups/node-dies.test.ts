@@ -31,6 +31,15 @@ test('a dead node’s Pod shows as Running until it’s evicted, and is then rep
   expect(at('Wait').text).toMatch(/unnoticed 0:55 tolerated 2:30 3:25 node-1 NotReady 1 Running taint/);
 });
 
+test('a run that ends at the repair says so in its caption and its hint', async () => {
+  const edit = (program: string): string => program.replace("'6m');", "'2m');\nawait cluster.setFaults([]);");
+  expect(await play(closeUp, edit)).toMatchObject({
+    isGoalMet: false,
+    caption: 'node-1 is repaired, but the run ends before it’s Ready again.',
+    hint: 'The run ends before the node and its Pod are back. Sleep for 40 seconds after the repair.',
+  });
+});
+
 test.each([
   ['power', 2, undefined],
   ['network', 3, 'Three run for good. Who could stop one?'],

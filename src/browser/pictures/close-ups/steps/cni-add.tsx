@@ -35,9 +35,12 @@ export const closeUp: CloseUp<Facts> = {
       isMet: (facts) =>
         facts.cable !== undefined &&
         isWithoutContainer(facts) &&
+        !isStarting(facts) &&
         (facts.hasPause || (!!facts.packet && facts.packet.outcome !== 'lost')),
       finding: 'The plugins hand out the address before any container starts.',
-      hint({ packet, container, status }) {
+      hint(facts) {
+        const { packet, container, status } = facts;
+        if (isStarting(facts)) return 'The run ends while the container is still being created.';
         if (packet?.outcome === 'lost') return 'It’s cut off, but the container still runs.';
         if (packet?.outcome !== 'refused') return undefined;
         return container
@@ -82,3 +85,5 @@ export const closeUp: CloseUp<Facts> = {
  */
 const isWithoutContainer = ({ container, status }: Facts): boolean =>
   container === undefined && !status.endsWith(' Running');
+
+const isStarting = ({ status }: Facts): boolean => status.endsWith(' ContainerCreating');

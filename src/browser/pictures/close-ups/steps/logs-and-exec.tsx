@@ -56,12 +56,17 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Delete the Pod, but keep its log file on a node that you can still reach.',
-      isMet: ({ end }) => isDeleted(end) && end.file === 'there' && end.node === 'up',
+      isMet: (facts) =>
+        isDeleted(facts.end) && facts.end.file === 'there' && facts.end.node === 'up' && !endsEarly(facts),
       finding: 'The file stays until the kubelet removes the container.',
-      hint({ end }) {
+      hint(facts) {
+        const { end } = facts;
         if (!isDeleted(end)) return undefined;
         if (end.file === 'gone') return 'The file is gone. Which program cleans up after a Pod?';
-        return end.node === 'up' ? undefined : 'ssh can’t reach this node. Stop less of it.';
+        if (end.node !== 'up') return 'ssh can’t reach this node. Stop less of it.';
+        return endsEarly(facts)
+          ? 'The run ends before the node can clean up. Is the file still there later?'
+          : undefined;
       },
     },
   ],
@@ -71,3 +76,7 @@ const tripOf = ({ trips }: Facts, wanted: CommandTrip['verb']): CommandTrip | un
   trips.find(({ verb }) => verb === wanted);
 
 const isDeleted = ({ pod }: Facts['end']): boolean => pod === 'terminating' || pod === 'gone';
+
+/** Whether a working node hasn't had the time to remove the deleted Pod's files. */
+const endsEarly = ({ end, secondsSinceDeletion }: Facts): boolean =>
+  end.hasKubelet && end.hasRuntime && secondsSinceDeletion < 5;

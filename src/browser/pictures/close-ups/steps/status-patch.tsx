@@ -12,6 +12,7 @@ const probes = [0, 10, 5, 2, 1].map(
 );
 
 const SOON_MS = 6000;
+const PATIENCE_MS = 10_000;
 
 /** Whether nginx started slowly, and the Pod only became Ready once nginx could answer. */
 const isReadyWhenItWorks = (facts: Facts): boolean =>
@@ -22,6 +23,9 @@ const isReadyWhenItWorks = (facts: Facts): boolean =>
 const isReadyAtEnd = ({ versions }: Facts): boolean => versions.at(-1)?.conditions['Ready'] === true;
 
 const neverAnswers = ({ visits }: Facts): boolean => visits.length > 0 && visits.every(({ works }) => !works);
+
+const wasGivenTime = ({ visits, startedAt = 0 }: Facts): boolean =>
+  visits.some(({ at }) => at - startedAt >= PATIENCE_MS);
 
 const hintIfTooQuick = ({ answers, hasProbe }: Facts): string | undefined =>
   hasProbe && answers[0]?.works ? 'nginx is so quick that no request would fail. Slow it down.' : undefined;
@@ -73,10 +77,13 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Get kubectl to keep saying 1/1 Running, although the Pod never answers a request.',
       needsCode: true,
-      isMet: (facts) => isReadyAtEnd(facts) && neverAnswers(facts) && facts.restarts === 0,
+      isMet: (facts) =>
+        isReadyAtEnd(facts) && neverAnswers(facts) && wasGivenTime(facts) && facts.restarts === 0,
       finding: 'kubectl repeats the kubelet’s report, and never asks the Pod.',
       hint(facts) {
         if (facts.hasProbe && !isReadyAtEnd(facts)) return 'The probe fails, so the kubelet reports 0/1.';
+        if (neverAnswers(facts) && isReadyAtEnd(facts) && !wasGivenTime(facts))
+          return `nginx may only be slow. Keep asking it for ${PATIENCE_MS / 1000} seconds.`;
         if (neverAnswers(facts)) return 'Nothing answers, but the container doesn’t keep running.';
         return failedWhileReady(facts).length > 0
           ? 'Some requests fail, but nginx still gets to answer.'

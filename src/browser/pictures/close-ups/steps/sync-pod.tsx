@@ -16,8 +16,9 @@ const volumeKinds: readonly ControlOption[] = [
 
 const GOAL_MILLIS = 700;
 
-const isFast = (facts: Facts): boolean =>
-  facts.isHeard && !firstIncompletePhase(facts) && totalMillis(facts.phases) < GOAL_MILLIS;
+const hasStarted = (facts: Facts): boolean => facts.isHeard && !firstIncompletePhase(facts);
+
+const isFast = (facts: Facts): boolean => hasStarted(facts) && totalMillis(facts.phases) < GOAL_MILLIS;
 
 const runsNginx = ({ images }: Facts): boolean => images.some((image) => image.includes('nginx'));
 
@@ -52,7 +53,7 @@ export const closeUp: CloseUp<Facts> = {
           : 'It’s faster, but still waits for a volume.',
       hint(facts) {
         if (facts.mountError) return 'One missing volume holds up everything.';
-        if (!facts.isHeard || firstIncompletePhase(facts)) return undefined;
+        if (!hasStarted(facts)) return undefined;
         if (!runsNginx(facts)) return 'The image has to be nginx.';
         if (isFast(facts)) return 'That’s fast enough. Does it work without the cached image?';
         return `That took ${formatMillis(totalMillis(facts.phases))}. Which of the picture’s rows could nginx do without?`;
@@ -62,9 +63,16 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Start nginx without the token, but make the kubelet wait for another volume.',
       needsCode: true,
       needsWorkingPods: true,
-      isMet: ({ volumes, mountedAfter }) => mountedAfter !== undefined && !volumes.some(isToken),
+      isMet: (facts) =>
+        hasStarted(facts) &&
+        runsNginx(facts) &&
+        facts.mountedAfter !== undefined &&
+        !facts.volumes.some(isToken),
       finding: 'The kubelet waits for other volumes, too.',
-      hint: ({ volumes }) => (volumes.length === 0 ? 'Is it only the token that’s slow?' : undefined),
+      hint(facts) {
+        if (hasStarted(facts) && !runsNginx(facts)) return 'The image has to be nginx.';
+        return facts.volumes.length === 0 ? 'Is it only the token that’s slow?' : undefined;
+      },
     },
   ],
 };

@@ -2,10 +2,11 @@
  * Extracts step 26's data for one reconcile (a "turn" of the loop): what woke the controller, what it read,
  * and what it wrote.
  */
-import type { KubeObject, ReplicaSet } from '#engine';
+import type { KubeObject, Pod, ReplicaSet } from '#engine';
 import { type FailedCommand, failedCommandsIn } from '../../../../../explain/change/failed-command.ts';
 import { requestBehind } from '../../../../../explain/questions/requests.ts';
 import { isCreation, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { readCustomTurns } from './custom-turns.ts';
 import { readPodHistory } from './replica-set-pods.ts';
 import { readReplicaSetTurns } from './replica-set-turns.ts';
@@ -41,6 +42,8 @@ export interface Facts extends Omit<Finding, 'changes'> {
   readonly failedCommand: FailedCommand | undefined;
   /** Whether the program has created a Pod by itself, as with `kubectl run`. */
   readonly hasManualPod: boolean;
+  /** How many Pods are Running when the run ends. */
+  readonly runningPods: number;
 }
 
 const SUBJECTS_MAX = 8;
@@ -93,6 +96,7 @@ export function read(run: Run, title: string): Facts | undefined {
     refused: turn.writes.filter((write) => (findResponse(run, write)?.data.status ?? 0) >= 400).length,
     next: turn.next(),
     failedCommand: failedCommandsIn(run.events)[0],
+    runningPods: objectsOf<Pod>(run, 'Pod').filter(({ status }) => status?.phase === 'Running').length,
     hasManualPod: ofKind(run.events, 'command.finished').some(({ data }) =>
       /^pod\/\S+ created/m.test(data.stdout),
     ),

@@ -1,7 +1,7 @@
 /** What the trace says about the last `get`, `exec` and `logs` for a Pod: how far each one got, and what it brought back. */
-import type { TraceEvent } from '#engine';
+import type { Pod, TraceEvent } from '#engine';
 import { podsOf } from '../../../../../explain/questions/requests.ts';
-import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { nameOf, ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
 import { isCommandAboutPod, type PodCommand, podsNamedBy, readPodCommands } from './commands.ts';
 import { type LaterChanges, readLaterChanges } from './later.ts';
 import { baseName, readSituationAt, type Situation } from './situation.ts';
@@ -57,6 +57,8 @@ export interface Facts {
   readonly trips: readonly CommandTrip[];
   readonly later: LaterChanges | undefined;
   readonly end: Situation;
+  /** How long the run goes on after the Pod's deletion. */
+  readonly secondsSinceDeletion: number;
 }
 
 /** The maximum number of commands to show. The drawing has one row for each. */
@@ -86,12 +88,17 @@ export function read(run: Run, key: string): Facts | undefined {
   const [first, last] = [trips[0], trips.at(-1)];
   if (!first || !last) return undefined;
   const later = readLaterChanges(run, key, Math.max(...commands.map(endOf)), last.after);
+  const deletion = ofKind(run.events, 'etcd.put', 'etcd.deleted').find(
+    ({ data }) =>
+      data.key === PODS + key && (!('value' in data) || (data.value as Pod).metadata.deletionTimestamp),
+  );
   return {
     pod: nameOf(key),
     start: first.before,
     trips,
     later,
     end: readSituationAt(run, key, run.events.length, {}),
+    secondsSinceDeletion: deletion ? ((run.events.at(-1)?.at ?? 0) - deletion.at) / 1e6 : 0,
   };
 }
 

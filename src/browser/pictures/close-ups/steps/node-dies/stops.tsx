@@ -93,6 +93,8 @@ function describeSnapshot(facts: Facts, snapshot: OutageSnapshot): ComponentChil
         ? `The Pod runs, but its kubelet can’t report. It’s replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`
         : `${name}’s dead kubelet can’t update the Pod. It’s only replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
     case 'Return':
+      if (isLast && !snapshot.nodes[0].isReady && !snapshot.nodes[0].isDeleted)
+        return `${name} is repaired, but the run ends before it’s Ready again.`;
       if (forcedRemoval) return `${name} is back, but its old Pod has already been removed.`;
       if (evictedAt !== undefined)
         return `${name} is back after the eviction. Only now can its kubelet remove the old Pod.`;

@@ -24,6 +24,8 @@ export interface RolloutBackend {
   readonly listening: readonly Period[];
   readonly ready: readonly Period[];
   readonly routed: readonly Period[];
+  /** Whether the Pod still has a rule when the run ends. */
+  readonly endsRouted: boolean;
 }
 
 /** One request to the Service. `backend` is an index into `backends`, or -1 if it went to none of them. */
@@ -171,6 +173,16 @@ function readBackendHistories(
     const next = writesOf(run, key).find(({ id }) => gone && id > gone.id);
     const isAboutThisPod = ({ id, data }: { id: number; data: { pod: string } }): boolean =>
       data.pod === key && id > first.id && id < (next?.id ?? Infinity);
+    const routed = periods(
+      syncs.map((sync) => [
+        msOf(sync),
+        sync.data.rules.some(
+          (rule) =>
+            rule.service === service &&
+            rule.endpoints.some((endpoint) => endpoint.pod === key && endpoint.address === address),
+        ),
+      ]),
+    );
     return {
       key,
       createdAt: msOf(first),
@@ -196,16 +208,8 @@ function readBackendHistories(
           ),
         ]),
       ),
-      routed: periods(
-        syncs.map((sync) => [
-          msOf(sync),
-          sync.data.rules.some(
-            (rule) =>
-              rule.service === service &&
-              rule.endpoints.some((endpoint) => endpoint.pod === key && endpoint.address === address),
-          ),
-        ]),
-      ),
+      routed,
+      endsRouted: isDuring(routed, msOf(run.events.at(-1) ?? { at: 0 })),
     };
   });
   return histories.sort((a, b) => a.createdAt - b.createdAt);
