@@ -21,7 +21,7 @@ effect(() => {
     const keys = Object.keys(marker.solved).filter((key) =>
       questions ? key.startsWith(questions) : marker.solved[key] === step,
     );
-    const solved = describeSolved(keys);
+    const solved = describeSolved(keys) || (marker.warmUps?.includes(step) ? 'task done' : '');
     if (questions) link.toggleAttribute('data-unfinished', keys.length < QUESTIONS_PER_CHAPTER);
     link.toggleAttribute('data-read', read.includes(step));
     if (solved) link.dataset['solved'] = solved;

@@ -4,8 +4,9 @@ import { loadQuietly } from '../../base/loading/load.ts';
 import { otherPort } from '../../state/saved-work/other-port.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 
-pageProgress().marker.subscribe(({ read, solved }) => {
-  if (read.length + Object.keys(solved).length > 0) void loadQuietly(() => import('./mark-steps.ts'));
+pageProgress().marker.subscribe(({ read, solved, warmUps = [] }) => {
+  if (read.length + warmUps.length + Object.keys(solved).length > 0)
+    void loadQuietly(() => import('./mark-steps.ts'));
 });
 
 const port = otherPort();
