@@ -3,7 +3,7 @@ waived:
     - The one-pod command runs
     - Replace MY_IP with
     - It only sees the namespace default
-    - Start with validationActions
+    - The file's binding has validationActions
     - Run kubectl apply -f policy.yaml
     - Once you only get the warnings
     - Run kubectl delete -f policy.yaml

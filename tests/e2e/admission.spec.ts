@@ -87,9 +87,12 @@ test('the Validate workbench tests a pasted policy, and lets the reader download
     );
     const [policy = '', webhook] = await download(page, 'policy.yaml', 'webhook.ts');
     expect(webhook).toBe(fileIn(started, 'webhook.ts'));
+    expect(policy).toContain('# Reading a missing field');
     const cluster = new Cluster();
     await cluster.kubectl('apply -f policy.yaml', { files: { 'policy.yaml': policy } });
-    expect((await cluster.kubectl('run risky --image nginx --privileged')).stderr).toContain('Not here.');
+    expect((await cluster.kubectl('run risky --image nginx --privileged')).stderr).toMatch(
+      /^Warning: .*Not here/,
+    );
   });
 });
 

@@ -11,9 +11,9 @@ const SAMPLES = readWorkbenchFile('objects.yaml');
 /** A pause for the API server to notice a changed rule. */
 const NOTICE_MS = 3_000;
 
-async function installPolicy(cluster: RealCluster, text: string): Promise<void> {
+async function installPolicy(cluster: RealCluster, text: string, actions = '[Deny]'): Promise<void> {
   const { trace } = (await searchGaps(text, SAMPLES.split('\n---\n')[0] ?? '')).cluster;
-  await cluster.apply(buildPolicyFile(trace)?.text ?? '');
+  await cluster.apply(buildPolicyFile(trace, [text])?.text.replaceAll('[Warn, Audit]', actions) ?? '');
 }
 
 async function installWebhook(cluster: RealCluster, text: string): Promise<void> {
@@ -51,9 +51,9 @@ test.for([
   }
 });
 
-test('a downloaded policy with Warn and Audit warns about a Pod, and lets it in', async (context) => {
+test('a downloaded policy warns about a Pod, and lets it in', async (context) => {
   const cluster = await startRealCluster(context);
-  await installPolicy(cluster, readWorkbenchFile('starter-1-latest.yaml').replace('[Deny]', '[Warn, Audit]'));
+  await installPolicy(cluster, readWorkbenchFile('starter-1-latest.yaml'), '[Warn, Audit]');
   await sleep(NOTICE_MS);
   expect(await cluster.shell('kubectl run nginx --image nginx')).toMatchObject({
     stdout: 'pod/nginx created\n',

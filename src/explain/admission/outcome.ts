@@ -1,7 +1,7 @@
 /** Groups the requests of an admission trial by result, for the workbench's headline and table. */
 import type { EventData } from '#engine';
 import { type Admission, decidingAdmission } from '../questions/admission.ts';
-import { type AdmissionResult, isObjection } from '../questions/rule-verdicts.ts';
+import { type AdmissionResult, isObjection, isRefusal } from '../questions/rule-verdicts.ts';
 
 /** The display order of the results, most serious first. */
 const ORDER: readonly AdmissionResult[] = [
@@ -38,6 +38,8 @@ export interface TrialTally {
   /** Whether the reader has exactly one rule, and nothing else objected to a request or changed it. */
   readonly isOneRule: boolean;
   readonly canMutate: boolean;
+  /** The reader's rules that rejected every request that they matched, and the number of those requests. */
+  readonly rejectingAll: readonly { readonly name: string; readonly matched: number }[];
   /** What to call the reader's rules. */
   readonly ruleNoun: 'hook' | 'policy' | 'rules';
   /** What to call the requests: 'object' if all of them create or update an object from the reader's file. */
@@ -66,6 +68,24 @@ function resultsOf(admission: Admission): Admission[] {
       verdicts.some(({ result }) => result === 'changed'),
     );
   return changed ? [decided, { ...changed, result: 'changed' }] : [decided];
+}
+
+/** A workload counts as rejected if its Pods are. */
+function findRulesRejectingAll(
+  requests: readonly Admission[],
+  rules: EventData['trial.started']['rules'],
+): TrialTally['rejectingAll'] {
+  return rules.flatMap(({ name }) => {
+    const matched = requests
+      .map((admission) =>
+        [admission, ...admission.dependents]
+          .flatMap(({ verdicts }) => verdicts)
+          .filter(({ by, result }) => by === name && result !== 'not matched'),
+      )
+      .filter(({ length }) => length > 0);
+    const rejectsAll = matched.length > 0 && matched.every((verdicts) => verdicts.some(isRefusal));
+    return rejectsAll ? { name, matched: matched.length } : [];
+  });
 }
 
 /** Groups requests by result. The keys of `requests` are their titles. */
@@ -98,6 +118,7 @@ export function tallyResults(
     noun: [...requests.values()].every(({ operation }) => operation === 'create' || operation === 'update')
       ? 'object'
       : 'request',
+    rejectingAll: findRulesRejectingAll([...requests.values()], rules),
     canMutate: rules.some(({ isValidating }) => !isValidating),
   };
 }

@@ -5,11 +5,11 @@ import type {
   PolicyBinding,
   PolicySpec,
 } from '@one-pod/simulator/internal/apiserver/admission/policies/policy.ts';
-import { stringify } from 'yaml';
 import type { KubeObject } from '#engine';
 import { readAdmission, writeRequestsOf } from '../questions/admission.ts';
 import { isFromReader } from '../questions/requests.ts';
 import { ofKind, type Run } from '../questions/run.ts';
+import { formatWithComments } from './yaml-comments.ts';
 
 type Rule = PolicyBinding & { readonly spec: PolicySpec };
 
@@ -20,11 +20,14 @@ export interface PolicyFile {
 }
 
 const ROLLOUT = [
-  'Start with validationActions: [Warn, Audit] in the binding, which reports violations but lets them in.',
-  'Change it back to [Deny] once you only get the warnings that you expect.',
+  'Instead of Deny, this file has validationActions: [Warn, Audit], which reports violations but lets them in.',
+  'Once you only get the warnings that you expect, enforce the policy: change that to [Deny], and apply it again.',
 ];
+const MISSING_PARAMS = 'A binding with parameterNotFoundAction: Deny still denies if it finds no params.';
 
 const isRule = (object: KubeObject): object is Rule => /AdmissionPolicy(?:Binding)?$/.test(object.kind);
+
+const denies = ({ spec }: Rule): boolean => spec.validationActions?.includes('Deny') ?? false;
 
 const keyOf = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`;
 
@@ -33,17 +36,24 @@ const policyKeyOf = ({ kind, metadata, spec }: Rule): string =>
   `${kind.replace('Binding', '')} ${spec.policyName ?? metadata.name}`;
 
 /** Returns the rules from a run that the reader can download, or `{}` if one of their files was unusable. */
-export function readDownloadableRules(run: Run): { policy?: PolicyFile | undefined; hasWebhook?: boolean } {
+export function readDownloadableRules(
+  run: Run,
+  files: readonly string[] = [],
+): { policy?: PolicyFile | undefined; hasWebhook?: boolean } {
   if (ofKind(run.events, 'trial.failed').length > 0) return {};
   // A registered hook counts even if no request matched it.
   const hasWebhook = ofKind(run.events, 'hook.called', 'trial.started').some(
     ({ kind, data }) => kind === 'hook.called' || data.rules.some(({ isHook }) => isHook),
   );
-  return { policy: buildPolicyFile(run), hasWebhook };
+  return { policy: buildPolicyFile(run, files), hasWebhook };
 }
 
-/** Builds the YAML file of a run's policies. Returns undefined if the run created none. */
-export function buildPolicyFile(run: Run): PolicyFile | undefined {
+/**
+ * Builds the YAML file of a run's policies, in which no binding denies yet. Returns undefined if the run created
+ * none.
+ * @param files the texts of the program's YAML files, for their comments
+ */
+export function buildPolicyFile(run: Run, files: readonly string[] = []): PolicyFile | undefined {
   const stored = writeRequestsOf(run)
     .filter(isFromReader)
     .flatMap((write) => {
@@ -68,7 +78,9 @@ export function buildPolicyFile(run: Run): PolicyFile | undefined {
     // Restore the pasted `apiVersion`, because the reader's cluster may not serve v1 yet. A binding that we
     // added gets its policy's version.
     const apiVersion = versions.get(purpose === 'assumed' ? policyKeyOf(object) : keyOf(object));
-    return rules.includes(object) ? [{ ...object, apiVersion: apiVersion ?? object.apiVersion }] : [];
+    const spec = { ...object.spec, ...(denies(object) && { validationActions: ['Warn', 'Audit'] }) };
+    const rule = { ...object, apiVersion: apiVersion ?? object.apiVersion, spec };
+    return rules.includes(object) ? [rule] : [];
   });
   // Assumed Namespaces and CRDs are omitted, or `kubectl delete -f` would delete the real ones with all their
   // contents.
@@ -88,18 +100,16 @@ export function buildPolicyFile(run: Run): PolicyFile | undefined {
   // The notes after this event are about the test objects.
   const objectsAt = ofKind(run.events, 'trial.started').find(({ data }) => data.wanted === 'objects')?.id;
   const notes = ofKind(run.events.slice(0, objectsAt), 'manifest.noted').flatMap(({ data }) =>
-    data.isWarning || data.pasted ? [] : data.message,
+    data.isWarning || data.pasted ? [] : `On the workbench: ${data.message}`,
   );
-  const denies = rules.some(({ spec }) => spec.validationActions?.includes('Deny'));
-  const comments = [...(denies ? ROLLOUT : []), ...notes].map(
-    (note) => `# ${note.replace(/[\s\p{Cc}]+/gu, ' ')}\n`,
-  );
-  // kubectl reads YAML 1.1, in which a string such as `yes` needs quotes.
-  const options = { version: '1.1', indentSeq: false, lineWidth: 0, aliasDuplicateObjects: false } as const;
-  return {
-    text: comments.join('') + included.map((each) => stringify(each, options)).join('---\n'),
-    warning,
-  };
+  const softened = rules.filter(denies);
+  const needsParams = softened.some(({ spec }) => spec.paramRef?.parameterNotFoundAction === 'Deny');
+  const comments = [softened.length > 0 ? ROLLOUT : [], needsParams ? MISSING_PARAMS : [], notes]
+    .flat()
+    .map((note) => `# ${note.replace(/[\s\p{Cc}]+/gu, ' ')}\n`);
+  const body = formatWithComments(included, files);
+  // A file that was downloaded and pasted again already has these comments.
+  return { text: comments.filter((line) => !body.includes(line)).join('') + body, warning };
 }
 
 const isParam = ({ kind, metadata }: KubeObject, rules: readonly Rule[]): boolean =>

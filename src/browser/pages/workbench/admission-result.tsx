@@ -9,7 +9,10 @@ import {
   GapsContext,
   gapRequestNames,
 } from '../../pictures/close-ups/steps/admission/gaps.tsx';
-import { describeTrialOutcome } from '../../pictures/close-ups/steps/admission/outcome-messages.ts';
+import {
+  describeRulesRejectingAll,
+  describeTrialOutcome,
+} from '../../pictures/close-ups/steps/admission/outcome-messages.ts';
 import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
 import {
   countUnchecked,
@@ -35,6 +38,11 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
   return (
     <Finding headline={alarm ?? describeUndone(table) ?? describeTrialOutcome(outcome)}>
       {alarm && outcome.groups.some(isObjection) && <p>{describeTrialOutcome(outcome)}</p>}
+      {outcome.rejectingAll.length > 0 && (
+        <p>
+          <Harm>{describeRulesRejectingAll(outcome)}</Harm>
+        </p>
+      )}
       {asides.length > 0 && (
         <p>
           <TextWithCode of={asides.join(' ')} />

@@ -250,7 +250,7 @@ spec:
       if (kind.includes('Limit'))
         return expect(file?.warning).toContain('CustomResourceDefinition limits.example.com');
       const { stderr } = await new Cluster().kubectl('create -f -', {
-        stdin: `${file?.text}---\n${service()}`,
+        stdin: `${file?.text.replaceAll('[Warn, Audit]', '[Deny]')}---\n${service()}`,
       });
       expect(stderr).toContain('denied request: No.');
     },

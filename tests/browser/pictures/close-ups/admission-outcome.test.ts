@@ -7,6 +7,7 @@ import {
 } from '../../../../src/browser/pictures/close-ups/steps/admission/coverage-messages.ts';
 import { buildMarkedLines } from '../../../../src/browser/pictures/close-ups/steps/admission/marked-lines.ts';
 import {
+  describeRulesRejectingAll,
   describeTrialOutcome,
   formatResultCounts,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/outcome-messages.ts';
@@ -62,6 +63,19 @@ test('the table lists denied and uncertain rows first, and its headline and capt
   );
   expect(formatResultCounts(outcome)).toBe('1 denied, 1 depends, 1 not tested, 1 allowed, 1 not matched');
 });
+
+test.each([
+  ['false', [pod('a'), workload('Deployment', 'b'), service('c'), invalid('d')], 'all 2 objects'],
+  ['object.spec.missing == 1', [pod('a'), service('b')], 'the only object'],
+  ["object.metadata.name == 'a'", [pod('a'), pod('b')], ''],
+  ['false', [service('a')], ''],
+])(
+  'the result says if a rule rejects everything that it matches (%#)',
+  async (expression, objects, which) => {
+    const { outcome } = await table(policy(expression, rule('pods', 'CREATE')), objects);
+    expect(describeRulesRejectingAll(outcome)).toBe(which && `p rejects ${which} that it matches.`);
+  },
+);
 
 test('a warning is attributed to the policy or plugin that issued it', async () => {
   const { rows, outcome } = await table(

@@ -3,7 +3,7 @@
 import { clusterUseWarning } from '../../../../explain/admission/advice.ts';
 import { readDownloadableRules } from '../../../../explain/admission/policy-file.ts';
 import { readComparison } from '../../../../explain/questions/comparison.ts';
-import type { Files } from '../../../../runtime/card-text.ts';
+import { type Files, isYaml } from '../../../../runtime/card-text.ts';
 import { parseCard } from '../../../../runtime/parse-card.ts';
 import { downloadAs } from '../../../base/dom/download.ts';
 import { load } from '../../../base/loading/load.ts';
@@ -76,7 +76,9 @@ async function downloadScheduling(cell: Cell, code: Files, isEdited: boolean): P
 async function downloadAdmission(cell: Cell, code: Files, fileName: string): Promise<string> {
   const run = await freshRun(cell);
   if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
-  const { policy, hasWebhook } = run ? readDownloadableRules(run) : {};
+  const { others } = parseCard(cell.text.peek());
+  const yamlFiles = Object.entries(others).flatMap(([name, text]) => (isYaml(name) ? text : []));
+  const { policy, hasWebhook } = run ? readDownloadableRules(run, yamlFiles) : {};
   if (!policy && !hasWebhook) return 'Your program has an error, or has no rule. Fix that first.';
   const files = {
     ...(policy && { [POLICY_FILE]: policy.text }),

@@ -29,6 +29,15 @@ export const formatUnlessClause = (unless: readonly string[] = []): string =>
 export const formatResultCounts = ({ groups }: TrialTally): string =>
   groups.map(({ titles, result }) => `${titles.length} ${formatResult(result)}`).join(', ');
 
+/** Warns about each rule that lets nothing through, which a headline such as "denies 7 of 12" doesn't show. */
+export const describeRulesRejectingAll = ({ rejectingAll, noun }: TrialTally): string =>
+  rejectingAll
+    .map(
+      ({ name, matched }) =>
+        `${name} rejects ${matched === 1 ? `the only ${noun}` : `all ${count(matched, noun)}`} that it matches.`,
+    )
+    .join(' ');
+
 export function describeTrialOutcome({
   groups,
   titles,
