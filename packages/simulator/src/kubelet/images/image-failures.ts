@@ -46,6 +46,10 @@ export function reportPullBackOff(image: string, { error }: PullBackOff, record:
   return new StartError('ImagePullBackOff', `${message}: ErrImagePull: ${error}`);
 }
 
+/** Formats the runtime's error as the kubelet's CRI client does, without the gRPC status code `Unknown`. */
+export const describePullError = (error: CriError): string =>
+  error.code === 'Unknown' ? error.message : String(error);
+
 /**
  * Records a failed pull, and returns the error to throw. `updateBackOff` receives a function that calculates
  * the next back-off.
@@ -57,8 +61,7 @@ export function reportPullFailure(
   updateBackOff: (next: (now: Micros, last: PullBackOff | undefined) => PullBackOff) => void,
 ): unknown {
   if (!(error instanceof CriError)) return error;
-  // The kubelet's CRI client leaves the gRPC status code out of the message if it's `Unknown`.
-  const why = error.code === 'Unknown' ? error.message : String(error);
+  const why = describePullError(error);
   updateBackOff((now, last) => {
     const span = last ? micros(Math.min(last.span * 2, BACKOFF_MICROS_MAX)) : BACKOFF_MICROS;
     return { until: micros(now + span), span, error: why };

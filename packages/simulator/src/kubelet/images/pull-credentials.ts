@@ -5,13 +5,14 @@
  */
 import type { Secret } from '../../api/generated/core-v1.ts';
 import { DecodeError } from '../../api/go-json/decode-error.ts';
-import { fullImageName } from '../../api/image-reference.ts';
 import { StatusError } from '../../api/status.ts';
 import { CriError, type CriRequest, type CriResponse } from '../../api/types/cri-v1.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { StartError } from '../containers/start-error.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { decodeLogins } from './docker-config.ts';
+import { describePullError } from './image-failures.ts';
+import { entriesForImage } from './registry-match.ts';
 
 interface Credential {
   readonly auth: { readonly username: string; readonly password: string };
@@ -22,7 +23,7 @@ interface Credential {
 /** The credentials that one Pod has for one image. */
 export interface Keyring {
   mayUse(imageId: string): boolean;
-  /** Pulls with each credential in turn. Rejects with the runtime's CriError. */
+  /** Pulls with each credential in turn. If all fail, rejects with a CriError that lists their errors. */
   pull(request: CriRequest<'PullImage'>): Promise<CriResponse<'PullImage'>>;
 }
 
@@ -33,9 +34,8 @@ export async function buildKeyring(
   image: string,
 ): Promise<Keyring> {
   const { cri, images } = context;
-  const credentials = (await fetchPullSecrets(context, pod)).secrets.flatMap((secret) =>
-    credentialsIn(secret, image),
-  );
+  const { secrets } = await fetchPullSecrets(context, pod);
+  const credentials = entriesForImage(secrets.flatMap(credentialsIn), image);
   return {
     mayUse(imageId) {
       const known = images.pulledWith.get(imageId);
@@ -43,7 +43,7 @@ export async function buildKeyring(
     },
     async pull(request) {
       const before = (await cri.poll('ImageStatus', request)).image?.id;
-      let refusal: CriError | undefined;
+      const refusals = new Set<string>();
       for (const { auth, marks } of credentials) {
         try {
           const pulled = await cri.call('PullImage', { ...request, auth });
@@ -53,10 +53,11 @@ export async function buildKeyring(
           return pulled;
         } catch (error) {
           if (!(error instanceof CriError)) throw error;
-          refusal = error;
+          refusals.add(describePullError(error));
         }
       }
-      if (refusal) throw refusal;
+      const all = [...refusals].join(', ');
+      if (refusals.size > 0) throw new CriError('Unknown', refusals.size > 1 ? `[${all}]` : all);
       const pulled = await cri.call('PullImage', request);
       images.pulledWith.delete(pulled.imageRef);
       return pulled;
@@ -87,14 +88,13 @@ export async function checkPullSecrets(context: WorkerContext, pod: ReadonlyPod)
   context.events.record(pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
 }
 
-function credentialsIn(secret: Secret, image: string): Credential[] {
+function credentialsIn(secret: Secret): [server: string, Credential][] {
   try {
-    return decodeLogins(secret)
-      .filter(([server]) => matchesImage(server, fullImageName(image)))
-      .map(([, login]) => {
-        const [username = '', ...rest] = login.split(':');
-        return { auth: { username, password: rest.join(':') }, marks: [login, secret.metadata.uid ?? ''] };
-      });
+    return decodeLogins(secret).map(([server, login]) => {
+      const [username = '', ...rest] = login.split(':');
+      const auth = { username, password: rest.join(':') };
+      return [server, { auth, marks: [login, secret.metadata.uid ?? ''] }];
+    });
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
     // An entry has its own decoder, so Go 1.26 names the outer struct in an error about an entry's field.
@@ -102,23 +102,4 @@ function credentialsIn(secret: Secret, image: string): Credential[] {
     // The error's text is also the container's waiting reason.
     throw new StartError(message, message);
   }
-}
-
-/**
- * Whether a server entry in a Docker config applies to an image. The entry can have wildcards and a path
- * prefix, as in `*.example.com/team`.
- */
-function matchesImage(server: string, image: string): boolean {
-  const [host = '', ...path] = server
-    .replace(/^https?:\/\//, '')
-    .replace(/\/v[12](\/|$)/, '/')
-    .replace(/^index\.docker\.io/, 'docker.io')
-    .split('/');
-  const [registry = '', ...repository] = image.split('/');
-  const [wanted, parts] = [host.split('.'), registry.split('.')];
-  return (
-    wanted.length === parts.length &&
-    wanted.every((part, index) => part === '*' || part === parts[index]) &&
-    repository.join('/').startsWith(path.join('/'))
-  );
 }
