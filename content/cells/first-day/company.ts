@@ -201,7 +201,6 @@ const files = {
   'staging.crt': 'subject=CN=staging\n',
   'you.crt': 'subject=O=otters, O=staff, CN=you\n',
   'you.key': 'key=CN=you\n',
-  '/etc/ssl/cert.pem': 'subject=CN=Public CA\n',
 };
 
 const inPod = 'exec intranet -n web --';
@@ -302,9 +301,6 @@ export async function companyCluster(
     await cluster.sleep('3s');
   }
   isSetUp = true;
-  cluster.endSetup({
-    files,
-    env: { SSL_CERT_FILE: '/etc/ssl/cert.pem', ...env },
-  });
+  cluster.endSetup({ files, env });
   return cluster;
 }

@@ -5,6 +5,10 @@ const robot = 'system:serviceaccount:ci:robot';
 
 /** The last command has made web in ci, and the server took it for the robot's. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
+  if (events.some((event) => event.kind === 'handshake.failed'))
+    return [
+      { passed: false, words: "kubectl rejected the server's certificate. The cluster's CA is in ca.crt." },
+    ];
   const sent = events
     .flatMap((event) =>
       event.kind === 'request.sent' && event.data.method === 'POST' && /\/pods$/.test(event.data.path)

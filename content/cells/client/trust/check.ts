@@ -30,7 +30,12 @@ function whyNotCreated(events: readonly TraceEvent[]): string {
     return 'kubectl won’t trust a CA and skip the check at the same time. Keep only the CA.';
   if (error.includes('unable to read certificate-authority'))
     return 'kubectl can’t find that file. There are two: shop-ca.crt and staging-ca.crt.';
+  const hasCaFile = events.some(
+    (event) => event.kind === 'kubeconfig.loaded' && event.data.files?.[0]?.clusters.some(({ ca }) => ca),
+  );
   if (error.includes('unknown authority'))
-    return 'kubectl rejects the real API server, too. Tell it which CA signed that server’s certificate.';
+    return hasCaFile
+      ? 'kubectl rejects the real API server, too. That CA didn’t sign the server’s certificate.'
+      : 'kubectl rejects the real API server, too. Tell it which CA signed that server’s certificate.';
   return 'kubectl couldn’t create the Pod on the real API server. Its error says why.';
 }

@@ -29,6 +29,11 @@ export class Files {
     return this.#texts.has(absolutePath(path));
   }
 
+  /** Returns the paths of the files that are directly in a folder. */
+  list(folder: string): string[] {
+    return [...this.#texts.keys()].filter((path) => absolutePath('..', path) === absolutePath(folder));
+  }
+
   /** Returns a file's text. Throws a CommandError if the file doesn't exist. */
   read(path: string): string {
     const text = this.#texts.get(absolutePath(path));

@@ -30,6 +30,8 @@ export interface Listener {
   readonly http?: (request: HttpRequest, wait?: Wait) => HttpResponse | Promise<HttpResponse>;
   /** Whether clients have to use TLS. With `either`, clients can connect with or without TLS. */
   readonly tls?: true | 'either';
+  /** Whether the server signed its own certificate. Otherwise, the cluster's CA did. */
+  readonly isSelfSigned?: true;
   /** Answers a line of text, for a program that isn't an HTTP server. */
   readonly text?: (line: string) => string;
   /** Answers gRPC health checks. Undefined if the listener doesn't support them. */
@@ -98,6 +100,7 @@ const errorMessages = {
   'no network': 'Network is unreachable',
   'unknown host': 'Name does not resolve',
   'not TLS': 'The server does not speak TLS',
+  'self-signed': 'The certificate is self-signed',
   'unknown authority': 'The certificate is from an unknown authority',
 };
 

@@ -55,7 +55,8 @@ export class Network {
     const connect = (certificate?: ClientCertificate) => this.#transport({ id, certificate }, emit, client);
     const transport = this.proxy?.(log, connect) ?? connect(certificate);
     const proxy = log.serverCertificate && { proxy: log.serverCertificate };
-    if (log.verifies || proxy) {
+    // Verifying signatures takes time, so skip it unless the handshake can fail.
+    if (log.refusal || proxy || log.tls?.authority?.includes('BEGIN')) {
       const { verifyServer } = await this.#sim.load(() => import('./certificates/verify-server.ts'));
       verifyServer(log, this.#sim, emit);
     }

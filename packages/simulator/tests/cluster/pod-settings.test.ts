@@ -110,7 +110,7 @@ test('lookups follow /etc/resolv.conf, and musl skips the search domains from nd
 
 test('curl reads its CA file, and uses all of its URLs and headers', async () => {
   await pods.run('web', { image: 'nginx' });
-  await pods.sh('web', 'echo -----BEGIN CERTIFICATE----- > /other');
+  await pods.sh('web', 'echo subject=CN=other > /other');
   for (const [file, status] of [
     ['/var/run/secrets/kubernetes.io/serviceaccount/ca.crt', 'ok0'],
     ['/missing', '77'],

@@ -3,11 +3,16 @@ import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
 const kubeconfig = `
-clusters: [{ name: c, cluster: { server: 'https://172.18.0.2:6443' } }]
+clusters: [{ name: c, cluster: { server: 'https://172.18.0.2:6443', certificate-authority: ca.crt } }]
 users: [{ name: u, user: { client-certificate: jane.crt, client-key: jane.key } }]
 contexts: [{ name: work, context: { cluster: c, user: u } }]
 current-context: work`;
-const files = { 'work.yaml': kubeconfig, 'jane.crt': 'subject=CN=jane', 'jane.key': 'any' };
+const files = {
+  'ca.crt': 'subject=CN=kubernetes',
+  'work.yaml': kubeconfig,
+  'jane.crt': 'subject=CN=jane',
+  'jane.key': 'any',
+};
 
 test('endSetup marks the trace, and gives later commands its files and variables', async () => {
   const cluster = new Cluster({ nodes: 1 });
@@ -26,16 +31,6 @@ test('endSetup marks the trace before the cluster’s first command, too', async
 
 test('endSetup rejects a misspelled option', () => {
   expect(() => new Cluster().endSetup({ file: {} } as never)).toThrow('Did you mean files?');
-});
-
-test.each([
-  ['subject=CN=other', 1],
-  ['subject=CN=kubernetes', 0],
-  ['subject=CN=other\nsubject=CN=kubernetes', 0],
-])('without a CA in the kubeconfig, kubectl trusts SSL_CERT_FILE, with %s', async (roots, exitCode) => {
-  const env = { KUBECONFIG: 'work.yaml', SSL_CERT_FILE: 'roots.crt' };
-  const result = await new Cluster().kubectl('auth whoami', { files: { ...files, 'roots.crt': roots }, env });
-  expect(result.exitCode).toBe(exitCode);
 });
 
 test.each([

@@ -8,7 +8,8 @@ async function outputOf(line: string, options: CommandOptions, cluster = new Clu
 }
 
 const server = 'https://172.18.0.2:6443';
-const kubeconfigWith = (user: object, cluster: object = { server }): string =>
+const ca = { 'certificate-authority-data': btoa('subject=CN=kubernetes') };
+const kubeconfigWith = (user: object, cluster: object = { server, ...ca }): string =>
   JSON.stringify({
     clusters: [{ name: 'c', cluster }],
     users: [{ name: 'u', user }],
@@ -71,11 +72,19 @@ test('without a kubeconfig, kubectl in a Pod uses the ServiceAccount’s token',
   const token = await outputOf('create token default', {}, cluster);
   const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
   const options = {
-    files: { '~/.kube/config': '', [`${folder}/token`]: token, [`${folder}/namespace`]: 'default' },
+    files: {
+      '~/.kube/config': '',
+      [`${folder}/token`]: token,
+      [`${folder}/namespace`]: 'default',
+      [`${folder}/ca.crt`]: 'subject=CN=kubernetes',
+    },
     env: { KUBERNETES_SERVICE_HOST: '10.96.0.1', KUBERNETES_SERVICE_PORT: '443' },
   };
   expect(await outputOf('get pods', options, cluster)).toContain(
     'User "system:serviceaccount:default:default" cannot list resource "pods"',
+  );
+  expect(await outputOf(`get pods --certificate-authority ~/.kube/config`, options, cluster)).toContain(
+    'unknown authority',
   );
   expect(await outputOf('get pods', { ...options, env: {} }, cluster)).toMatch(
     /^(E.* memcache.go.*\n){5}The connection to the server localhost:8080 was refused - did you specify the right host or port\?\n$/,
@@ -182,19 +191,4 @@ test('kubectl run fills the discovery cache in KUBECACHEDIR', async () => {
   expect(await outputOf('get pods --cache-dir /tmp/cache -v=6', {}, cluster)).not.toContain(
     '/apis?timeout=32s',
   );
-});
-
-test.each([
-  ['kubectl get namespaces --cluster bare', true],
-  ['kubectl proxy --cluster bare; curl -s localhost:8001/healthz', true],
-  ['kubectl get namespaces --cluster bare --insecure-skip-tls-verify', false],
-  [`kubectl get namespaces --server ${server}`, false],
-  ['kubectl proxy; curl -s localhost:8001/healthz', false],
-])('%s only gets a note if it connects without a CA', async (line, hasNote) => {
-  const cluster = new Cluster({ nodes: 1 });
-  await cluster.kubectl(`config set-cluster bare --server ${server}`);
-  expect(await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')).toMatchObject({
-    exitCode: 0,
-    stderr: (hasNote ? expect : expect.not).stringContaining('certificate signed by unknown authority'),
-  });
 });

@@ -61,7 +61,8 @@ function listenersOn(node: Node): Map<number, Listener> {
       hostPid: owner.hostPid,
       http,
       addresses: isLocal && [LOOPBACK],
-      ...(tls && { tls }),
+      // By default, a kubelet signs its own serving certificate.
+      ...(tls && { tls, isSelfSigned: true }),
     });
   }
   return listeners;

@@ -32,10 +32,10 @@ const attributes = (name: string, key: string): string[] =>
     .map((part) => part.split('=').map((word) => word.trim()))
     .flatMap(([found, value]) => (found === key && value ? [value] : []));
 
-export const isPem = (text: string): boolean => text.includes('-----BEGIN CERTIFICATE-----');
+const isPem = (text: string): boolean => text.includes('-----BEGIN CERTIFICATE-----');
 
 /** Returns the common name (CN) from a certificate's `subject=` line. */
-export const subjectOf = (text: string): string | undefined =>
+const subjectOf = (text: string): string | undefined =>
   attributes(/^subject *=(.+)$/m.exec(text)?.[1] ?? '', 'CN')[0];
 
 /**

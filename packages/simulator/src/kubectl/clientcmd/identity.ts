@@ -13,9 +13,10 @@ import { klog, logVerbose } from '../errors/klog.ts';
 import { PrintedError } from '../errors/printed-error.ts';
 import type { Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
-import { isPem, keyPairError, parseCertificate, subjectOf } from './certificate-text.ts';
+import { keyPairError, parseCertificate } from './certificate-text.ts';
 import type { AuthInfo, ChosenContext, ClusterEntry } from './config-file.ts';
 import type { Kubeconfig, KubeconfigFile, TlsConfig } from './kubeconfig.ts';
+import { readSystemCas, validateCaFile } from './trusted-cas.ts';
 
 type Identity = Pick<Kubeconfig, 'headers' | 'repeatedHeaders' | 'tls' | 'credentials'>;
 
@@ -65,7 +66,7 @@ export function buildIdentity(
   return {
     ...impersonated,
     headers: { ...(authorization && { authorization }), ...impersonated.headers },
-    tls,
+    tls: { authority: readSystemCas(session, files), ...tls },
     ...(credentials && { credentials }),
   };
 }
@@ -145,15 +146,15 @@ function contentOf(data: string | undefined, path: string | undefined, files: Fi
 }
 
 function tlsOf(cluster: ClusterEntry, files: Files): TlsConfig {
-  const authority = contentOf(cluster['certificate-authority-data'], cluster['certificate-authority'], files);
+  const { 'certificate-authority-data': data, 'certificate-authority': path } = cluster;
   const { 'insecure-skip-tls-verify': insecure = false, 'tls-server-name': serverName } = cluster;
-  if (authority && insecure)
+  const tls = { insecure, ...(serverName && { serverName }) };
+  if (!data && !path) return tls;
+  if (insecure)
     throw new CommandError('specifying a root certificates file with the insecure flag is not allowed');
-  if (authority && !isPem(authority) && !subjectOf(authority))
-    throw new CommandError(
-      `unable to load root certificates: ${/^(-----BEGIN|key=)/.test(authority) ? 'no valid certificate authority data seen' : 'unable to parse bytes as PEM block'}`,
-    );
-  return { authority, insecure, ...(serverName && { serverName }) };
+  const authority = contentOf(data, path, files);
+  validateCaFile(authority);
+  return { authority, ...tls };
 }
 
 /**

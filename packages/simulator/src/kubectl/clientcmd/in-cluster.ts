@@ -6,17 +6,19 @@
 import type { Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
 import { type Kubeconfig, SERVICE_ACCOUNT } from './kubeconfig.ts';
+import { readSystemCas, validateCaFile } from './trusted-cas.ts';
 
-export function inClusterConfig(
-  { environment: { env = {} }, flags }: Session,
-  files: Files,
-): Kubeconfig | undefined {
+export function inClusterConfig(session: Session, files: Files): Kubeconfig | undefined {
+  const { environment, flags } = session;
+  const { env = {} } = environment;
   const mounted = (name: string): string => {
     const path = `${SERVICE_ACCOUNT}/${name}`;
     return files.has(path) ? files.read(path).trim() : '';
   };
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = env;
   if (!host || !port || !mounted('token')) return undefined;
+  const caFile = flags.get('certificate-authority');
+  if (caFile) validateCaFile(files.read(caFile));
   return {
     path: SERVICE_ACCOUNT,
     context: '',
@@ -25,6 +27,6 @@ export function inClusterConfig(
     user: '',
     namespace: env.POD_NAMESPACE || mounted('namespace') || 'default',
     headers: { authorization: `Bearer ${flags.get('token') || mounted('token')}` },
-    tls: { authority: mounted('ca.crt') },
+    tls: { authority: caFile ? files.read(caFile) : mounted('ca.crt') || readSystemCas(session, files) },
   };
 }

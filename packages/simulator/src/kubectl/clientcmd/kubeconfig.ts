@@ -20,11 +20,6 @@ export interface Kubeconfig {
   /** Headers with several values, such as the groups to impersonate. */
   readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>>;
   readonly tls?: TlsConfig;
-  /**
-   * Whether the simulated TLS handshake fully verifies the server's certificate.
-   * The simulator usually skips this work to save time.
-   */
-  readonly verifies?: boolean;
   /** Set if kubectl rejects the server's certificate. The TLS handshake fails with this message. */
   readonly refusal?: string;
   readonly proxy?: string;
@@ -54,7 +49,7 @@ export interface TlsConfig {
   readonly insecure?: boolean;
   /** The name to expect in the server's certificate. The default is the host in the server's URL. */
   readonly serverName?: string;
-  /** The certificate of the CA that must have signed the server's certificate. */
+  /** The certificates of the trusted CAs. One of them must have signed the server's certificate. */
   readonly authority?: string;
 }
 

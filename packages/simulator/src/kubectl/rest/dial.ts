@@ -3,12 +3,10 @@
  * Source: Go's net, net/http and crypto/x509.
  */
 
+import { parseCaBundle } from '../../api/ca-bundle.ts';
 import type { ApiResponse } from '../../api/client/client.ts';
 import { TransportError } from '../../api/client/transport-error.ts';
-import { ownValue } from '../../api/own-value.ts';
-import { notesOf } from '../../sim/notes.ts';
 import { rfc3339 } from '../../sim/time.ts';
-import { isPem, subjectOf } from '../clientcmd/certificate-text.ts';
 import { quote } from '../command-line/flags.ts';
 import { logVerbose } from '../errors/klog.ts';
 import type { Session } from '../session.ts';
@@ -18,8 +16,6 @@ import { machineOf } from './local-machine.ts';
 import { addressOf, parseServer, type ServerUrl } from './server-url.ts';
 
 const DIAL_TIMEOUT = '30s';
-/** The simulated machine trusts the cluster's CA, because readers' saved programs have kubeconfigs without one. */
-const NO_CA_NOTE = `Your kubeconfig has no certificate-authority for this cluster. That works here, but a real machine doesn't trust the cluster's CA, so kubectl would fail with "x509: certificate signed by unknown authority".`;
 
 const isIpAddress = (host: string): boolean => /^\d+(\.\d+){3}$/.test(host);
 
@@ -51,8 +47,10 @@ export async function checkServer(session: Session): Promise<ApiResponse | undef
   if (!error) return undefined;
   // Run the failing handshake anyway, so that it appears in the trace.
   await session.environment
-    .connect({ ...session.config, verifies: true, refusal: `x509: ${error}` })
-    .catch(() => {});
+    .connect({ ...session.config, refusal: `x509: ${error}` })
+    .catch((failure: unknown) => {
+      if (!(failure instanceof TransportError)) throw failure;
+    });
   throw new TransportError(`tls: failed to verify certificate: x509: ${error}`);
 }
 
@@ -92,13 +90,8 @@ function certificateError(
       ? `cannot validate certificate for ${host} because it doesn't contain any IP SANs`
       : `certificate is not valid for any names, but wanted to match ${host}`;
   if (!alike.includes(host.toLowerCase())) return `certificate is valid for ${alike.join(', ')}, not ${host}`;
-  // Only the simulator's plain-text certificates (`subject=CN=…`) are parsed. For real PEM, use the root CAs
-  // that the simulated machine trusts.
-  const { env, files, sim } = session.environment;
-  // Without a CA in the kubeconfig, Go trusts the system's, which SSL_CERT_FILE replaces.
-  const text = authority || ownValue(files ?? {}, env?.SSL_CERT_FILE ?? '');
-  const trusted = text && !isPem(text) ? text.split('\n').map(subjectOf) : machineOf(session).roots;
-  if (!trusted.includes(issuer)) return 'certificate signed by unknown authority';
-  if (!text) notesOf(sim).add(NO_CA_NOTE, `the CA of ${session.config.cluster} in ${session.config.path}`);
-  return undefined;
+  const bundle = parseCaBundle(authority);
+  // Real certificates are left to the TLS handshake, which verifies their signatures.
+  const mayTrust = bundle.names.includes(issuer) || bundle.encoded.length > 0;
+  return mayTrust ? undefined : 'certificate signed by unknown authority';
 }

@@ -1,8 +1,6 @@
-/**
- * The simulated computer that kubectl runs on. By default, it trusts the cluster's certificate authority
- * and has already cached the server's resource types.
- */
+/** The simulated computer that kubectl runs on. By default, it has already cached the server's resource types. */
 
+import { CLUSTER_CA } from '../../api/ca-bundle.ts';
 import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import type { Session } from '../session.ts';
@@ -10,7 +8,7 @@ import type { DiskCache, Machine, ServerCertificate } from '../terminal/machine.
 import { addressOf, parseServer } from './server-url.ts';
 
 export const apiServerCertificate: ServerCertificate = {
-  issuer: 'kubernetes',
+  issuer: CLUSTER_CA,
   names:
     'kubernetes kubernetes.default kubernetes.default.svc localhost control-plane 10.96.0.1 172.18.0.2 127.0.0.1'.split(
       ' ',
@@ -27,7 +25,6 @@ export function machineOf({ environment }: Session): Machine {
   return (
     machine ?? {
       servers: Object.fromEntries(addresses.map((address) => [address, listener])),
-      roots: [apiServerCertificate.issuer],
       cache: getOrCreateCache(sim, '~/.kube/cache', { discovered, hasOpenApi: true, responses: new Map() }),
     }
   );

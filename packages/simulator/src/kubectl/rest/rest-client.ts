@@ -231,8 +231,7 @@ export class RestClient implements Client {
       session.clientConfig && (await (await this.#sim.load(() => import('./dial.ts'))).checkServer(session));
     if (refusal) return refusal;
     const { certificate } = this.#credentials ?? {};
-    const verifies = config.tls?.authority?.includes('BEGIN') === true;
-    const transport = await environment.connect({ ...config, verifies, ...(certificate && { certificate }) });
+    const transport = await environment.connect({ ...config, ...(certificate && { certificate }) });
     session.connectedAt = this.#sim.now;
     return transport;
   }

@@ -1,15 +1,10 @@
-/**
- * The simulated machine that kubectl runs on: the servers that it can reach, the CAs that it trusts, and its
- * cache.
- */
+/** The simulated machine that kubectl runs on: the servers that it can reach, and its cache. */
 
 import type { ApiResponse } from '../../api/client/client.ts';
 
 export interface Machine {
   /** What listens at each `host:port`: a TLS server with this certificate, or a plain HTTP server. */
   readonly servers: Readonly<Record<string, ServerCertificate | 'http'>>;
-  /** The common names of the authorities that the operating system trusts. */
-  readonly roots: readonly string[];
   /** The contents of `~/.kube/cache`. */
   readonly cache: DiskCache;
 }

@@ -1,7 +1,7 @@
 /** Network clients: wget, curl, nc and ping. Source: busybox 1.37, curl 8.14. */
 
+import { CLUSTER_CA, hasCertificates, parseCaBundle } from '../../api/ca-bundle.ts';
 import { readChunks } from '../../api/client/open-body.ts';
-import { rootCaConfigMap } from '../../api/root-ca.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import { ConnectionError, type HttpResponse } from '../../linux/network.ts';
 import { waitUntil } from '../../linux/open-requests.ts';
@@ -28,8 +28,10 @@ interface RequestOptions {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** Whether the client accepts a certificate from the cluster's CA. Throws if its CA file is unusable. */
-  trustsCluster(): boolean;
+  /** Whether the client accepts any certificate. */
+  readonly isInsecure: boolean;
+  /** The file in `curl --cacert`. */
+  readonly caFile?: string | undefined;
   /** How long the client waits before it gives up. */
   readonly timeoutSeconds: number;
   /** The timeout for just opening the connection, as in `curl --connect-timeout`. */
@@ -40,12 +42,22 @@ interface RequestOptions {
 
 const NEEDS_TLS = { status: 400, headers: {}, body: 'Client sent an HTTP request to an HTTPS server.\n' };
 
+const PUBLIC_CAS = '/etc/ssl/certs/ca-certificates.crt';
+const CURL_USAGE = "curl: try 'curl --help' or 'curl --manual' for more information";
+/** What curl prints after the error 60. */
+const CERTIFICATE_ADVICE = `
+More details here: https://curl.se/docs/sslcerts.html
+
+curl failed to verify the legitimacy of the server and therefore could not
+establish a secure connection to it. To learn more about this situation and
+how to fix it, please visit the webpage mentioned above.`;
+
 /** The server accepted the connection, but didn't answer in time. */
 class AnswerTimeout extends ConnectionError {
   bytesReceived = 0;
 }
 
-/** curl's CA file is missing, or has no certificate. */
+/** curl's CA file is missing, is damaged, or has no certificate. */
 class CaFileError extends ConnectionError {
   constructor(file: string) {
     super('unknown authority');
@@ -53,19 +65,16 @@ class CaFileError extends ConnectionError {
   }
 }
 
-/** Whether a CA file has the cluster's certificate. Throws a CaFileError if it has none at all. */
-function hasClusterCa(process: LinuxProcess, file: string | undefined): boolean {
-  if (!file) return false;
-  let text = '';
-  errnoOf(() => (text = process.files.read(process.path(file), process.user)));
-  // Pods, nodes and the kubeconfig each have their own placeholder for the certificate.
-  const inPods = String(rootCaConfigMap('').data?.['ca.crt']).trim();
-  if ([inPods, 'The contents of ca.crt ', 'subject=CN=kubernetes\n'].some((each) => text.includes(each)))
-    return true;
-  // Our images leave out the bundle of public CAs.
-  if (text.includes('-----BEGIN CERTIFICATE-----') || file === '/etc/ssl/certs/ca-certificates.crt')
-    return false;
-  throw new CaFileError(file);
+/** Whether curl's CA file has the cluster's certificate. Throws a CaFileError if the file is unusable. */
+function hasClusterCa(process: LinuxProcess, flag: string | undefined): boolean {
+  const { environment } = process;
+  const file = flag || environment.get('CURL_CA_BUNDLE') || environment.get('SSL_CERT_FILE') || PUBLIC_CAS;
+  // Our images leave out the bundle of public CAs, but a reader can add to it.
+  let text = file === PUBLIC_CAS ? 'subject=CN=Public CA\n' : '';
+  errnoOf(() => (text += process.files.read(process.path(file), process.user)));
+  const bundle = parseCaBundle(text);
+  if (bundle.isDamaged || !hasCertificates(bundle)) throw new CaFileError(file);
+  return bundle.names.includes(CLUSTER_CA);
 }
 
 /** Sends an HTTP request. Rejects with a ConnectionError. */
@@ -82,9 +91,11 @@ async function fetchUrl(process: LinuxProcess, target: ParsedUrl, options: Reque
   if (address === undefined) throw new ConnectionError('unknown host');
   const listener = await network.connect(address, port, connecting);
   if (!listener.http) throw new ConnectionError('refused');
-  const isTrusted = secure && options.trustsCluster();
+  const verifies = secure && !options.isInsecure;
+  const trustsCluster = verifies && hasClusterCa(process, options.caFile);
   if (secure && !listener.tls) throw new ConnectionError('not TLS');
-  if (listener.tls === true && secure && !isTrusted) throw new ConnectionError('unknown authority');
+  if (verifies && listener.isSelfSigned) throw new ConnectionError('self-signed');
+  if (verifies && listener.tls === true && !trustsCluster) throw new ConnectionError('unknown authority');
   if (listener.tls === true && !secure) return { address, response: NEEDS_TLS, wait };
   const request = {
     method: options.method,
@@ -157,7 +168,7 @@ export const wget: Program = async (process, args) => {
         ...parseHeaders(all('header')),
       },
       body: flags.get('post-data') ?? '',
-      trustsCluster: () => true,
+      isInsecure: true,
       dnsIgnoresTimeout: true,
       timeoutSeconds: parseSeconds(flags.get('T') ?? '900') ?? 900,
     });
@@ -199,7 +210,9 @@ export const wget: Program = async (process, args) => {
 export const curl: Program = async (process, args) => {
   const options = readOptions('curl', args);
   const { operands, all } = options;
-  if (!operands[0]) return process.fail("curl: try 'curl --help' or 'curl --manual' for more information", 2);
+  if (all('cacert').includes(''))
+    return process.fail(`curl: option --cacert: blank argument where content is expected\n${CURL_USAGE}`, 2);
+  if (!operands[0]) return process.fail(CURL_USAGE, 2);
   const parts: string[] = [];
   for (const data of all('d')) {
     const content = data.startsWith('@') ? await readAll(process, [data.slice(1)]) : undefined;
@@ -247,9 +260,8 @@ async function transferUrl(
       method,
       headers,
       body,
-      trustsCluster: () =>
-        flags.has('k') ||
-        hasClusterCa(process, flags.get('cacert') ?? process.environment.get('CURL_CA_BUNDLE')),
+      isInsecure: flags.has('k'),
+      caFile: flags.get('cacert'),
       timeoutSeconds,
       connectSeconds: Number(flags.get('connect-timeout')) || 135,
     });
@@ -264,7 +276,8 @@ async function transferUrl(
   }
   const [exitCode = 0, errorMessage = ''] = failure ?? [];
   const silent = flags.has('s') && !flags.has('S');
-  if (failure && !silent) await process.printError(`curl: (${exitCode}) ${errorMessage}`);
+  const advice = exitCode === 60 ? CERTIFICATE_ADVICE : '';
+  if (failure && !silent) await process.printError(`curl: (${exitCode}) ${errorMessage}${advice}`);
   const code = String(fetched?.response.status ?? '000');
   await writeOut(process, flags.get('w') ?? '', {
     content_type: fetched?.response.headers['Content-Type'] ?? '',
@@ -350,6 +363,8 @@ function curlFailure(error: ConnectionError, { host, port }: ParsedUrl, millis: 
   if (reason === 'reset') return [52, 'Empty reply from server'];
   if (reason === 'unknown authority')
     return [60, 'SSL certificate problem: unable to get local issuer certificate'];
+  if (reason === 'self-signed')
+    return [60, 'SSL certificate problem: self-signed certificate in certificate chain'];
   if (reason === 'not TLS')
     return [35, 'TLS connect error: error:0A0000C6:SSL routines::packet length too long'];
   return [7, `Failed to connect to ${host} port ${port} after ${millis} ms: Could not connect to server`];

@@ -19,8 +19,6 @@ export interface DialOptions {
   };
   readonly timeout?: number | undefined;
   readonly env?: Readonly<Record<string, string>> | undefined;
-  /** Whether to simulate the check of the server's certificate. Most connections skip it to save time. */
-  readonly verifies?: boolean;
   /** Why the client doesn't accept the server's certificate. */
   refusal?: string;
 }

@@ -105,7 +105,7 @@ export class Certificate implements Displayable {
 }
 
 const EXPIRED = 'x509: certificate has expired or is not yet valid';
-const UNKNOWN_AUTHORITY = 'x509: certificate signed by unknown authority';
+export const UNKNOWN_AUTHORITY = 'x509: certificate signed by unknown authority';
 
 const signatureHint = ({ subject }: Certificate): string =>
   `(possibly because of "crypto/rsa: verification error" while trying to verify candidate authority certificate "${/CN=([^,+]*)/.exec(subject)?.[1] ?? subject}")`;

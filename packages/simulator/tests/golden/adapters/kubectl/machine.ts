@@ -32,7 +32,6 @@ export async function machineOf(recorded: KubectlCase, folder: string): Promise<
       '127.0.0.1:8444': { ...certificate, notAfter: '2021-01-01T00:00:00Z' },
       '127.0.0.1:8445': { ...certificate, names: ['10.96.0.1', '172.18.0.2', 'kubernetes'] },
     },
-    roots: [],
     cache: {
       discovered: new Set(discoveryCacheWarm ? [8001, 8443, 9].map((port) => `127.0.0.1:${port}`) : []),
       responses,

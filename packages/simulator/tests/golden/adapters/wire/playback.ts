@@ -33,7 +33,6 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
   const { host } = new URL(server);
   const machine: Machine = {
     servers: { [addressOf(parseServer(server))]: apiServerCertificate },
-    roots: [],
     cache: {
       discovered: new Set(discoveryCacheWarm ? [host] : []),
       hasOpenApi: !exchanges.some(({ path }) => /^\/openapi\/(v2|v3\/)/.test(path)),
