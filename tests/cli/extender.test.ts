@@ -135,10 +135,10 @@ describe('an extender that watches a cluster', () => {
     await cluster.close();
     await expect.poll(status).toBe(503);
     const request = { ...args('new'), NodeNameToMetaVictims: { n1199: victims('old') } };
-    for (const verb of ['/filter', '/prioritize', '/preempt'])
-      expect(await extender.post(verb, request)).toEqual({
-        Error: expect.stringMatching(/^The extender can't watch (nodes|pods) at /),
-      });
+    const error = expect.stringMatching(/The extender can't watch (nodes|pods) at /);
+    for (const verb of ['/filter', '/prioritize'])
+      expect(await extender.post(verb, request)).toEqual({ Error: error });
+    expect(Object.keys((await extender.post('/preempt', request)).NodeNameToMetaVictims)).toEqual([error]);
   });
 });
 
@@ -154,7 +154,7 @@ describe('preemption', () => {
       },
       removePod: (pod, removed, node, state) => void state.read('Yours').count--,
       filter(pod, node, state) {
-        if (pod.metadata.name === 'broken') throw new Error('no database');
+        if (pod.metadata.name === 'broken') throw new Error('no database at ' + performance.now());
         if (pod.metadata.name === 'quota') return state.read('Yours').count > 2 ? Status.unschedulable('quota') : undefined;
         if (node.name === 'hdd' || node.pods.length > 0) return Status.unschedulable('no');
       },
@@ -201,8 +201,13 @@ describe('preemption', () => {
     expect((await extender.post('/filter', { Pod, NodeNames: ['ssd'] })).NodeNames).toEqual([]);
   });
 
-  test('fails with a status that stops the scheduler if the filter throws', async () => {
-    expect((await extender.send('/preempt', JSON.stringify(args('broken', all)))).status).toBe(500);
+  test('names a filter’s error in place of a node, and repeats the same text for a moment', async () => {
+    const ask = () => extender.post('/preempt', args('broken', all));
+    const [first, second] = await Promise.all([ask(), ask()]);
+    expect(Object.keys(first.NodeNameToMetaVictims)).toEqual([
+      expect.stringMatching(/^\(none\) the extender failed: running 'Yours' filter plugin: no database/),
+    ]);
+    expect(second).toEqual(first);
   });
 
   test('survives random requests', async () => {
@@ -232,7 +237,8 @@ test('without a kubeconfig, a plugin that looks at Pods or other objects fails, 
   for (const read of reads) expect(await filter(read), read).toEqual(refusal);
   expect((await filter('[node.labels, node.taints, node.allocatable]')).Nodes.items).toHaveLength(3);
   const NodeNameToVictims = { 'node-1': { Pods: [podOn('node-1', 'old')] } };
-  expect(await extender.post('/preempt', { Pod: podOn(undefined, '0'), NodeNameToVictims })).toEqual(refusal);
+  const preemption = await extender.post('/preempt', { Pod: podOn(undefined, '0'), NodeNameToVictims });
+  expect(Object.keys(preemption.NodeNameToMetaVictims)).toEqual([refusal.Error]);
 });
 
 test('`filter` repeats a Pod’s reasons for a second, but decides again on each call', async () => {

@@ -11,6 +11,7 @@ import { ProgramThread } from '../service/program-thread.ts';
 import { type Route, type RouteResponse, runService } from '../service/service.ts';
 import { buildSchedulerConfiguration, describeLimitations, PORT, TIMEOUT_SECONDS } from './configuration.ts';
 import type { Credentials } from './connection.ts';
+import { respondWithFailure } from './failure-response.ts';
 import { ensureSingleKubeconfig } from './kubeconfig.ts';
 import { buildSchedulerManifests, checkSchedulerImage, SCHEDULER_IMAGE } from './manifests.ts';
 import type { PluginCall, PluginOptions, PluginProgram, VerbCall } from './thread.ts';
@@ -124,16 +125,7 @@ const verbRoute =
   (verb: VerbCall['verb'], thread: Thread): Route =>
   async (body) => {
     const outcome = await thread.call({ verb, body }, TIMEOUT_MS);
-    if ('output' in outcome) return outcome.output;
-    const { error } = outcome;
-    // The scheduler copies a filter's error into the Pod's events, but only if the status is 200. The
-    // other verbs' responses have no error field, so they get a 500.
-    return {
-      status: verb === 'filter' ? 200 : 500,
-      json: JSON.stringify({ Error: error }),
-      result: 'failed',
-      details: { error },
-    };
+    return 'output' in outcome ? outcome.output : respondWithFailure({ verb, body }, outcome.error);
   };
 
 async function isReady(thread: Thread): Promise<boolean> {
