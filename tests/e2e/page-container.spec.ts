@@ -85,3 +85,13 @@ test('without raw terminal mode, programs use the fallback runner, and long comm
   ]);
   await standIn.close();
 });
+
+test('if replacing the globals breaks threads, programs use the fallback runner', async ({ page }) => {
+  const standIn = await serveStandIn({ lacks: 'threads without timers' });
+  await site.open(page, site.isolated, standIn.origin);
+  expect(await boot(page)).toBeUndefined();
+  expect(await page.evaluate(() => runtimePage.whyPlain())).toContain('setImmediate');
+  const program = { files: { 'cell.ts': "console.log('alive');" }, isLikeSandbox: true };
+  expect(logs(await run(page, program))).toEqual(['alive']);
+  await standIn.close();
+});

@@ -25,6 +25,7 @@ export interface RunRequest {
   entry?: string;
   timeoutMs?: number;
   patienceMs?: number;
+  isLikeSandbox?: boolean;
   /** kubectl commands to queue as soon as the run has started. */
   kubectl?: string[];
   /** Ends the run this long after its first output. */
@@ -81,6 +82,7 @@ globalThis.runtimePage = {
     entry = 'cell.ts',
     timeoutMs = BOOK_RUN_TIMEOUT_MS,
     patienceMs = 0,
+    isLikeSandbox = false,
     kubectl = [],
     killAfterOutputMs,
     killAtOnce,
@@ -97,6 +99,7 @@ globalThis.runtimePage = {
       {
         timeoutMs,
         patienceMs,
+        isLikeSandbox,
         onMessage(message) {
           messages.push(message);
           if (message.type !== 'output' || firstOutputMs !== undefined) return;

@@ -16,11 +16,18 @@ const { exitCode, stderr } = await new Cluster().kubectl('get nodes');
 if (exitCode !== 0) throw new Error(stderr);
 console.log('${SELF_TEST_PRINTS}');`;
 
+interface SelfTestOptions {
+  readonly run: number;
+  readonly timeoutMs: number;
+  /** Whether to replace the globals first, as for a program that must behave as in the sandbox. */
+  readonly isLikeSandbox: boolean;
+}
+
 /** Runs the test program. Resolves to an error message, or to undefined on success. */
 export async function selfTest(
   container: WebContainer,
   runner: NodeRunner,
-  { run, timeoutMs }: { readonly run: number; readonly timeoutMs: number },
+  { run, timeoutMs, isLikeSandbox }: SelfTestOptions,
 ): Promise<string | undefined> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const failure = await new Promise<string | undefined>((resolve) => {
@@ -38,7 +45,7 @@ export async function selfTest(
       if (output.kind === 'error') problem = `Node.js couldn’t run a program: ${output.error.message}`;
       else if (output.text === SELF_TEST_PRINTS) problem = undefined;
     });
-    const start = { type: 'run', run, files: [ENTRY], entry: ENTRY, isBeside: false } as const;
+    const start = { type: 'run', run, files: [ENTRY], entry: ENTRY, isBeside: false, isLikeSandbox } as const;
     const padded = { ...start, padding: 'x'.repeat(LONG) };
     container.mount(fileTree({ [`${folderOf(run)}/${ENTRY}`]: SELF_TEST_PROGRAM })).then(
       () => runner.send(padded),

@@ -58,12 +58,22 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
         forget();
         runtime.onStuck?.();
       });
-      whyPlain = await selfTest(container, fast, { run: ++runs, timeoutMs: SELF_TEST_MS });
+      // A WebContainer implements threads in JavaScript, so they may need the globals that we replace.
+      whyPlain = await selfTest(container, fast, {
+        run: ++runs,
+        timeoutMs: SELF_TEST_MS,
+        isLikeSandbox: true,
+      });
       if (whyPlain === undefined) return fast;
       fast.kill();
     }
     const plain = startPlainPath(container, () => runtime.onStuck?.());
-    const failure = await selfTest(container, plain, { run: ++runs, timeoutMs: START_MS });
+    // Keep the globals, because the Lab works even if they can't be replaced. proof.ts checks the other runs.
+    const failure = await selfTest(container, plain, {
+      run: ++runs,
+      timeoutMs: START_MS,
+      isLikeSandbox: false,
+    });
     if (failure) throw new Error(`The WebContainer started, but it doesn’t run programs. ${failure}`);
     return plain;
   };

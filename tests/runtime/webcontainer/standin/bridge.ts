@@ -19,7 +19,13 @@ import { createTerminal, type Terminal } from './terminal.ts';
  * mode`, requests for raw mode are silently ignored.
  */
 export type BrokenFeature =
-  'threads' | 'raw mode' | 'npm' | 'the same trace' | 'the order of tasks' | 'a quick then';
+  | 'threads'
+  | 'threads without timers'
+  | 'raw mode'
+  | 'npm'
+  | 'the same trace'
+  | 'the order of tasks'
+  | 'a quick then';
 
 /** A directory, or a file with its contents, as the client sends them. `b` marks a binary file. */
 type Tree = { d: Record<string, Tree> } | { f: { c?: string; b?: boolean } };

@@ -46,6 +46,12 @@ if (process.env['STAND_IN_LACKS'] === 'threads')
     },
   });
 
+// Make a thread's messages depend on a global timer if a test opts in, so that they fail once it's replaced.
+if (process.env['STAND_IN_LACKS'] === 'threads without timers' && threads.parentPort) {
+  const post = threads.parentPort.postMessage.bind(threads.parentPort);
+  threads.parentPort.postMessage = (message) => void setImmediate(post, message);
+}
+
 // A different task order could change a trace (stackblitz/webcontainer-core#980). Fake it with another seed.
 if (process.env['STAND_IN_LACKS'] === 'the same trace')
   registerHooks({
