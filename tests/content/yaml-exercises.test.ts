@@ -5,6 +5,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
+import { buildCardProgram } from '../../src/browser/widgets/cell/source.ts';
 import type { Check } from '../../src/explain/exercise/checks.ts';
 import { contentIndex } from '../../src/generator/content/content-index.ts';
 import { readCard } from '../../src/generator/programs/card-files.ts';
@@ -23,14 +24,10 @@ async function failures(key: string, text: string): Promise<string[]> {
 const saved = readWorkFile(readFileSync(join(import.meta.dirname, 'typescript-answers.json'), 'utf8'));
 
 describe('an answer that was saved as TypeScript', () => {
-  test.each(saved.revisions)('still belongs to an exercise, and runs as it is: $cell', ({ cell, text }) => {
+  test.each(saved.revisions)('opens whole in the exercise’s YAML file: $cell', ({ cell, text }) => {
     expect(contentIndex().cells.get(cell)?.exercise).toBeDefined();
-    expect(readCard(cell).yaml).toBeDefined();
-    expect(programFor(cell, text)).toBe(text);
-  });
-
-  test.for(saved.revisions)('still solves the exercise $cell', { tags: ['slow'] }, async ({ cell, text }) => {
-    expect(await failures(cell, text)).toEqual([]);
+    const card = readCard(cell);
+    expect(buildCardProgram(card, text).files[card.yaml?.name ?? '']).toBe(text);
   });
 });
 

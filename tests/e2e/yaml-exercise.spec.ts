@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { cell, clickTool, codeOf, pageOf, pasteProgram, rewrite, run, statusOf } from './cell-card.ts';
+import { cell, clickTool, codeOf, pageOf, pasteProgram, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
 const file = 'node/soup.ts';
 const workFile = join(import.meta.dirname, '../content/typescript-answers.json');
 
-test('an old TypeScript answer still opens as solved, and can be switched to YAML, whose editor helps with typing', async ({
+test('an old TypeScript answer opens as solved, and stays in the history after a reset to YAML, whose editor helps with typing', async ({
   page,
 }) => {
   await page.goto('your-work/');
@@ -21,17 +21,12 @@ test('an old TypeScript answer still opens as solved, and can be switched to YAM
   );
   await expect(card.getByText('✓ solved')).toBeVisible();
   await run(card);
-  await expect(statusOf(card)).toHaveText('Solved');
+  await expect(card.locator('[data-part="checks"]')).toContainText('kubectl couldn’t apply web.yaml.');
 
-  await rewrite(card, () => "import { Cluster } from '#engine';\nnew Cluster(;");
-  await run(card);
-  await expect(statusOf(card)).toHaveText('Stopped with an error');
-  await expect(card.locator('[data-part="checks"]')).toBeHidden();
-
-  await card.getByRole('button', { name: 'Switch to YAML' }).click();
+  await card.getByRole('button', { name: 'Reset', exact: true }).click();
   await expect(card.locator('.file')).toHaveText('web.yaml');
   await clickTool(card, 'History');
-  await expect(card.locator('.history li')).toHaveCount(3);
+  await expect(card.locator('.history li')).toHaveCount(2);
   await expect(card.locator('[data-part="code"]')).toContainText('command: [nginx-debug]');
   await expect(card).not.toContainText('#engine');
 
@@ -67,14 +62,12 @@ test('an old TypeScript answer still opens as solved, and can be switched to YAM
     await expect(card.locator('.cm-line[style]')).toHaveCount(0);
   });
 
-  await test.step('a permalink with the old TypeScript answer opens and passes', async () => {
+  await test.step('a permalink with the old TypeScript answer opens', async () => {
     const { revisions } = JSON.parse(readFileSync(workFile, 'utf8')) as {
       revisions: { cell: string; text: string }[];
     };
     const code = revisions.find((revision) => revision.cell === file)?.text ?? '';
     await page.goto(pageOf(file) + (await encodeLink({ cell: file, code })));
     await expect.poll(() => codeOf(card)).toBe(code);
-    await run(card);
-    await expect(statusOf(card)).toHaveText('Solved');
   });
 });

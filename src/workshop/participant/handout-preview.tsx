@@ -34,7 +34,7 @@ function Preview({ cell, files, isBooksAnswer, close }: Props & { close(): void 
   const after = joinFiles({ first: first || own.first, others: { ...own.others, ...others } });
   const changes = [undefined, ...Object.keys(others)]
     .map((tab) => ({
-      name: tab ?? fileNameOf(firstFileOf(cell.source, after)),
+      name: tab ?? fileNameOf(firstFileOf(cell.source)),
       before: fileIn(before, tab) ?? '',
       after: fileIn(after, tab) ?? '',
     }))

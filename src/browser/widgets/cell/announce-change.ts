@@ -5,6 +5,6 @@ import { announce } from '../../base/dom/announce.ts';
 import { type CellSource, fileNameOf, firstFileOf } from './source.ts';
 
 export function announceChange(source: CellSource, before: string, after: string): void {
-  const description = describeChangedLines(before, after, fileNameOf(firstFileOf(source, after)));
+  const description = describeChangedLines(before, after, fileNameOf(firstFileOf(source)));
   if (description) announce(description);
 }

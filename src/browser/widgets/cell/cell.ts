@@ -120,7 +120,7 @@ export class Cell {
     const now = this.tabs.openText.value.split('\n');
     const errors = outputs.flatMap((output) => (output.kind === 'error' ? [output.error] : []));
     return [...errors, ...problems].flatMap(
-      ({ file = firstFileOf(this.source, code), line, column = 1, message }) => {
+      ({ file = firstFileOf(this.source), line, column = 1, message }) => {
         const isHere = line !== undefined && fileNameOf(file) === fileNameOf(this.tabs.file);
         return isHere && before?.[line - 1] === now[line - 1] ? [{ line, column, message }] : [];
       },

@@ -19,7 +19,7 @@ interface Props extends Omit<DiffOptions, 'parent' | 'file'> {
 export function Diff({ cell, original, modified, label }: Props): VNode {
   const names = Object.keys({ ...splitFiles(original).others, ...splitFiles(modified).others });
   const views = [undefined, ...names].map((name) => {
-    const file = name ?? firstFileOf(cell.source, modified);
+    const file = name ?? firstFileOf(cell.source);
     const texts = { original: fileIn(original, name) ?? '', modified: fileIn(modified, name) ?? '' };
     return (
       texts.original !== texts.modified && (

@@ -1,6 +1,5 @@
 /** Shows a card's notices about its draft, such as that it waits for Run, or has two versions of a file. */
 
-import { computed } from '@preact/signals';
 import { withFile } from '../../../runtime/card-text.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import type { FileVersion } from '../../state/saved-work/file-edits.ts';
@@ -8,7 +7,7 @@ import { pageWork } from '../../state/saved-work/page-work.ts';
 import type { RevisionReason } from '../../state/saved-work/revision.ts';
 import { WAITING_MESSAGE } from '../../state/saved-work/work.ts';
 import type { Notice, Notices } from './notices.tsx';
-import { type CellSource, fileNameOf, firstFileOf, yamlExerciseOf } from './source.ts';
+import { type CellSource, fileNameOf, firstFileOf } from './source.ts';
 
 const WAITS_FOR_RUN_NOTICE: Notice = {
   tone: 'warning',
@@ -24,7 +23,7 @@ interface Card {
 }
 
 export function watchDraft(card: Card): void {
-  const { draft, source, notices } = card;
+  const { draft, notices } = card;
   pageWork().isLate.subscribe((isLate) =>
     notices.show('late', isLate ? { tone: 'warning', message: WAITING_MESSAGE } : undefined),
   );
@@ -38,18 +37,11 @@ export function watchDraft(card: Card): void {
   draft.conflicts.subscribe((versions) => {
     for (const version of versions) notices.show(`conflict ${version.name}`, describeConflict(card, version));
   });
-  const offerOfYaml: Notice = {
-    tone: 'plain',
-    message: 'This exercise is now in YAML. The TypeScript below still runs, and still counts.',
-    actions: [{ label: 'Switch to YAML', press: () => draft.write(source.original, 'reset') }],
-  };
-  const isProgram = computed(() => source.yaml && !yamlExerciseOf(source, draft.text.value));
-  isProgram.subscribe((is) => notices.show('yaml', is ? offerOfYaml : undefined));
 }
 
 function describeConflict(card: Card, { name, revision, content = '' }: FileVersion): Notice {
   const { draft, source } = card;
-  const file = name || fileNameOf(firstFileOf(source, revision.text));
+  const file = name || fileNameOf(firstFileOf(source));
   const press = (): void => card.change(withFile(draft.text.peek(), name || undefined, content), 'restored');
   return {
     tone: 'warning',

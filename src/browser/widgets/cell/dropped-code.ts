@@ -32,7 +32,7 @@ export function withDroppedCode(
   target: string,
   dropped: Files,
 ): { text: string; tab: string } | undefined {
-  const program = fileNameOf(firstFileOf(source, text));
+  const program = fileNameOf(firstFileOf(source));
   const { first, others, ruleFile } = parseCard(text);
   const files = Object.fromEntries(
     Object.entries(dropped)

@@ -135,7 +135,7 @@ export function ResultView({
       ref={element}
       class={`result ${looksOld ? 'old' : ''}`}
       data-lasting={isLasting || undefined}
-      aria-label={`Output of ${fileNameOf(firstFileOf(cell.source, result.code))}`}
+      aria-label={`Output of ${fileNameOf(firstFileOf(cell.source))}`}
     >
       <p class="stale offer" aria-live="polite" aria-atomic="true">
         {outdated && <span>This result is from {outdated.description}.</span>}

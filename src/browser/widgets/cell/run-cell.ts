@@ -21,7 +21,7 @@ import {
   runtimeChoiceFor,
 } from './node/card-runtime.ts';
 import type { RunOptions } from './runs.ts';
-import { buildCardProgram, fileNameOf, isStepProgram, suggestedText, yamlExerciseOf } from './source.ts';
+import { buildCardProgram, fileNameOf, isStepProgram, suggestedText } from './source.ts';
 
 const loadExplain = () => import('./explain.ts');
 const loadNodeRuntime = () => import('./node/node-runtime.tsx');
@@ -166,7 +166,7 @@ function buildRunRequest(cell: Cell, { from, purpose = 'button' }: RunOptions): 
   // The book's programs are known to end, so they get more time.
   const isBookCode =
     hasOnlySettingChanges(cell) ||
-    yamlExerciseOf(source, code) ||
+    source.yaml ||
     codeIn(code) === codeIn(source.original) ||
     [source.original, suggestedText(source), source.solution].includes(code);
   return {

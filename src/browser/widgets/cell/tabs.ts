@@ -56,7 +56,7 @@ export class Tabs {
 
   /** The file that the reader sees and edits. */
   get file(): string {
-    return this.open.value ?? firstFileOf(this.#source, this.#text.value);
+    return this.open.value ?? firstFileOf(this.#source);
   }
 
   /** The open file's language, which determines its editor. */
