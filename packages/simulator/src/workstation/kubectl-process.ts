@@ -89,12 +89,12 @@ export async function runKubectl(
   return exitCode;
 }
 
-/** Reads the files on a node that are named in the arguments or in `KUBECONFIG`. */
+/** Reads the files on a node that are named in the arguments, in `KUBECONFIG` or in `SSL_CERT_FILE`. */
 function namedFiles(process: LinuxProcess, args: readonly string[]): Record<string, string> {
   const files: Record<string, string> = {};
   const names = [
     ...args.map((word) => word.replace(/^.*=/, '')),
-    process.environment.get('KUBECONFIG') ?? '',
+    ...['KUBECONFIG', 'SSL_CERT_FILE'].map((name) => process.environment.get(name) ?? ''),
   ];
   for (const name of names)
     errnoOf(() => {

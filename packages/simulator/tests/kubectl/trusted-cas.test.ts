@@ -24,8 +24,8 @@ const files = { 'certs/ca.crt': CA, other: OTHER, empty: '', realCa, realOther }
 
 async function run(line: string, file = ''): Promise<string> {
   const request = { kind: 'kubectl', line: `${line}; echo " exit $?"`, files: { ...files, file } } as const;
-  const { stdout, stderr } = await cluster.prompt(request, async () => 'go on');
-  return stderr + stdout;
+  const answer = await cluster.prompt(request, async () => 'go on');
+  return 'stdout' in answer ? answer.stderr + answer.stdout : '';
 }
 
 test.each([
@@ -90,4 +90,11 @@ test.each([
   ['CURL_CA_BUNDLE=other', '--cacert certs/ca.crt', 'ok exit 0'],
 ])('`%s curl %s` prints “%s”', async (variables, flags, printed) => {
   expect(await run(`${variables} curl -sS ${flags} ${SERVER}/healthz`)).toContain(printed);
+});
+
+test('on a node, the cluster’s CA verifies the API server, but not the kubelet', async () => {
+  const onNode = (line: string) => run(`ssh node-1 'SSL_CERT_FILE=/etc/kubernetes/pki/ca.crt ${line}'`);
+  expect(await onNode('kubectl get --raw /healthz --cluster bare')).toContain('ok exit 0');
+  expect(await onNode('curl -sS https://localhost:10250/healthz')).toMatch(/self-signed.*exit 60/s);
+  expect(await onNode('curl -sk https://localhost:10250/healthz')).toContain('Unauthorized');
 });
