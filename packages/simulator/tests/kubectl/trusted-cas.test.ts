@@ -15,7 +15,7 @@ const DAMAGED = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n'
 const UNKNOWN = 'tls: failed to verify certificate: x509: certificate signed by unknown authority';
 const NOT_PEM = 'unable to load root certificates: unable to parse bytes as PEM block';
 
-const cluster = new Cluster({ nodes: 1 });
+const cluster = new Cluster({ nodes: 1, kubeSystem: true });
 await cluster.kubectl(`config set-cluster bare --server ${SERVER}`);
 const pemOf = async (name: string): Promise<string> =>
   new X509Certificate((await cluster.certificate(name)).bytes).toString();
