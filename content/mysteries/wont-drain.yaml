@@ -22,7 +22,7 @@ setup:
   - kubectl rollout status deployment <app>
   - kubectl uncordon node-2
 wait: 10s
-symptom: [kubectl drain node-1 --ignore-daemonsets --timeout=8s]
+symptom: [kubectl drain node-1 --ignore-daemonsets --timeout=4s]
 hints:
   - "`kubectl drain` asks the API server to evict each Pod, and the API server checks the budgets first. Try `kubectl get pdb`."
 patience: 30s

@@ -57,6 +57,7 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     ['budget'],
   ],
   ['a budget that allows one eviction', app() + budget({ minAvailable: '60%' }), 'ok ok ok ok', []],
+  ['a budget without a number', app() + budget({}), 'ok ok blocked ok', ['budget']],
   ['two budgets', app() + one + budget({ minAvailable: 1 }, 'other'), 'ok ok blocked ok', ['budgets']],
   [
     'a replacement without a node',

@@ -36,9 +36,10 @@ export async function listPodsToEvict(session: Session, node: string): Promise<P
   const verdicts: (Verdict & { readonly pod: Pod })[] = [];
   for (const pod of items as readonly Pod[]) verdicts.push({ pod, ...(await judgePod(session, pod)) });
   const summarize = (part: 'refusal' | 'warning'): string[] =>
-    [...Map.groupBy(verdicts, (verdict) => verdict[part])].flatMap(([message, group]) =>
-      message ? `${message}: ${group.map(({ pod }) => objectKey(pod)).join(', ')}` : [],
-    );
+    [...new Set(verdicts.flatMap((verdict) => verdict[part] ?? []))].map((message) => {
+      const names = verdicts.filter((verdict) => verdict[part] === message).map(({ pod }) => objectKey(pod));
+      return `${message}: ${names.join(', ')}`;
+    });
   return {
     pods: verdicts.filter(({ evicts }) => evicts).map(({ pod }) => pod),
     refusal: aggregate(summarize('refusal').map((text) => new CommandError(`cannot delete ${text}`))),

@@ -59,7 +59,11 @@ export async function drain(session: Session): Promise<void> {
   }
   if (failed.length === 0) return;
   session.stderr += `There are pending nodes to be drained:\n${failed.map(({ name }) => ` ${name}\n`).join('')}`;
-  throw new AggregateCommandError(failed.map(({ error }) => error));
+  const errors = failed.map(({ error }) => error);
+  // Only the error of a deletion isn't a list in the real kubectl, so only that gets the usual prefix.
+  const isDeletionError =
+    session.flags.on('disable-eviction') && !errors[0]?.message.startsWith('cannot delete');
+  throw isDeletionError ? aggregate(errors) : new AggregateCommandError(errors);
 }
 
 /** Formats an error on one line. Like Go, it prints several errors as `[first, second]`. */
