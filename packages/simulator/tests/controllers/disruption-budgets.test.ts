@@ -83,3 +83,13 @@ test('a Pod that two budgets select gets a warning', async () => {
   await cluster.sleep('1s');
   expect(eventsAbout(cluster, 'Pod').at(-1)).toMatch(/^MultiplePodDisruptionBudgets: Pod "default"\/"web-/);
 });
+
+test("a patch replaces a budget's whole selector, so apply never says unchanged", async () => {
+  const cluster = new Cluster();
+  const files = { 'budget.yaml': budget('minAvailable: 1') };
+  await cluster.kubectl('apply -f budget.yaml', { files });
+  expect((await cluster.kubectl('apply -f budget.yaml', { files })).stdout).toMatch(/ configured\n$/);
+  const patch = '{"spec":{"selector":{"matchLabels":{"tier":"front"}}}}';
+  const { stdout } = await cluster.kubectl(`patch pdb web -p '${patch}' -o jsonpath={..matchLabels}`);
+  expect(stdout).toBe('{"tier":"front"}');
+});

@@ -5,14 +5,18 @@ import type { PatchSchema } from './strategic-merge.ts';
 
 /** The patch schema of a kind. If the kind has no Go type, its lists are replaced instead of merged. */
 export const patchSchema = (group: string, kind: string, version = 'v1'): PatchSchema =>
-  schemaOf(kindType(group, kind, version));
+  schemaOf(kindType(group, kind, version), group === 'policy' ? 'selector' : undefined);
 
-function schemaOf(type: GoType | undefined): PatchSchema {
+/** `replaced` names a field with the patch strategy `replace`. Only a PodDisruptionBudget's selector has it. */
+function schemaOf(type: GoType | undefined, replaced?: string): PatchSchema {
   const field = (name: string) => (type?.kind === 'struct' ? type.fields.get(name) : undefined);
   return {
     isTyped: type !== undefined,
     mergeKey: (name) => field(name)?.mergeKey,
-    below: (name) => schemaOf(type?.kind === 'map' ? type.value : itemOf(field(name)?.type)),
+    below: (name) =>
+      name === replaced
+        ? { ...schemaOf(undefined), isReplaced: true }
+        : schemaOf(type?.kind === 'map' ? type.value : itemOf(field(name)?.type), replaced),
   };
 }
 

@@ -20,6 +20,8 @@ export interface PatchSchema {
    * Returns '' if items merge by value, as `finalizers` do, and undefined if a patch replaces the list.
    */
   mergeKey(field: string): string | undefined;
+  /** Whether a patch replaces this object as a whole, instead of merging into it. */
+  readonly isReplaced?: boolean;
   /** The schema of a field, or of its items if the field is a list. */
   below(field: string): PatchSchema;
 }
@@ -66,7 +68,10 @@ function mergeMap(original: JsonMap, patch: JsonMap, schema: PatchSchema): JsonM
 }
 
 function mergeValue(original: unknown, value: unknown, schema: PatchSchema, field: string): unknown {
-  if (isJsonObject(original) && isJsonObject(value)) return mergeMap(original, value, schema.below(field));
+  if (isJsonObject(original) && isJsonObject(value)) {
+    const inner = schema.below(field);
+    return inner.isReplaced ? withoutDirectives(value) : mergeMap(original, value, inner);
+  }
   const mergeKey = schema.mergeKey(field);
   if (!Array.isArray(original) || !Array.isArray(value) || mergeKey === undefined)
     return withoutDirectives(value);

@@ -23,7 +23,13 @@ function patchMap(original: Json, modified: Json, current: Json, schema: PatchSc
   for (const [key, wanted] of Object.entries(modified)) {
     const [before, now] = [ownValue(original, key), ownValue(current, key)];
     if (isJsonObject(wanted) && isJsonObject(now)) {
-      const nested = patchMap(isJsonObject(before) ? before : {}, wanted, now, schema.below(key));
+      const inner = schema.below(key);
+      // kubectl sends a replaced object even if it's unchanged, so `apply` always says `configured` for a budget.
+      if (inner.isReplaced) {
+        setOwn(patch, key, wanted);
+        continue;
+      }
+      const nested = patchMap(isJsonObject(before) ? before : {}, wanted, now, inner);
       const retained = withRetainKeys(key, nested, wanted, now, schema);
       if (Object.keys(retained).length > 0) setOwn(patch, key, retained);
     } else if (Array.isArray(wanted) && Array.isArray(now)) {
