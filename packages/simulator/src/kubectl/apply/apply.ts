@@ -8,7 +8,7 @@ import { applyMergePatch } from '../../api/patch/json-patch.ts';
 import type { PatchSchema } from '../../api/patch/strategic-merge.ts';
 import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { ifFound, StatusError } from '../../api/status.ts';
-import { deleteOptions } from '../cmd/delete-options.ts';
+import { deleteOptions, propagationOf } from '../cmd/delete-options.ts';
 import type { StringMap } from '../cmd/records.ts';
 import { sendDelete, sendGet, sendPost } from '../cmd/requests.ts';
 import { deletionFlags } from '../cmd/shared-flags.ts';
@@ -72,6 +72,7 @@ export async function apply(session: Session): Promise<void> {
   // Don't validate `-o` yet. As in kubectl, a bad format only fails at printing, after the objects are
   // applied.
   const dryRun = parseDryRun(session);
+  propagationOf(session);
   checkFlags(flags, dryRun);
   const { manifests, errors } = await readManifests(session, 'apply');
   // With a format such as `-o yaml`, the objects are printed at the end, as one list.

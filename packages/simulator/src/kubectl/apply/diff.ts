@@ -10,7 +10,7 @@ import { ownValue } from '../../api/own-value.ts';
 import { rfc3339Micro } from '../../sim/time.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { describeError } from '../errors/error-messages.ts';
-import { ExitError, usageError } from '../errors/errors.ts';
+import { CommandError, ExitError, usageError } from '../errors/errors.ts';
 import { klog } from '../errors/klog.ts';
 import { isConflict, isFailure } from '../errors/printed-error.ts';
 import { fileFlags, infoOf, type ResourceInfo } from '../resource/builder.ts';
@@ -49,6 +49,8 @@ async function buildDiff(session: Session): Promise<string> {
   const { flags, command } = session;
   const { sim } = session.environment;
   if (flags.args.length > 0) throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
+  if (flags.on('force-conflicts') && !flags.on('server-side'))
+    throw new CommandError('--force-conflicts only works with --server-side');
   const { manifests, errors } = await readManifests(session, 'diff');
   const [left, right] = ['LIVE', 'MERGED'].map(
     (name) => `/tmp/${name}-${sim.random('kubectl-diff').text(10, '0123456789')}`,

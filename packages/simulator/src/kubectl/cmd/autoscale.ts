@@ -67,7 +67,7 @@ export async function autoscale(session: Session): Promise<void> {
     const create = async (version: string, targets: object): Promise<void> => {
       const apiVersion = `${type.group}/${version}`;
       const built = { kind: type.kind, apiVersion, metadata, spec: { ...spec, ...targets } };
-      const body = finalizeObject(session, asGoPrints(type.group, built));
+      const body = finalizeObject(session, asGoPrints(type.group, built), dryRun !== 'client');
       if (dryRun === 'client') return report(body, 'created');
       const path = resourcePath({ type: { ...type, version } }, session.namespace);
       const query = writeQuery(session, dryRun);

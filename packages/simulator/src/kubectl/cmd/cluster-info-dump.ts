@@ -4,6 +4,7 @@ import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeList } from '../../api/object.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { outputFlags } from '../command-line/global-flags.ts';
+import { CommandError } from '../errors/errors.ts';
 import { isFailure } from '../errors/printed-error.ts';
 import type { Printable } from '../printers/printable.ts';
 import { outputPrinter } from '../printers/printers.ts';
@@ -27,6 +28,8 @@ const lists = ['events', 'replication-controllers', 'services', 'daemonsets', 'd
 
 export async function dump(session: Session): Promise<void> {
   const { flags } = session;
+  if (flags.micros('pod-running-timeout') <= 0)
+    throw new CommandError('--pod-running-timeout must be higher than zero');
   const print = outputPrinter(session, {});
   const folder = flags.get('output-directory').replace(/^-$/, '');
   const write = (name: string, text: string): void => {

@@ -9,7 +9,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { allContainers } from '../../api/pod-references.ts';
 import { withSortedKeys } from '../../api/sorted-keys.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
-import { CommandError } from '../errors/errors.ts';
+import { CommandError, UsageError } from '../errors/errors.ts';
 import { WAIT_LIMIT_MICROS } from '../errors/wait-limit.ts';
 import { hasFileFlags, readFileTargets } from '../resource/builder.ts';
 import { fetchTargetObject } from '../resource/pod-targets.ts';
@@ -78,6 +78,13 @@ export async function debug(session: Session): Promise<void> {
 
 function checkFlags(session: Session, names: readonly string[], program: readonly string[]): void {
   const { flags } = session;
+  for (const name of ['env', 'set-image']) {
+    const wrong = flags.all(name).find((list) => !list.includes('='));
+    if (wrong !== undefined)
+      throw new UsageError(
+        `invalid argument ${quote(wrong)} for "--${name}" flag: ${wrong} must be formatted as key=value\nSee 'kubectl debug --help' for usage.`,
+      );
+  }
   const profile = flags.get('profile');
   if (!Object.hasOwn(profiles, profile)) throw new CommandError(`unknown profile: ${profile}`);
   const copies = flags.get('copy-to') !== '';
@@ -100,6 +107,11 @@ function checkFlags(session: Session, names: readonly string[], program: readonl
   const [pull, target] = [flags.get('image-pull-policy'), flags.get('target')];
   if (!['', 'Always', 'IfNotPresent', 'Never'].includes(pull))
     throw new CommandError(`invalid image pull policy: ${pull}`);
+  for (const [name, each] of imagesToSet(session))
+    if (!imageReference.test(each))
+      throw new CommandError(
+        `invalid image name ${quote(each)} for container ${quote(name)}: invalid reference format`,
+      );
   if (target && copies)
     throw new CommandError('--target is incompatible with --copy-to. Use --share-processes instead.');
   if (target && !flags.on('quiet'))
@@ -110,6 +122,9 @@ function checkFlags(session: Session, names: readonly string[], program: readonl
     session.stderr +=
       '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n';
 }
+
+const imagesToSet = ({ flags }: Session): ReadonlyMap<string, string> =>
+  new Map(listFlag(flags, 'set-image').map((pair) => pair.split(/=(.*)/) as [string, string]));
 
 const pathOf = ({ namespace }: Session, name = ''): string =>
   `/api/v1/namespaces/${escapePathSegment(namespace)}/pods${name && `/${name}`}`;
@@ -183,7 +198,7 @@ async function debugByCopy(session: Session, { metadata, spec }: Pod, program: r
   const isLegacy = flags.get('profile') === 'legacy';
   const keeps = (part: string): boolean =>
     !hasDebugContainer || (isLegacy ? part !== 'labels' : flags.on(`keep-${part}`));
-  const images = new Map(listFlag(flags, 'set-image').map((pair) => pair.split(/=(.*)/) as [string, string]));
+  const images = imagesToSet(session);
   const containers = spec.containers.map((each) => {
     const { livenessProbe, readinessProbe, startupProbe, ...rest } = each;
     const image = images.get(each.name) ?? images.get('*');

@@ -16,11 +16,11 @@ export function parseCascadeFlag(flags: Flags): string {
   );
 }
 
-/** The propagation policy for `--cascade`. Warns about the deprecated values `true` and `false`. */
+/** The propagation policy for `--cascade`. Warns once about the deprecated values `true` and `false`. */
 export function propagationOf(session: Session): string {
   const [cascade, policy] = [session.flags.get('cascade'), parseCascadeFlag(session.flags)];
-  if (parseGoBool(cascade) !== undefined)
-    session.stderr += `warning: --cascade=${cascade} is deprecated (boolean value) and can be replaced with --cascade=${policy.toLowerCase()}.\n`;
+  const warning = `warning: --cascade=${cascade} is deprecated (boolean value) and can be replaced with --cascade=${policy.toLowerCase()}.\n`;
+  if (parseGoBool(cascade) !== undefined && !session.stderr.includes(warning)) session.stderr += warning;
   return policy;
 }
 

@@ -39,7 +39,8 @@ export const exposeFlags: FlagSpecs = {
   type: { kind: 'string' },
 };
 
-const exposableKinds = ['ReplicationController', 'Service', 'Pod', 'Deployment', 'ReplicaSet'];
+const isExposable = ({ type }: ResourceInfo): boolean =>
+  ['ReplicationController', 'Service', 'Pod', 'Deployment', 'ReplicaSet'].includes(type.kind);
 const NAME_LENGTH_MAX = 63;
 
 /** A port that the exposed object declares. */
@@ -53,11 +54,15 @@ export async function expose(session: Session): Promise<void> {
   const { dryRun, report } = await createReporter(session, true);
   const { infos, errors } = await readOrFetchInfos(session, flags.args);
   await forEachCollectingErrors(infos, errors, async (info) => {
-    const built = buildService(session, info);
+    const built = buildService(session, info, infos.find(isExposable) ?? info);
     const overrides =
       flags.get('overrides') &&
       (await session.environment.sim.load(() => import('../resource/overrides.ts')));
-    const object = finalizeObject(session, overrides ? overrides.applyOverrides(built, flags) : built);
+    const object = finalizeObject(
+      session,
+      overrides ? overrides.applyOverrides(built, flags) : built,
+      dryRun !== 'client',
+    );
     if (dryRun === 'client') return report(object, 'exposed');
     const path = resourcePath({ type: findType('services') }, session.namespace);
     report(
@@ -67,13 +72,14 @@ export async function expose(session: Session): Promise<void> {
   });
 }
 
-function buildService(session: Session, info: ResourceInfo): Json {
+/** Builds an object's Service. As in the real kubectl, the selector and labels come from the `first` object. */
+function buildService(session: Session, info: ResourceInfo, first: ResourceInfo): Json {
   const { flags } = session;
-  const { type, name, object } = info;
-  if (!exposableKinds.includes(type.kind))
+  const { type, name } = info;
+  if (!isExposable(info))
     throw new CommandError(`cannot expose a ${type.kind}${type.group && `.${type.group}`}`);
-  const selector = flags.get('selector') ? labelsOf(flags.get('selector')) : selectorOf(info);
-  const labels = flags.get('labels') ? labelsOf(flags.get('labels')) : object.metadata.labels;
+  const selector = flags.get('selector') ? labelsOf(flags.get('selector')) : selectorOf(first);
+  const labels = flags.get('labels') ? labelsOf(flags.get('labels')) : first.object.metadata.labels;
   const [kind, affinity, address] = ['type', 'session-affinity', 'cluster-ip'].map((flag) => flags.get(flag));
   const ports = portsFor(session, info);
   if (affinity && !['None', 'ClientIP'].includes(affinity))

@@ -174,7 +174,7 @@ async function fetchPages<T>(session: Session, target: ResourceTarget, kind: str
   const subresource = flags.get('subresource');
   const path =
     resourcePath(target, flags.on('all-namespaces') ? '' : namespace) + (subresource && `/${subresource}`);
-  const labelSelector = flags.get('selector');
+  const labelSelector = target.name === undefined && flags.get('selector');
   const fieldSelector = flags.get('field-selector');
   const chunkSize = flags.get('sort-by') ? 0 : flags.int('chunk-size');
   const limit = target.name === undefined && chunkSize !== 0 && String(chunkSize);

@@ -20,6 +20,7 @@ import {
 } from '../resource/builder.ts';
 import { CHANGE_CAUSE, withChangeCause } from '../resource/change-cause.ts';
 import { forEachCollectingErrors } from '../resource/for-each.ts';
+import { refuseAllWithSelector } from '../resource/named-object.ts';
 import { patchObject } from '../resource/patch-objects.ts';
 import type { Session } from '../session.ts';
 import type { StringMap } from './records.ts';
@@ -50,8 +51,7 @@ async function change(session: Session, field: Field): Promise<void> {
   const wanted = field === 'labels' ? labelPairs(pairs) : annotationPairs(pairs);
   if (flags.on('list') && flags.get('output'))
     throw new CommandError('--list and --output may not be specified together');
-  if (flags.on('all') && flags.get('selector'))
-    throw new CommandError('cannot set --all and --selector at the same time');
+  refuseAllWithSelector(session);
   if (flags.on('all') && flags.get('field-selector'))
     throw new CommandError('cannot set --all and --field-selector at the same time');
   if (flags.on('local') && resources.length === 0 && !hasFileFlags(session))

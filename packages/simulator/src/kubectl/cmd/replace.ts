@@ -25,7 +25,7 @@ import {
 } from '../resource/manifests.ts';
 import { kindName, resourcePath } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
-import { deleteOptions } from './delete-options.ts';
+import { deleteOptions, propagationOf } from './delete-options.ts';
 import { omitEmpty } from './records.ts';
 import { sendGet, sendPost } from './requests.ts';
 import { deletionFlags } from './shared-flags.ts';
@@ -44,6 +44,7 @@ export async function replace(session: Session): Promise<void> {
   const { flags } = session;
   if (flags.get('raw'))
     return (await session.environment.sim.load(() => import('../rest/raw.ts'))).sendRaw(session, 'PUT');
+  propagationOf(session);
   const forces = flags.on('force');
   if (flags.int('grace-period') >= 0 && !forces)
     throw new CommandError('--grace-period must have --force specified');

@@ -3,21 +3,19 @@
  * k8s.io/kubectl/pkg/cmd/set/set_env.go.
  */
 
-import { fromBase64, textOrBytes } from '../../api/encoding/base64-text.ts';
-import type { ConfigMap, EnvVar } from '../../api/generated/core-v1.ts';
+import type { Container, EnvVar } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { ownValue } from '../../api/own-value.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { invalidVariableName } from '../create/data-sources.ts';
 import { CommandError } from '../errors/errors.ts';
 import { fetchInfos, hasFileFlags, type ResourceInfo } from '../resource/builder.ts';
+import { refuseAllWithSelector } from '../resource/named-object.ts';
 import { changeEach, withPodSpec } from '../resource/patch-objects.ts';
 import { refuseMixedForms } from '../resource/targets.ts';
-import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
-import { sendGet } from './requests.ts';
 import { isVariableName } from './run-values.ts';
 import { matchesContainer, setImageFlags, withContainers } from './set.ts';
+import { listEnv } from './set-env-list.ts';
 import { listFlag } from './shared-flags.ts';
 
 export const setEnvFlags: FlagSpecs = {
@@ -47,11 +45,14 @@ export async function setEnv(session: Session): Promise<void> {
     throw new CommandError(
       `all resources must be specified before environment changes: ${flags.args.join(' ')}`,
     );
+  refuseAllWithSelector(session);
   refuseMixedForms(resources);
   if (resources.length === 0 && !hasFileFlags(session))
     throw new CommandError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );
+  if (flags.on('list') && flags.get('output'))
+    throw new CommandError('--list and --output may not be specified together');
   if (flags.changed('keys') && !flags.get('from'))
     throw new CommandError('when specifying --keys, a configmap or secret must be provided with --from');
   const { set, removed } = parseVariables(session, [...flags.all('env'), ...words]);
@@ -61,26 +62,28 @@ export async function setEnv(session: Session): Promise<void> {
     name: prefix + one.name,
   }));
   const found = await fetchInfos(session, resources);
-  const listings: [KubeObject, container: string, env: readonly EnvVar[]][] = [];
+  const listings: [KubeObject, Container][] = [];
   await changeEach(session, found, {
     operation: 'env updated',
     failure: 'failed to patch env update to pod template: ',
     change: (info) => {
-      const changed = withPodSpec(
-        info,
-        (spec) =>
-          withContainers(spec, matchesContainer(flags.get('containers')), (container) => {
-            const before = (container['env'] ?? []) as readonly EnvVar[];
-            if (!flags.on('overwrite')) refuseOverwrites(info, before, all);
-            const env = updateEnv(before, { set: all, removed });
-            if (flags.on('list')) listings.push([info.object, container.name, env]);
-            return env.length === 0 && !container['env'] ? container : { ...container, env };
-          }).spec,
-      );
+      const pattern = flags.get('containers');
+      const changed = withPodSpec(info, (spec) => {
+        const next = withContainers(spec, matchesContainer(pattern), (container) => {
+          const before = (container['env'] ?? []) as readonly EnvVar[];
+          if (!flags.on('overwrite')) refuseOverwrites(info, before, all);
+          const env = updateEnv(before, { set: all, removed });
+          if (flags.on('list')) listings.push([info.object, { ...container, env }]);
+          return env.length === 0 && !container['env'] ? container : { ...container, env };
+        });
+        if (next.found === 0)
+          session.stderr += `Warning: ${info.type.kind}/${info.name} does not have any containers matching ${quote(pattern)}\n`;
+        return next.spec;
+      });
       return flags.on('list') ? info.object : changed;
     },
   });
-  for (const listing of listings) await list(session, ...listing);
+  for (const listing of listings) await listEnv(session, ...listing);
 }
 
 /**
@@ -93,10 +96,15 @@ function parseVariables({ environment }: Session, words: readonly string[]): Var
     const equals = word.indexOf('=');
     const name = word.slice(0, equals);
     if (word === '-') set.push(...parseEnvFile(environment.stdin ?? ''));
-    else if (equals < 0) removed.push(word.slice(0, -1));
+    else if (equals < 0 && word.endsWith('-')) removed.push(word.slice(0, -1));
+    else if (equals < 0) throw new CommandError(`unknown environment variable: ${word}`);
     else if (isVariableName(name)) set.push({ name, value: word.slice(equals + 1) });
     else throw invalidVariableName(quote(name));
   }
+  if (set.some(({ name }) => removed.includes(name)))
+    throw new CommandError(
+      'can not both modify and remove the same environment variable in the same command',
+    );
   return { set, removed };
 }
 
@@ -132,11 +140,12 @@ async function fetchSourceVariables(session: Session): Promise<EnvVar[]> {
   });
 }
 
-/** Applies the changes to a container's variables. Existing variables keep their positions. */
+/** Applies the changes to a container's variables. Existing variables keep their positions. If a name is set twice, the first value wins. */
 function updateEnv(before: readonly EnvVar[], { set, removed }: Variables): EnvVar[] {
-  const newest = new Map(set.map((one) => [one.name, one]));
-  const kept = before.filter(({ name }) => !removed.includes(name)).map((one) => newest.get(one.name) ?? one);
-  const added = [...newest.values()].filter(({ name }) => !before.some((one) => one.name === name));
+  const wanted = new Map<string, EnvVar>();
+  for (const one of set) if (!wanted.has(one.name)) wanted.set(one.name, one);
+  const kept = before.filter(({ name }) => !removed.includes(name)).map((one) => wanted.get(one.name) ?? one);
+  const added = [...wanted.values()].filter(({ name }) => !before.some((one) => one.name === name));
   return [...kept, ...added.filter(({ name }) => !removed.includes(name))];
 }
 
@@ -148,40 +157,4 @@ function refuseOverwrites(info: ResourceInfo, before: readonly EnvVar[], set: re
         `${info.type.plural}/${info.name} '${name}' already has a value (${current.value}), and --overwrite is false`,
       );
   }
-}
-
-async function list(session: Session, object: KubeObject, container: string, env: readonly EnvVar[]) {
-  session.stdout += `# ${object.kind} ${object.metadata.name}, container ${container}\n`;
-  for (const { name, value = '', valueFrom } of env) {
-    const found =
-      valueFrom && session.flags.on('resolve') ? await resolve(session, object, valueFrom) : undefined;
-    session.stdout +=
-      valueFrom && found === undefined
-        ? `# ${name} from ${describeSource(valueFrom)}\n`
-        : `${name}=${found ?? value}\n`;
-  }
-}
-
-/** Looks up a `valueFrom` for `--resolve`, in a ConfigMap, a Secret or the object's metadata. */
-async function resolve(session: Session, { metadata }: KubeObject, from: NonNullable<EnvVar['valueFrom']>) {
-  const { configMapKeyRef, secretKeyRef, fieldRef } = from;
-  const field = (['name', 'namespace', 'uid'] as const).find(
-    (name) => fieldRef?.fieldPath === `metadata.${name}`,
-  );
-  const reference = configMapKeyRef ?? secretKeyRef;
-  if (!reference) return field && metadata[field];
-  const path = `/api/v1/namespaces/${metadata.namespace}/${secretKeyRef ? 'secrets' : 'configmaps'}/${reference.name}`;
-  const { data } = await sendGet<ConfigMap>(session, path, { accept: accept.protobuf });
-  const value = ownValue(data ?? {}, reference.key);
-  return value && secretKeyRef ? textOrBytes(fromBase64(value)) : value;
-}
-
-function describeSource(from: NonNullable<EnvVar['valueFrom']>): string {
-  const { configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef } = from;
-  if (configMapKeyRef) return `configmap ${configMapKeyRef.name}, key ${configMapKeyRef.key}`;
-  if (secretKeyRef) return `secret ${secretKeyRef.name}, key ${secretKeyRef.key}`;
-  if (fieldRef) return `field path ${fieldRef.fieldPath}`;
-  if (!resourceFieldRef) return 'invalid valueFrom';
-  const { containerName, resource } = resourceFieldRef;
-  return `resource field ${containerName ? `${containerName}/` : ''}${resource}`;
 }

@@ -12,6 +12,7 @@ import { formatExpressions, toLabelSelector } from '../command-line/selector-fla
 import { CommandError } from '../errors/errors.ts';
 import { writingFlags } from '../printers/reporting.ts';
 import { fetchInfos, fileFlags, hasFileFlags, MISSING_RESOURCE_MESSAGE } from '../resource/builder.ts';
+import { refuseAllWithSelector } from '../resource/named-object.ts';
 import { changeEach, updateAtPath, withPodSpec } from '../resource/patch-objects.ts';
 import type { Session } from '../session.ts';
 import type { Json, StringMap } from './records.ts';
@@ -56,8 +57,7 @@ export async function setImage(session: Session): Promise<void> {
   const { resources, pairs } = splitResourcesAndPairs(session.flags.args, 'image');
   const { changes } = parsePairs(pairs, 'image', false);
   const images = Object.entries(changes);
-  if (session.flags.on('all') && session.flags.get('selector'))
-    throw new CommandError('cannot set --all and --selector at the same time');
+  refuseAllWithSelector(session);
   if (resources.length === 0 && !hasFileFlags(session)) throw new CommandError(MISSING_RESOURCE_MESSAGE);
   const found = await fetchInfos(session, resources);
   if (images.length === 0) throw new CommandError('at least one image update is required');
@@ -90,6 +90,7 @@ export const setResourcesFlags: FlagSpecs = {
 
 export async function setResources(session: Session): Promise<void> {
   const { flags } = session;
+  refuseAllWithSelector(session);
   const found = await fetchInfos(session, flags.args);
   const [limits, requests] = ['limits', 'requests'].map((name) => parseResourceList(flags.get(name)));
   if (!flags.get('limits') && !flags.get('requests'))
@@ -186,6 +187,7 @@ export const setSubjectFlags: FlagSpecs = {
 
 export async function setSubject(session: Session): Promise<void> {
   const { flags, namespace } = session;
+  refuseAllWithSelector(session);
   const subjects = subjectsOf(session, namespace);
   const found = await fetchInfos(session, flags.args);
   if (subjects.length === 0)

@@ -16,6 +16,7 @@ import { createWaitDeadline, type WaitDeadline } from '../errors/wait-limit.ts';
 import { JsonPath, normalizeJsonPath } from '../printers/jsonpath.ts';
 import { loadPrinter } from '../printers/output.ts';
 import {
+  checkLocal,
   fileFlags,
   hasFileFlags,
   missingResourceError,
@@ -65,6 +66,7 @@ export async function wait(session: Session): Promise<void> {
   const deletes = conditions.includes('delete');
   const printer = await loadPrinter(session, { sorted: true });
   if (flags.args.length === 0 && !hasFileFlags(session)) throw missingResourceError(session);
+  if (flags.on('local')) checkLocal(session, flags.args);
   const errors: Error[] = [];
   const targets = hasFileFlags(session)
     ? await readFileTargets(session, flags.args, errors)

@@ -1,5 +1,6 @@
 /** `kubectl create configmap` and `create secret`. Source: k8s.io/kubectl/pkg/cmd/create/create_{configmap,secret*}.go. */
 import { base64 } from '../../api/encoding/base64.ts';
+import { listFlag } from '../cmd/shared-flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
@@ -62,17 +63,16 @@ export const registrySecret: ObjectGenerator = {
     'from-file': { kind: 'strings' },
   },
   failure: FAILURE,
-  build(session) {
+  build(session, name) {
     const { flags } = session;
-    const [file] = flags.all('from-file');
+    const files = listFlag(flags, 'from-file').map((file) =>
+      file.includes('=') ? file : `${DOCKER_CONFIG_KEY}=${file}`,
+    );
     const type = 'kubernetes.io/dockerconfigjson';
-    if (file)
-      return {
-        data: encodeValues({ [DOCKER_CONFIG_KEY]: readSourceFile(session, file.replace(/^[^=]*=/, '')) }),
-        type,
-      };
-    const [username, password, email, server] = ['username', 'password', 'email', 'server'].map((name) =>
-      flags.get(`docker-${name}`),
+    if (files.length > 0)
+      return { data: encodeValues(readDataSources(session, { kind: 'Secret', name }, files)), type };
+    const [username, password, email, server] = ['username', 'password', 'email', 'server'].map((part) =>
+      flags.get(`docker-${part}`),
     );
     if (!username || !password || !server)
       throw new CommandError(

@@ -20,7 +20,8 @@ export const quota: ObjectGenerator = {
   },
 };
 
-const amount = (text: string): string | number => (text.endsWith('%') ? text : Number(text));
+/** Parses an IntOrString. Text that isn't a 32-bit integer, such as `50%`, stays a string. */
+const amount = (text: string): string | number => (Number(text) <= 0x7fffffff ? Number(text) : text);
 
 export const podDisruptionBudget: ObjectGenerator = {
   flags: {

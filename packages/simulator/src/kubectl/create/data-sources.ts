@@ -24,10 +24,14 @@ export const dataFlags: FlagSpecs = {
 export type DataOwner = { readonly kind: 'ConfigMap' | 'Secret'; readonly name: string };
 
 /** Reads the data that the flags name. Throws a CommandError for a bad source, or an invalid or repeated key. */
-export function readDataSources(session: Session, holder: DataOwner): Record<string, string> {
+export function readDataSources(
+  session: Session,
+  holder: DataOwner,
+  files: readonly string[] = listFlag(session.flags, 'from-file'),
+): Record<string, string> {
   const { flags } = session;
   const literals = flags.all('from-literal');
-  const [files, variables] = [listFlag(flags, 'from-file'), listFlag(flags, 'from-env-file')];
+  const variables = listFlag(flags, 'from-env-file');
   if (variables.length > 0 && files.length + literals.length > 0)
     throw new CommandError('from-env-file cannot be combined with from-file or from-literal');
   const data: Record<string, string> = {};

@@ -54,11 +54,14 @@ export function withEmptyFields(group: string, object: KubeObject): KubeObject {
     : object;
 }
 
-/** Adds the annotations of `--save-config` and `--record` to a new object, which is then ready to send. */
-export function finalizeObject(session: Session, built: Json): KubeObject {
+/**
+ * Adds the annotations of `--save-config` and `--record` to a new object, which is then ready to send. In a
+ * client dry run, `expose` and `autoscale` ignore `--save-config`.
+ */
+export function finalizeObject(session: Session, built: Json, maySaveConfig = true): KubeObject {
   const object = withChangeCause(
     session,
-    session.flags.on('save-config') ? typedWithLastApplied(built) : built,
+    maySaveConfig && session.flags.on('save-config') ? typedWithLastApplied(built) : built,
   );
   session.emit('object.built', { object });
   return object as unknown as KubeObject;

@@ -13,7 +13,10 @@ export function writeEnvVar(text: TabbedText, variable: EnvVar, container: Conta
     const { apiVersion = 'v1', fieldPath } = fieldRef;
     text.line(3, `${name}:\t${fieldOf(pod, fieldPath)} (${apiVersion}:${fieldPath})`);
   } else if (resourceFieldRef) {
-    text.line(3, `${name}:\t${amountOf(container, resourceFieldRef)} (${resourceFieldRef.resource})`);
+    const { resource } = resourceFieldRef;
+    const amount = resolveResourceField(container, resourceFieldRef);
+    const isUnlimited = amount === 0 && ['limits.cpu', 'limits.memory'].includes(resource);
+    text.line(3, `${name}:\t${isUnlimited ? 'node allocatable' : amount} (${resource})`);
   } else if (secretKeyRef) {
     const { key, name: secret, optional = false } = secretKeyRef;
     text.line(3, `${name}:\t<set to the key '${key}' in secret '${secret}'>\tOptional: ${optional}`);
@@ -30,13 +33,12 @@ export function writeEnvVar(text: TabbedText, variable: EnvVar, container: Conta
 const fieldOf = (pod: Pod | undefined, path: string): string =>
   ({ 'metadata.name': pod?.metadata.name, 'metadata.namespace': pod?.metadata.namespace })[path] ?? '';
 
-/**
- * Resolves a `resourceFieldRef`: the request or limit divided by `divisor`, rounded up. A missing CPU or
- * memory limit gives `node allocatable`.
- */
-function amountOf(container: Container, { resource, divisor = '1' }: ResourceFieldSelector): number | string {
+/** Resolves a `resourceFieldRef`: the request or limit divided by `divisor`, rounded up. It's 0 if unset. */
+export function resolveResourceField(
+  container: Container,
+  { resource, divisor = '1' }: ResourceFieldSelector,
+): number {
   const [which, name = ''] = resource.split(/\.(.*)/);
   const amount = container.resources?.[which === 'limits' ? 'limits' : 'requests']?.[name] ?? '0';
-  const count = Math.ceil(quantityMillis(amount) / (quantityMillis(divisor) || quantityMillis('1')));
-  return count === 0 && ['limits.cpu', 'limits.memory'].includes(resource) ? 'node allocatable' : count;
+  return Math.ceil(quantityMillis(amount) / (quantityMillis(divisor) || quantityMillis('1')));
 }

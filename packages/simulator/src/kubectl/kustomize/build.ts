@@ -51,8 +51,12 @@ const firstKinds =
 export async function kustomize(session: Session): Promise<void> {
   const [folder = '.', ...more] = session.flags.args;
   if (more.length > 0) throw new CommandError('specify one path to kustomization.yaml');
-  const isRestricted = session.flags.get('load-restrictor') !== 'LoadRestrictionsNone';
-  const text = await buildKustomization(session, folder, isRestricted);
+  const restrictor = session.flags.get('load-restrictor');
+  if (!/^(LoadRestrictions(RootOnly|None))?$/.test(restrictor))
+    throw new CommandError(
+      `illegal flag value --load-restrictor ${restrictor}; legal values: [LoadRestrictionsRootOnly LoadRestrictionsNone]`,
+    );
+  const text = await buildKustomization(session, folder, restrictor !== 'LoadRestrictionsNone');
   const file = session.flags.get('output');
   if (file) session.files = { [file]: text };
   else session.stdout += text;

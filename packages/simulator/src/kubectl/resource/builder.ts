@@ -73,7 +73,10 @@ export async function visitInfos(
 ): Promise<
   Omit<ResourceInfos, 'infos'> & { readonly infos: Iterable<ResourceInfo> | AsyncIterable<ResourceInfo> }
 > {
-  if (session.flags.on('local')) return localInfos(session, words);
+  if (session.flags.on('local')) {
+    checkLocal(session, words);
+    return readManifestInfos(session);
+  }
   const errors: Error[] = [];
   const targets = hasFileFlags(session)
     ? await readFileTargets(session, words, errors)
@@ -104,15 +107,14 @@ export async function* visitTargets(
   }
 }
 
-/** Implements `--local`: returns the objects in the files, without asking the server. */
-async function localInfos(session: Session, words: readonly string[]): Promise<ResourceInfos> {
+/** Throws a CommandError if the command line contradicts `--local`, which only reads files. */
+export function checkLocal(session: Session, words: readonly string[]): void {
   if (session.flags.get('dry-run') === 'server')
     throw new CommandError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
   if (words.length > 0 || !hasFileFlags(session))
     throw new CommandError(
       "you must specify resources by --filename when --local is set.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",
     );
-  return readManifestInfos(session);
 }
 
 /** Like `fetchInfos`, but objects from `-f` are used as they're written instead of being fetched. */

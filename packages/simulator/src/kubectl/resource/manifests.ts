@@ -6,7 +6,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import { type Selector, SelectorError } from '../../api/selectors.ts';
 import { withSortedKeys } from '../../api/sorted-keys.ts';
-import { StatusError } from '../../api/status.ts';
+import { ifFound, StatusError } from '../../api/status.ts';
 import { isFolder } from '../clientcmd/missing-files.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -89,7 +89,7 @@ export async function* visitManifests(
           const manifest = await read(source, object).catch((error: unknown) =>
             collectError(object === value ? error : asListItem(error)),
           );
-          if (manifest && (selector?.matches(manifest.object.metadata.labels ?? {}) ?? true)) yield manifest;
+          if (manifest && (!selector || (await isSelected(session, selector, manifest)))) yield manifest;
         }
       }
     } catch (error) {
@@ -129,7 +129,7 @@ async function readSources(session: Session): Promise<Source[]> {
 
 async function selectorOf(session: Session): Promise<Selector | undefined> {
   const { environment } = session;
-  const text = labelSelectorOf(session)?.trim();
+  const text = labelSelectorOf(session);
   if (!text) return undefined;
   const { parseLabelSelector } = await environment.sim.load(
     () => import('../../api/parse-label-selector.ts'),
@@ -140,6 +140,15 @@ async function selectorOf(session: Session): Promise<Selector | undefined> {
     if (!(error instanceof SelectorError)) throw error;
     throw new CommandError(`the provided selector ${quote(text)} is not valid: ${error.message}`);
   }
+}
+
+/** Applies `-l` to a manifest. Commands that fetch the object first use its labels on the server. */
+async function isSelected(session: Session, selector: Selector, manifest: Manifest): Promise<boolean> {
+  if (/ (apply|create|delete|describe|diff|scale)$/.test(session.command))
+    return selector.matches(manifest.object.metadata.labels);
+  const live = await ifFound(session.request<KubeObject>({ method: 'GET', path: pathOf(manifest) }));
+  // Keep a missing object, so that the command reports it.
+  return !live || selector.matches(live.metadata.labels);
 }
 
 /** Shortens the error for an unknown kind, as kubectl does for an item of a list. */
