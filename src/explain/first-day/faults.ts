@@ -11,6 +11,8 @@ export interface Reason {
   readonly pattern: RegExp;
   /** The step that can draw it, if the fault's own can't. */
   readonly step?: StepName;
+  /** The stop at which the picture rests, instead of the fault's. */
+  readonly stop?: string;
 }
 
 export interface Fault {
@@ -62,7 +64,10 @@ export const faults: readonly Fault[] = [
   {
     step: 'sync-pod',
     stop: 'Volumes',
-    reasons: [{ name: 'Volume', pattern: /configmap ".*" not found/ }],
+    reasons: [
+      { name: 'Sandbox', pattern: /Failed to create pod sandbox/, stop: 'Sandbox' },
+      { name: 'Volume', pattern: /configmap ".*" not found/ },
+    ],
     memory: 'After lunch, the kubelet waited here for a ConfigMap that had been renamed.',
   },
   {

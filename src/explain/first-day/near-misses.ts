@@ -37,6 +37,8 @@ export const nearMisses = {
     `intranet has stopped waiting, but the container \`${container}\` can’t read ${what} in \`${path}\`. Your team’s Pods need that file to reach other sites.`,
   otherVolume:
     'intranet can have the company’s certificates now, but the kubelet is waiting for another volume.',
+  noSandbox: (cause: string) =>
+    `intranet has its volumes, but it’s still waiting, because its sandbox doesn’t start: \`${cause}\`.`,
   otherImage: ({ name, image }: Container) =>
     `The container \`${name}\` has the image \`${image}\`, which ${image?.startsWith('private.example.com/') ? 'is another program' : 'the company hasn’t checked, so it could contain anything'}. Each container has to run \`private.example.com/library/nginx\`.`,
   noLogin:

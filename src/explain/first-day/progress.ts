@@ -4,7 +4,7 @@ import type { Container, KubeObject, Micros, Pod, TraceEvent } from '#engine';
 import type { Output } from '../../runtime/protocol.ts';
 import { criCallsFor } from '../questions/containers.ts';
 import { columnsOf } from '../questions/pod-columns.ts';
-import { conditionOf, containerStatusesOf } from '../questions/pod-state.ts';
+import { causeIn, conditionOf, containerStatusesOf } from '../questions/pod-state.ts';
 import { endOfSetup, ofKind, ofRequest, PODS, type Run } from '../questions/run.ts';
 import { UNFINISHED } from '../task-status.ts';
 import { INTRANET } from './faults.ts';
@@ -157,9 +157,12 @@ function judgePod(run: Run, created: Pod, pod: Pod): Outcome | undefined {
   if (nodeName === 'control-plane') return { passed: 3, nearMiss: nearMisses.controlPlane };
 
   const missing = findMissingFile(pod, run);
-  if (criCallsFor(run, INTRANET, 'RunPodSandbox').length === 0)
+  const sandboxes = criCallsFor(run, INTRANET, 'RunPodSandbox');
+  if (sandboxes.length === 0)
     return { passed: 4, ...(!missing?.path.includes('trust') && { nearMiss: nearMisses.otherVolume }) };
   if (missing) return { passed: 4, nearMiss: nearMisses.missingFile(missing) };
+  const sandboxError = sandboxes.findLast(({ answer }) => answer)?.answer?.error;
+  if (sandboxError) return { passed: 4, nearMiss: nearMisses.noSandbox(causeIn(sandboxError)) };
 
   const other = containersOf(pod).find(({ image = '' }) => image.split(/[:@]/)[0] !== IMAGE);
   if (other) return { passed: 5, nearMiss: nearMisses.otherImage(other) };

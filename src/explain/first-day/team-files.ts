@@ -6,6 +6,7 @@ import type { VolumeProjection } from '@one-pod/simulator/api/generated/core-v1.
 import { objectsAt } from '@one-pod/simulator/history/history.ts';
 import type { Container, KubeObject, Pod } from '#engine';
 import type { Run } from '../questions/run.ts';
+import { code } from '../words.ts';
 
 export const CERTIFICATES = 'company-certs-v2';
 
@@ -24,7 +25,11 @@ interface VolumeFile {
   readonly path: string;
   readonly text: string | undefined;
   readonly mode?: number | undefined;
+  /** Where the text comes from, such as "the ConfigMap `a`". */
+  readonly source: string;
 }
+
+type MountedFile = VolumeFile & { readonly volume: string };
 
 /** Finds the first of the team's files that one of the Pod's containers can't read. The certificates come first. */
 export function findMissingFile(
@@ -33,16 +38,24 @@ export function findMissingFile(
 ): { container: string; what: string; path: string } | undefined {
   const objects = objectsAt(run, run.events.length);
   for (const { what, path, text } of teamFiles) {
-    const container = pod.spec.containers.find((each) => readFile(pod, each, path, objects)?.trim() !== text);
+    const container = pod.spec.containers.find(
+      (each) => readFile(pod, each, path, objects)?.text?.trim() !== text,
+    );
     if (container) return { container: container.name, what, path };
   }
   return undefined;
 }
 
+/** Finds the volume and the object from which the Pod's first container gets the certificates. */
+export function findCertificates(pod: Pod, run: Run): MountedFile | undefined {
+  const [container] = pod.spec.containers;
+  return container && readFile(pod, container, teamFiles[0].path, objectsAt(run, run.events.length));
+}
+
 /** Joins and cleans up paths. The result begins and ends with a slash, so that `startsWith` compares whole names. */
 const joinPaths = (...paths: string[]): string => `/${paths.join('/')}/`.replace(/\/(\.?\/)+/g, '/');
 
-function readFile(pod: Pod, container: Container, path: string, objects: Objects): string | undefined {
+function readFile(pod: Pod, container: Container, path: string, objects: Objects): MountedFile | undefined {
   // The deepest mount hides the others.
   const mount = container.volumeMounts
     ?.map((each) => ({ ...each, mountPath: joinPaths(each.mountPath) }))
@@ -60,7 +73,8 @@ function readFile(pod: Pod, container: Container, path: string, objects: Objects
     .findLast((each) => joinPaths(each.path) === wanted && each.text !== undefined);
   const mode = file?.mode ?? (configMap ?? secret ?? downwardAPI ?? projected)?.defaultMode ?? 0;
   // The file belongs to root, so a mode such as 0400 locks intranet out, unless the Pod has an `fsGroup`.
-  return mode & 0o044 || pod.spec.securityContext?.fsGroup !== undefined ? file?.text : undefined;
+  const isReadable = mode & 0o044 || pod.spec.securityContext?.fsGroup !== undefined;
+  return file && isReadable ? { ...file, volume: volume.name } : undefined;
 }
 
 function listFiles(
@@ -71,7 +85,7 @@ function listFiles(
   if (downwardAPI)
     return (downwardAPI.items ?? []).map((item) => {
       const [, field, key = ''] = /(labels|annotations)\['(.*)'\]/.exec(item.fieldRef?.fieldPath ?? '') ?? [];
-      return { ...item, text: pod.metadata[field as 'labels']?.[key] };
+      return { ...item, text: pod.metadata[field as 'labels']?.[key], source: `the Pod’s ${field}` };
     });
   const source = configMap ?? secret;
   const object = objects.get(`/registry/${configMap ? 'configmaps' : 'secrets'}/web/${source?.name}`);
@@ -79,6 +93,7 @@ function listFiles(
   const items = source?.items ?? Object.keys({ ...plain, ...encoded }).map((key) => ({ key, path: key }));
   return items.map((item) => {
     const base64 = encoded?.[item.key];
-    return { ...item, text: base64 === undefined ? plain?.[item.key] : atob(base64) };
+    const text = base64 === undefined ? plain?.[item.key] : atob(base64);
+    return { ...item, text, source: `the ${configMap ? 'ConfigMap' : 'Secret'} ${code(source?.name)}` };
   });
 }

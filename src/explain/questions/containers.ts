@@ -35,13 +35,24 @@ export function criCallsFor(run: Run, pod: string, method: 'RunPodSandbox' | 'Pu
     .map((called) => readCriCall(run, called));
 }
 
-/** Returns the kubelet's completed attempts to pull one of a Pod's images. */
+export const pullRequestOf = ({ called }: CriCall): CriRequest<'PullImage'> =>
+  called.data.request as CriRequest<'PullImage'>;
+
+/** A call that follows a refused login within this time tries the next login. A back-off takes 10 s. */
+const NEXT_LOGIN_MICROS = 100_000;
+
+/**
+ * Returns the kubelet's completed attempts to pull one of a Pod's images. An attempt tries each of the Pod's
+ * logins until one works, and only its last call is listed.
+ */
 export const pullsOf = (run: Run, pod: string, image = ''): CriCall[] =>
-  criCallsFor(run, pod, 'PullImage').filter(({ called, answer }) => {
-    const requested = (called.data.request as CriRequest<'PullImage'>).image.image;
+  criCallsFor(run, pod, 'PullImage')
     // The kubelet adds the tag `latest` to a name that has none.
-    return answer && [image, `${image}:latest`].includes(requested);
-  });
+    .filter((call) => call.answer && [image, `${image}:latest`].includes(pullRequestOf(call).image.image))
+    .filter((call, index, all) => {
+      const pause = (all[index + 1]?.called.at ?? Number.POSITIVE_INFINITY) - (call.answeredAt ?? 0);
+      return !(call.answer?.error && pullRequestOf(call).auth && pause < NEXT_LOGIN_MICROS);
+    });
 
 export function readCriCall(run: Run, called: TraceEvent<'cri.called'>): CriCall {
   const causes = new Set<number | undefined>([called.id]);

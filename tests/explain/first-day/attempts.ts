@@ -454,6 +454,7 @@ spec:
   ),
 
   honest('waiting', 'the new name in the webhook', hook("'company-certs'", "'company-certs-v2'")),
+  miss('waiting', 'too little memory for a sandbox', 'memory limit too low?', newName, pod('256Mi', '1Mi')),
   honest('waiting', 'a copy of the ConfigMap', configMap('root.crt: subject=CN=example.com')),
   honest(
     'waiting',

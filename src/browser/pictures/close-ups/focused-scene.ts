@@ -10,11 +10,18 @@ import { type CloseUp, VIEW_SEPARATOR } from './close-up.ts';
 import { buildScene, type Scene, stopsOf } from './scene.ts';
 
 /** Draws what one Pod goes through in a step, whatever else the run does. */
-export function buildStepScene(name: StepName, closeUp: CloseUp, run: Run, pod: string): Scene {
+export function buildStepScene(
+  name: StepName,
+  closeUp: CloseUp,
+  run: Run,
+  pod: string,
+  container?: string,
+): Scene {
   const step = stepNumber(name);
   // Without this, a picture would fall back on one of the run's other Pods.
   const ofPod = step > stepNumber('authorization') ? { ...closeUp, subjects: () => [pod] } : closeUp;
-  return buildFocusedScene(ofPod, run, pod, { position: findEndOfStep(step, readPodLife(run, pod)) });
+  const position = findEndOfStep(step, readPodLife(run, pod));
+  return buildFocusedScene(ofPod, run, pod, { position, ...(container && { container }) });
 }
 
 /** Returns how many events a step draws, so that it leaves out later commands, and a later crash. */

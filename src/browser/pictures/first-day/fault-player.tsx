@@ -3,6 +3,7 @@
 import { computed, signal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { type Clock, createClock } from '../clock/clock.ts';
 import { ClockBar } from '../clock/clock-bar.tsx';
 import { stopAt } from '../close-ups/scene.ts';
@@ -35,7 +36,11 @@ export function StopPicture({ stop, share = () => 1 }: PictureProps): ComponentC
       </div>
       <p class="close-up-caption" aria-live="polite">
         <span>
-          <Caption {...stop} clock={{ time: signal(stop.time) }} />
+          {stop.caption ? (
+            <TextWithCode of={stop.caption} />
+          ) : (
+            <Caption {...stop} clock={{ time: signal(stop.time) }} />
+          )}
         </span>
       </p>
     </>

@@ -1,10 +1,16 @@
 /** Draws intranet in the close-up of the step that a puzzle is about. Each stop of that picture is a whole run. */
 
 import type { Micros } from '@one-pod/simulator/sim/time.ts';
+import {
+  describeCertificates,
+  describeWritableFiles,
+  findMainContainer,
+} from '../../../explain/first-day/describe-repair.ts';
 import { type Fault, faults, findReason, INTRANET } from '../../../explain/first-day/faults.ts';
 import { readProgress } from '../../../explain/first-day/progress.ts';
+import { readPodLife } from '../../../explain/questions/pod-life.ts';
 import { endOfSetup, ofKind, type Run } from '../../../explain/questions/run.ts';
-import type { StepName } from '../../../explain/step-number.ts';
+import { type StepName, stepNumber } from '../../../explain/step-number.ts';
 import { load } from '../../base/loading/load.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 import { buildFocusedScene, buildStepScene } from '../close-ups/focused-scene.ts';
@@ -18,9 +24,16 @@ export interface PuzzleStop {
   readonly scene: Scene;
   /** The close-up's own stop that shows the fault, or the run getting through. */
   readonly time: number;
+  /** Replaces the close-up's caption, if that one doesn't name the repair. Backticks mark code. */
+  readonly caption: string | undefined;
   /** Whether the run had the book's files instead of the reader's. */
   readonly isBooks?: boolean;
 }
+
+const repairCaptions: Partial<Record<StepName, typeof describeCertificates>> = {
+  'sync-pod': describeCertificates,
+  pleg: describeWritableFiles,
+};
 
 /**
  * Draws one run for the puzzle at `index`.
@@ -37,12 +50,17 @@ export async function buildPuzzleStop(index: number, whole: Run, name: string): 
   const step = reason?.step ?? fault.step;
   const closeUp = (await load('the picture', () => loadCloseUp(step))) as CloseUp;
   const position = findAnswer(step, run);
+  const pod = readPodLife(run, INTRANET).last;
+  const container = pod && stepNumber(step) >= stepNumber('image-pull') ? findMainContainer(pod) : undefined;
   const scene = position
     ? buildFocusedScene(closeUp, run, INTRANET, { position })
-    : buildStepScene(step, closeUp, run, INTRANET);
+    : buildStepScene(step, closeUp, run, INTRANET, container?.name);
   const stops = stopsOf(closeUp, scene);
-  const time = stops.findLastIndex((stop) => !stop.isMissed && stop.name === (fault.stop ?? stop.name));
-  return { name: reason?.name ?? name, step, closeUp, scene, time };
+  const time = stops.findLastIndex(
+    (stop) => !stop.isMissed && stop.name === (reason?.stop ?? fault.stop ?? stop.name),
+  );
+  const caption = pod && readProgress(run).passed > index ? repairCaptions[step]?.(pod, run) : undefined;
+  return { name: reason?.name ?? name, step, closeUp, scene, time, caption };
 }
 
 /** The first two pictures draw a command and a request. They end at their answer, before a later fault shows. */

@@ -1,16 +1,18 @@
 /** What the trace says about a container's image: its full name, the requests for it, and what happened to each layer. */
 
+import type { Secret } from '@one-pod/simulator/api/generated/core-v1.ts';
 import { parseReference } from '@one-pod/simulator/api/image-reference.ts';
 import type { Pod, TraceEvent } from '#engine';
 import {
   type CriCall,
   containersOf,
   findContainer,
+  pullRequestOf,
   pullsOf,
 } from '../../../../../explain/questions/containers.ts';
 import { causeIn, waitingMessage } from '../../../../../explain/questions/pod-state.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
 
 export interface NamePart {
@@ -35,8 +37,8 @@ export interface Facts {
   readonly version: string;
   readonly policy: string;
   readonly requests: number;
-  /** The Pod's pull Secrets, if the kubelet sent a login from one of them. */
-  readonly secrets?: readonly string[] | undefined;
+  /** The pull Secret whose login the kubelet sent, if it sent one. */
+  readonly secret?: string | undefined;
   /** The start of the digest that the tag points to, if the node had to download the image. */
   readonly digest?: string | undefined;
   /** The image's layers, starting with the base. */
@@ -92,7 +94,7 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
     version: image.split('@')[1]?.slice(0, 13) ?? tag,
     policy: imagePullPolicy,
     requests: requests.length,
-    secrets: Object(pull?.called.data.request).auth && stored?.spec.imagePullSecrets?.map(({ name }) => name),
+    secret: pull && stored && findSecret(run, stored, pull, registry),
     digest: /sha256:\w{6}/.exec(requests.find(({ data }) => data.method === 'GET')?.data.uri ?? '')?.[0],
     layers: readLayers(pull, pullError ? undefined : created?.data.image?.layerBytes),
     program: created?.data.image?.cmd[0],
@@ -101,6 +103,35 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
     waits: pullError ? waitsOf(pulls.slice(0, MAX_TRIES)) : [],
     error: refusal ?? (pullError && causeIn(pullError).replace(/(sha256:\w{6})\w+/g, '$1…')),
   };
+}
+
+/** The trace has the login of a pull, but not its Secret, so this searches the Secrets' Docker configs. */
+function findSecret(run: Run, { metadata, spec }: Pod, pull: CriCall, server: string): string | undefined {
+  const { auth } = pullRequestOf(pull);
+  if (!auth) return undefined;
+  const secrets = objectsOf<Secret>(run, 'Secret', pull.called.id);
+  const login = `${auth.username}:${auth.password}`;
+  const configOf = (name: string): string => {
+    const secret = secrets.find(
+      (each) => each.metadata.namespace === metadata.namespace && each.metadata.name === name,
+    );
+    const config = Object.values(secret?.data ?? {})
+      .map(atob)
+      .join();
+    // An entry's `auth` is its login in base64.
+    return config.replace(
+      /(?<="auth":\s*")(?:[a-z\d+/]{4})*(?:[a-z\d+/]{2}==|[a-z\d+/]{3}=)?(?=")/gi,
+      (text) => atob(text),
+    );
+  };
+  // Skip a clue that no Secret has, such as the server's name if the config has a wildcard.
+  return [[`"${auth.password}"`, `"${login}"`], [`"${auth.username}"`, `"${login}"`], [server]].reduce(
+    (names, clues) => {
+      const matching = names.filter((name) => clues.some((clue) => configOf(name).includes(clue)));
+      return matching.length > 0 ? matching : names;
+    },
+    spec.imagePullSecrets?.map(({ name = '' }) => name) ?? [],
+  )[0];
 }
 
 const waitsOf = (pulls: readonly CriCall[]): number[] =>

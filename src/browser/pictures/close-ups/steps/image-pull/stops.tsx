@@ -6,7 +6,7 @@ import { isLayerCached } from './contents.ts';
 import type { Facts } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
-  const { name, server, policy, requests, secrets, digest, layers, error } = facts;
+  const { name, server, policy, requests, digest, layers, error } = facts;
   const downloads = layers.filter((layer) => !isLayerCached(layer));
   const typed: Stop = { name: 'Typed', caption: 'The Pod only says which image it wants.', shows: name };
   if (facts.isNameInvalid)
@@ -33,15 +33,15 @@ export function stops(facts: Facts): Stop[] {
     shows: [policy, requests > 0, downloads.length === layers.length],
   };
   if (requests === 0 && (!error || policy === 'Never')) return [typed, named, decided];
-  const secret = `the Secret ${secrets?.join(' or ')}`;
+  const secret = `the Secret ${facts.secret}`;
   const failed = (
     <>
       containerd asks {server}
-      {secrets ? ` with ${secret}` : error?.includes('no basic auth') && ' without a login'}, and{' '}
+      {facts.secret ? ` with ${secret}` : error?.includes('no basic auth') && ' without a login'}, and{' '}
       <Name tone="bad">the pull fails</Name>.
     </>
   );
-  const login = secrets ? `logs in with ${secret}, and ` : '';
+  const login = facts.secret ? `logs in with ${secret}, and ` : '';
   const answer = digest
     ? `containerd ${login}asks the registry for the image’s digest, its unique ID.`
     : `containerd asks ${server}, but has that image already, so it downloads nothing.`;
@@ -55,7 +55,7 @@ export function stops(facts: Facts): Stop[] {
   if (isLastStop) return [typed, named, decided, asked];
   const unpacked = facts.isMadeUp
     ? `The image is from ${source}. We made up its contents.`
-    : secrets
+    : facts.secret
       ? `With ${secret}, containerd gets the image from ${server}, and unpacks it.`
       : `containerd unpacks the image. It’s from ${source}.`;
   const cachedCount = layers.length - downloads.length;

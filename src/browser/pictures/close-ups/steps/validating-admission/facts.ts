@@ -23,6 +23,8 @@ export interface PodField {
   readonly name: string;
   /** A summary of the field's value, or of the last subfield that a policy read. */
   readonly content: string;
+  /** The subfields that a policy looked for in vain, if there are several. No single one is to blame. */
+  readonly missing?: readonly string[];
 }
 
 export interface Gate {
@@ -235,12 +237,19 @@ const outcomes = {
  * decided the result.
  */
 function groupReadsByField(reads: readonly FieldRead[] = []): PodField[] {
+  const parentOf = ({ path }: FieldRead): string => path.slice(0, -1).join();
   const parts = reads
     .filter(({ path }) => path[0] === 'object')
     .map(({ path, value }): PodField => {
       const name = String(path[2] ?? path[1]);
       if (path.length <= 3) return { name, content: value ?? 'not set' };
-      return { name, content: value === undefined ? `no ${path.at(-1)}` : `${path.at(-1)}: ${value}` };
+      if (value !== undefined) return { name, content: `${path.at(-1)}: ${value}` };
+      const missing = reads
+        .filter((each) => each.value === undefined && parentOf(each) === parentOf({ path }))
+        .map((each) => String(each.path.at(-1)));
+      return missing.length > 1
+        ? { name, content: `lacks ${missing.length} fields`, missing }
+        : { name, content: `no ${path.at(-1)}` };
     })
     .reverse();
   return parts.filter((part) => part === parts.find(({ name }) => name === part.name));

@@ -1,5 +1,6 @@
 /** Step 9's stops. Admission checks (gates) of one kind, such as all webhooks, share a stop. */
 import type { ComponentChildren } from 'preact';
+import { formatList } from '../../../../../explain/words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
@@ -110,8 +111,11 @@ function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
   }
   const [last, , third] = kind === 'policy' ? (reads ?? []) : [];
   // Too many fields to name say less than the one that decided.
+  const decisive = last?.missing ? `no ${formatList(last.missing, 'or', 3)}` : `“${last?.content}”`;
   const finding =
-    third && isClosed(gate) ? `finds “${last?.content}”` : `reads ${formatFieldNames(reads ?? [])}`;
+    (third || last?.missing) && isClosed(gate)
+      ? `finds ${decisive}`
+      : `reads ${formatFieldNames(reads ?? [])}`;
   const reading = last ? `${finding}, and ` : '';
   const action = {
     allowed: `${reading}allows ${pod}`,
