@@ -1,6 +1,7 @@
 /** Says what happens on the full cluster to the Pods and commands of a chapter's card. */
 import { isStandIn } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
+import { shortNameOf } from '../../compact/cluster/images.ts';
 import type { Program } from '../../runtime/protocol.ts';
 import type { ChapterFile } from '../chapters/chapters.ts';
 import type { ChapterFiles } from '../chapters/files.ts';
@@ -92,10 +93,15 @@ function describeRun({ pods, commands, leftOut }: RepeatedRun): Difference[] {
 }
 
 /** Whether the registry lacks the image that a command has asked for, such as `miner`. That's no edit's fault. */
-const lacksSentImage = ({ compact, full }: ComparedPod): boolean =>
-  full.diagnosis?.stage === 'not pulled' &&
-  !!full.diagnosis.quote?.endsWith('not found') &&
-  !compact.changes.some(({ path }) => path.endsWith('.image'));
+function lacksSentImage({ sentImage, full: { diagnosis } }: ComparedPod): boolean {
+  const [, missing] = /image "(.+?)".*not found$/.exec(diagnosis?.quote ?? '') ?? [];
+  if (diagnosis?.stage !== 'not pulled' || !missing) return false;
+  // Only the compact cluster has `miner`, so the pull fails with any tag that an edit may add.
+  const [sent, pulled] = [sentImage, missing].map((image) =>
+    shortNameOf(image).replace(/^miner:.*/, 'miner'),
+  );
+  return sent === pulled;
+}
 
 function describeStandIns({ pods }: RepeatedRun): Difference[] {
   const images = pods

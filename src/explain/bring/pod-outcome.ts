@@ -56,6 +56,8 @@ export interface FullOutcome extends PodOutcome {
 
 export interface ComparedPod {
   readonly name: string;
+  /** The image that the command asked for, before `mutate`. */
+  readonly sentImage: string;
   readonly compact: PodOutcome;
   readonly full: FullOutcome;
   /** Whether the compact cluster's scheduler ran the whole time, so that its node can be compared. */
@@ -89,6 +91,7 @@ export function readComparedWrites(log: ChapterLog, writes: readonly LogWrite[],
     const history = histories.find(({ writes: [first] }) => first && requestBehind(run, first) === request);
     return {
       name: history ? nameOf(history.key) : sent.pod,
+      sentImage: sent.image,
       compact: readCompactOutcome(cluster, events),
       full: readFullOutcome(run, request, history),
       hadScheduler,

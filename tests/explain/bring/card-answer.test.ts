@@ -96,6 +96,20 @@ test.each<[string, number, ChapterChanges]>([
   },
 );
 
+test.each([
+  ["spec.containers.push({ name: 'a', image: 'busybox', command: ['sleep', '1h'] })", false],
+  ["spec.initContainers = [{ name: 'a', image: 'busybox', command: ['true'] }]", false],
+  ["first.image = 'docker.io/library/' + first.image + ':alpine'", false],
+  ["if (first.image === 'miner') first.image = 'nginx:nope'", true],
+])(
+  'in chapter 2, a `mutate` with %s is blamed for helper’s pull: %s',
+  { tags: ['slow'] },
+  async (code, isBlamed) => {
+    const answer = await readAnswer(2, mutating(`metadata.annotations = { a: 'b' }; ${code}`));
+    expect(answer.includes('Failed to pull')).toBe(isBlamed);
+  },
+);
+
 test.each<[ChapterChanges, string]>([
   [{ commands: ['k cordon node-1', 'k run web --image nginx'] }, '`NodeUnschedulable` ruled out node-1'],
   [

@@ -19,6 +19,19 @@ const SANDBOX_LAST: Edit[] = [
 ];
 
 test.each([
+  'runtime.createContainer(pod);',
+  "if (state !== 'created') runtime.createContainer(pod);",
+  "if (state !== 'running') runtime.createContainer(pod);",
+  "if (state === 'exited') { runtime.startContainer(pod); runtime.createContainer(pod); }",
+])('with %s, nginx’s restart is credited to the call that worked', async (code) => {
+  const edit: Edit = ['startContainer(pod);', `startContainer(pod);\n  ${code}`];
+  const { view } = await runEdit(5, [edit], { commands: ['crash nginx', 'curl nginx'] });
+  expect(view.caption).toMatch(
+    /^node-1’s runtime now creates a container for nginx a second time\. So nginx is running again/,
+  );
+});
+
+test.each([
   [1, 'kubectl', 'stores nginx', 'nginx arrives without a `status`, and is stored as `Pending`.'],
   [2, 'admission', 'stores helper', 'helper gets in with the image `miner`.'],
   [

@@ -17,3 +17,16 @@ test.each([
   const files = { ...book, 'scheduler.ts': applyEdits(book['scheduler.ts'] ?? '', edits) };
   expect(errors.map((error) => withSpellingHint(error, files, book).hint)).toEqual([hint]);
 });
+
+test.each([
+  ['restartContainer', /^The runtime has these methods/],
+  ['rmSandbox', /^The runtime has these methods/],
+  ['pushImage', /^The runtime has these methods/],
+  ['strtContainer', /^Did you mean `startContainer`/],
+  ['startContainr', /^Did you mean `startContainer`/],
+])('a call of runtime.%s gets the hint %s', async (name, hint) => {
+  const [book, edits] = [readBookFiles(5), [['startContainer(pod)', `${name}(pod)`]] as const];
+  const { errors } = await runChapterWithErrors(5, { edits: { 'report.ts': edits } });
+  const files = { ...book, 'report.ts': applyEdits(book['report.ts'] ?? '', edits) };
+  expect(errors.map((error) => withSpellingHint(error, files, book).hint)[0]).toMatch(hint);
+});

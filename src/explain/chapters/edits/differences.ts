@@ -14,6 +14,7 @@ import {
   type ComparedRun,
   fingerprintOf,
   type Histories,
+  type History,
   type HistoryEntry,
   listEntries,
   pairHistories,
@@ -48,9 +49,11 @@ function comparePod(pod: Histories): Difference[] {
     const outcome = compare(pod);
     if (!outcome) return [];
     const entry = settle(pod.now, pod.book);
+    const suspects = isRuntimesWork(outcome) ? withoutRefusedCalls(pod) : pod;
+    const earliest = (suspects !== pod && findFirstCause(suspects)) || first;
     const cause =
       (entry && outcome.type === 'refusal' && findRefusalCause(pod, first, entry)) ||
-      (findCloserCause(pod, first, entry, settle(pod.book, pod.now)) ?? first);
+      (findCloserCause(suspects, earliest, entry, settle(pod.book, pod.now)) ?? earliest);
     // A write goes on without its dropped status, so its outcome comes one entry later.
     const last =
       entry?.event.type === 'status-dropped' ? pod.now.entries[pod.now.entries.indexOf(entry) + 1] : entry;
@@ -61,6 +64,20 @@ function comparePod(pod: Histories): Difference[] {
   const entry = pod.now.entries.findLast(({ command }) => command === first.entry.command);
   const moment = Math.max(first.moment, entry?.moment ?? 0);
   return [{ pod, outcome: readDetour(pod), cause: first, entry, moment, rank: RANKS.length }];
+}
+
+/** Whether an outcome takes a call that the runtime has carried out, so that a refused call can't be its cause. */
+const isRuntimesWork = (outcome: Outcome): boolean =>
+  outcome.type === 'removed' ||
+  (outcome.type === 'container' &&
+    (outcome.state === 'running' || outcome.restarts > 0 || !!outcome.newAddress));
+
+function withoutRefusedCalls({ now, book }: Histories): Histories {
+  const strip = (history: History): History => ({
+    ...history,
+    entries: history.entries.filter(({ event }) => event.type !== 'runtime' || !event.refusal),
+  });
+  return { now: strip(now), book: strip(book) };
 }
 
 /** Returns a text that's equal for the same difference in two versions of the reader's file. */
