@@ -56,7 +56,7 @@ claims:
 waived:
   said again:
     - From then on
-    - The name doesn't tell you
+    - Neither name tells you
   direction:
     - A probe goes next to
     - These commands use your first node
