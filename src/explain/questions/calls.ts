@@ -2,6 +2,7 @@
  * Lists the calls to the reader's plugins, webhooks, policies and controllers in a run, with each one's input
  * and result.
  */
+import { MUTATING_WEBHOOKS } from '@one-pod/simulator/internal/apiserver/admission/order.ts';
 import type { KubeObject, TraceEvent } from '#engine';
 import { toYaml } from '../object-text.ts';
 import { nameOf, ofKind, type Run } from './run.ts';
@@ -86,15 +87,28 @@ const refusal = (result: string, detail: string | undefined): CallResult => ({
 });
 
 /**
- * Lists the calls to webhooks and policies. A webhook has a `hook.called` event, which a result event may
- * follow. A policy only has the result event.
+ * Lists the calls to webhooks and policies. A webhook has a `hook.called` event, which a result event follows,
+ * unless a mutating webhook changes nothing. A policy only has the result event.
  */
 function admissionCalls({ events }: Run): UnnumberedCall[] {
   const calls: UnnumberedCall[] = [];
   const names = new Map<number, string>();
   const lastCalls = new Map<string, UnnumberedCall>();
+  /** Each request's last call to a mutating webhook, until the request goes on. */
+  const mutating = new Map<number, UnnumberedCall>();
   const kinds = ['hook.called', 'admission.mutated', 'admission.validated', 'admission.failed'] as const;
-  for (const event of ofKind(events, 'request.received', 'object.decoded', ...kinds)) {
+  for (const event of ofKind(
+    events,
+    'request.received',
+    'object.decoded',
+    'object.validated',
+    'response.sent',
+    ...kinds,
+  )) {
+    const returned = mutating.get(event.data.request);
+    if (returned) returned.result = 'allowed';
+    mutating.delete(event.data.request);
+    if (event.kind === 'object.validated' || event.kind === 'response.sent') continue;
     if (event.kind === 'request.received') {
       if (event.data.name) names.set(event.data.request, event.data.name);
       continue;
@@ -107,11 +121,12 @@ function admissionCalls({ events }: Run): UnnumberedCall[] {
     const { request, hook } = event.data;
     if (hook === undefined) continue;
     const object = names.get(request) ?? 'request';
-    const call = { callee: hook, object, input: object, event: event.id, result: 'allowed' };
+    const call = { callee: hook, object, input: object, event: event.id, result: 'no answer' };
     const key = `${request} ${hook}`;
     if (event.kind === 'hook.called') {
       const called: UnnumberedCall = { ...call, kind: 'webhook' };
       lastCalls.set(key, called);
+      if (event.data.plugin === MUTATING_WEBHOOKS) mutating.set(request, called);
       calls.push(called);
       continue;
     }

@@ -37,6 +37,16 @@ test.each([
   expect(call?.detail).toEqual(detail && expect.stringMatching(detail));
 });
 
+test.each(['mutating', 'validating'])(
+  'a %s webhook has no answer in a run that’s stopped during its call',
+  async (phase) => {
+    const run = await runWith(hook('() => ({ allowed: true })').replace('mutating', phase));
+    const events = run.events.slice(0, ofKind(run.events, 'hook.called')[0]?.id);
+    expect(linesOf({ ...run, events })).toEqual(['webhook nginx → no answer']);
+    expect(linesOf(run)).toEqual(['webhook nginx → allowed']);
+  },
+);
+
 test('a webhook’s patch is listed as it was returned, without the defaults that follow', async () => {
   const value = "{ name: 'log', image: 'busybox', args: undefined }";
   const patch = `[{ op: 'add', path: '/spec/containers/-', value: ${value} }, { op: 'copy', from: '/metadata/name', path: '/spec/hostname' }]`;

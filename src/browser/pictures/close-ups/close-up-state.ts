@@ -65,7 +65,7 @@ export class CloseUpState {
   /** The subject and view that the reader has picked, which the run may not have. */
   readonly picked: ReadonlySignal<string | undefined> = this.select(({ picked }) => picked);
   readonly #run = this.select(drawnRunOf);
-  readonly #baselineRun = this.select((state) => (isUndrawable(state) ? undefined : state.without));
+  readonly #baselineRun = this.select(({ without }) => without);
 
   /** Whether the reader has switched from their edited run to the original. */
   readonly showsOriginal: ReadonlySignal<boolean> = computed(() => this.#baselineRun.value !== undefined);
@@ -128,6 +128,7 @@ export class CloseUpState {
   readonly label: ReadonlySignal<RunLabel | undefined> = this.select((state) => {
     const attempt = state.isRunning ? undefined : state.attempt;
     const { hasCommands: isElsewhere = false } = this.#drawn.value;
+    if (this.#baselineRun.value) return { text: 'Showing the run without your change.', isElsewhere };
     const error = firstError(attempt);
     if (error?.failure)
       return {
@@ -135,7 +136,7 @@ export class CloseUpState {
         isElsewhere,
         action: { label: 'Try again', press: () => void this.run() },
       };
-    const lastRun = this.#run.value ? 'the last run that worked' : 'the book’s run';
+    const lastRun = drawnCodeOf(state) === this.original ? 'the book’s run' : 'the last run that worked';
     const ms = longerMsOf(attempt);
     if (ms) {
       const text = `Your program took too long. This is ${isUndrawable(state) ? lastRun : 'how far it got'}.`;
@@ -144,7 +145,6 @@ export class CloseUpState {
     }
     if (hasFailed(state) && (isUndrawable(state) || !isElsewhere))
       return { text: `Your program has an error. This is ${lastRun}.`, isElsewhere };
-    if (this.#baselineRun.value) return { text: 'Showing the run without your change.', isElsewhere };
     const action = { label: 'Run again', press: () => void this.run() };
     return isElsewhere
       ? { text: 'Showing the cluster after your commands.', isElsewhere, action }

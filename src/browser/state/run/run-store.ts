@@ -110,6 +110,8 @@ export class RunStore {
     this.latestLive.value = live;
     const run = await live.ended;
     unsubscribe();
+    // Leave "Original" even if the run isn't shown, so that the picture reports its error.
+    if (this.latestLive.peek() === live && this.shownLive.peek() !== live) this.side.value = 'yours';
     // Kill a run that isn't shown, unless it has a cluster and an error. The reader can then still inspect
     // the calls of their half-typed plugin or hook.
     if (this.shownLive.peek() !== live && (run.clusters === 0 || !firstError(run))) live.kill();

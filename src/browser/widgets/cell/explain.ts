@@ -172,7 +172,11 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   const results = check(await fetchAllEvents(cell, run), run.outputs);
   if (cell.runs.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);
-  cell.showStatusText(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
+  cell.showStatus({
+    text: isSolved ? 'Solved' : 'Not solved yet',
+    tone: isSolved ? 'solved' : 'failed',
+    isOfRun: true,
+  });
   cell.runs.addFacts(run.id, { checks: results, exercise: describeExerciseResult(results) });
 }
 

@@ -9,6 +9,8 @@ export interface CardStatus {
   readonly tone: 'running' | 'done' | 'solved' | 'failed';
   /** Whether the runtime's name can be appended, as in "Ran with your change" + "in a WebContainer". */
   readonly leadsToRuntime?: boolean;
+  /** Whether it says how a run has ended. The card hides such a status next to code that waits for Run. */
+  readonly isOfRun?: boolean;
 }
 
 /** A button's label and click handler. */

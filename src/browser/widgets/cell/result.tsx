@@ -86,7 +86,7 @@ export function ResultView({
   const isHeldBack = (result.run ?? 0) > 0 && !isCurrent(store.run.value?.cell, result.code) && !hasLog;
   const note =
     isHeldBack && (outcomeOf(result).kind === 'failed' || result.hasBrokenYaml)
-      ? describeStaleRun(store.run.value)
+      ? describeStaleRun(store.run.value, cell.source)
       : result.note;
   const edited = editedResult.value;
   const lines = !showsOriginal && result.lines?.some(({ change }) => change) ? result.lines : undefined;

@@ -45,9 +45,8 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
   if (run) {
     const wasAskedFor = run.purpose === 'button';
     batch(() => {
-      cell.showStatus(
-        explain.statusOf(run, running.signal.aborted || cell.store.latest.peek()?.id === run.id),
-      );
+      const isByReader = running.signal.aborted || cell.store.latest.peek()?.id === run.id;
+      cell.showStatus({ ...explain.statusOf(run, isByReader), isOfRun: true });
       // Skip the result of a run that was interrupted by the next change to a picture control, to avoid
       // flicker.
       if (run.purpose === 'control' && run.status === 'stopped' && !running.signal.aborted) return;

@@ -134,6 +134,33 @@ test('after a syntax error, the label says that the picture is still the book’
   expect(state.label.value).toBeUndefined();
 });
 
+test('after the book’s program has run, an error still calls that run the book’s', async () => {
+  const { store, state, edit } = await openStep(score as CloseUp);
+  await edit(state.original);
+  await edit(`const = ;\n${state.original}`);
+  expect(state.label.value?.text).toBe(bookRunLabel);
+  const { original } = state;
+  expect(describeStaleRun(store.run.value, { key: score.program, original })).toMatch(
+    /the book’s program\.$/,
+  );
+  expect(describeStaleRun(store.run.value, { key: 'other.ts', original })).toMatch(/an earlier run\.$/);
+});
+
+test('“Original” works after an edit that failed, until the next one fails', async () => {
+  const { store, state, edit } = await openStep(score as CloseUp);
+  const code = withSettings(state.original, NODE_3_WINS, score.settings);
+  await edit(code, { cell: { key: score.program, code, original: programOfText(state.original, 'a.ts') } });
+  await edit(`const = ;\n${code}`, { purpose: 'typing' });
+  await store.compare();
+  store.side.value = 'without';
+  expect([state.showsOriginal.value, state.label.value?.text]).toEqual([
+    true,
+    'Showing the run without your change.',
+  ]);
+  await edit(`const = ;;\n${code}`, { purpose: 'typing' });
+  expect([state.showsOriginal.value, state.label.value?.text]).toEqual([false, staleRunLabel]);
+});
+
 test('a half-typed plugin keeps the last good picture and its cluster, until the reader presses Run', async () => {
   const { store, state, edit } = await openStep(score as CloseUp);
   await state.set({ favorite: 'node-2' });
@@ -154,7 +181,7 @@ test('after two errors in a row, the picture shows the run from before both', as
   await edit(`const = ;\n${state.original}`);
   await store.command({ kind: 'kubectl', line: 'get pods' });
   expect([state.scene.value, state.label.value?.text]).toEqual([good, staleRunLabel]);
-  expect(describeStaleRun(store.run.value)).toBe(
+  expect(describeStaleRun(store.run.value, { key: score.program, original: state.original })).toBe(
     'kubectl still shows an earlier run, which also had an error.',
   );
 });
