@@ -83,7 +83,11 @@ export function ResultView({
   );
 
   // Read the store here, because the terminal or the picture can replace its run later.
-  const isHeldBack = (result.run ?? 0) > 0 && !isCurrent(store.run.value?.cell, result.code) && !hasLog;
+  const isHeldBack =
+    store.side.value === 'yours' &&
+    (result.run ?? 0) > 0 &&
+    !isCurrent(store.run.value?.cell, result.code) &&
+    !hasLog;
   const note =
     isHeldBack && (outcomeOf(result).kind === 'failed' || result.hasBrokenYaml)
       ? describeStaleRun(store.run.value, cell.source)
