@@ -39,5 +39,5 @@ export function describeWritableFiles(pod: Pod): string {
     settings && `reads your ${code(settings.mountPath)}`,
     folders.length > 0 && `can write to ${formatList(folders, 'and', 3)}`,
   ].filter((repair) => typeof repair === 'string');
-  return `${name} ${formatList([...repairs, `keeps running as user ${user}`])}.`;
+  return `${name} ${repairs.length > 0 ? `${formatList(repairs)}, and ` : ''}keeps running as user ${user}.`;
 }

@@ -106,7 +106,7 @@ function admissionCalls({ events }: Run): UnnumberedCall[] {
     ...kinds,
   )) {
     const returned = mutating.get(event.data.request);
-    if (returned) returned.result = 'allowed';
+    if (returned) Object.assign(returned, { result: 'allowed' });
     mutating.delete(event.data.request);
     if (event.kind === 'object.validated' || event.kind === 'response.sent') continue;
     if (event.kind === 'request.received') {

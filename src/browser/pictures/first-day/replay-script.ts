@@ -27,7 +27,7 @@ const PLACES: readonly (readonly [scene: string, beatOrGate?: string | number])[
   ['check', 1],
   ['check', 4],
   ['schedule', 'filter'],
-  ['sandbox', 'tray'],
+  ['sandbox', 'mount'],
   ['image'],
   ['process'],
 ];

@@ -59,7 +59,9 @@ export class Cell {
   readonly text: ReadonlySignal<string>;
   /** Where the text came from, such as the reader or a link, and what it's allowed to do. */
   readonly origin: ReadonlySignal<Origin>;
-  readonly status: ReadonlySignal<CardStatus | undefined> = this.#status;
+  readonly status: ReadonlySignal<CardStatus | undefined> = computed(() =>
+    this.#status.value?.isOfRun && this.origin.value.waitsForRun ? undefined : this.#status.value,
+  );
   /** The highlighted code in the open file. On a step, that's the values that the picture's controls edit. */
   readonly settings: ReadonlySignal<readonly LineSpan[]> = computed(
     () =>

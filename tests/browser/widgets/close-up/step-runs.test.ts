@@ -9,6 +9,7 @@ import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-u
 import { readSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { type PagePart, whatIfPart } from '../../../../src/browser/pictures/close-ups/shown-run.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
+import { FROM_LINK } from '../../../../src/browser/state/saved-work/origin.ts';
 import { Cell, type CellRunner } from '../../../../src/browser/widgets/cell/cell.ts';
 import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
 import { nameOfRun } from '../../../../src/browser/widgets/close-up/run-name.ts';
@@ -38,8 +39,15 @@ function openStep() {
     { button: 'Cordon', set: { isCordoned: true }, scene: { subjects: [], subject: 'what-if' } },
   ]);
   const settingsOf = (text: string) => readSettings(text, closeUp.settings);
-  return { store, runs, card: cell.text, original, settingsOf, name: () => nameOfRun(runs, cell) };
+  return { cell, store, runs, card: cell.text, original, settingsOf, name: () => nameOfRun(runs, cell) };
 }
+
+test('a card hides its last run’s status next to a link’s code that hasn’t run', () => {
+  const { cell, original } = openStep();
+  cell.showStatus({ text: 'Ran with your change', tone: 'done', isOfRun: true });
+  cell.draft.show(`// From a link.\n${original}`, FROM_LINK);
+  expect(cell.status.value).toBeUndefined();
+});
 
 test('scrolling shows the prebuilt scenes, and runs nothing', () => {
   const { store, runs } = openStep();
