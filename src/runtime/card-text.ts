@@ -53,16 +53,6 @@ export function withFile(text: string, name: string | undefined, content: string
   );
 }
 
-/** Copies the files that differ between `before` and `after` into `text`, and removes those that `after` lacks. */
-export function withChangedFiles(text: string, before: string, after: string): string {
-  const [now, from, to] = [splitFiles(text), splitFiles(before), splitFiles(after)];
-  const others = Object.keys({ ...now.others, ...to.others }).flatMap((name) => {
-    const content = (from.others[name] === to.others[name] ? now : to).others[name];
-    return content === undefined ? [] : [[name, content]];
-  });
-  return joinFiles({ first: (from.first === to.first ? now : to).first, others: Object.fromEntries(others) });
-}
-
 export const isYaml = (file: string): boolean => file.endsWith('.yaml');
 
 /** Whether a command or a string names this file. `my-pod.yaml`, `pod.yaml.bak` and `old/pod.yaml` aren't `pod.yaml`. */

@@ -161,7 +161,7 @@ test('replacing a single-file program with a starter needs consent and can be un
   const starter = card.locator('.starter-menu button').last();
   await chooseStarter(page, `${await starter.textContent()}`);
   await expect(starter).toHaveAttribute('aria-current', 'true');
-  await card.getByRole('button', { name: 'Undo', exact: true }).click();
+  await card.getByRole('button', { name: 'Undo starter' }).click();
   await expect.poll(() => codeOf(card)).toBe(editedCode);
 });
 

@@ -127,7 +127,7 @@ export const run = (card: Locator): Promise<void> =>
 
 /** Replaces the reader's text with the exercise's solution, runs it, and expects the exercise to be solved. */
 export async function solve(card: Locator): Promise<void> {
-  await card.evaluate(({ cell }: CellElement) => cell.write(cell.source.solution ?? '', 'solution'));
+  await card.evaluate(({ cell }: CellElement) => cell.replace('solution', cell.source.solution ?? ''));
   await run(card);
   await expect(card.getByText('✓ solved')).toBeVisible();
 }
@@ -153,7 +153,7 @@ export async function rewrite(card: Locator, change: (source: string) => string)
   const text = await applyChange(card, change);
   await revealCard(card);
   await card.evaluate(async ({ cell }: CellElement, typed) => {
-    cell.write(typed, 'typed');
+    cell.write(typed);
     cell.runs.cancelRerun();
   }, text);
 }

@@ -399,7 +399,7 @@ test('neither a second tab, Reset nor a link loses an edit of the chapters', asy
   const own = await codeOf(card);
   await press(page, 'Reset tab');
   await expect(changed).toHaveText(['admission.ts']);
-  await press(page, 'Undo');
+  await press(page, 'Undo reset');
   await expect.poll(() => codeOf(card)).toBe(own);
 
   await test.step('a link waits for Run, and a command at its prompt leaves the draft alone', async () => {

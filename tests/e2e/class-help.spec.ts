@@ -90,9 +90,9 @@ test('the book’s answer reaches the participant who asked, across a crash, and
     expect(await codeOf(cardOf(sam))).toBe(before);
     await press(sam, 'Use this code');
     await expect(cardOf(sam).getByText('no mining here').first()).toBeInViewport();
-    await expect(cardOf(sam).locator('.notice')).toHaveCount(1);
+    await expect(cardOf(sam).locator('.notice')).toHaveCount(0);
     await expect(column).toContainText('1 of 2 is done');
-    await press(cardOf(sam), 'Undo');
+    await press(cardOf(sam), 'Undo handout');
     await expect.poll(() => codeOf(cardOf(sam))).toBe(before);
     await expect(ada.locator('.class-handouts')).toHaveCount(0);
     await expect(offerOn(ada)).toHaveCount(0);

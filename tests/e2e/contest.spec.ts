@@ -154,7 +154,7 @@ test('a handout only opens when a participant asks, and doesn’t overwrite thei
   await rewrite(cardOf(ada), () => starter.replace('The fuller', 'Ada: the fuller'));
   await run(cardOf(ada));
   await expect(billsOf(ada)).toHaveText(startersBills);
-  await press(sam, 'Show my own program');
+  await press(sam, 'Undo handout');
   await expect.poll(() => codeOf(cardOf(sam))).toBe(endlessLoop);
   await expect(view.locator('one-pod-class [data-part="status"]')).toHaveText(
     /^2 participants, nothing solved yet/,

@@ -46,7 +46,7 @@ for (const [kind, details] of oneThenSoak(kinds))
       await unfold(card);
       const before = "console.log('short');";
       const setText = (text: string) =>
-        card.evaluate((element, shown) => (element as CellElement).cell.write(shown, 'restored'), text);
+        card.evaluate((element, shown) => (element as CellElement).cell.replace('restore', shown), text);
 
       await test.step('Enter opens and focuses the editor, with the card’s text', async () => {
         const printed = await card.locator('[data-part="code"] pre').boundingBox();

@@ -160,7 +160,7 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await button(page, 'Apply the book’s earlier repairs').click();
     await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
     expect(await codeOf(card)).toContain('300Mi');
-    await button(page, 'Undo').click();
+    await button(page, 'Undo repairs').click();
     await expect.poll(() => codeOf(card)).toBe(before);
     await button(page, 'Apply the book’s earlier repairs').click();
     await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');

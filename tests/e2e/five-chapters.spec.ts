@@ -120,7 +120,7 @@ test('Page Down takes a class through the five chapters, until each participantâ
     await expect(column).toContainText('1 is stuckSamhas an error');
     await press(sam, 'Go on with the bookâ€™s admission.ts');
     await expect(column).toContainText('1 is tryingSam');
-    await press(cardOf(sam), 'Undo');
+    await press(cardOf(sam), 'Undo reset');
     await expect(cardOf(sam)).toContainText('canâ€™t work with your admission.ts');
   });
 
@@ -132,7 +132,7 @@ test('Page Down takes a class through the five chapters, until each participantâ
     expect(await codeOf(cardOf(sam))).toBe(before);
     await press(sam, 'Use this code');
     await expect(cardOf(sam)).toContainText('âœ“ Done');
-    await press(cardOf(sam), 'Undo');
+    await press(cardOf(sam), 'Undo handout');
     await expect.poll(() => codeOf(cardOf(sam))).toBe(before);
   });
 
@@ -150,7 +150,7 @@ test('Page Down takes a class through the five chapters, until each participantâ
     expect(await codeOf(cardOf(sam))).toBe(before);
     await press(sam, 'Show the changes');
     await press(sam, 'Use this code');
-    await press(cardOf(sam), 'Undo');
+    await press(cardOf(sam), 'Undo handout');
     await expect.poll(() => codeOf(cardOf(sam))).toBe(before);
     await press(sam, 'Open the handout');
     await press(sam, 'Use this code');

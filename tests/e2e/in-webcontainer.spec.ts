@@ -173,7 +173,7 @@ test('step 14: Run switches to the WebContainer, but typing, linked code and fai
   await expectRunIn(card, 'Web Worker');
   await rewrite(card, () => 'console.log(2);');
   await expectRunIn(card, 'Web Worker');
-  await card.evaluate(({ cell }: CellElement) => cell.write(cell.source.original, 'reset'));
+  await card.evaluate(({ cell }: CellElement) => cell.replace('reset', cell.source.original));
 
   // Only the sandbox has this global.
   await rewrite(card, (text) => `importScripts.name;\n${favorNode2(text)}`);

@@ -132,7 +132,7 @@ test('solving a third exercise is recorded, and requests persistent storage', as
       steps.getByRole('link', { name: /^Step 14: .* Score, read, 1 exercise solved$/ }),
     ).toBeVisible();
     await page.keyboard.press('Escape');
-    await card.getByRole('button', { name: 'Undo', exact: true }).click();
+    await card.getByRole('button', { name: 'Undo solution' }).click();
     await expect(card.getByText('✓ solved')).toBeVisible();
   });
 

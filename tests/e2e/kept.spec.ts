@@ -6,6 +6,7 @@ import {
   cell,
   clickTool,
   editorOf,
+  openEditor,
   outputOf,
   pageOf,
   pasteProgram,
@@ -56,19 +57,11 @@ test('an edited program can be recovered after Reset', async ({ page }) => {
     await expect.poll(() => savedTexts(page)).toHaveLength(2);
     await page.reload();
     expect(await programOf(card)).toBe(original);
-    // Record every status. The automatic rerun soon replaces the first one, so a poll could miss it.
-    const statusLog = await card.evaluateHandle((element) => {
-      const statuses: unknown[] = [];
-      new MutationObserver(() =>
-        statuses.push(element.querySelector('[data-part="status"]')?.textContent),
-      ).observe(element, { subtree: true, childList: true, characterData: true });
-      return statuses;
-    });
+    await expect(card.locator('.replaced')).toHaveText(/^The reset replaced your version of \S+\.ts\.$/);
     await card.getByRole('button', { name: 'Undo reset' }).click();
     await expect.poll(() => programOf(card)).toBe(mine);
     await expect(statusOf(card)).toHaveText('Ran with your change');
     await expect(outputOf(card)).toContainText('mine');
-    expect(await statusLog.jsonValue()).toContain('Your program is back');
   });
 
   await test.step('the history lists each version with its time, and can compare and restore it', async () => {
@@ -77,14 +70,26 @@ test('an edited program can be recovered after Reset', async ({ page }) => {
     await clickTool(card, 'History');
     const entries = card.locator('.history li');
     await expect(entries).toHaveCount(4);
-    await expect(entries.first()).toContainText(/reset to the original.*current version/);
+    await expect(entries.first()).toContainText(/after the reset.*current version/);
     const oldest = entries.last();
-    await expect(oldest).toContainText(/\d:\d\d.*edited/);
+    await expect(oldest).toContainText(/\d:\d\d.*edited\. Restore would change \S+\.ts\./);
     await oldest.getByRole('button', { name: /^Compare/ }).click();
     await expect(oldest.locator('.diff')).toContainText(['mine']);
     await oldest.getByRole('button', { name: /^Restore the version/ }).click();
     await expect.poll(() => programOf(card)).toBe(mine);
     await expect(entries).toHaveCount(5);
+  });
+
+  await test.step('what was typed just before a short paste stays in the history', async () => {
+    await openEditor(card);
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.type('// one two');
+    await page.keyboard.press('Shift+ArrowLeft');
+    await page.keyboard.press('ControlOrMeta+C');
+    for (let count = 0; count < 2; count++) await page.keyboard.press('Shift+ArrowLeft');
+    await page.keyboard.press('ControlOrMeta+V');
+    await expect.poll(() => savedTexts(page)).toContainEqual(expect.stringMatching(/\/\/ one o$/m));
+    expect(await savedTexts(page)).toContainEqual(expect.stringContaining('// one two'));
   });
 });
 
@@ -118,7 +123,7 @@ test('a card stays in sync across two tabs', async ({ page, context }) => {
         card.evaluate(async (element, name) => {
           const cellElement = element as CellElement;
           for (let count = 0; count < 30; count++) {
-            await cellElement.cell.write(`// ${name} ${'x'.repeat(count)}\n`, 'typed');
+            await cellElement.cell.write(`// ${name} ${'x'.repeat(count)}\n`);
             await new Promise((resolve) => setTimeout(resolve, 2));
           }
         }, `tab ${index}`),
@@ -232,7 +237,7 @@ test('all work can be exported to one file, deleted and imported again', async (
     await expect(work).toContainText('“Step 14: Score” was changed both here and in the file.');
     await work.locator('li').getByRole('link').click();
     await expect(cell(page, file).locator('[data-part="code"]')).toContainText('// newer');
-    await page.getByRole('button', { name: 'Use the other version' }).click();
+    await page.getByRole('button', { name: 'Use that version' }).click();
     await expect.poll(() => programOf(cell(page, file))).toBe(mine);
   });
 });

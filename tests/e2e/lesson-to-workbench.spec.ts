@@ -151,7 +151,7 @@ test('an edited plugin.ts carries over to the workbench and its download, but on
   await expect(page).toHaveURL(/workbench\/score\/$/);
   await offer.click();
   await expect.poll(() => codeOf(workbench)).toBe(withFewDays(filled).replace('cpu: 8', 'cpu: 16'));
-  await workbench.getByRole('button', { name: 'Undo', exact: true }).click();
+  await workbench.getByRole('button', { name: 'Undo update' }).click();
   await expect.poll(() => codeOf(workbench)).toBe(before);
   await expect(noticeOf(page, 'lesson')).toHaveCount(0);
 

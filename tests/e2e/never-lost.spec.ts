@@ -63,7 +63,7 @@ for (const [path, key, tab] of [
     });
 
     await test.step('a returning reader’s card waits for their work, and then goes on without it', async () => {
-      await card.evaluate((element, text) => (element as CellElement).cell.write(text, 'typed'), saved);
+      await card.evaluate((element, text) => (element as CellElement).cell.write(text), saved);
       await page.waitForFunction(() => !Object.keys(localStorage).some((name) => name.includes('unsaved')));
       const release = await holdDatabase(page);
       await page.reload({ waitUntil: 'load' });
@@ -78,8 +78,8 @@ for (const [path, key, tab] of [
 
     await test.step('the saved files come back, and the card offers the other version', async () => {
       await expect.poll(() => codeOf(card)).toBe(saved);
-      await expect(card.getByText(`You changed ${tab} in two places`)).toBeVisible();
-      await card.getByRole('button', { name: 'Use the other version' }).click();
+      await expect(card.getByText(`You also changed ${tab} somewhere else`)).toBeVisible();
+      await card.getByRole('button', { name: 'Use that version' }).click();
       await page.reload();
       expect(await codeOf(card)).toContain(' meanwhile');
     });

@@ -47,7 +47,7 @@ const replaceInCard = (card: Locator, text: string, replacement: string): Promis
   card.evaluate(
     async (element, [from, to]) => {
       const { cell } = element as CellElement;
-      cell.write(cell.text.value.replace(from, to), 'typed');
+      cell.write(cell.text.value.replace(from, to));
       cell.runs.cancelRerun();
     },
     [text, replacement] as const,

@@ -71,7 +71,7 @@ test('a slider edits code from a link without running it', async ({ page }) => {
   await setControl(closeUp, 'favorite', 'node-1', 'keyboard');
   await expect.poll(() => codeOf(card)).toBe(moved);
   await expect(closeUp).toContainText('Press Run to see the card’s program.');
-  await button(card, 'Show the book’s program').click();
+  await button(card, 'Reset').click();
   await button(card, 'Undo reset').click();
   await page.reload();
   await expect(card).toContainText('It doesn’t run until you press Run.');

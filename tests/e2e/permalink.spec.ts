@@ -168,9 +168,9 @@ test('code from a link is kept apart from the reader’s own', async ({ page }) 
     await card.evaluate(({ cell }: CellElement) => cell.runs.settled());
     await expect(card.locator('.result')).toHaveCount(0);
     await clickTool(card, 'History');
-    await expect(card.locator('.history li')).toHaveCount(2);
-    await expect(card.locator('.history li').first()).toContainText('from a link');
-    await card.getByRole('button', { name: 'Undo', exact: true }).click();
+    await expect(card.locator('.history li')).toHaveCount(3);
+    await expect(card.locator('.history li').nth(1)).toContainText('after the link');
+    await card.getByRole('button', { name: 'Undo link' }).click();
     await expect.poll(() => codeOf(card)).toBe("console.log('mine');\n");
     await expect(outputOf(card)).toContainText('mine');
   });

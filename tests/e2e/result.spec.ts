@@ -152,7 +152,7 @@ test('a step’s result summary and output diff are in view while typing, and th
   );
 
   await card.evaluate(({ cell }: CellElement) =>
-    cell.write(cell.source.original.replace('- sleep 1h', "- trap 'sleep 40' TERM; sleep 1h"), 'typed'),
+    cell.write(cell.source.original.replace('- sleep 1h', "- trap 'sleep 40' TERM; sleep 1h")),
   );
   const caption = page.locator('#picture .close-up-caption');
   await expect(caption).toContainText('The handler wasn’t done');

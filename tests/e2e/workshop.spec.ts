@@ -84,7 +84,7 @@ for (const [name, argv] of servers) {
       const card = cell(page, file ?? '');
       await run(card);
       await expect(resultOf(page)).toBeVisible();
-      await card.evaluate((element, text) => (element as CellElement).cell.write(text, 'typed'), edit);
+      await card.evaluate((element, text) => (element as CellElement).cell.write(text), edit);
       await run(card);
       await expect(resultOf(page)).toContainText('edited here');
       await page.reload();

@@ -48,7 +48,7 @@ describe.each(samples)('$path from $release', ({ path, hash, workFile, text }) =
 
   test('the saved draft and the link open with all five files and all commands', async () => {
     expect(await openFile(workFile)).toEqual([]);
-    const draft = new Draft({ ...card, isShared: true });
+    const draft = new Draft(card);
     await draft.open(await openTab());
     expect(draft.text.value).toBe(converted(text));
     expect(await decodeLink(hash)).toEqual({ cell: card.key, code: text });
@@ -92,7 +92,7 @@ test('a browser that used release 00191c5a keeps its draft, its edit times and i
   (await createOldDatabase(saved.database)).close();
 
   const tab = await openTab();
-  const draft = new Draft({ ...readChapterCard(chapterOfFile('report.ts')), isShared: true });
+  const draft = new Draft(readChapterCard(chapterOfFile('report.ts')));
   await draft.open(tab);
   expect(draft.text.value).toBe(converted(revisions.at(-1).text));
   expect((await tab.history(CHAPTERS_KEY)).at(-1)?.editedAt).toEqual(revisions.at(-1).editedAt);

@@ -93,3 +93,9 @@ export const puzzleTaskId = ({ id }: Pick<Puzzle, 'id'>): string => `first-day-$
 
 /** Returns the key of a puzzle's solved mark, such as `goals/first-day-pending`. */
 export const puzzleKey = (puzzle: Pick<Puzzle, 'id'>): string => `goals/${puzzleTaskId(puzzle)}`;
+
+/** Returns the keys of the puzzles that come before the one with this ID. Empty for any other ID. */
+export function puzzleKeysBefore(id: string | undefined): string[] {
+  const index = puzzles.findIndex((puzzle) => puzzle.id === id);
+  return puzzles.slice(0, Math.max(index, 0)).map(puzzleKey);
+}

@@ -2,13 +2,14 @@
 import type { VNode } from 'preact';
 import { mount } from '../../browser/base/dom/mount.ts';
 import { scrollToLine } from '../../browser/pages/chapter/scroll-to-line.ts';
+import { changedFiles } from '../../browser/state/saved-work/file-edits.ts';
 import { afterRun, FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
+import { withFilesFrom } from '../../browser/state/saved-work/replacement.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
-import { replaceFiles } from '../../browser/widgets/cell/replace-files.ts';
 import { changedLines, fileNameOf, firstFileOf } from '../../browser/widgets/cell/source.ts';
 import { nameInText, withFiles } from '../../explain/chapters/files.ts';
 import { formatList } from '../../explain/words.ts';
-import { fileIn, joinFiles, splitFiles, withChangedFiles } from '../../runtime/card-text.ts';
+import { fileIn, joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { ChangedFile } from './changed-file.tsx';
 import { RoomSheet, SheetTitle } from './room-sheet.tsx';
 
@@ -43,8 +44,9 @@ function Preview({ cell, files, isBooksAnswer, close }: Props & { close(): void 
   const take = (): void => {
     close();
     // Another browser tab may have edited other files while the dialog was open.
-    const text = withChangedFiles(cell.text.peek(), before, after);
-    void takeFiles(cell, text, `${title} has replaced your ${names}.`);
+    const { key } = cell.source;
+    const text = withFilesFrom(key, cell.text.peek(), after, changedFiles(key, before, after));
+    takeFiles(cell, text);
   };
   return (
     <RoomSheet onClose={close}>
@@ -69,10 +71,11 @@ function Preview({ cell, files, isBooksAnswer, close }: Props & { close(): void 
   );
 }
 
-async function takeFiles(cell: Cell, text: string, message: string): Promise<void> {
+function takeFiles(cell: Cell, text: string): void {
   const before = cell.text.peek();
+  cell.openChangedFile(text);
   // The participant has just read the changes and agreed to them, so the code doesn't wait for Run.
-  await replaceFiles(cell, text, { notice: 'handout', message, from: afterRun(FROM_OUTSIDE) });
+  cell.replace('handout', text, afterRun(FROM_OUTSIDE));
   const code = cell.tabs.openText.peek();
   const line = changedLines(fileIn(before, cell.tabs.open.peek()) ?? '', code).at(-1) ?? 1;
   const card = document.getElementById(cell.source.key);

@@ -12,6 +12,7 @@ import { reachCard } from '../../browser/widgets/cell/reach-card.ts';
 import { canOpen } from '../../browser/widgets/cell/source.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
 import { withFiles } from '../../explain/chapters/files.ts';
+import { puzzleKeysBefore } from '../../explain/first-day/puzzles.ts';
 import { chapterTaskKey } from '../../explain/progress-keys.ts';
 import { bookUrl, getJson } from '../client/class-api.ts';
 import { pageLesson } from '../client/lesson.ts';
@@ -147,21 +148,18 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
   if (solves) noteUsedSolution(solves);
   // The answer to a chapter's further task includes the warm-up's.
   if (solves && chapter) noteUsedSolution(chapterTaskKey(chapter.warmUp.id));
+  // A puzzle's files include the earlier puzzles' repairs.
+  for (const key of puzzleKeysBefore(cell.source.stage)) noteUsedSolution(key);
   if (answer) return previewHandout({ cell, files: text, isBooksAnswer: true });
   if (chapter)
     return previewHandout({ cell, files: withFiles('', { [chapter.file]: text }), isBooksAnswer: false });
   if (targetKey !== cell.source.key)
     return void (await redirectToCell(targetKey, `#handout/${id}/${targetKey}`));
   if (text === cell.text.peek()) return;
-  const previousText = cell.draft.savedText;
-  cell.change(text, 'restored', FROM_OUTSIDE);
+  cell.openChangedFile(text);
+  cell.replace('handout', text, FROM_OUTSIDE);
   const runHint = cell.origin.peek().waitsForRun ? ' Press Run to try them.' : '';
   cell.notices.show('waits', undefined);
-  cell.notices.show('handout', {
-    tone: 'plain',
-    message: `These are your instructor’s files.${runHint}${previousText ? ' Your own version is in Tools, under History.' : ''}`,
-    actions: previousText
-      ? [{ label: 'Show my own program', press: () => cell.write(previousText, 'restored') }]
-      : [],
-  });
+  cell.notices.show('handout', { tone: 'plain', message: `These are your instructor’s files.${runHint}` });
+  cell.notices.closeWhen('handout', () => cell.draft.replacement?.name !== 'handout');
 }

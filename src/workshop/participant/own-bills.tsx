@@ -75,7 +75,7 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   const { original } = cell.source;
   const hasBooksCluster = contestCluster(text, original) === contestCluster(undefined, original);
   const showCluster = (index: number): void =>
-    cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');
+    cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]));
   return (
     <section class="class-bills" aria-label="Your bills">
       {lacksBill ? (

@@ -3,6 +3,7 @@ import type { EditorView } from '@codemirror/view';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
+import { UndoButton } from '../../browser/widgets/editor/undo-button.tsx';
 import { OpenFileButton, YamlField } from '../../browser/widgets/editor/yaml-field.tsx';
 import { formatCount } from '../../explain/wording/format-count.ts';
 import { totalMinutes } from '../agenda/agenda.ts';
@@ -76,21 +77,12 @@ export function AgendaEditor({ show, own, onClose }: AgendaEditorProps): VNode {
           accept=".png,.jpg,.jpeg,.svg"
           onOpen={(picked) => report((editor) => addImages(own, editor, [picked]))}
         />
-        {draft.replacement?.isNewest ? (
-          <button
-            type="button"
-            class="plain-button"
-            onClick={() => draft.write(draft.replacement?.before ?? '', 'typed')}
-          >
-            Back to the text before
+        {draft.text.value !== file.text && (
+          <button type="button" class="plain-button" onClick={() => draft.replace('reset', file.text)}>
+            Reset
           </button>
-        ) : (
-          draft.text.value !== file.text && (
-            <button type="button" class="plain-button" onClick={() => draft.write(file.text, 'reset')}>
-              Reset
-            </button>
-          )
         )}
+        <UndoButton draft={draft} class="plain-button" />
         <a href="../workshop/class/#write-your-own-agenda" target="_blank" rel="noopener">
           How to write a row
         </a>

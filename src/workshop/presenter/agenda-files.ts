@@ -66,7 +66,7 @@ async function openAgenda(own: EditableAgenda, { text, files, warning = '' }: Ag
   const clash = images.find((one) => images.some(({ name, url }) => name === one.name && url !== one.url));
   if (clash) throw new Error(`Two different images are named ${clash.name}. Rename one of them.`);
   checkTotalSize(images);
-  own.draft.write(renameImages(text, await importImages(images)), 'restored');
+  own.draft.replace('new file', renameImages(text, await importImages(images)));
   return warning;
 }
 

@@ -5,7 +5,6 @@ import { findBrokenFile } from '../../../explain/chapters/broken-file.ts';
 import { type ChapterFile, chapterOfFile } from '../../../explain/chapters/chapters.ts';
 import { withFiles } from '../../../explain/chapters/files.ts';
 import { doesTask } from '../../../explain/chapters/tasks.ts';
-import { replaceFiles } from '../../widgets/cell/replace-files.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import type { WantRuns } from './background-runs.ts';
 import type { ChapterCard } from './chapter-card.ts';
@@ -51,16 +50,10 @@ export function BrokenFile({
 }): VNode {
   const { cell, chapter, bookFiles } = card;
   const replace = (): void => {
-    const message = `You now have the book’s ${file}. Your other files haven’t changed.`;
-    replaceFiles(cell, withFiles(cell.text.peek(), { [file]: bookFiles[file] }), {
-      notice: file,
-      message,
-    });
+    // This button is about to disappear, and Undo appears next to Run.
+    document.getElementById(cell.source.key)?.querySelector<HTMLElement>('.run')?.focus();
+    cell.replace('reset', withFiles(cell.text.peek(), { [file]: bookFiles[file] }));
     cell.tabs.pick(chapter.file);
-    // This button is about to disappear, so move the focus to Undo, once the card has drawn it.
-    requestAnimationFrame(() =>
-      document.querySelector<HTMLElement>(`[data-notice="${file}"] button`)?.focus(),
-    );
   };
   return (
     <p class="bug broken-file" aria-live="polite" aria-atomic="true">

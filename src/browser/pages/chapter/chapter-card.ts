@@ -20,7 +20,6 @@ import { readMarker } from '../../state/saved-work/marker.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
-import type { CardAction } from '../../widgets/cell/notices.tsx';
 import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
 
 export class ChapterCard {
@@ -50,7 +49,7 @@ export class ChapterCard {
     this.hasSavedDraft = readMarker().texts.includes(cell.source.key);
     this.isOpening = cell.draft.isOpening;
     this.bookFiles = filesIn(cell.source.original, chapter.number);
-    cell.extensions.add({ ...QUICK_RERUNS, resetAction: () => this.#resetAction() });
+    cell.extensions.add({ ...QUICK_RERUNS, resetTab: () => this.#textAfterReset() });
     void cell
       .whenOpen()
       .then(
@@ -85,7 +84,7 @@ export class ChapterCard {
     const commands = change(this.typedIn(text));
     // Keep the removed commands in the card's history.
     if (commands.length < this.typedIn(text).length) this.cell.draft.endRevision();
-    this.cell.write(this.withTyped(text, commands), 'typed');
+    this.cell.write(this.withTyped(text, commands));
     await this.#runQuietly();
   }
 
@@ -103,7 +102,7 @@ export class ChapterCard {
       text = this.withTyped(text, [...typed, ...task.typed]);
     cell.tabs.pick(name);
     const before = cell.text.peek();
-    cell.write(text, 'restored');
+    cell.replace('solution', text);
     void load('the captions', () => import('./explain-edits.ts')).then(({ announceChange }) =>
       announceChange(cell.source, before, text),
     );
@@ -117,24 +116,17 @@ export class ChapterCard {
     return this.cell.run({ purpose: 'typing', prefersContainer: true });
   }
 
-  /** Returns Undo or Reset, which both only change the open tab. */
-  #resetAction(): CardAction | undefined {
-    const { cell } = this;
-    if (isForeign(cell.origin.value)) return undefined;
-    const name = cell.tabs.open.value;
-    const offer = (label: string, from: string, reason: 'undone' | 'restored'): CardAction | undefined => {
-      const code = fileIn(from, name) ?? '';
-      if (code === cell.tabs.openText.value) return undefined;
-      return { label, press: () => cell.write(withFile(cell.text.peek(), name, code), reason) };
-    };
-    const { replacement } = cell.draft;
-    const undo = replacement?.isNewest ? offer('Undo', replacement.before, 'undone') : undefined;
-    return undo ?? offer('Reset tab', cell.source.original, 'restored');
+  #textAfterReset(): string | undefined {
+    const { origin, text, tabs, source } = this.cell;
+    const name = tabs.open.value;
+    return isForeign(origin.value)
+      ? undefined
+      : withFile(text.value, name, fileIn(source.original, name) ?? '');
   }
 
   #offerToKeepLink(isUnsaved: boolean): void {
     const { cell } = this;
-    const keep = { label: 'Replace my five files', press: () => cell.write(cell.text.peek(), 'link') };
+    const keep = { label: 'Replace my five files', press: () => cell.draft.saveShown() };
     const message = 'Changes to this program aren’t saved, and the other chapters still use your own.';
     cell.notices.show('keep', isUnsaved ? { tone: 'plain', message, actions: [keep] } : undefined);
   }

@@ -12,7 +12,6 @@ import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { loadEditedResult } from '../../widgets/cell/explain.ts';
-import { wasReset } from '../../widgets/cell/reset.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import { connectPictureButtons } from './open-picture.ts';
@@ -86,13 +85,16 @@ export async function connectPuzzle(): Promise<void> {
   await load('the output', loadEditedResult);
 }
 
-/** Says that Reset has taken more than this puzzle's repair, for as long as it can be undone. */
+/** Says that Reset has taken more than this puzzle's repair, until the reader edits a replaced file. */
 function warnAfterReset({ cell, index, progress }: PuzzleState): void {
   const message = 'Reset has also removed your repairs for later puzzles. You can undo that, next to Run.';
   const hasLaterRepairs = (): boolean =>
     (progress.value?.passed ?? 0) > index + 1 ||
     puzzles.slice(index + 1).some((later) => puzzleKey(later) in readMarker().solved);
-  computed(() => cell.draft.replacement?.isFromThisVisit && wasReset(cell)).subscribe((isReset) =>
+  const wasReset = computed(
+    () => cell.draft.replacement?.name === 'reset' && !cell.draft.replacement.isEditedSince,
+  );
+  wasReset.subscribe((isReset) =>
     cell.notices.show('reset', isReset && hasLaterRepairs() ? { tone: 'warning', message } : undefined),
   );
 }

@@ -9,15 +9,21 @@ import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
 import { throwIfNotRun, wasNotRun } from '../../state/run/outcome.ts';
 import { type Consent, isCurrent, longerMsOf, type PageRun } from '../../state/run/run.ts';
+import { savedOrigin } from '../../state/saved-work/file-origins.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
+import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
+import { loadPassedRevision, savePassedText } from '../../state/saved-work/passed-texts.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 
-/** How the reader's files differ from the story when the page opens. `caught up` and `behind` can take turns. */
-type Arrival = 'behind' | 'caught up' | 'past';
+/** Whether the reader's files had an earlier fault when the page opened. The two states can take turns. */
+type Arrival = 'behind' | 'caught up';
+
+/** The replacements that go back to earlier files, or to the book's, instead of bringing an answer. */
+const FRESH_STARTS: readonly (string | undefined)[] = ['reset', 'restore', 'repairs'];
 
 /** Says why a run doesn't solve the puzzle at `index`. Returns undefined if that puzzle's own fault is the reason. */
 export function describeSetback(progress: Progress, index: number): string | undefined {
@@ -43,10 +49,15 @@ export class PuzzleState {
     return passed > this.index || (passed === this.index && !mistake) ? this.#run : undefined;
   });
   readonly arrival = signal<Arrival | undefined>(undefined);
+  /** Whether the files that the reader started from were already past this puzzle. Typing doesn't change that. */
+  readonly wasGivenRepair = signal(false);
   readonly isRepairing = signal(false);
   /** The text that Reset restores: the reader's own files when they reached this puzzle, or else the book's. */
   readonly start = signal('');
   readonly #judgedRun = signal<number | undefined>(undefined);
+  readonly #bookStart: string;
+  /** The files that the reader started from: when the page opened, or after Reset, Restore, Undo or the repairs. */
+  #givenText: string | undefined;
   #run: PageRun | undefined;
   #hasArrived = false;
   #hasOwnStart = false;
@@ -55,7 +66,15 @@ export class PuzzleState {
     this.cell = cell;
     this.index = index;
     this.puzzle = puzzles[index] as Puzzle;
-    this.start.value = bookStart;
+    this.start.value = this.#bookStart = bookStart;
+    cell.extensions.add({ readWork: (work) => this.#loadStart(work) });
+    effect(() => {
+      if (cell.draft.isOpening.value) return;
+      const { reason, replacement } = cell.draft.history.value.at(-1) ?? {};
+      const isFreshStart = reason === 'undone' || FRESH_STARTS.includes(replacement);
+      if (isFreshStart || !cell.runs.wasUsedByReader)
+        this.#givenText = cell.draft.savedText ?? cell.source.original;
+    });
     computed(() => cell.runs.result.value?.run).subscribe((id) => {
       this.#judge(id);
       this.#judgedRun.value = id;
@@ -71,6 +90,17 @@ export class PuzzleState {
       const isOld = !isCurrent(cell.runs.result.value, cell.text.value) && !cell.runs.isBusy.value;
       if (isOld || cell.origin.value.waitsForRun) this.progress.value = undefined;
     });
+  }
+
+  get #startKey(): string {
+    return `the start of ${puzzleKey(this.puzzle)}`;
+  }
+
+  async #loadStart(work: PageWork): Promise<void> {
+    const saved = await loadPassedRevision(work, this.#startKey);
+    if (!saved || this.#hasOwnStart) return;
+    this.cell.draft.rememberOrigin(saved.text, savedOrigin(saved));
+    this.start.value = saved.text;
   }
 
   #judge(id: number | undefined): void {
@@ -92,13 +122,14 @@ export class PuzzleState {
     if (passed < index && (isFirst || (arrival === 'caught up' && !mistake && !nearMiss)))
       this.arrival.value = 'behind';
     else if (passed >= index && arrival === 'behind') this.arrival.value = 'caught up';
-    else if (passed > index && isFirst && !cell.runs.wasUsedByReader) this.arrival.value = 'past';
-    // Once the reader has met the fault again, the next win is their own.
-    else if (passed <= index && arrival === 'past') this.arrival.value = undefined;
-    if (isForeign(cell.draft.originOf(run.cell.code))) return;
+    const { code } = run.cell;
+    if (code === this.#givenText) this.wasGivenRepair.value = passed > index;
+    const origin = cell.draft.originOf(code);
+    if (isForeign(origin) || this.wasGivenRepair.peek()) return;
     if (passed !== index || nearMiss || mistake || this.#hasOwnStart) return;
     this.#hasOwnStart = true;
-    this.start.value = run.cell.code;
+    if (code !== this.start.peek()) void savePassedText(pageWork(), this.#startKey, code, origin);
+    this.start.value = code;
   }
 
   #status(): TaskStatus[] | undefined {
@@ -114,13 +145,9 @@ export class PuzzleState {
     ];
   }
 
-  /** Whether the book repaired this fault on a later page. That doesn't count, until the reader has met the fault. */
+  /** Whether the book or an instructor repaired this fault on another page. That earns no mark. */
   #wasSkipped(key: string): boolean {
-    return (
-      this.arrival.peek() === 'past' &&
-      !this.#hasOwnStart &&
-      pageProgress().usedSolutions.peek().includes(key)
-    );
+    return this.wasGivenRepair.peek() && pageProgress().usedSolutions.peek().includes(key);
   }
 
   /** Runs other files than the card's. Rejects if we couldn't. */
@@ -146,12 +173,12 @@ export class PuzzleState {
     );
     const repaired =
       before === original
-        ? this.start.peek()
+        ? this.#bookStart
         : await withBookRepairs(before, { original, count: index, judge }).catch(console.warn);
     // Don't overwrite what the reader has typed in the meantime.
     if (repaired !== undefined && cell.text.peek() === before) {
       for (const each of skipped) noteUsedSolution(puzzleKey(each));
-      cell.write(repaired, 'restored');
+      cell.replace('repairs', repaired);
       await cell.run({ purpose: 'page' });
     }
     this.isRepairing.value = false;

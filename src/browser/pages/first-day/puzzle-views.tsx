@@ -40,7 +40,7 @@ export function PuzzleVerdict({
   const element = useRef<HTMLDivElement>(null);
   const { followsPress, running, result, wasUsedByReader } = cell.runs;
   useAnnouncement(
-    (wasUsedByReader || !!arrival) &&
+    (wasUsedByReader || !!arrival || state.wasGivenRepair.value) &&
       !running.value &&
       (() => `${spokenTextOf(element.current)} ${progress?.mistake ?? ''}`),
     followsPress ? result.value?.run : undefined,
@@ -66,10 +66,8 @@ export function PuzzleVerdict({
               </p>
             )}
             {passed > index + 1 && <p>Your files already get past the next fault, too. </p>}
-            {arrival === 'past' && (
-              <p>
-                Your files already have this repair. To try this puzzle with the book’s files, press Reset.{' '}
-              </p>
+            {state.wasGivenRepair.value && (
+              <p>Your files already have this repair. To try this puzzle, press Reset. </p>
             )}
           </>
         )}

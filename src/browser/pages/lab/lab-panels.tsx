@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { load } from '../../base/loading/load.ts';
 import type { Editor } from '../../widgets/editor/editor.ts';
 import { loadEditor } from '../../widgets/editor/load-editor.ts';
+import { UndoButton } from '../../widgets/editor/undo-button.tsx';
 import type { Lab } from './container.ts';
 import type { LabSession } from './lab-session.ts';
 import { programs } from './programs.ts';
@@ -57,9 +58,9 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
     if (name === file) editor.current?.focus();
     session.file.value = name;
   };
-  /** Restores the book's program. The change goes through the editor, so that the reader can undo it. */
+  const draft = session.drafts.get(file);
   const reset = (): void => {
-    editor.current?.setValue(programs[file] ?? '');
+    draft?.replace('reset', programs[file] ?? '');
     editor.current?.focus();
   };
 
@@ -94,6 +95,7 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
             Reset
           </button>
         )}
+        {draft && <UndoButton draft={draft} class="plain-button" />}
       </div>
       <Log session={session} />
     </section>

@@ -142,8 +142,7 @@ export class LabSession {
   }
 
   save(file: string, text: string): void {
-    if (text !== this.textOf(file))
-      this.drafts.get(file)?.write(text, text === programs[file] ? 'reset' : 'typed');
+    if (text !== this.textOf(file)) this.drafts.get(file)?.write(text);
   }
 
   #write(file: string, text: string): void {

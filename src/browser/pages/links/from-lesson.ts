@@ -46,7 +46,7 @@ export async function importFromLesson(hash: string): Promise<void> {
     if (typeof merged === 'string') return;
     cell.tabs.pick(merged.tab);
     const before = cell.text.peek();
-    if (lesson === stored) cell.write(merged.text, 'restored', savedOrigin(revisions.at(-1)));
+    if (lesson === stored) cell.replace('update', merged.text, savedOrigin(revisions.at(-1)));
     else showUntilRun(cell, merged.text);
     const message = `Your ${merged.tab} from ${step} came along. Any changes to ${program} stay on ${step}.`;
     showNotice({
@@ -97,6 +97,6 @@ function showUntilRun(cell: Cell, text: string): void {
     const { kind, waitsForRun } = cell.origin.value;
     if (kind === 'link' && waitsForRun) return;
     stop();
-    if (kind === 'link' && cell.text.peek() === text) cell.draft.write(text, 'restored');
+    if (kind === 'link' && cell.text.peek() === text) cell.draft.saveShown();
   });
 }

@@ -64,30 +64,33 @@ async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
       const waits = cell.origin.value.waitsForRun || cell.runs.result.value?.run === earlierRun;
       return describeLink(link, savedText !== undefined, waits);
     },
-    actions: [
-      ...(isForeign(cell.origin.value) && (savedText ?? cell.source.original)
-        ? [
-            {
-              label: savedText === undefined ? 'Show the book’s program' : 'Show my own program',
-              press: () => leaveLink(cell, savedText),
-            },
-          ]
-        : []),
-      ...(link.runtime === 'webcontainer' && offersWebContainer
-        ? [
-            {
-              label: 'Use a WebContainer',
-              stays: true,
-              press() {
-                // Only allow network access for the link's code, never for a program that was already saved
-                // here.
-                if (link.code !== undefined) cell.draft.allowNetwork();
-                chooseRuntime(cell.store, 'webcontainer');
+    // Once the link's code has been saved, the card's Undo takes the first button's place.
+    get actions() {
+      return [
+        ...(isForeign(cell.origin.value) && (savedText ?? cell.source.original)
+          ? [
+              {
+                label: savedText === undefined ? 'Show the book’s program' : 'Show my own program',
+                press: () => cell.draft.showSaved(),
               },
-            },
-          ]
-        : []),
-    ],
+            ]
+          : []),
+        ...(link.runtime === 'webcontainer' && offersWebContainer
+          ? [
+              {
+                label: 'Use a WebContainer',
+                stays: true,
+                press() {
+                  // Only allow network access for the link's code, never for a program that was already saved
+                  // here.
+                  if (link.code !== undefined) cell.draft.allowNetwork();
+                  chooseRuntime(cell.store, 'webcontainer');
+                },
+              },
+            ]
+          : []),
+      ];
+    },
   });
   // Close the notice when other code replaces the link's, so that its button can't give that code network
   // access.
@@ -108,15 +111,6 @@ export function clearHashOnChange(cell: Cell): void {
     if (location.hash === hash) history.replaceState(history.state, '', location.pathname + location.search);
     stop();
   });
-}
-
-/**
- * Goes back to the reader's program, or to the book's. If the reader has edited the link's code, that code
- * has been saved, so the earlier text has to be written again.
- */
-function leaveLink(cell: Cell, savedText: string | undefined): void {
-  if (isForeign(cell.origin.peek())) cell.draft.showSaved();
-  else cell.write(savedText ?? cell.source.original, savedText === undefined ? 'reset' : 'restored');
 }
 
 function describeLink(

@@ -3,7 +3,7 @@
  * tabs, and saves the commands that they type.
  */
 
-import { computed, signal } from '@preact/signals';
+import { computed, signal, untracked } from '@preact/signals';
 import { challenges } from '../../../../content/cells/small/challenges/texts.ts';
 import { challengeKey } from '../../../explain/course.ts';
 import type { TaskStatus } from '../../../explain/task-status.ts';
@@ -13,8 +13,6 @@ import { isForeign } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
-import type { CardAction } from '../../widgets/cell/notices.tsx';
-import { undo } from '../../widgets/cell/reset.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
 import {
@@ -39,7 +37,8 @@ export class ClusterCard {
     this.cell = cell;
     cell.extensions.add({
       noteOn: (tab) => this.#labelFor(tab),
-      resetAction: () => this.#resetAction(),
+      resetTab: () =>
+        isForeign(cell.origin.value) ? undefined : this.#textAfterReset(fileNameOf(cell.tabs.file)),
       readWork: (work) => this.#loadWork(work),
       ...QUICK_RERUNS,
     });
@@ -78,34 +77,29 @@ export class ClusterCard {
     );
   }
 
-  /**
-   * Updates the list of commands, and reruns the cluster. With the reason `restored`, the change can be
-   * undone.
-   */
-  async changeCommands(change: (old: string[]) => string[], reason: 'typed' | 'restored'): Promise<void> {
-    await this.cell.whenOpen();
-    this.cell.write(withCommands(this.cell.text.peek(), change(commandsIn(this.cell.text.peek()))), reason);
-    await this.cell.run({ purpose: 'typing' });
+  /** Updates the list of commands, and reruns the cluster. If commands are removed, Undo brings them back. */
+  async changeCommands(change: (old: string[]) => string[]): Promise<void> {
+    const { cell } = this;
+    await cell.whenOpen();
+    const old = commandsIn(cell.text.peek());
+    const commands = change(old);
+    const text = withCommands(cell.text.peek(), commands);
+    if (old.every((line, index) => commands[index] === line)) cell.write(text);
+    else cell.replace('change', text);
+    await cell.run({ purpose: 'typing' });
   }
 
   /** Resets a tab to the reader's last passing answer, or to the book's text if there's none. */
   resetTab(tab: string): void {
-    this.cell.change(withTabs(this.cell.text.peek(), { [tab]: this.#initialTextOf(tab) }), 'restored');
-    this.#importAnswers();
+    const text = this.#textAfterReset(tab);
+    this.cell.openChangedFile(text);
+    this.cell.replace('reset', text);
   }
 
-  /** Returns the card's Undo or "Reset tab" button, if either applies. Reset only affects the open tab. */
-  #resetAction(): CardAction | undefined {
-    const { origin, draft, tabs } = this.cell;
-    if (isForeign(origin.value)) return undefined;
-    if (draft.replacement?.isNewest) return { label: 'Undo', press: () => undo(this.cell) };
-    const tab = fileNameOf(tabs.file);
-    if (tabs.openText.value === this.#initialTextOf(tab)) return undefined;
-    return { label: 'Reset tab', press: () => this.resetTab(tab) };
-  }
-
-  #initialTextOf(tab: string): string {
-    return this.sources.passed[tab] ?? this.sources.book[tab] ?? '';
+  #textAfterReset(tab: string): string {
+    return withTabs(this.cell.text.value, {
+      [tab]: this.sources.passed[tab] ?? this.sources.book[tab] ?? '',
+    });
   }
 
   /**
@@ -125,6 +119,8 @@ export class ClusterCard {
     };
     await read();
     whenWorkChanges(saved, read);
+    // A reset may have put an answer into a tab, which the notes have to record.
+    computed(() => draft.replacement?.at).subscribe(() => untracked(() => this.#importAnswers()));
     if (mayHaveIsolatedStorage())
       this.cell.notices.show('pages', {
         tone: 'plain',
@@ -151,7 +147,7 @@ export class ClusterCard {
     const answers = findAnswersToImport(this.cell.text.peek(), this.sources);
     if (!this.#canImportAnswers || Object.keys(answers).length === 0) return;
     const text = withTabs(this.cell.text.peek(), answers);
-    if (text !== this.cell.text.peek()) this.cell.write(text, 'typed');
+    if (text !== this.cell.text.peek()) this.cell.write(text);
     this.#work.peek()?.recordImportedAnswers(answers);
   }
 

@@ -12,8 +12,7 @@ import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
-import { undo } from '../../widgets/cell/reset.ts';
-import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
+import { COMMANDS_FILE, commandsIn } from '../../widgets/cluster/commands-text.ts';
 import { readFinishedLog } from '../../widgets/cluster/log-or-error.ts';
 import { followLog, type ShownLog } from '../../widgets/cluster/shown-log.ts';
 import { showSide } from '../workbench/sides.ts';
@@ -72,34 +71,29 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
   readonly type = (lines: readonly string[]): void => {
     this.backToCommands();
     showSide('result');
-    void this.#card.changeCommands((old) => [...old, ...lines], 'typed');
+    void this.#card.changeCommands((old) => [...old, ...lines]);
   };
 
   readonly remove = (index: number): void => {
     // The log may still show a command that the last click has removed.
     const line = this.shown.peek().log.commands[index]?.line;
-    void this.#card.changeCommands(
-      (old) => (old[index] === line ? old.toSpliced(index, 1) : old),
-      'restored',
-    );
+    void this.#card.changeCommands((old) => (old[index] === line ? old.toSpliced(index, 1) : old));
   };
 
   startOver(lines: readonly string[] = []): void {
     this.backToCommands();
     showSide('result');
-    void this.#card.changeCommands(() => [FIRST_COMMAND, ...lines], 'restored');
+    void this.#card.changeCommands(() => [FIRST_COMMAND, ...lines]);
   }
 
   /** Whether the last change replaced or removed commands. */
   get canUndo(): boolean {
-    const { draft, text, origin } = this.#cell;
-    const { replacement } = draft;
-    if (!replacement?.isNewest || isForeign(origin.value)) return false;
-    return withCommands(replacement.before, commandsIn(text.value)) === text.value;
+    const { files, isEditedSince } = this.#cell.draft.replacement ?? {};
+    return `${files}` === COMMANDS_FILE && !isEditedSince;
   }
 
   undo(): void {
-    undo(this.#cell);
+    this.#cell.undo();
   }
 
   readonly goToLine = (line: number, column: number, file?: string): void => {

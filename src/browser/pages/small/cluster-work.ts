@@ -110,7 +110,7 @@ export class ClusterWork {
       ...Object.keys(taken).map((each) => this.originOfAnswer(each)),
     );
     const source = { key: YOUR_CLUSTER.key, original: this.#original };
-    await Draft.saveCopy(this.#work, source, { text: withTabs(text, taken), reason: 'restored', origin });
+    await Draft.saveCopy(this.#work, source, withTabs(text, taken), origin);
     this.recordImportedAnswers(taken);
     await this.load();
   }

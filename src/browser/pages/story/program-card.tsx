@@ -42,7 +42,7 @@ function offerOwnProgram(cell: Cell, name: SwitchName): () => void {
     notices.show('own', {
       tone: 'plain',
       message: `This ${name} came from a link or a file. Your own is saved.`,
-      actions: [{ label: 'Show my own program', press: () => cell.write(ownText, 'undone') }],
+      actions: [{ label: 'Show my own program', press: () => cell.replace('restore', ownText) }],
     });
   });
 }

@@ -44,7 +44,7 @@ export function editAt(cell: Cell, line?: number, column?: number, file = cell.s
 async function addFigure(cell: Cell): Promise<void> {
   const added = withExampleMetric(cell.text.peek());
   if (!added) return;
-  cell.write(added.text, 'solution');
+  cell.replace('change', added.text);
   editAt(cell, added.line, 5, added.file);
 }
 

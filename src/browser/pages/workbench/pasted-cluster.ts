@@ -22,7 +22,7 @@ export async function offerPastedCluster(cell: Cell): Promise<void> {
   const newest = (await pageWork().history(workbenchKey(other))).at(-1);
   const cluster = fileIn(newest?.text ?? '', FILE);
   if (!cluster || hasBooksInput(withFile(original, FILE, cluster), original)) return;
-  const press = (): void => cell.write(withFile(cell.text.peek(), FILE, cluster), 'solution');
+  const press = (): void => cell.replace('new file', withFile(cell.text.peek(), FILE, cluster));
   const words = `You have your own ${FILE} on the ${other.label} workbench.`;
   const canOffer = (): boolean => hasBooksInput(cell.text.value, original) && !isForeign(cell.origin.value);
   computed(canOffer).subscribe((can) =>

@@ -26,7 +26,7 @@ export function offerProfiles(cell: Cell): void {
     offered = `${names}`;
     const actions = names.slice(0, PROFILES_MAX).map((name) => ({
       label: `Try ${name}`,
-      press: () => cell.write(withProfile(cell.text.peek(), name), 'solution'),
+      press: () => cell.replace('change', withProfile(cell.text.peek(), name)),
     }));
     const words = `No Pod asks for the profile ${names.join(' or ')}. You can try it on all of them.`;
     cell.notices.show('profile', names.length > 0 ? { tone: 'plain', message: words, actions } : undefined);

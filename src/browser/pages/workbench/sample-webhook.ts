@@ -20,7 +20,7 @@ function connectSamplePolicy(
 ): (text: string) => string {
   const sample = fileIn(cell.source.original, POLICY_FILE) ?? '';
   const commented = sample.replace(/^(?=.)/gm, '# ');
-  const press = (): void => cell.write(withFile(cell.text.peek(), POLICY_FILE, sample), 'typed');
+  const press = (): void => cell.write(withFile(cell.text.peek(), POLICY_FILE, sample));
   // Close the notice once policy.yaml changes, so that its button can't overwrite the reader's own policy.
   cell.text.subscribe((text) => {
     if (fileIn(text, POLICY_FILE) !== commented) cell.notices.show('policy', undefined);
@@ -49,7 +49,7 @@ export function connectSampleWebhook(
     fileIn(withSettings(original, readSettings(text, inWebhook), inWebhook), FILE)?.trim();
   const isOff = (text: string): boolean => readSettings(text, { hasWebhook })['hasWebhook'] === false;
   const switched = (text: string, isOn: boolean): string => withSettings(text, { hasWebhook: isOn }, places);
-  const press = (): void => cell.write(switched(cell.text.peek(), true), 'typed');
+  const press = (): void => cell.write(switched(cell.text.peek(), true));
   const showNotice = (words: string | undefined): void =>
     cell.notices.show(
       'webhook',

@@ -18,7 +18,6 @@ import { mergeHistories, type OldRevision, savedTextOf } from './revision.ts';
 import { addTerminalFile, isTerminalFile, terminalRevisions } from './terminal-files.ts';
 import { isEditorKey } from './text-keys.ts';
 import type { WorkContents } from './work.ts';
-import { WAITING_MESSAGE } from './work.ts';
 
 export interface ExportedWork extends WorkContents {
   /** The images of an instructor's agendas. */
@@ -46,7 +45,7 @@ export interface WorkPlace {
 
 /**
  * Imports exported work. Its code is untrusted, so it won't run until the reader presses Run. Returns
- * messages about files that were set aside or renamed, or that couldn't be saved.
+ * messages about files that were set aside, renamed or replaced after a reset, or that couldn't be saved.
  */
 export async function importWork(
   work: PageWork,
@@ -58,7 +57,7 @@ export async function importWork(
   await mergeDrafts();
   const { revisions: before } = await work.contents();
   // Without the saved work, there's no telling which files the import may replace.
-  if (work.isLate.peek()) throw new Error(`Nothing was added. ${WAITING_MESSAGE}`);
+  if (work.isLate.peek()) throw new Error(`Nothing was added. ${work.saveError}`);
   const notes: (string | undefined)[] = [];
   const newNames = await importImages(images).catch(({ message }: Error) => void notes.push(message));
   const imported = mergeHistories([], convertRevisions(contents.revisions)).map((each) => ({
@@ -74,8 +73,14 @@ export async function importWork(
       if (text !== undefined) notes.push(addTerminalFile(key, text));
       return theirs ?? [];
     }
-    const { revisions: added, hasConflict } = importRevisions(ours ?? [], theirs ?? [], place?.hashes);
+    const {
+      revisions: added,
+      hasConflict,
+      revertsReset,
+    } = importRevisions(ours ?? [], theirs ?? [], place?.hashes);
     if (hasConflict && (place || hasNoCard(key))) notes.push(describeConflict(key, place?.title));
+    if (revertsReset)
+      notes.push(`You had reset code in “${place?.title ?? key}”, and it now has the file’s version.`);
     return added;
   });
   await work.merge({ ...contents, revisions });
@@ -109,7 +114,7 @@ export async function restoreText(work: PageWork, key: string, text: string): Pr
   if (isTerminalFile(key)) return addTerminalFile(key, text);
   const draft = new Draft({ key, original: '' });
   await draft.load(work);
-  if (draft.savedText !== text) draft.write(text, 'restored', FROM_OUTSIDE);
+  draft.replace('restore', text, FROM_OUTSIDE);
   await work.save();
   return work.saveError && `Your browser couldn’t save “${key}”.`;
 }

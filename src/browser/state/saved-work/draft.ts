@@ -1,21 +1,30 @@
 /**
  * A draft is a text that the reader can edit, such as a card's program. Each change is saved, and earlier
- * versions stay in its history. Edits from other tabs are merged file by file (file-edits.ts).
+ * versions stay in its history. The reader's own edits go through `write`, and everything else, such as Reset or a
+ * handout, through `replace`, which `undo` takes back. Edits from other tabs are merged file by file (file-edits.ts).
  * A draft also tracks its origin: whether it contains someone else's code, such as from a shared link. That
  * code needs the reader's consent to run or to use the network.
  */
-import { batch, type ReadonlySignal, signal } from '@preact/signals';
-import { type FileVersion, filesByName, mergeFiles, withEdits } from './file-edits.ts';
+import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import { changedFiles, type FileVersion, filesByName, mergeFiles, withEdits } from './file-edits.ts';
 import { FileOrigins, marksOf, savedOrigin, strictestOrigin } from './file-origins.ts';
 import { readMarker } from './marker.ts';
 import { afterRun, FROM_OUTSIDE, isForeign, type Origin, OWN } from './origin.ts';
 import type { PageWork } from './page-work.ts';
 import {
+  filesEditedSince,
+  type Replacement,
+  type ReplacementName,
+  readReplacement,
+  reasonFor,
+  withFilesFrom,
+} from './replacement.ts';
+import {
   compareRevisions,
   type FileEdits,
+  isLargeDeletion,
   mergeHistories,
   type Revision,
-  type RevisionReason,
   revise,
   savedTextOf,
 } from './revision.ts';
@@ -29,30 +38,24 @@ export interface DraftSource {
   readonly bookTexts?: readonly string[];
   /** Whether `original` may contain someone else's code. */
   readonly isFromOutside?: boolean | undefined;
-  /** Whether each of several pages only shows some of the files. A link then only replaces them when the reader asks. */
-  readonly isShared?: boolean | undefined;
+  /**
+   * If several pages share the draft: the files that this page doesn't show. A link then only replaces the files
+   * when the reader asks.
+   */
+  readonly unusedFiles?: readonly string[] | undefined;
 }
 
-/** A change that replaced a text, such as Reset, and that Undo can revert. */
-export interface Replacement {
-  readonly reason: RevisionReason;
-  readonly before: string;
-  readonly after: string;
-  /** Whether the reader hasn't typed since. */
-  readonly isNewest: boolean;
-  /** Whether the change was made on this page since it loaded. */
-  readonly isFromThisVisit: boolean;
-}
+type Change = Pick<Revision, 'reason' | 'replacement'>;
 
 export type DraftStorage = Pick<PageWork, 'history' | 'saveRevision' | 'tab'> &
   Partial<Pick<PageWork, 'saveError'>>;
 
 /** What an editor without a History button says about `conflicts`. */
 export const CONFLICT_MESSAGE =
-  'You changed this text in two places, so we kept both versions. The other one is under “Your work”.';
+  'You also changed this text somewhere else. Every version is under “Your work”.';
 
-/** The kinds of change that replace the whole text, and that the Undo button can revert. */
-const undoableReasons: readonly RevisionReason[] = ['reset', 'solution', 'restored', 'link'];
+/** How long a replacement can be undone if the reader has edited its files since. After that, History has it. */
+const UNDO_AFTER_EDIT_MS = 3_600_000;
 
 export class Draft {
   readonly #source: DraftSource;
@@ -68,6 +71,18 @@ export class Draft {
   #work: DraftStorage | undefined;
   #opening: Promise<void> | undefined;
   #isRevisionEnded = false;
+  // These three are separate, so that a keystroke doesn't replay the history.
+  readonly #replacedIndex = computed(() =>
+    this.#history.value.findLastIndex(
+      (each) => each.reason !== 'typed' && filesEditedSince(each, each.began).some((name) => this.uses(name)),
+    ),
+  );
+  readonly #replacedAt = computed(() => this.#history.value[this.#replacedIndex.value]?.began);
+  readonly #replacement = computed(() =>
+    this.#replacedAt.value === undefined
+      ? undefined
+      : readReplacement(this.#history.peek(), this.#replacedIndex.value, this.#source.original),
+  );
 
   readonly text: ReadonlySignal<string> = this.#text;
   readonly origin: ReadonlySignal<Origin> = this.#origin;
@@ -87,16 +102,17 @@ export class Draft {
     this.#origin.subscribe(() => this.#saveThatItRan());
   }
 
-  /** Saves a text from another draft, along with its origin. */
+  /** Saves a text, such as one from another draft, on a page that doesn't show this draft. */
   static async saveCopy(
     work: DraftStorage,
     source: DraftSource,
-    { text, reason, origin }: Pick<Revision, 'text' | 'reason'> & { readonly origin: Origin },
+    text: string,
+    origin: Origin,
   ): Promise<void> {
     const draft = new Draft(source);
     await draft.load(work);
     draft.rememberOrigin(text, origin);
-    draft.write(text, reason, origin);
+    draft.replace('update', text, origin);
   }
 
   /** Whether the database couldn't be read or written. */
@@ -114,30 +130,33 @@ export class Draft {
     return savedTextOf(this.#history.value.findLast(({ isFromOutside }) => !isFromOutside));
   }
 
-  /** Whether a link's text hides the reader's shared draft. Only a write with the reason `link` saves it. */
+  /** Whether a link's text hides the reader's shared draft. Only `saveShown` saves it. */
   get isTryingLink(): boolean {
-    return (
-      this.#source.isShared === true && this.#origin.value.kind === 'link' && this.savedText !== undefined
-    );
+    return !!this.#source.unusedFiles && this.#origin.value.kind === 'link' && this.savedText !== undefined;
   }
 
-  /** The last change other than typing, if Undo can revert it. */
-  get replacement(): Replacement | undefined {
-    const history = this.#history.value;
-    const index = history.findLastIndex(({ reason }) => reason !== 'typed');
-    const change = history[index];
-    if (!change || !undoableReasons.includes(change.reason)) return undefined;
-    // If the reader loaded several solutions or starter programs in a row, go back to before the first.
-    const replaced = history
-      .slice(0, index)
-      .findLast(({ reason }) => reason !== 'solution' || change.reason !== 'solution');
-    return {
-      reason: change.reason,
-      before: savedTextOf(replaced) ?? this.#source.original,
-      after: savedTextOf(change) ?? this.#source.original,
-      isNewest: index === history.length - 1,
-      isFromThisVisit: change.tab === this.#work?.tab,
-    };
+  /** The last replacement of this page's files, while Undo can take it back. */
+  get replacement():
+    | (Replacement & { readonly isEditedSince: boolean; readonly undone: string })
+    | undefined {
+    const replacement = this.#replacement.value;
+    if (!replacement || isForeign(this.#origin.value)) return undefined;
+    const { key } = this.#source;
+    const { at, files, before, after } = replacement;
+    const text = this.#text.value;
+    const isEditedSince = changedFiles(key, after, text).some((name) => files.includes(name));
+    const undone = withFilesFrom(key, text, before, files);
+    if (undone === text || (isEditedSince && Date.now() - at > UNDO_AFTER_EDIT_MS)) return undefined;
+    return { ...replacement, isEditedSince, undone };
+  }
+
+  get #savedOrOriginal(): string {
+    return this.savedText ?? this.#source.original;
+  }
+
+  /** Whether this page shows or runs a file. */
+  uses(file: string): boolean {
+    return !this.#source.unusedFiles?.includes(file);
   }
 
   /** Shows the saved text, and follows other tabs' edits from then on. */
@@ -156,6 +175,8 @@ export class Draft {
     });
     // A tab that was asleep may have missed an edit.
     document.addEventListener('visibilitychange', () => document.hidden || void this.load(work));
+    // Every editor is covered here, so that the text from before a paste stays in the history.
+    document.addEventListener('paste', () => this.endRevision(), true);
     // A new reader can type at once. If the marker is wrong about that, the merge keeps both texts.
     if (!readMarker().texts.includes(key)) this.#isOpening.value = false;
     return this.load(work);
@@ -172,28 +193,69 @@ export class Draft {
   }
 
   #receive(revision: Revision): void {
-    const isEdit = Object.values(revision.edits ?? {}).some(({ at }) => at >= revision.began);
+    const isEdit = filesEditedSince(revision, revision.began).length > 0;
     // Don't answer a merge with a merge, or two tabs that know different revisions could go on forever.
     batch(() => this.#merge([revision], isEdit && !this.#isOpening.peek()));
   }
 
   /**
-   * Shows a text and saves it, unless the draft is still opening. Edits to a workshop participant's submission
-   * are shown but not saved.
+   * Shows the reader's edit, and saves it. A draft that's still opening takes no edit. Edits of a workshop
+   * participant's submission are shown but not saved.
    * @param from the origin of the text's new parts
    */
-  write(text: string, reason: RevisionReason, from: Origin = OWN): void {
-    if (this.#isOpening.peek()) return;
-    const before = this.#origin.peek();
-    if (before.kind === 'submission' || (this.isTryingLink && reason !== 'link'))
-      return this.show(text, before);
-    // A link's text is saved on its first edit. The reason `link` starts a new revision, which preserves the
-    // reader's text.
-    const why = before.kind === 'link' && reason === 'typed' ? 'link' : reason;
+  write(text: string, from: Origin = OWN): void {
+    const { key } = this.#source;
+    const before = this.#text.peek();
+    const [oldFiles, newFiles] = [filesByName(key, before), filesByName(key, text)];
+    if (changedFiles(key, before, text).some((name) => isLargeDeletion(oldFiles[name], newFiles[name])))
+      this.endRevision();
     batch(() => {
-      this.#showFiles(text, strictestOrigin(before, from));
-      const revision = this.#revise(text, why, this.#origin.peek(), this.#isRevisionEnded);
-      this.#save(withEdits(revision, this.#edits, this.savedText ?? this.#source.original));
+      if (this.#savesEdits) this.saveShown();
+      this.#apply(text, { reason: 'typed' }, from);
+    });
+  }
+
+  /**
+   * Replaces the files that differ in `text`, in a revision of its own, which `undo` takes back.
+   * @param name what the reader did, such as `reset`
+   * @param from the origin of the new files
+   */
+  replace(name: ReplacementName, text: string, from: Origin = OWN): void {
+    if (text === this.#savedOrOriginal && this.#savesEdits) return this.showSaved();
+    this.#apply(text, { reason: reasonFor(name, text === this.#source.original), replacement: name }, from);
+  }
+
+  /** Takes back the last replacement. If that overwrites later edits, it's a replacement, too. */
+  undo(): void {
+    const { undone, isEditedSince } = this.replacement ?? {};
+    if (undone === undefined) return;
+    // The history knows the origin of each file that it has had, so any other one counts as someone else's.
+    if (isEditedSince) this.replace('undo', undone, FROM_OUTSIDE);
+    else this.#apply(undone, { reason: 'undone' }, FROM_OUTSIDE);
+  }
+
+  /** Replaces the saved text with the one that `show` has shown, if there's one. */
+  saveShown(): void {
+    const [text, origin] = [this.#text.peek(), this.#origin.peek()];
+    if (text === this.#savedOrOriginal || origin.kind === 'submission') return;
+    const name = origin.kind === 'link' ? 'link' : 'restore';
+    this.#commit(text, { reason: reasonFor(name, false), replacement: name }, origin);
+  }
+
+  get #savesEdits(): boolean {
+    return !this.#isOpening.peek() && this.#origin.peek().kind !== 'submission' && !this.isTryingLink;
+  }
+
+  #apply(text: string, change: Change, from: Origin): void {
+    if (this.#savesEdits) this.#commit(text, change, from);
+    else if (!this.#isOpening.peek()) this.show(text, this.#origin.peek());
+  }
+
+  #commit(text: string, change: Change, from: Origin): void {
+    batch(() => {
+      this.#showFiles(text, strictestOrigin(this.#origin.peek(), from));
+      const revision = this.#revise(text, change, this.#origin.peek(), this.#isRevisionEnded);
+      this.#save(withEdits(revision, this.#edits, this.#savedOrOriginal));
       this.#isRevisionEnded = false;
     });
   }
@@ -211,7 +273,7 @@ export class Draft {
 
   /** Goes back from a link or a submission to the saved text, or else to the book's. */
   showSaved(): void {
-    this.#showFiles(this.savedText ?? this.#source.original, FROM_OUTSIDE);
+    this.#showFiles(this.#savedOrOriginal, FROM_OUTSIDE);
   }
 
   /** Lets the text run automatically from now on, even if it came from someone else. */
@@ -251,15 +313,15 @@ export class Draft {
     });
   }
 
-  #revise(text: string, reason: RevisionReason, origin: Origin, isNewestEnded: boolean): Revision {
-    const change = { cell: this.#source.key, tab: this.#work?.tab ?? '', text, reason, ...marksOf(origin) };
-    return revise(this.#history.peek().at(-1), change, Date.now(), isNewestEnded);
+  #revise(text: string, change: Change, origin: Origin, isNewestEnded: boolean): Revision {
+    const next = { cell: this.#source.key, tab: this.#work?.tab ?? '', text, ...change, ...marksOf(origin) };
+    return revise(this.#history.peek().at(-1), next, Date.now(), isNewestEnded);
   }
 
   #saveThatItRan(): void {
     const origin = this.#origin.peek();
     const newest = this.#history.peek().at(-1);
-    const hasRun = origin.kind === 'outside' && !origin.waitsForRun;
+    const hasRun = !isForeign(origin) && !origin.waitsForRun;
     if (hasRun && newest?.text === this.#text.peek() && newest.waitsForRun)
       this.#save({ ...newest, ...marksOf(origin), at: newest.at + 1 });
   }
@@ -279,7 +341,10 @@ export class Draft {
     this.#edits = edits;
     if (text !== undefined) {
       this.#origins.remember(this.#text.peek(), this.#origin.peek());
-      const merged = { ...this.#revise(text, 'typed', this.#origins.of(text, FROM_OUTSIDE), true), edits };
+      const merged = {
+        ...this.#revise(text, { reason: 'typed' }, this.#origins.of(text, FROM_OUTSIDE), true),
+        edits,
+      };
       if (savesResult) this.#save(merged);
       else this.#history.value = [...this.#history.peek(), merged];
     }
@@ -292,7 +357,7 @@ export class Draft {
   /** Lists each version once: if this tab wrote it, or if the reader hasn't edited its file since. */
   #report(setAside: readonly FileVersion[]): void {
     const { key, original } = this.#source;
-    const known = [original, this.savedText ?? original].map((text) => filesByName(key, text));
+    const known = [original, this.#savedOrOriginal].map((text) => filesByName(key, text));
     const conflicts = setAside.filter(
       ({ name, at, tab, content }) =>
         !this.#reported.has(`${name} ${at}`) &&

@@ -33,13 +33,22 @@ export function filesByName(key: string, text: string): Files {
   return { '': first, ...others };
 }
 
+/** The inverse of `filesByName`. */
+export const joinFilesByName = (key: string, { '': first = '', ...others }: Files): string =>
+  isOneFile(key) ? first : joinFiles({ first, others });
+
+/** Returns the names of the files that differ between two texts of the draft `key`, or that only one of them has. */
+export function changedFiles(key: string, before: string, after: string): string[] {
+  const [oldFiles, newFiles] = [filesByName(key, before), filesByName(key, after)];
+  return Object.keys({ ...oldFiles, ...newFiles }).filter((name) => oldFiles[name] !== newFiles[name]);
+}
+
 /** Adds an edit for each file that `revision` adds, changes or removes, compared with the text `before`. */
 export function withEdits(revision: Revision, known: FileEdits, before: string): Revision {
   const { cell, at, tab, text } = revision;
-  const [oldFiles, newFiles] = [filesByName(cell, before), filesByName(cell, text)];
+  const oldFiles = filesByName(cell, before);
   const edits = { ...known };
-  for (const name of Object.keys({ ...oldFiles, ...newFiles })) {
-    if (oldFiles[name] === newFiles[name]) continue;
+  for (const name of changedFiles(cell, before, text)) {
     const last = known[name];
     // Typing updates a revision in place, so an edit can't refer to the same tab's previous keystroke.
     const replaces = last?.tab === tab ? last.replaces : (last?.at ?? hashOfFile(oldFiles[name]));
@@ -114,6 +123,5 @@ function withVersions({ cell, text }: Revision, versions: readonly FileVersion[]
   for (const { name, content } of differing)
     if (content === undefined) delete files[name];
     else files[name] = content;
-  const { '': first = '', ...others } = files;
-  return isOneFile(cell) ? first : joinFiles({ first, others });
+  return joinFilesByName(cell, files);
 }

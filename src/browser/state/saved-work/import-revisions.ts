@@ -7,6 +7,8 @@ interface ImportedHistory {
   readonly revisions: readonly Revision[];
   /** Whether a file was changed on both sides. The browser's version stays, and the other is set aside. */
   readonly hasConflict: boolean;
+  /** Whether the import brings back an edit of a file that the reader has reset in this browser. */
+  readonly revertsReset: boolean;
 }
 
 /** @param bookHashes the hashes of the book's versions of the text's files */
@@ -16,7 +18,7 @@ export function importRevisions(
   bookHashes: readonly string[] = [],
 ): ImportedHistory {
   const [ourLast, theirLast] = [ours.at(-1), theirs.at(-1)];
-  if (!ourLast || !theirLast) return { revisions: theirs, hasConflict: false };
+  if (!ourLast || !theirLast) return { revisions: theirs, hasConflict: false, revertsReset: false };
   const stored = new Map(ours.map((revision) => [revisionKeyOf(revision), revision.text]));
   // Without edits, these revisions only join the history. One whose key is taken gets another `tab`.
   const entries = theirs
@@ -43,10 +45,14 @@ export function importRevisions(
   }
   // Their last revision gets the edits. If we already have that one, a copy does.
   const key = stored.has(revisionKeyOf(theirLast)) && { began: at, tab };
-  const last: Revision = { ...theirLast, ...key, reason: 'typed', at, edits };
+  const { replacement, ...theirText } = theirLast;
+  const last: Revision = { ...theirText, ...key, reason: 'typed', at, edits };
   return {
     revisions: mergeHistories(entries, Object.keys(edits).length > 0 ? [last] : []),
     hasConflict: Object.values(edits).some(({ replaces }) => replaces === 0),
+    revertsReset: Object.keys(edits).some(
+      (name) => !isChanged(filesOf(ourLast)[name]) && ours.some((each) => isChanged(filesOf(each)[name])),
+    ),
   };
 }
 

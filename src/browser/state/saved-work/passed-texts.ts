@@ -1,6 +1,6 @@
 /**
- * Saves the last code that passed each exercise in the course, so that the reader can
- * download it. It has its own key, because further typing overwrites the exercise's newest revision.
+ * Saves the last code that passed each exercise in the course, for the download, and the files that got as far as
+ * each puzzle, for its Reset. Each has its own key, because further typing overwrites the card's newest revision.
  */
 
 import { Draft } from './draft.ts';
@@ -20,7 +20,7 @@ export async function savePassedText(
 ): Promise<void> {
   const last = await loadPassedRevision(work, exercise);
   if (last?.text !== text || last.waitsForRun)
-    await Draft.saveCopy(work, { key: PREFIX + exercise, original: '' }, { text, reason: 'typed', origin });
+    await Draft.saveCopy(work, { key: PREFIX + exercise, original: '' }, text, origin);
 }
 
 export const loadPassedRevision = async (

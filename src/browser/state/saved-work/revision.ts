@@ -3,7 +3,7 @@
  * Any other change starts a new one, so that the replaced text stays in the history.
  */
 
-/** Why the text changed. `solution` means that the reader loaded a solution or a starter program. */
+/** Why the text changed. Every reason but `typed` is a replacement (see replacement.ts). */
 export type RevisionReason = 'typed' | 'reset' | 'solution' | 'undone' | 'restored' | 'link';
 
 /** The saved fields that say whether a text is trusted (see origin.ts). */
@@ -23,6 +23,8 @@ export interface Revision extends OriginMarks {
   /** The ID of the browser tab that wrote the revision. Only that tab may update it. */
   readonly tab: string;
   readonly reason: RevisionReason;
+  /** The name of the replacement that made this revision, such as `repairs`. */
+  readonly replacement?: string;
   readonly text: string;
   /** The last edit of each file that the reader has changed. A revision without this replaces all files. */
   readonly edits?: FileEdits;
@@ -47,8 +49,8 @@ export type OldRevision = Omit<Revision, 'waitsForRun'> & Partial<OriginMarks>;
 const AGE_MAX_MS = 60_000;
 const IDLE_MS = 30_000;
 
-/** The kinds of revision that further typing updates in place. */
-const updatableReasons: readonly RevisionReason[] = ['typed', 'link'];
+/** An edit that removes more characters than this isn't a keystroke. */
+const KEY_REMOVES_MAX = 12;
 
 /** Orders revisions by time. Ties are broken by tab ID, so that all tabs agree on the order. */
 export function compareRevisions(a: OldRevision, b: OldRevision): number {
@@ -67,7 +69,7 @@ export const savedTextOf = (revision: Pick<Revision, 'reason' | 'text'> | undefi
  */
 export function revise(
   newest: Revision | undefined,
-  change: Pick<Revision, 'cell' | 'tab' | 'reason' | 'text'> & OriginMarks,
+  change: Pick<Revision, 'cell' | 'tab' | 'reason' | 'replacement' | 'text'> & OriginMarks,
   now: number,
   isNewestEnded = false,
 ): Revision {
@@ -77,7 +79,7 @@ export function revise(
     newest.tab === change.tab &&
     newest.isFromOutside === change.isFromOutside &&
     newest.waitsForRun === change.waitsForRun &&
-    updatableReasons.includes(newest.reason) &&
+    newest.reason === 'typed' &&
     change.reason === 'typed' &&
     now - newest.began < AGE_MAX_MS &&
     now - newest.at < IDLE_MS;
@@ -85,6 +87,16 @@ export function revise(
   const at = newest === undefined ? now : Math.max(now, newest.at + 1);
   if (updatesNewest) return { ...newest, at, text: change.text };
   return { ...change, began: at, at };
+}
+
+/** Whether an edit removes more of a file than a keystroke does, as when the reader types over a selection. */
+export function isLargeDeletion(before = '', after = ''): boolean {
+  const shorter = Math.min(before.length, after.length);
+  let head = 0;
+  while (head < shorter && before[head] === after[head]) head++;
+  let tail = 0;
+  while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
+  return before.length - head - tail > KEY_REMOVES_MAX;
 }
 
 /** Merges two histories, oldest first. If a revision is in both, its later state wins. */

@@ -40,12 +40,13 @@ export function readWorkFile(text: string): WorkInFile {
   if (!read.every(isRead)) throw new Error(damaged('the list of steps you’ve read is incomplete'));
   if (!Array.isArray(images) || !images.every(isSavedImage)) throw new Error(damaged('an image is invalid'));
   return {
-    revisions: revisions.map(({ cell, began, at, tab, reason, text }: OldRevision) => ({
+    revisions: revisions.map(({ cell, began, at, tab, reason, replacement, text }: OldRevision) => ({
       cell,
       began,
       at,
       tab,
       reason,
+      ...(typeof replacement === 'string' && { replacement }),
       text,
     })),
     solved: solved.map(({ cell, at, step }: SolvedExercise) => ({ cell, at, step })),

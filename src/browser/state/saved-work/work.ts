@@ -26,8 +26,8 @@ export interface WorkContents {
 
 /** How long a page waits for the database. A frozen tab holds up an upgrade, and no event always says so. */
 const WAIT_MS = 5000;
-export const WAITING_MESSAGE =
-  'Your saved work hasn’t opened yet. Close the book’s other tabs, and it will appear.';
+const WAITING_MESSAGE = 'Your saved work hasn’t opened yet. Close the book’s other tabs, and it will appear.';
+const SLOW_MESSAGE = 'Your browser is slow to read your saved work. It will appear as soon as it has loaded.';
 const NOT_UPGRADED_MESSAGE =
   'Couldn’t update your saved work for this version of the book. Free up some space, and the next page will try again.';
 const OUTDATED_MESSAGE = 'A newer version of the book has opened your work, so this page can’t save to it.';
@@ -55,7 +55,8 @@ export class Work {
 
   /** A message for the reader about why their work isn't being saved, or undefined if saving works. */
   get saveError(): string | undefined {
-    return this.#isLate.peek() ? WAITING_MESSAGE : this.#error;
+    if (!this.#isLate.peek()) return this.#error;
+    return this.#database ? SLOW_MESSAGE : WAITING_MESSAGE;
   }
 
   /** Runs a task once the database has opened. If it's late, this resolves to undefined, and the task goes on. */
@@ -73,6 +74,12 @@ export class Work {
         resolve(value);
       });
     });
+  }
+
+  /** Runs a write once the database has opened. A slow write isn't late, because the journal has its texts. */
+  async #whenOpen(write: () => Promise<unknown>): Promise<void> {
+    const written = this.#opened.then(write);
+    if (await this.#inTime(async () => true)) await written;
   }
 
   async #connect(): Promise<void> {
@@ -194,7 +201,7 @@ export class Work {
     this.#unsaved.clear();
     this.#unsavedSolved.clear();
     this.#unsavedRead.clear();
-    await this.#inTime(() => this.#write((...stores) => stores.map((store) => store.clear())));
+    await this.#whenOpen(() => this.#write((...stores) => stores.map((store) => store.clear())));
     removeFromJournal(readJournal());
     removeMirrors();
     await deleteRuns();
@@ -221,7 +228,7 @@ export class Work {
 
   /** Resolves when all earlier changes are written, or `saveError` says why not. */
   save(): Promise<void> {
-    return this.#inTime(() => this.#queueWrite());
+    return this.#whenOpen(() => this.#queueWrite());
   }
 
   /** Queues a write of all unsaved changes. Calls in the same tick share one write, and writes never overlap. */

@@ -32,8 +32,11 @@ export function connectCard(
       // The run starts in the same batch, so it takes the place of the one that follows typing.
       await batch(() => {
         const text = change(cell.text.peek());
-        if (isReset && text !== cell.text.peek()) cell.write(text, 'reset');
-        else if (text !== cell.text.peek()) cell.change(text, 'typed');
+        if (isReset) cell.replace('reset', text);
+        else if (text !== cell.text.peek()) {
+          cell.openChangedFile(text);
+          cell.write(text);
+        }
         return run();
       });
     },

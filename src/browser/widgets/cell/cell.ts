@@ -14,7 +14,7 @@ import type { Ticket } from '../../state/run/run-service.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
 import type { Origin } from '../../state/saved-work/origin.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
-import type { RevisionReason } from '../../state/saved-work/revision.ts';
+import type { ReplacementName } from '../../state/saved-work/replacement.ts';
 import type { EditorProblem, LineSpan } from '../editor/editor.ts';
 import { CardTasks } from './card-tasks.ts';
 import { watchDraft } from './draft-notices.ts';
@@ -81,9 +81,7 @@ export class Cell {
     this.source = source;
     this.store = store;
     this.step = step;
-    this.draft =
-      draft ??
-      new Draft({ ...source, bookTexts: bookTexts(source), isShared: source.unusedFiles !== undefined });
+    this.draft = draft ?? new Draft({ ...source, bookTexts: bookTexts(source) });
     this.#onEdit = onEdit;
     this.text = this.draft.text;
     this.origin = this.draft.origin;
@@ -147,31 +145,38 @@ export class Cell {
 
   applyTypedText(content: string): void {
     const text = withFile(this.text.peek(), this.tabs.open.peek(), content);
-    this.write(this.extensions.get('amendEdit')?.(text) ?? text, 'typed');
+    this.write(this.extensions.get('amendEdit')?.(text) ?? text);
     this.runs.followsPress = false;
     if (this.tabs.isRuleOpen) this.playback.revealCalls();
   }
 
-  /**
-   * Like `write`, for a change that the reader didn't type. If the open file is unaffected, switches to a
-   * file that changed.
-   */
-  change(text: string, reason: RevisionReason, from?: Origin): void {
+  /** Call this before a change that the reader doesn't type. If the open file is unaffected, opens one that changes. */
+  openChangedFile(text: string): void {
     const before = this.text.peek();
     this.tabs.pickChanged(this.extensions.get('controls')?.withQuietSettings(before, text) ?? before, text);
-    this.write(text, reason, from);
   }
 
-  /**
-   * Replaces the text, and saves it. A card that's still opening takes no edit.
-   * @param from the origin of the added code, such as a link
-   */
-  write(text: string, reason: RevisionReason, from?: Origin): void {
+  /** Saves the reader's edit, as `Draft.write` does. */
+  write(text: string, from?: Origin): void {
+    this.#edit(() => this.draft.write(text, from));
+  }
+
+  /** Replaces files, as `Draft.replace` does. The card then offers Undo, and names the reader's replaced files. */
+  replace(name: ReplacementName, text: string, from?: Origin): void {
+    this.tabs.pickRuleIfNewlyUsed(text);
+    this.#edit(() => this.draft.replace(name, text, from));
+  }
+
+  undo(): void {
+    this.tabs.pickRuleIfNewlyUsed(this.draft.replacement?.undone ?? this.text.peek());
+    this.#edit(() => this.draft.undo());
+  }
+
+  #edit(change: () => void): void {
     if (this.draft.isOpening.peek()) return;
-    if (reason !== 'typed') this.tabs.pickRuleIfNewlyUsed(text);
     const before = this.text.peek();
     this.runs.followsPress = this.runs.wasUsedByReader = true;
-    this.draft.write(text, reason, from);
+    change();
     if (this.text.peek() === this.source.original) this.draft.allowRuns();
     this.#onEdit?.(this, before);
   }

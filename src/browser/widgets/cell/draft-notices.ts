@@ -1,11 +1,10 @@
-/** Shows a card's notices about its draft, such as that it waits for Run, or has two versions of a file. */
+/** Shows a card's notices about its draft, such as that it waits for Run, or that a file was also changed elsewhere. */
 
 import { withFile } from '../../../runtime/card-text.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import type { FileVersion } from '../../state/saved-work/file-edits.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
-import type { RevisionReason } from '../../state/saved-work/revision.ts';
-import { WAITING_MESSAGE } from '../../state/saved-work/work.ts';
+import type { ReplacementName } from '../../state/saved-work/replacement.ts';
 import type { Notice, Notices } from './notices.tsx';
 import { type CellSource, fileNameOf, firstFileOf } from './source.ts';
 
@@ -19,16 +18,17 @@ interface Card {
   readonly draft: Draft;
   readonly source: CellSource;
   readonly notices: Notices;
-  change(text: string, reason: RevisionReason): void;
+  openChangedFile(text: string): void;
+  replace(name: ReplacementName, text: string): void;
 }
 
 export function watchDraft(card: Card): void {
   const { draft, notices } = card;
   pageWork().isLate.subscribe((isLate) =>
-    notices.show('late', isLate ? { tone: 'warning', message: WAITING_MESSAGE } : undefined),
+    notices.show('late', isLate ? { tone: 'warning', message: pageWork().saveError ?? '' } : undefined),
   );
   draft.origin.subscribe(({ kind, waitsForRun }) => {
-    const hasLinkNotice = notices.byName.peek()['link'] && draft.replacement?.reason === 'link';
+    const hasLinkNotice = notices.byName.peek()['link'] && draft.replacement?.name === 'link';
     notices.show(
       'waits',
       kind === 'outside' && waitsForRun && !hasLinkNotice ? WAITS_FOR_RUN_NOTICE : undefined,
@@ -42,11 +42,15 @@ export function watchDraft(card: Card): void {
 function describeConflict(card: Card, { name, revision, content = '' }: FileVersion): Notice {
   const { draft, source } = card;
   const file = name || fileNameOf(firstFileOf(source));
-  const press = (): void => card.change(withFile(draft.text.peek(), name || undefined, content), 'restored');
+  const press = (): void => {
+    const text = withFile(draft.text.peek(), name || undefined, content);
+    card.openChangedFile(text);
+    card.replace('restore', text);
+  };
   return {
     tone: 'warning',
-    message: `You changed ${file} in two places, so we kept both versions. The other one, from ${formatTimestamp(revision.at)}, is in the History under Tools.`,
-    actions: [{ label: 'Use the other version', press }],
+    message: `You also changed ${file} somewhere else, at ${formatTimestamp(revision.at)}. Every version is in the History under Tools.`,
+    actions: [{ label: 'Use that version', press }],
   };
 }
 

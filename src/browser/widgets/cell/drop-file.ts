@@ -15,7 +15,7 @@ export async function showDropped(cell: Cell, text: string, tab: string): Promis
   cell.tabs.pick(fileNameOf(tab));
   // Treat the file as outside code, without network access, because the reader may not have read it.
   const origin = cell.extensions.get('dropsWaitForRun') ? FROM_OUTSIDE : afterRun(FROM_OUTSIDE);
-  cell.write(text, 'restored', origin);
+  cell.replace('new file', text, origin);
   await cell.editors.open();
 }
 

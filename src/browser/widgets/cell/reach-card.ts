@@ -22,6 +22,6 @@ export async function reachCard(key: string): Promise<CellElement | undefined> {
   // Look again, because another call may have added the card in the meantime.
   const added = findCardOnPage(key) ?? appendCard({ key, original: '' }, note);
   // There's no original to go back to.
-  added.cell.extensions.add({ resetAction: () => undefined });
+  added.cell.extensions.add({ resetTab: () => undefined });
   return added;
 }

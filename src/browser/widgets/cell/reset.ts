@@ -1,67 +1,49 @@
-/** A card's Reset and Undo buttons. Right after a change that replaced the text, Undo takes the place of Reset. */
-import { withChangedFiles } from '../../../runtime/card-text.ts';
-import { isForeign } from '../../state/saved-work/origin.ts';
+/** A card's Reset and Undo buttons, and the sentence that names the reader's replaced files. */
+import { formatList } from '@one-pod/simulator/display/listed.ts';
+import { type Files, isYaml } from '../../../runtime/card-text.ts';
+import { filesByName } from '../../state/saved-work/file-edits.ts';
+import { undoLabelOf } from '../../state/saved-work/replacement.ts';
 import type { Cell } from './cell.ts';
 import type { CardAction } from './notices.tsx';
-import { isStepProgram } from './source.ts';
+import { bookTexts, type CellSource, fileNameOf, firstFileOf } from './source.ts';
 
-/** Returns the first button's action, Reset or Undo, or undefined if there's nothing to revert. */
+/** Returns the Reset button, unless it would change nothing, or do the same as Undo. */
 export function resetActionOf(cell: Cell): CardAction | undefined {
-  const customAction = cell.extensions.get('resetSlide') ?? cell.extensions.get('resetAction');
-  if (customAction) return customAction();
-  if (cell.origin.value.kind === 'submission') return undefined;
-  const { replacement } = cell.draft;
-  if (replacement?.isNewest && !keepsReset(cell))
-    return { label: replacement.reason === 'reset' ? 'Undo reset' : 'Undo', press: () => undo(cell) };
-  const text = resetTextOf(cell);
-  const isUnchanged = [text, cell.source.original].includes(cell.text.value);
-  return isUnchanged ? undefined : { label: 'Reset', press: () => reset(cell, text) };
+  const { extensions, source, draft } = cell;
+  const slideAction = extensions.get('resetSlide');
+  if (slideAction) return slideAction();
+  const resetTab = extensions.get('resetTab');
+  const text = resetTab
+    ? resetTab()
+    : (extensions.get('resetText')?.value ?? source.staticText ?? source.original);
+  const isNeedless =
+    [cell.text.value, draft.replacement?.undone].includes(text) ||
+    (!resetTab && cell.text.value === source.original);
+  if (text === undefined || isNeedless || cell.origin.value.kind === 'submission') return undefined;
+  return { label: resetTab ? 'Reset tab' : 'Reset', press: () => cell.replace('reset', text) };
 }
 
-const resetTextOf = ({ extensions, source }: Cell): string =>
-  extensions.get('resetText')?.value ?? source.staticText ?? source.original;
-
-/** Whether Reset has to stay, because a step's card has taken in a text, such as with "Update from step 7". */
-const keepsReset = ({ draft, source }: Cell): boolean =>
-  draft.replacement?.reason === 'restored' && isStepProgram(source);
-
-/** Whether the last replacement gave files their first text again. */
-export function wasReset(cell: Cell): boolean {
-  const [{ replacement }, text] = [cell.draft, resetTextOf(cell)];
-  return !!replacement && withChangedFiles(text, replacement.before, replacement.after) === text;
-}
-
-/**
- * Returns the Undo button next to Reset. After a reset, it stays for the whole visit. After another change, it
- * stays until the reader edits a replaced file.
- */
 export function undoActionOf(cell: Cell): CardAction | undefined {
-  const [{ replacement }, origin, text] = [cell.draft, cell.origin.value, cell.text.value];
-  if (!replacement || isForeign(origin) || cell.extensions.get('resetSlide')) return undefined;
-  const { before, after, isNewest, isFromThisVisit } = replacement;
-  const press = (): void => undo(cell);
-  // On a later visit, that's only for a handout or a file that has replaced the reader's own code.
-  if (isNewest)
-    return keepsReset(cell) && (isFromThisVisit || origin.kind === 'outside')
-      ? { label: 'Undo', press }
-      : undefined;
-  if (!isFromThisVisit || before === after) return undefined;
-  if (wasReset(cell)) return { label: 'Undo reset', press };
-  return withChangedFiles(text, before, after) === text ? { label: 'Undo', press } : undefined;
+  const name = cell.draft.replacement?.name;
+  return name ? { label: undoLabelOf(name), press: () => cell.undo() } : undefined;
 }
 
-/** Restores the files that the last replacement changed. */
-export function undo(cell: Cell): void {
-  const { replacement } = cell.draft;
-  if (!replacement) return;
-  const { before, after, isNewest } = replacement;
-  cell.write(isNewest ? before : withChangedFiles(cell.text.peek(), after, before), 'undone');
-  cell.showStatusText('Your program is back', 'done');
+/** Says which of the reader's files the last replacement has replaced, until they edit one of them. */
+export function describeReplacement({ draft, source }: Cell): string | undefined {
+  const { replacement } = draft;
+  if (!replacement || replacement.isEditedSince) return undefined;
+  const { name, files, before } = replacement;
+  const filesOf = (text = ''): Files => filesByName(source.key, text);
+  const book = [...bookTexts(source), source.staticText].flatMap((text) => Object.values(filesOf(text)));
+  const own = files.filter((file) => {
+    const content = filesOf(before)[file];
+    return content && !book.includes(content) && !isCommandsFile(source, file);
+  });
+  if (own.length === 0) return undefined;
+  const names = own.map((file) => file || fileNameOf(firstFileOf(source)));
+  return `The ${name} replaced your version of ${formatList(names, 'and', names.length)}.`;
 }
 
-function reset(cell: Cell, text: string): void {
-  const isOriginal = text === cell.source.original;
-  // A draft doesn't save the text of a change with the reason `reset`.
-  cell.write(text, isOriginal ? 'reset' : 'restored');
-  cell.showStatusText(isOriginal ? 'Reset to the original' : 'Reset to this page’s start', 'done');
-}
+/** Whether a file holds the commands that the reader has typed, on this page or in another chapter. */
+const isCommandsFile = ({ hiddenFile, unusedFiles }: CellSource, file: string): boolean =>
+  file === hiddenFile || (isYaml(file) && !!unusedFiles?.includes(file));

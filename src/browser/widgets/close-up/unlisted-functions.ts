@@ -59,7 +59,7 @@ export function offerToListFunctions(cell: Cell): void {
             actions: [
               {
                 label: 'Add it',
-                press: () => cell.write(addFunctionToPlugin(cell.text.peek(), name), 'typed'),
+                press: () => cell.write(addFunctionToPlugin(cell.text.peek(), name)),
               },
             ],
           },

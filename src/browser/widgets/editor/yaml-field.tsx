@@ -117,7 +117,7 @@ const openEditor = (
         indentPastedCode(text, state.sliceDoc(0, state.selection.main.from)),
       ),
       EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': label }),
-      syncWith(draft.text, (text) => draft.write(text, 'typed')),
+      syncWith(draft.text, (text) => draft.write(text)),
       EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
         if (docChanged || selectionSet) onCursor?.(state.doc.lineAt(state.selection.main.head).number);
       }),

@@ -6,6 +6,7 @@ import { copyText } from '../../../browser/base/dom/copy-text.ts';
 import { download } from '../../../browser/base/dom/download.ts';
 import { whileOpening } from '../../../browser/base/dom/opening.ts';
 import { pageWork } from '../../../browser/state/saved-work/page-work.ts';
+import { UndoButton } from '../../../browser/widgets/editor/undo-button.tsx';
 import { OpenFileButton, YamlField } from '../../../browser/widgets/editor/yaml-field.tsx';
 import { DRAFT, formatMysteryHash } from './address.ts';
 import { saveDraftToTry } from './mystery-draft.ts';
@@ -31,7 +32,6 @@ interface Props {
 
 function OwnView({ own, play }: Props): ComponentChildren {
   const save = (): void => download(new Blob([own.text.value], { type: 'text/yaml' }), 'mystery', 'yaml');
-  const replaced = own.replaced.value;
   return (
     <>
       <p class="buttons">
@@ -39,11 +39,7 @@ function OwnView({ own, play }: Props): ComponentChildren {
         <button type="button" class="button" onClick={save}>
           Save as a file
         </button>
-        {replaced !== undefined && (
-          <button type="button" class="button" onClick={() => own.replace(replaced)}>
-            Back to the text before
-          </button>
-        )}
+        <UndoButton draft={own.draft} class="button" />
       </p>
       <YamlField
         draft={own.draft}

@@ -25,8 +25,6 @@ export class MysteryEditor {
   readonly text: ReadonlySignal<string>;
   readonly checked: Signal<MysteryValidation | undefined> = signal();
   readonly status: Signal<string> = signal('');
-  /** The text from before a file was opened. */
-  readonly replaced: Signal<string | undefined> = signal();
   readonly #example: string;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -42,8 +40,7 @@ export class MysteryEditor {
   }
 
   replace(text: string): void {
-    this.replaced.value = this.text.value;
-    this.draft.write(text.replace(/\r\n?/g, '\n'), 'restored', FROM_OUTSIDE);
+    this.draft.replace('new file', text.replace(/\r\n?/g, '\n'), FROM_OUTSIDE);
   }
 
   /** Loads a file into the editor. Like `one-pod mystery`, it refuses one that's too large or isn't text. */

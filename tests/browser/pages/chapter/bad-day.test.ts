@@ -77,8 +77,8 @@ test.each(SEEDS)(
     }
 
     const actions: readonly (() => unknown)[] = [
-      () => cell.write(withFiles(cell.text.value, pick(EDITS)), 'typed'),
-      () => cell.write(withFiles(cell.text.value, pick(EDITS)), 'typed'),
+      () => cell.write(withFiles(cell.text.value, pick(EDITS))),
+      () => cell.write(withFiles(cell.text.value, pick(EDITS))),
       () => {
         model.dispatch({ type: 'typed' });
         void card.changeCommands(() => pick([[], ['kubectl get pods']]));
@@ -96,7 +96,7 @@ test.each(SEEDS)(
     }
 
     [day.isOffline, day.isBusy] = [true, false];
-    cell.write(withFiles(cell.text.value, { 'scheduler.ts': SOLVED }), 'typed');
+    cell.write(withFiles(cell.text.value, { 'scheduler.ts': SOLVED }));
     store.service.retry();
     for (const section of sections.toReversed()) {
       day.isOffline = true;
@@ -188,7 +188,7 @@ test('while a file has a syntax error, a command says why it didn’t run', asyn
     failed: true,
     printed: expect.stringMatching(/^This command didn’t run, because .* has an error/),
   };
-  card.cell.write(withFiles(card.cell.text.value, { 'scheduler.ts': HALF_TYPED }), 'typed');
+  card.cell.write(withFiles(card.cell.text.value, { 'scheduler.ts': HALF_TYPED }));
   await wait();
   await type('kubectl get pods');
   expect(model.shown.value.log.commands.at(-1)).toMatchObject({ line: 'kubectl get pods', ...answer });

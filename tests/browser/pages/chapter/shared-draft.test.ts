@@ -7,7 +7,7 @@ import { joinFiles } from '../../../../src/runtime/card-text.ts';
 
 const files = (first: string, second: string): string =>
   joinFiles({ first, others: { 'admission.ts': second } });
-const source = { key: 'cluster/run.ts', original: files('run', 'admit'), isShared: true };
+const source = { key: 'cluster/run.ts', original: files('run', 'admit'), unusedFiles: [] };
 
 /** Saves an edit of the first file, and returns the storage of a second browser tab. */
 async function saveEdit(): Promise<DraftStorage> {
@@ -19,7 +19,7 @@ async function saveEdit(): Promise<DraftStorage> {
   };
   const draft = new Draft(source);
   await draft.load(storage);
-  draft.write(files('my run', 'admit'), 'typed');
+  draft.write(files('my run', 'admit'));
   return { ...storage, tab: 'second' };
 }
 
@@ -28,9 +28,9 @@ test('an edited link only replaces the saved draft when the reader asks', async 
   await draft.load(await saveEdit());
   draft.show(files('their run', 'admit'), FROM_LINK);
   draft.allowRuns();
-  draft.write(files('their run', 'my admit'), 'typed');
+  draft.write(files('their run', 'my admit'));
   expect(draft.savedText).toBe(files('my run', 'admit'));
-  draft.write(draft.text.value, 'link');
+  draft.saveShown();
   expect(draft.savedText).toBe(files('their run', 'my admit'));
   expect(draft.origin.value.kind).toBe('outside');
 });

@@ -29,7 +29,7 @@ async function editOffline() {
   const cell = new Cell({ key: KEY, original: editCard(7) }, day.store, runCell);
   await cell.whenOpen();
   const wait = (ms = 1_000): Promise<void> => day.pass(ms, () => {});
-  cell.write(EDITED, 'typed');
+  cell.write(EDITED);
   await wait();
   return { cell, wait };
 }

@@ -79,7 +79,7 @@ async function openDraft(name: keyof typeof drafts): Promise<Draft> {
 
 const draftPlace = (draft: Draft): Place => ({
   read: () => draft.text.value,
-  type: (text) => draft.write(text, 'typed'),
+  type: (text) => draft.write(text),
 });
 const filePlace = (files: PageFiles): Place => ({
   read: () => files.read('web.yaml'),
@@ -196,23 +196,23 @@ describe.each(draftNames)('the history of %s', (name) => {
   let draft: Draft;
   beforeEach(async () => {
     draft = await openDraft(name);
-    draft.write(MINE, 'typed');
+    draft.write(MINE);
     await allSaved();
   });
 
   test.each([
     ['link', () => draft.show(THEIRS, FROM_LINK)],
-    ['handout', () => draft.write(THEIRS, 'restored', FROM_OUTSIDE)],
+    ['handout', () => draft.replace('handout', THEIRS, FROM_OUTSIDE)],
   ])('an edited %s isn’t run automatically, and the reader’s own text can be restored', async (_, bring) => {
     bring();
-    draft.write(`${THEIRS} `, 'typed');
+    draft.write(`${THEIRS} `);
     const again = await openDraft(name);
     expect([again.text.value, again.origin.value.waitsForRun, again.ownText]).toEqual([
       `${THEIRS} `,
       true,
       MINE,
     ]);
-    again.write(MINE, 'restored');
+    again.replace('restore', MINE);
     expect(again.origin.value).toEqual(OWN);
   });
 
@@ -224,7 +224,7 @@ describe.each(draftNames)('the history of %s', (name) => {
     expect(imported.origin.value).toEqual({ kind: 'outside', waitsForRun: true, mayUseNetwork: false });
     imported.allowRuns();
     imported.allowNetwork();
-    imported.write(`${MINE} `, 'typed');
+    imported.write(`${MINE} `);
     expect((await openDraft(name)).origin.value).toEqual({
       kind: 'outside',
       waitsForRun: false,
@@ -235,20 +235,20 @@ describe.each(draftNames)('the history of %s', (name) => {
   test('a workshop participant’s submission is never saved in the viewer’s browser', async () => {
     draft.show(THEIRS, SUBMITTED);
     draft.allowRuns();
-    draft.write(`${THEIRS} `, 'typed');
+    draft.write(`${THEIRS} `);
     expect(JSON.stringify(localStorage) + (await saveAsFile())).not.toContain(THEIRS);
   });
 
   test('a tab that has missed another tab’s edit doesn’t overwrite it', async () => {
-    (await openDraft(name)).write('// second', 'typed');
-    draft.write('// first', 'typed');
+    (await openDraft(name)).write('// second');
+    draft.write('// first');
     expect(textsOf(await openDraft(name))).toEqual(expect.arrayContaining(['// first', '// second']));
   });
 
   test('a returning reader’s draft takes no edit until it has the saved text', async () => {
     const early = new Draft({ key: draft.history.value[0]?.cell ?? '', original: '' });
     const opened = early.open(await openTab());
-    early.write('// early', 'typed');
+    early.write('// early');
     expect([early.text.value, early.isOpening.value]).toEqual(['', true]);
     await opened;
     expect([early.text.value, early.isOpening.value]).toEqual([MINE, false]);
@@ -266,7 +266,7 @@ test.each([
 });
 
 test('an import doesn’t replace the reader’s text in the Lab, and says where the other one is', async () => {
-  (await openDraft('the Lab')).write(MINE, 'typed');
+  (await openDraft('the Lab')).write(MINE);
   const contents = readWorkFile(await saveAsFile());
   const revisions = contents.revisions.map((each) => ({ ...each, text: THEIRS, at: each.at + 60_000 }));
   expect(await openFile(writeWorkFile({ ...contents, revisions }))).toEqual([

@@ -38,7 +38,7 @@ class Tab {
   type(key: string, file = `${this.#name}.ts`): void {
     vi.advanceTimersByTime(2);
     const text = this.draft.text.value;
-    this.draft.write(withFile(text, file, fileIn(text, file) + key), 'typed');
+    this.draft.write(withFile(text, file, fileIn(text, file) + key));
   }
 
   /** Delivers the next message, and returns whether there was one. */
@@ -85,18 +85,18 @@ test('two tabs lose no keystroke, however late their messages arrive', () => {
 test('the next visit combines the edits of tabs that never heard of each other, with their origin', async () => {
   const saved: Revision[] = [];
   const { a, b } = await openTabs(saved);
-  a.draft.write(files('theirs', ''), 'restored', FROM_OUTSIDE);
+  a.draft.replace('handout', files('theirs', ''), FROM_OUTSIDE);
   b.type('b');
   const { draft } = (await openTabs(saved)).a;
   expect([draft.text.value, draft.origin.value.waitsForRun]).toEqual([files('theirs', 'b'), true]);
 });
 
-test.each(['reset', 'restored'] as const)('a file stays removed after the change “%s”', async (reason) => {
+test.each(['reset', 'restore'] as const)('a file stays removed after the change “%s”', async (name) => {
   const { a, b } = await openTabs();
-  a.draft.write(withFile(files('', ''), 'commands.yaml', '- get pods'), 'typed');
+  a.draft.write(withFile(files('', ''), 'commands.yaml', '- get pods'));
   b.receive();
-  a.draft.write(files('', ''), reason);
-  if (reason === 'reset') b.receive();
+  a.draft.replace(name, files('', ''));
+  if (name === 'reset') b.receive();
   b.type('b');
   while (a.receive());
   expect(a.draft.text.value).toBe(files('', 'b'));
@@ -150,7 +150,7 @@ test('a Reset in a tab that has missed an edit doesn’t remove that edit', asyn
   const { a, b } = await openTabs();
   a.type('a');
   b.type('b', 'a.ts');
-  b.draft.write(files('', ''), 'reset');
+  b.draft.replace('reset', files('', ''));
   while (a.receive() || b.receive());
   expect([a.draft.text.value, b.draft.text.value]).toEqual([files('a', ''), files('a', '')]);
 });

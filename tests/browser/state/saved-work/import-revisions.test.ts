@@ -21,7 +21,9 @@ async function openDraft(): Promise<Draft> {
 async function write(...texts: string[]): Promise<string> {
   for (const text of texts) {
     vi.advanceTimersByTime(1_000);
-    (await openDraft()).write(text, text === BOOK ? 'reset' : 'typed');
+    const draft = await openDraft();
+    if (text === BOOK) draft.replace('reset', text);
+    else draft.write(text);
     await allSaved();
   }
   return saveAsFile();
@@ -52,14 +54,15 @@ test.each([
   ],
   ['a later version there', [files('one', 'b'), files('two', 'b')], [files('one', 'b')], files('two', 'b')],
   ['a later version here', [files('one', 'b')], [files('one', 'b'), files('two', 'b')], files('two', 'b')],
-])('an import merges %s, whichever side is newer', async (_, theirs, ours, merged) => {
+])('an import merges %s, whichever side is newer', async (name, theirs, ours, merged) => {
   for (const offset of [-3_600_000, 3_600_000]) {
     openBrowser();
     const file = await write(...theirs);
     openBrowser();
     vi.setSystemTime(Date.now() + offset);
     await write(...ours);
-    expect(await openFile(file, places)).toEqual([]);
+    const note = 'You had reset code in “Step A”, and it now has the file’s version.';
+    expect(await openFile(file, places)).toEqual(name === 'a file that was reset here' ? [note] : []);
     const { text, conflicts, history } = await openDraft();
     expect([text.value, conflicts.value]).toEqual([merged, []]);
     await openFile(file, places);
@@ -77,7 +80,7 @@ test('if both sides changed a file, the browser’s stays, and the page and the 
   const draft = await openDraft();
   expect(draft.text.value).toBe(files('ours', 'their b'));
   expect(draft.conflicts.value).toMatchObject([{ name: '', content: 'theirs' }]);
-  draft.write(files('ours!', 'their b'), 'typed');
+  draft.write(files('ours!', 'their b'));
   expect((await openDraft()).conflicts.value).toEqual([]);
 });
 
@@ -89,7 +92,7 @@ test('merged files keep their origins, and the next work file has the merged tex
   const next = await saveAsFile();
   const draft = await openDraft();
   expect(draft.origin.value).toMatchObject({ kind: 'outside', waitsForRun: true });
-  draft.write(files('book a', 'ours'), 'restored');
+  draft.replace('restore', files('book a', 'ours'));
   expect(draft.origin.value).toEqual(OWN);
   await allSaved();
   openBrowser();

@@ -3,7 +3,7 @@ import { loadRun, saveRun } from '../../../../src/browser/state/saved-work/last-
 import 'fake-indexeddb/auto';
 import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { openDB } from 'idb';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { DATABASE, type SavedRun, VERSION } from '../../../../src/browser/state/saved-work/schema.ts';
 import { Work } from '../../../../src/browser/state/saved-work/work.ts';
@@ -43,6 +43,18 @@ test('saved work survives reopening, with each cell’s history in chronological
   expect((await again.history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
   expect((await again.contents()).solved).toEqual([{ cell: 'a.ts', at: 30, step: 14 }]);
   expect((await again.contents()).read).toEqual([{ step: 13, at: 25 }]);
+});
+
+test('a write that takes long doesn’t count as a database that hasn’t opened', async () => {
+  const work = await open();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const saving = work.saveRevision(revision('slow', 10));
+  // The fake database answers in a later task, so the clock moves on before the write has ended.
+  for (let turn = 0; turn < 20; turn++) await Promise.resolve();
+  vi.advanceTimersByTime(6_000);
+  expect([work.isLate.value, work.saveError]).toEqual([false, undefined]);
+  await saving;
 });
 
 test('a revision that’s saved repeatedly appears once in the history', async () => {

@@ -12,8 +12,8 @@ test('the download for a real cluster leaves out someone else’s code until the
   await draft.load({ tab: 'test', history: async () => [], saveRevision: async () => {} });
   const read = (name: string): string =>
     strFromU8(unzipSync(zipForRealCluster(draft).zip)[`real-cluster/${name}`] as Uint8Array).trimEnd();
-  draft.write(withFile('', 'scheduler.ts', scheduler('1')), 'typed');
-  draft.write(withFile('', 'scheduler.ts', scheduler('2')), 'link', FROM_OUTSIDE);
+  draft.write(withFile('', 'scheduler.ts', scheduler('1')));
+  draft.replace('handout', withFile('', 'scheduler.ts', scheduler('2')), FROM_OUTSIDE);
   expect([read('admission.ts'), read('scheduler.ts')]).toEqual([bookFile('admission.ts'), scheduler('1')]);
   expect(zipForRealCluster(draft).message).toContain('left out');
   draft.allowRuns();

@@ -106,7 +106,7 @@ test('skipping the wait for a WebContainer falls back to a simulated node:http s
 test('after Run, edits also run in the WebContainer, but never purpose an npm install', async () => {
   const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
   const type = async (text: string) => {
-    cell.draft.write(text, 'typed');
+    cell.draft.write(text);
     return (await prepareNode(cell, runController.signal, () => {}, false))?.runtime?.kind ?? 'sandbox';
   };
   const started = start('node:crypto');
@@ -115,7 +115,7 @@ test('after Run, edits also run in the WebContainer, but never purpose an npm in
   await started;
   expect([await type("import 'node:os';"), await type("import 'yam';")]).toEqual(['webcontainer', 'sandbox']);
   expect(noticeText()).toContain('Press Run');
-  cell.draft.write('', 'typed');
+  cell.draft.write('');
   expect(noticeText()).toBeUndefined();
   await type("import 'yam';");
   cell.notices.show('runtime', undefined);

@@ -17,7 +17,7 @@ import {
 import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { runtimeChoiceFor } from '../../../../src/browser/widgets/cell/node/card-runtime.ts';
-import { resetActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
+import { describeReplacement, resetActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
 import type { CellSource } from '../../../../src/browser/widgets/cell/source.ts';
 import { readCard } from '../../../../src/generator/programs/card-files.ts';
 import { joinFiles, withFile } from '../../../../src/runtime/card-text.ts';
@@ -60,13 +60,13 @@ const store = (who: string, marks: Partial<Revision>): void => {
 const actions: Record<string, (who: string) => unknown> = {
   link: (who) => cell.draft.show(textBy(who), FROM_LINK),
   submission: (who) => cell.draft.show(textBy(who), SUBMITTED),
-  handout: (who) => cell.write(textBy(who), 'restored', FROM_OUTSIDE),
-  drop: (who) => cell.write(textBy(who), 'restored', afterRun(FROM_OUTSIDE)),
+  handout: (who) => cell.replace('handout', textBy(who), FROM_OUTSIDE),
+  drop: (who) => cell.replace('new file', textBy(who), afterRun(FROM_OUTSIDE)),
   // This also stands for Ctrl+Z, which likewise replaces the text of one file.
   type: (who) => cell.applyTypedText(`${who}();`),
   space: () => cell.applyTypedText(`${cell.tabs.openText.value} `),
-  reset: () => cell.write(cell.source.original, 'reset'),
-  undo: () => resetActionOf(cell)?.press(),
+  reset: () => cell.replace('reset', cell.source.original),
+  undo: () => cell.undo(),
   back: () => cell.draft.showSaved(),
   run: () => cell.run(),
   longer: () => cell.run({ timeoutMs: 30_000 }),
@@ -127,13 +127,12 @@ test('a card that was made from someone else’s run stays in the sandbox, even 
 test('choosing a starter example reports which edited tab it reset, and Undo restores that tab', async () => {
   const starter = { title: 'Other', tab: 'webhook.ts', files: { 'webhook.ts': '// Other.' } };
   await openPage({ ...readCard('workbench/mutate.ts'), starters: [starter] });
-  const notice = () => cell.notices.byName.value['reset tabs'];
   await chooseStarter(cell, starter);
-  expect(notice()).toBeUndefined();
+  expect(describeReplacement(cell)).toBeUndefined();
   const linked = withFile(cell.source.original, 'policy.yaml', 'kind: MutatingAdmissionPolicy');
   cell.draft.show(linked, FROM_LINK);
   await chooseStarter(cell, starter);
-  expect(notice()?.message).toBe('“Other” also reset policy.yaml, which you had edited.');
-  notice()?.actions?.[0]?.press();
-  expect([cell.text.value, cell.origin.value.waitsForRun, notice()]).toEqual([linked, true, undefined]);
+  expect(describeReplacement(cell)).toBe('The starter replaced your version of policy.yaml.');
+  cell.undo();
+  expect([cell.text.value, cell.origin.value.waitsForRun]).toEqual([linked, true]);
 });

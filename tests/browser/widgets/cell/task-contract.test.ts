@@ -43,7 +43,7 @@ describe.each(Object.entries(taskCards))('%s', { tags: ['slow'] }, (kind, open) 
       return cell.tasks.statusOf(key)?.state;
     };
     const type = (text: string): Promise<unknown> => {
-      cell.write(text, 'typed');
+      cell.write(text);
       return settle();
     };
     const withLine = (line: string): string =>

@@ -7,7 +7,7 @@ import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
-import { resetActionOf, undo, undoActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
+import { resetActionOf, undoActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
 import { findMissingLabel } from '../../../../src/browser/widgets/cell/together/missing-label.ts';
 import { RuleBox } from '../../../../src/browser/widgets/cell/together/rule-box.ts';
 import {
@@ -179,31 +179,24 @@ describe('the webhook’s checkbox on step 14', () => {
   test('names an edited program as left behind, but not one that only has ticks', async () => {
     const { box } = await open({ text: tick(webhook, ofTeam('db'), score, book(score)) });
     expect(box.filesLeftBehind).toEqual([]);
-    box.sourceDraft.write(`// Mine.\n${ofTeam('db')}`, 'typed');
+    box.sourceDraft.write(`// Mine.\n${ofTeam('db')}`);
     expect(box.filesLeftBehind).toEqual(['mutating-admission.ts']);
   });
 
-  test('leaves Reset in place after an update, and offers Undo until the next visit', async () => {
+  test('leaves Reset in place after an update, next to its Undo', async () => {
     const { cell, box } = await open();
     await box.toggle();
-    box.sourceDraft.write(ofTeam('shop'), 'typed');
+    box.sourceDraft.write(ofTeam('shop'));
     await box.update();
-    expect([resetActionOf(cell)?.label, undoActionOf(cell)?.label]).toEqual(['Reset', 'Undo']);
-    const later = new Cell(cell.source, cell.store, async () => {});
-    await later.draft.load({
-      tab: 'later',
-      history: async () => [...cell.draft.history.value],
-      saveRevision: async () => {},
-    });
-    expect([resetActionOf(later)?.label, undoActionOf(later)]).toEqual(['Reset', undefined]);
+    expect([resetActionOf(cell)?.label, undoActionOf(cell)?.label]).toEqual(['Reset', 'Undo update']);
   });
 
   test('offers an update when the original changes, but not when the copy does', async () => {
     const { cell, box } = await open();
     await box.toggle();
-    cell.write(cell.text.value.replace("'db'", "'copy'"), 'typed');
+    cell.write(cell.text.value.replace("'db'", "'copy'"));
     expect([box.isOutdated, box.sourceDraft.text.value]).toEqual([false, ofTeam('db')]);
-    box.sourceDraft.write(ofTeam('shop'), 'typed');
+    box.sourceDraft.write(ofTeam('shop'));
     expect(box.isOutdated).toBe(true);
     await box.update();
     expect(box.isOutdated).toBe(false);
@@ -215,7 +208,7 @@ describe('the webhook’s checkbox on step 14', () => {
   test('offers an update when the original goes back to the book’s text', async () => {
     const { cell, box } = await open();
     await box.toggle();
-    box.sourceDraft.write(book(webhook), 'reset');
+    box.sourceDraft.replace('reset', book(webhook));
     expect(box.isOutdated).toBe(true);
     await box.update();
     expect([box.isOutdated, cell.text.value]).toEqual([false, tick(score, book(score), webhook)]);
@@ -249,15 +242,15 @@ describe('the webhook’s checkbox on step 14', () => {
     await box.toggle();
     const fresh = cell.text.value;
     const typed = fresh.replace("'db'", "'copy'");
-    cell.write(typed, 'typed');
+    cell.write(typed);
     for (const original of [book(webhook), ofTeam('db')]) {
       await box.toggle();
-      box.sourceDraft.write(original, 'typed');
+      box.sourceDraft.write(original);
       expect([cell.text.value, box.isListed]).toEqual([book(score), true]);
       await box.toggle();
       expect([cell.text.value, cell.origin.value]).toEqual([typed, OWN]);
     }
-    cell.write(book(score), 'reset');
+    cell.replace('reset', book(score));
     await box.toggle();
     expect(cell.text.value).toBe(fresh);
   });
@@ -265,7 +258,7 @@ describe('the webhook’s checkbox on step 14', () => {
   test('copies the current rule again if the earlier copy wasn’t edited', async () => {
     const { cell, box } = await open();
     await box.toggle();
-    box.sourceDraft.write(ofTeam('shop'), 'typed');
+    box.sourceDraft.write(ofTeam('shop'));
     await box.toggle();
     await box.toggle();
     expect(cell.text.value).toContain("'shop'");
@@ -284,7 +277,7 @@ describe('the webhook’s checkbox on step 14', () => {
     const linked = tick(score, book(score), webhook, ofTeam('theirs'));
     cell.draft.show(linked, FROM_LINK);
     await box.toggle();
-    await undo(cell);
+    cell.undo();
     expect([cell.text.value, cell.origin.value.waitsForRun]).toEqual([linked, true]);
     await box.toggle();
     await box.toggle();
@@ -298,7 +291,7 @@ describe('the webhook’s checkbox on step 14', () => {
     ['const webhook = 1; const cluster = new Cluster();', '“webhook”'],
   ])('is disabled, with a reason, for %s', async (program, reason) => {
     const { cell, box } = await open();
-    cell.write(program, 'typed');
+    cell.write(program);
     expect(box.obstacle).toContain(reason);
   });
 });

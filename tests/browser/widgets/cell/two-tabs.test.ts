@@ -95,8 +95,8 @@ describe.each([step, puzzle].map((open) => [open.name, open] as const))(
           void request.finally(() => unfinished--);
         };
         const actions: readonly (() => unknown)[] = [
-          () => cell.write(pick(edits)(cell.text.value), 'typed'),
-          () => other.write(pick(edits)(other.text.value), 'typed'),
+          () => cell.write(pick(edits)(cell.text.value)),
+          () => other.write(pick(edits)(other.text.value)),
           () => importText(cell.source.key, pick(edits)(cell.text.value)),
           () => track(page.press()),
           () => track(cell.run()),
@@ -110,7 +110,7 @@ describe.each([step, puzzle].map((open) => [open.name, open] as const))(
         [day.isOffline, day.isBusy] = [false, false];
         track(cell.run());
         await day.pass(10_000, check);
-        other.write(page.solved, 'typed');
+        other.write(page.solved);
         // If an import has brought this text, it waits until the reader presses Run in either tab.
         other.allowRuns();
         await day.pass(10_000, check);

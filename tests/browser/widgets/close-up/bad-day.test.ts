@@ -58,8 +58,8 @@ test.each(SEEDS)(
     const scrollTo = (to: 'card' | '#opening'): void =>
       runs.dispatch({ type: 'scrolled', to, distance: 900, isUsedBelow: false });
     const actions: readonly (() => unknown)[] = [
-      () => cell.write(pick([BOOK, REDIS, TOO_LARGE, HALF_TYPED]), 'typed'),
-      () => cell.write(pick([REDIS, TOO_LARGE]), 'typed'),
+      () => cell.write(pick([BOOK, REDIS, TOO_LARGE, HALF_TYPED])),
+      () => cell.write(pick([REDIS, TOO_LARGE])),
       () => void runs.set({ disabled: pick([[], ['DefaultTolerationSeconds']]) }),
       () => void store.command({ kind: 'kubectl', line: 'get pods' }),
       () => scrollTo(pick(['card', '#opening'])),
@@ -87,7 +87,7 @@ test.each(SEEDS)(
 
     scrollTo('card');
     day.isOffline = true;
-    cell.write(`${TOO_LARGE}\n// Mine.`, 'typed');
+    cell.write(`${TOO_LARGE}\n// Mine.`);
     await day.pass(1_000, check);
     expect([cell.status.value?.text, card.label.value?.action?.label]).toEqual(['Didn’t run', 'Try again']);
     day.isOffline = false;

@@ -61,7 +61,7 @@ export async function importClusterExport(cell: Cell, file: Blob): Promise<void>
     const text = withFile(cell.text.peek(), CLUSTER_FILE, yaml);
     // Open the plugin's tab: the reader edits that next, and thousands of YAML lines would be slow to render.
     cell.tabs.pick(cell.source.tab);
-    cell.write(text, 'solution');
+    cell.replace('new file', text);
     cell.notices.show('cluster', {
       tone: 'plain',
       message: `${CLUSTER_FILE} now has your ${formatCount(nodes, 'node')} and ${formatCount(pods, 'Pod')}, with their names, labels, requests and scheduling rules, and where they run. We removed everything else, such as ${REMOVED_FIELDS}.`,

@@ -25,7 +25,7 @@ const INPUT_SETTINGS = ['request', 'user', 'groups', 'extra', 'level', 'disabled
 export const PROFILE_LINE = /\n *profile: .*,$/m;
 
 /** Returns the files that the reader has changed or added, not counting the main program. */
-export function findEditedFiles(text: string, { original, starters = [] }: BookCard): Files {
+function findEditedFiles(text: string, { original, starters = [] }: BookCard): Files {
   const books = [parseCard(original).others, ...starters.map(({ files }) => files)];
   return Object.fromEntries(
     Object.entries(parseCard(text).others).filter(

@@ -5,7 +5,7 @@ import { type Files, fileIn } from '../../../../runtime/card-text.ts';
 import { type AmbiguousSettingError, catchAmbiguity } from '../../../pictures/close-ups/places/place.ts';
 import { Draft } from '../../../state/saved-work/draft.ts';
 import type { Origin } from '../../../state/saved-work/origin.ts';
-import type { RevisionReason } from '../../../state/saved-work/revision.ts';
+import type { ReplacementName } from '../../../state/saved-work/replacement.ts';
 import type { Cell } from '../cell.ts';
 import { tabsOf } from '../source.ts';
 import { isSameRule, readRuleFiles, tickRule, untickAll, untickRule } from './tick-rule.ts';
@@ -97,17 +97,17 @@ export class RuleBox {
   }
 
   toggle(): Promise<void> {
-    // The reason `restored` offers Undo, for a copy that differs from the rule on its own card.
+    // Unticking a copy that differs from the rule on its own card removes the reader's work, so it gets an Undo.
     if (this.isTicked.peek())
-      return this.#write(undefined, this.#hasSameRule(this.#cell.text.peek()) ? 'typed' : 'restored');
+      return this.#write(undefined, this.#hasSameRule(this.#cell.text.peek()) ? undefined : 'change');
     const earlier = this.#textWithEditedCopy.peek();
     return earlier
-      ? this.#write(this.#copyIn(earlier), 'typed', this.#cell.draft.originOf(earlier))
-      : this.#write(this.#current.peek(), 'typed', this.sourceDraft.origin.peek());
+      ? this.#write(this.#copyIn(earlier), undefined, this.#cell.draft.originOf(earlier))
+      : this.#write(this.#current.peek(), undefined, this.sourceDraft.origin.peek());
   }
 
   update(): Promise<void> {
-    return this.#write(this.#current.peek(), 'restored', this.sourceDraft.origin.peek());
+    return this.#write(this.#current.peek(), 'update', this.sourceDraft.origin.peek());
   }
 
   #copyIn(text: string): Files {
@@ -126,13 +126,14 @@ export class RuleBox {
     );
   }
 
-  async #write(copy: Files | undefined, reason: RevisionReason, from?: Origin): Promise<void> {
+  async #write(copy: Files | undefined, name: ReplacementName | undefined, from?: Origin): Promise<void> {
     const [{ draft }, text] = [this.#cell, this.#textWith(copy)];
     if (typeof text !== 'string') return;
     // Save a link's text first, so that the history keeps its copy.
-    if (draft.origin.peek().kind === 'link') draft.write(draft.text.peek(), 'link');
+    draft.saveShown();
+    if (name) return this.#cell.replace(name, text, from);
     draft.endRevision();
-    this.#cell.write(text, reason, from);
+    this.#cell.write(text, from);
     draft.endRevision();
   }
 }

@@ -116,7 +116,7 @@ describe('the browser storage of 51896964a', () => {
     const plugin = await openDraft(await openTab(), 'story/plugin.ts');
     const before = plugin.text.value;
     expect([before, plugin.origin.value]).toEqual([expect.stringContaining('only in localStorage'), OWN]);
-    plugin.write('// later', 'typed');
+    plugin.write('// later');
     expect((await openDraft(await openTab(), 'Lab: cluster.ts')).origin.value.waitsForRun).toBe(true);
     expect(readMirrors()).toHaveLength(4);
     vi.stubGlobal('indexedDB', factory);
@@ -220,7 +220,7 @@ test.each([
   const work = await openTab();
   expect(work.saveError).toContain('Couldn’t update your saved work');
   expect(await summaryOf(work)).toEqual(converted);
-  (await openDraft(work, 'b.ts')).write('// meanwhile', 'typed');
+  (await openDraft(work, 'b.ts')).write('// meanwhile');
   put.mockRestore();
   expect(await summaryOf(await openTab())).toEqual([...converted, ['b.ts', '// meanwhile', false]]);
 });
@@ -237,7 +237,7 @@ test('while an old tab holds up the upgrade, pages go on, and their work appears
   const [first, second] = await Promise.all(opening);
   expect(second.saveError).toContain('Close the book’s other tabs');
   const [a, b] = [await openDraft(first, 'a.ts'), await openDraft(second, 'b.ts')];
-  b.write('// meanwhile', 'typed');
+  b.write('// meanwhile');
   expect([readJournal().length, hasUnsavedEdits()]).toEqual([1, false]);
   oldTab.close();
   await vi.waitUntil(() => a.text.value === '// a' && b.text.value === '// b', { timeout: 30_000 });
@@ -264,7 +264,7 @@ test('an old tab that reconnects can’t write to the database, and its edits ar
   const work = await openTab();
   addToJournal(old(key, '# two', 3, { waitsForRun: false }) as Revision);
   localStorage.setItem(item, '# two');
-  (await openDraft(work, key)).write('# three', 'typed');
+  (await openDraft(work, key)).write('# three');
   expect(await textsOf(await openTab(), key)).toEqual(['# one', '# two', '# three']);
   expect([readJournal(), readMirrors()]).toEqual([[], []]);
 });
