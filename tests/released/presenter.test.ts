@@ -9,6 +9,7 @@ import { loadImages } from '../../src/browser/state/saved-work/images.ts';
 import { bookCatalog } from '../../src/generator/content/workshop/catalog.ts';
 import { readAgendaZip } from '../../src/workshop/agenda/agenda-zip.ts';
 import { parseAgenda } from '../../src/workshop/agenda/parse.ts';
+import { isCustomQuestion } from '../../src/workshop/agenda/row-keys.ts';
 import { buildSlides, type Slide } from '../../src/workshop/agenda/slides.ts';
 import { listRowWarnings } from '../../src/workshop/agenda/warnings.ts';
 import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts';
@@ -18,6 +19,7 @@ import { elapsedMs, secondsLeft } from '../../src/workshop/presenter/schedule.ts
 import { Slideshow } from '../../src/workshop/presenter/show.ts';
 import { momentOf } from '../../src/workshop/presenter/slide-info.ts';
 import { collectNotes } from '../../src/workshop/presenter/slide-note.ts';
+import { voteIdOf } from '../../src/workshop/presenter/vote-id.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
 import { readFixture } from './recordings.ts';
 
@@ -330,5 +332,27 @@ describe('five-chapters, from release b1d8e353', { tags: ['slow'] }, () => {
     expect(slides.map((slide) => collectNotes(agenda, slide).split('\n')[0])).toEqual(
       slides.map((slide) => `My note for ${nameOf(slide)}.`),
     );
+  });
+});
+
+describe('five-chapters, from release 3b0f4c513', { tags: ['slow'] }, () => {
+  test('a paused presentation resumes at the break, with its hint, and still skips the optional rows', async () => {
+    Object.assign(localStorage, JSON.parse(readFixture('3b0f4c513/presenter.json')).paused);
+    const show = await openShow();
+    expect(show.row.title).toBe('Ten-minute break');
+    expect(elapsedMs(show.state, Date.now())).toBe(2284553);
+    show.move(-1);
+    expect(show.row.key).toBe('task chapter-3');
+    show.goTo({ row: show.agenda.rows.findIndex(({ key }) => key === 'task chapter-2'), part: 0 });
+    expect(show.hintsShown).toBe(1);
+  });
+
+  test('the presenter of the recorded class resumes at its task, and finds its edited poll’s votes', async () => {
+    const { presenter, answers } = JSON.parse(readFixture('3b0f4c513/class.json'));
+    const saved = JSON.parse(presenter.localStorage[SHOW_ITEM]);
+    const show = new Slideshow(signal(await bookCatalog()), { value: saved, change: () => {} });
+    expect(momentOf(show)).toEqual(answers.moment);
+    const poll = show.agenda.rows.find(isCustomQuestion)?.key ?? '';
+    expect(`questions/${voteIdOf(saved, poll)}`).toBe(answers.plan.customVotes[0].cell);
   });
 });

@@ -1,5 +1,5 @@
 /** Checks that classes with votes from earlier releases still load, and so does their members' localStorage. */
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, globSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { bookCatalog } from '../../src/generator/content/workshop/catalog.ts';
@@ -147,3 +147,32 @@ test('a class of release b1d8e353 resumes its task, and still has the answer tha
   expect(await get('handouts/1', sam?.token)).toEqual(recorded.handout);
   expect(await get('handouts/1', ada?.token)).toHaveProperty('error');
 });
+
+test('a class of release 3b0f4c513 resumes its task, with its results, poll and request for help', {
+  tags: ['slow'],
+}, async () => {
+  const { recordedAt, answers } = JSON.parse(readFixture('3b0f4c513/class.json'));
+  vi.setSystemTime(recordedAt);
+  const book = { ...smallBook, 'class/contents.json': JSON.stringify({ ...contents, ...chaptersInClass() }) };
+  const { get } = await startRecordedClass('3b0f4c513/class-10.sqlite', book);
+  const { plan, ...others } = answers;
+  for (const [path, answer] of Object.entries<object>(others))
+    expect(await get(path), path).toMatchObject(answer);
+  expect(await get('plan')).toMatchObject({
+    customVotes: plan.customVotes,
+    assigned: { 'goals/chapter-2': 'Stop helper', [plan.customVotes[0].cell]: 'Have you used kubectl?' },
+  });
+});
+
+test.for(globSync('*/*.sqlite', { cwd: import.meta.dirname }))(
+  '%s opens, and exports each of its participants',
+  async (file) => {
+    const folder = newFolder();
+    copyFileSync(join(import.meta.dirname, file), join(folder, 'class.sqlite'));
+    const { ask, get } = await startClass(folder);
+    const { people } = await get('room');
+    const csv = await (await ask('GET', 'participants.csv')).text();
+    expect(people).not.toEqual([]);
+    for (const { number } of people) expect(csv).toContain(`\r\n${number},`);
+  },
+);
