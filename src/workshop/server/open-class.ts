@@ -4,6 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import { addToGitignore } from '../../cli/server/gitignore.ts';
 import type { BookFiles } from '../../cli/site/book-files.ts';
 import { serverAddressesOf } from '../../cli/site/lan-addresses.ts';
 import type { RunningServer } from '../../cli/site/site-server.ts';
@@ -53,6 +54,8 @@ export async function openClassInFolder(folder: string, book: BookFiles): Promis
         hasServer: true,
       };
     }
+    // The database has people's names, and so do SQLite's side files, such as class.sqlite-journal.
+    addToGitignore(folder, ['/class.sqlite*', '/class.lock*']);
     const database = new sqlite.DatabaseSync(file);
     const store = await retryWhileLocked(() => new ClassStore(database));
     const key = randomBytes(12).toString('base64url');

@@ -1,4 +1,5 @@
 /** Tests the class's database, class.sqlite, when it's locked, full, copied, or opened by a second server. */
+import { execFileSync } from 'node:child_process';
 import {
   chmodSync,
   copyFileSync,
@@ -111,6 +112,16 @@ test('a server that started with a read-only class.sqlite saves once the file is
   chmodSync(file, 0o666);
   const { status, headers } = await enter();
   expect([status, headers.get('one-pod-trouble'), namesIn(file)]).toEqual([201, null, ['Ada']]);
+});
+
+test('Git ignores the database and its side files, but not the instructor’s own files', async () => {
+  const folder = newFolder({ '.gitignore': 'notes.txt', 'notes.txt': '', 'class.yaml': '' });
+  await (await startClass(folder)).enter('Ada');
+  for (const file of ['sqlite-journal', 'sqlite-wal', 'sqlite-shm', 'lock-journal'])
+    writeFileSync(join(folder, `class.${file}`), '');
+  const git = (...args: string[]): string => execFileSync('git', args, { cwd: folder, encoding: 'utf8' });
+  git('init', '--quiet');
+  expect(git('ls-files', '--others', '--exclude-standard')).toBe('.gitignore\nclass.yaml\n');
 });
 
 test('a participant who leaves frees one of their IP address’s 100 places', async () => {
