@@ -45,6 +45,8 @@ export function toCustomQuestion({ title, code, choices }: CatalogQuestion): Cus
 
 export const isCustom = ({ id }: { readonly id: string }): boolean => id.startsWith(CUSTOM_ID_PREFIX);
 
+export const isCustomKey = (key: string): boolean => key.startsWith(`questions/${CUSTOM_ID_PREFIX}`);
+
 export const isPoll = ({ choices }: CatalogQuestion): boolean => !choices.some(({ isRight }) => isRight);
 
 /** Returns a choice's label: A for the index 0, B for 1, and so on. */

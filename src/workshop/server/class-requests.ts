@@ -267,6 +267,7 @@ export class ClassRequests implements Middleware {
           const joined = store.join(name, now());
           this.#addresses.set(joined.number, address);
           this.#room.markOnline(joined.number);
+          this.#room.saveAssigned();
           return { status: 201, body: { ...joined, name } };
         });
     }
@@ -316,7 +317,7 @@ export class ClassRequests implements Middleware {
       'POST stream': (number) => withBody(body, emptySchema, () => room.openStream(number)),
       'PUT vote': (number) => withBody(body, voteSchema, (vote) => room.vote(number, vote, now())),
       'PUT activity': (number) =>
-        withBody(body, activitySchema, (report) => room.recordActivity(number, report)),
+        withBody(body, activitySchema, (report) => room.recordActivity(number, report, now())),
       'DELETE me': (number) => {
         store.leave(number);
         room.forget(number);
@@ -337,7 +338,7 @@ export class ClassRequests implements Middleware {
     return {
       'PUT moment': () =>
         withBody(body, moveSchema, ({ source, ...moment }) => room.move(moment, source, now())),
-      'GET room': () => ({ status: 200, body: room.overview() }),
+      'GET room': () => ({ status: 200, body: room.overview(now()) }),
       'GET plan': () => ({ status: 200, body: readPlan() }),
       'PUT choice': () =>
         withBody(body, choiceSchema, (choice) => {

@@ -8,6 +8,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
 import type { MomentSource, RoomMoment } from '../protocol/room.ts';
+import { ActivityStore } from './activity-store.ts';
 import { CodeStore } from './code-store.ts';
 import { RankingStore } from './ranking-store.ts';
 import { migrate } from './schema.ts';
@@ -18,9 +19,12 @@ export interface SavedPosition {
   readonly source: MomentSource | undefined;
   /** When the room moved there, by the server's clock. */
   readonly at: number;
+  /** When the room reached its task. Unlike `at`, a hint doesn't change it. */
+  readonly taskStartedAt?: number;
 }
 
 export class ClassStore {
+  readonly activities: ActivityStore;
   readonly code: CodeStore;
   readonly ranking: RankingStore;
   readonly votes: VoteStore;
@@ -33,6 +37,7 @@ export class ClassStore {
     this.#file = String(database.prepare('PRAGMA database_list').get()?.['file']);
     this.#isReadOnly = !isWritable(this.#file);
     this.#setUp();
+    this.activities = new ActivityStore(database);
     this.code = new CodeStore(database);
     this.ranking = new RankingStore(database);
     this.votes = new VoteStore(database);

@@ -1,14 +1,15 @@
 /**
- * The live state of a class: the current agenda row, the votes, who's online, and their activities. Presence
- * and activities are only in memory, because the participants' pages resend them after a restart.
+ * The live state of a class: the current agenda row, the votes, who's online, and their activities. Only
+ * presence is in memory, because the participants' pages resend it after a restart.
  */
 import type { TaskState } from '../../explain/task-status.ts';
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
-import { isCustom, isPoll } from '../agenda/questions.ts';
+import { isCustom, isCustomKey, isPoll } from '../agenda/questions.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
 import type { MomentSource, Room, RoomMember, RoomMoment, Seat } from '../protocol/room.ts';
+import { NO_ACTIVITY } from './activity-store.ts';
 import type { ClassStore } from './class-store.ts';
 import { type ClassResponse, errorResponse } from './http-helpers.ts';
 import { computePlaces } from './places.ts';
@@ -27,13 +28,8 @@ const OFFLINE_MS = 30_000;
 const HIDDEN_OFFLINE_MS = 90_000;
 
 interface Presence {
-  readonly firstSeenAt: number;
   /** When the participant counts as offline, unless one of their tabs reports before then. */
   offlineAt: number;
-  /** The activity on each task, by task ID. Earlier tasks are kept, because the instructor may go back. */
-  readonly activities: Map<string, { readonly activity: TaskState; readonly since: number }>;
-  /** The ID of the earlier puzzle that the participant is still on, by the ID of the room's task. */
-  readonly earlierTasks: Map<string, string | undefined>;
   /** The IDs of the tasks whose programs the participant has edited since they last sent code. */
   readonly editedTasks: Set<string>;
 }
@@ -47,8 +43,6 @@ export class LiveRoom {
   readonly #streams = new SeatStreams();
   /** Each participant's presence, by their number. */
   readonly #presences = new Map<number, Presence>();
-  /** When the room reached its current task. */
-  #taskStartedAt: number;
 
   /** @param elapsed a monotonic clock, in milliseconds */
   constructor(store: ClassStore, position: RoomPosition, rows: RowLookup, elapsed: () => number) {
@@ -56,7 +50,7 @@ export class LiveRoom {
     this.#position = position;
     this.#rows = rows;
     this.#elapsed = elapsed;
-    this.#startedAt = this.#taskStartedAt = elapsed();
+    this.#startedAt = elapsed();
   }
 
   get moment(): RoomMoment {
@@ -75,14 +69,22 @@ export class LiveRoom {
     const row = task ? this.#rows.linkOf(this.moment) : this.#rows.questionOf(this.moment);
     // A task without an automatic check, such as the contest, has no key.
     const key = row?.key ?? task;
-    return { ...this.#store.assigned, ...(row && key && { [key]: row.title.replaceAll('`', '') }) };
+    const all = { ...this.#store.assigned, ...(row && key && { [key]: row.title.replaceAll('`', '') }) };
+    // While the instructor edits an open question, each half-typed version is a new question.
+    const counts = (each: string): boolean => !isCustomKey(each) || this.#store.votes.votesOn(each).size > 0;
+    return Object.fromEntries(Object.entries(all).filter(([each]) => counts(each)));
+  }
+
+  /** Saves `assigned`, because a server that restarts hours later doesn't resume the current row. */
+  saveAssigned(): void {
+    saveIfPossible(() => this.#store.assign(this.assigned));
   }
 
   /** Returns a participant's last state in each task that they've started, by the task's key. */
   statesOf(number: number): Map<string, TaskState> {
-    const activities = [...(this.#presences.get(number)?.activities ?? [])];
+    const started = [...this.#store.activities.of(number)].filter(([, { state }]) => state !== 'not started');
     return new Map(
-      activities.map(([id, { activity }]) => [this.#rows.linkOf({ kind: 'task', id })?.key ?? id, activity]),
+      started.map(([id, { state }]) => [this.#rows.linkOf({ kind: 'task', id })?.key ?? id, state]),
     );
   }
 
@@ -91,10 +93,9 @@ export class LiveRoom {
       return errorResponse(409, 'The room follows another window.');
     if (!this.#rows.has(moment)) return errorResponse(400, 'The class has no such row.');
     saveIfPossible(() => this.#saveWhatWasShown());
-    const taskBefore = this.#task;
     this.#position.set(moment, source);
-    if (this.#task !== taskBefore) this.#taskStartedAt = this.#elapsed();
     saveIfPossible(() => this.#saveCustomQuestion(now));
+    this.saveAssigned();
     this.broadcast();
     return { status: 204 };
   }
@@ -103,7 +104,7 @@ export class LiveRoom {
   #saveWhatWasShown(): void {
     const { question } = this.#rows.buildSharedSeat(this.moment);
     if (question?.answer) this.#store.votes.markAnswerSeen(question.key);
-    this.#store.assign(this.assigned);
+    this.saveAssigned();
     // Hiding a mystery again would close it for those who are still working. A rehearsal leaves it hidden.
     if (this.#task?.startsWith('mysteries/') && this.#store.size > 0) this.#store.saveChoice(this.choice);
   }
@@ -123,13 +124,7 @@ export class LiveRoom {
    * drops.
    */
   markOnline(number: number, forMs = OFFLINE_MS): Presence {
-    const presence = this.#presences.get(number) ?? {
-      firstSeenAt: this.#elapsed(),
-      offlineAt: 0,
-      activities: new Map(),
-      earlierTasks: new Map(),
-      editedTasks: new Set(),
-    };
+    const presence = this.#presences.get(number) ?? { offlineAt: 0, editedTasks: new Set() };
     presence.offlineAt = Math.max(presence.offlineAt, this.#elapsed() + forMs);
     this.#presences.set(number, presence);
     return presence;
@@ -158,6 +153,7 @@ export class LiveRoom {
     this.#saveCustomQuestion(now);
     if (isPoll(question)) this.#store.votes.save(vote);
     else this.#store.votes.cast(vote, chosen.isRight, now);
+    this.saveAssigned();
     this.#streams.sendUpdates(this.#createSeatLookup(), participant);
     return { status: 204 };
   }
@@ -166,7 +162,7 @@ export class LiveRoom {
    * Records a participant's activity on the current task. A stale report about another task only marks them
    * online.
    */
-  recordActivity(number: number, report: ActivityRequest): ClassResponse {
+  recordActivity(number: number, report: ActivityRequest, now: number): ClassResponse {
     const { task, earlierTask, hasEdited, isHidden } = report;
     const presence = this.markOnline(number, isHidden ? HIDDEN_OFFLINE_MS : OFFLINE_MS);
     if (task !== this.#task) return { status: 204 };
@@ -174,13 +170,16 @@ export class LiveRoom {
       return errorResponse(400, 'The class has no such task.');
     if (hasEdited) presence.editedTasks.add(task);
     if (!report.activity) return { status: 204 };
-    presence.earlierTasks.set(task, earlierTask);
+    const { activities } = this.#store;
+    const saved = activities.of(number);
+    if (earlierTask !== (saved.get(task)?.earlierTask ?? undefined))
+      activities.update(number, task, { earlierTask: earlierTask ?? null });
     const id = earlierTask ?? task;
-    const before = presence.activities.get(id)?.activity ?? 'not started';
+    const before = saved.get(id)?.state ?? 'not started';
     // A page that has just opened doesn't know of earlier work. All it can tell is that an error is gone.
     const afterReload = before === 'has an error' ? 'trying' : before;
-    const activity = report.activity === 'not started' ? afterReload : report.activity;
-    if (activity !== before) presence.activities.set(id, { activity, since: this.#elapsed() });
+    const state = report.activity === 'not started' ? afterReload : report.activity;
+    if (state !== before) activities.update(number, id, { state, since: now });
     return { status: 204 };
   }
 
@@ -202,7 +201,7 @@ export class LiveRoom {
     this.#streams.end();
   }
 
-  overview(): Room {
+  overview(now: number): Room {
     const question = this.#rows.questionOf(this.moment);
     const votes = question ? this.#store.votes.votesOn(question.key) : new Map<number, number>();
     const participants = this.#store.participants();
@@ -210,9 +209,9 @@ export class LiveRoom {
     return {
       moment: this.moment,
       browserId: this.#position.browserId,
-      people: participants.map(({ number }) => ({
+      people: participants.map(({ number, joined }) => ({
         number,
-        ...(done.has(number) ? { activity: 'done' } : this.#describeProgress(number)),
+        ...(done.has(number) ? { activity: 'done' } : this.#describeProgress(number, joined, now)),
         ...(this.#presences.get(number)?.editedTasks.has(this.#task ?? '') && { hasEdited: true }),
       })),
       votes: question?.choices.map((_, at) => [...votes.values()].filter((each) => each === at).length) ?? [],
@@ -220,24 +219,23 @@ export class LiveRoom {
   }
 
   /** Says how a participant who isn't done is doing, and during a task, for how long. */
-  #describeProgress(number: number): Omit<RoomMember, 'number'> {
-    const [task, now, presence] = [this.#task, this.#elapsed(), this.#presences.get(number)];
-    const { offlineAt = this.#startedAt + OFFLINE_MS, firstSeenAt = 0 } = presence ?? {};
-    if (!task) return { activity: now >= offlineAt ? 'offline' : 'not started' };
-    const secondsSince = (at: number): number => Math.floor((now - at) / 1000);
-    if (now >= offlineAt) return { activity: 'offline', seconds: secondsSince(offlineAt) };
-    const earlier = presence?.earlierTasks.get(task);
-    const { activity = 'not started', since = Math.max(this.#taskStartedAt, firstSeenAt) } =
-      presence?.activities.get(earlier ?? task) ?? {};
+  #describeProgress(number: number, joined: number, now: number): Omit<RoomMember, 'number'> {
+    const task = this.#task;
+    const offlineMs =
+      this.#elapsed() - (this.#presences.get(number)?.offlineAt ?? this.#startedAt + OFFLINE_MS);
+    if (!task) return { activity: offlineMs >= 0 ? 'offline' : 'not started' };
+    if (offlineMs >= 0) return { activity: 'offline', seconds: Math.floor(offlineMs / 1000) };
+    const activities = this.#store.activities.of(number);
+    const earlier = activities.get(task)?.earlierTask ?? undefined;
+    const { state, since } = activities.get(earlier ?? task) ?? NO_ACTIVITY;
+    // Clamp to 0, because the computer's clock can be set back.
+    const ms = Math.max(0, now - (since ?? Math.max(this.#position.taskStartedAt, joined)));
     const earlierTitle = earlier && this.#rows.linkOf({ kind: 'task', id: earlier })?.title;
-    return { activity, seconds: secondsSince(since), earlierTitle };
+    return { activity: state, seconds: Math.floor(ms / 1000), earlierTitle };
   }
 
-  /** The ID of the task that the room is working on. */
   get #task(): string | undefined {
-    const moment = this.moment;
-    if (moment.kind === 'finale') return CONTEST_TASK_ID;
-    return moment.kind === 'task' ? moment.id : undefined;
+    return this.#position.task;
   }
 
   /** Returns the numbers of the participants who have finished the current task. */

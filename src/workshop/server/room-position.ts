@@ -3,12 +3,18 @@
  * the presenter open in several browsers, each on a different slide.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import type { MomentSource, RoomMoment } from '../protocol/room.ts';
 import type { ClassStore, SavedPosition } from './class-store.ts';
 import { saveIfPossible } from './store-errors.ts';
 
 /** How long after the last move a restarted server resumes the position, instead of starting over. */
 const RESUME_MS_MAX = 2 * 60 * 60_000;
+
+function taskIdOf(moment: RoomMoment): string | undefined {
+  if (moment.kind === 'finale') return CONTEST_TASK_ID;
+  return moment.kind === 'task' ? moment.id : undefined;
+}
 
 export class RoomPosition {
   readonly #store: ClassStore;
@@ -24,6 +30,16 @@ export class RoomPosition {
 
   get moment(): RoomMoment {
     return this.#current?.moment ?? { kind: 'pause' };
+  }
+
+  /** The ID of the task that the room is working on. */
+  get task(): string | undefined {
+    return taskIdOf(this.moment);
+  }
+
+  /** When the room reached its current task, in milliseconds since 1970. */
+  get taskStartedAt(): number {
+    return this.#current?.taskStartedAt ?? this.#current?.at ?? 0;
   }
 
   /** The ID of the browser that the room follows. */
@@ -45,7 +61,9 @@ export class RoomPosition {
 
   set(moment: RoomMoment, source: MomentSource | undefined): void {
     const isSaved = source?.browserId === this.browserId && isDeepStrictEqual(moment, this.#current?.moment);
-    const position = { moment, source, at: this.#now() };
+    const at = this.#now();
+    const taskStartedAt = taskIdOf(moment) === this.task ? this.taskStartedAt : at;
+    const position = { moment, source, at, taskStartedAt };
     this.#current = position;
     if (!isSaved) saveIfPossible(() => this.#store.savePosition(position));
   }

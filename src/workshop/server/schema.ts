@@ -72,6 +72,11 @@ const migrations: readonly string[] = [
   UPDATE sqlite_sequence SET name = 'handouts' WHERE name = 'old_handouts';
   INSERT INTO handouts (id, cell, at, text) SELECT id, cell, at, text FROM old_handouts;
   DROP TABLE old_handouts;`,
+  // `task` and `earlier_task` are IDs from an agenda, such as `chapter-2`.
+  `CREATE TABLE activities (
+    participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
+    task TEXT NOT NULL, state TEXT NOT NULL, since INTEGER, earlier_task TEXT, PRIMARY KEY (participant, task)
+  ) STRICT, WITHOUT ROWID;`,
 ];
 
 export function migrate(database: DatabaseSync): void {

@@ -187,7 +187,7 @@ test('migrating a class.sqlite of version 1 keeps its participants, tokens and s
     await stop();
   }
   const database = new DatabaseSync(file);
-  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 10 });
+  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 11 });
   database.close();
 });
 

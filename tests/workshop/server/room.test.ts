@@ -49,11 +49,13 @@ async function startRoom(folder = newFolder()) {
   };
 }
 
-/** Stops the server's clock. Returns a function that moves it by some seconds. */
+/** Stops the server's clocks. Returns a function that moves them by some seconds. */
 function stopClock(): (seconds: number) => void {
   let now = Math.ceil(performance.now());
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
-  onTestFinished(() => clock.mockRestore());
+  const origin = Date.now() - now;
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  vi.spyOn(Date, 'now').mockImplementation(() => origin + now);
+  onTestFinished(() => void vi.restoreAllMocks());
   return (seconds) => void (now += seconds * 1_000);
 }
 
@@ -333,7 +335,7 @@ describe('a vote', () => {
     expect((await room()).votes).toEqual([0, 1, 0]);
     await stop();
     const database = new DatabaseSync(file);
-    expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 10 });
+    expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 11 });
     database.close();
   });
 });
@@ -445,6 +447,62 @@ test('the export has a row for each participant and each task that was set, unti
   await restarted.enter('Kim');
   await restarted.ask('POST', 'handouts', restarted.key, { cell: 'card-1.ts', text: '// Start here.' });
   expect((await exportFrom(restarted)).slice(1)).toEqual(['1,Kim,client/robot.ts,,no,A robot,exercise,']);
+});
+
+test('the export and the time that people have been stuck are the same after kill -9', async () => {
+  const folder = newFolder(smallBook);
+  const { server, exited, classView, key } = await spawnClass(folder);
+  const ask = (method: string, path: string, token = key, body?: object) =>
+    fetch(`${classView}api/${path}`, {
+      method,
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+      body: body ? JSON.stringify(body) : null,
+    });
+  const enter = async (name: string) => (await (await ask('POST', 'join', '', { name })).json()).token;
+  const [ada, sam, kim] = [await enter('Ada'), await enter('Sam'), await enter('Kim')];
+  await ask('PUT', 'moment', key, { ...customVote, custom });
+  await ask('PUT', 'vote', ada, { question: customVote.id, choice: 1 });
+  await ask('PUT', 'moment', key, robot);
+  await ask('PUT', 'solved', ada, { cells: ['client/robot.ts'] });
+  await ask('PUT', 'activity', sam, { task: 'client/robot', activity: 'near miss' });
+  await ask('PUT', 'moment', key, { kind: 'task', id: 'contest' });
+  await ask('PUT', 'activity', sam, { task: 'contest', earlierTask: 'client/robot', activity: 'near miss' });
+  await ask('PUT', 'activity', kim, { task: 'contest', activity: 'has an error' });
+  const before = await (await ask('GET', 'participants.csv')).text();
+  server.kill('SIGKILL');
+  await exited;
+  expect(before).toMatch(/Ada.*Coffee.*Sam.*near miss.*Kim.*has an error/s);
+
+  const wait = stopClock();
+  wait(600);
+  const restarted = await startRoom(folder);
+  expect(await (await restarted.ask('GET', 'participants.csv')).text()).toBe(before);
+  const { people } = await restarted.room();
+  expect(people).toMatchObject([
+    { activity: 'not started' },
+    { activity: 'near miss', earlierTitle: 'A robot' },
+    { activity: 'has an error' },
+  ]);
+  for (const { seconds } of people) expect(seconds).toBeGreaterThanOrEqual(600);
+  await restarted.stop();
+
+  // The next day, the room no longer resumes its row.
+  wait(24 * 60 * 60);
+  const nextDay = await startRoom(folder);
+  expect((await nextDay.room()).moment).toEqual({ kind: 'pause' });
+  expect(await (await nextDay.ask('GET', 'participants.csv')).text()).toBe(before);
+});
+
+test('a poll that’s edited while it’s open is only exported in the versions that have votes', async () => {
+  const { enter, move, ask } = await startRoom();
+  const ada = await enter('Ada');
+  for (const choice of ['C', 'Co', 'Cocoa', 'Cocoa!']) {
+    const id = `custom/${choice.length}`;
+    await move({ ...customVote, id, custom: { ...custom, choices: ['Tea', choice] } });
+    if (choice === 'Cocoa') await ask('PUT', 'vote', ada, { question: id, choice: 1 });
+  }
+  const [, ...lines] = (await (await ask('GET', 'participants.csv')).text()).trim().split('\r\n');
+  expect(lines).toEqual([expect.stringMatching(/,poll,,Cocoa$/)]);
 });
 
 test.each([

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { toMysteryTask } from '../../../src/workshop/agenda/mystery-task.ts';
-import type { ClassContents } from '../../../src/workshop/protocol/contents.ts';
+import type { ClassContents, ClassPlan } from '../../../src/workshop/protocol/contents.ts';
 import type { InstructorMystery } from '../../../src/workshop/server/mystery-folder.ts';
 import type { RowCatalog } from '../../../src/workshop/server/row-lookup.ts';
 
@@ -30,6 +30,15 @@ export const contents: ClassContents = {
     { id: 'forbidden', title: 'Forbidden', difficulty: 'medium' },
     { id: 'no-answer', title: 'No answer', difficulty: 'easy' },
   ],
+};
+
+export const emptyPlan: ClassPlan = {
+  ...contents,
+  choice: { hiddenSteps: [], hiddenMysteries: [] },
+  own: [],
+  customVotes: [],
+  assigned: {},
+  problems: [],
 };
 
 const task = {
