@@ -2,6 +2,8 @@
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { countOfKind, kindOfKey } from '../../explain/progress-keys.ts';
+import { formatCount } from '../../explain/wording/format-count.ts';
+import { letterOf } from '../agenda/questions.ts';
 import { formatDollars } from '../participant/bill-text.ts';
 import { totalOf } from '../protocol/bill.ts';
 import { isContestGoal, isForContest } from '../protocol/contest-entries.ts';
@@ -63,11 +65,13 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
               <th scope="row" colSpan={fixedTitles.length}>
                 Everyone
               </th>
-              {columns.map(({ cell }) => (
+              {columns.map(({ cell, poll }) => (
                 <td key={cell}>
                   {cell === BILL_COLUMN.cell
                     ? lowest && `from ${formatDollars(totalOf(lowest))}`
-                    : participants.filter((each) => hasSolved(each, cell)).length}
+                    : poll
+                      ? formatCount(Object.keys(poll.votes).length, 'vote')
+                      : participants.filter((each) => hasSolved(each, cell)).length}
                 </td>
               ))}
             </tr>
@@ -125,9 +129,16 @@ function renderBillCell(
 function renderTaskCell(
   participant: Participant,
   name: string,
-  { cell, title }: ResultColumn,
+  { cell, title, poll }: ResultColumn,
   sent: readonly Submission[],
 ): VNode {
+  const choice = poll?.votes[participant.number];
+  if (choice !== undefined)
+    return (
+      <td key={cell} title={`${name}: ${poll?.choices[choice]}`}>
+        {letterOf(choice)}
+      </td>
+    );
   const isSolved = hasSolved(participant, cell);
   if (participant.usedSolutions.includes(cell)) {
     const help = isSolved ? 'solved with the solution' : 'opened the solution';

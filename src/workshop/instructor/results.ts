@@ -6,7 +6,7 @@ import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { clusterChapters } from '../../explain/chapters/chapters.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
 import { formatCount } from '../../explain/wording/format-count.ts';
-import type { ClassExercise, ClassMystery, ClassPlan } from '../protocol/contents.ts';
+import type { ClassExercise, ClassMystery, ClassPlan, CustomVote } from '../protocol/contents.ts';
 import { CONTEST_CELL, isContestGoal } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';
 import type { Submission } from '../protocol/shared-code.ts';
@@ -18,6 +18,8 @@ export interface ResultColumn {
   readonly title: string;
   /** A short heading to show instead of the title. */
   readonly heading?: string;
+  /** A poll can't be solved, so its column shows the votes. */
+  readonly poll?: CustomVote;
 }
 
 export interface ColumnGroup {
@@ -34,6 +36,12 @@ export const hasSolved = ({ solved }: Participant, cell: string): boolean =>
 export const BILL_COLUMN: ResultColumn = { cell: CONTEST_CELL, title: 'Bill' };
 
 const columnOf = ({ id, title }: ClassMystery): ResultColumn => ({ cell: progressKey(id), title });
+
+const columnOfVote = (vote: CustomVote): ResultColumn => ({
+  cell: vote.cell,
+  title: vote.title,
+  ...(vote.right === undefined && { poll: vote }),
+});
 
 const numberQuestions = <Question extends ResultColumn>(questions: readonly Question[]): Question[] =>
   questions.map((each, at) => ({
@@ -90,7 +98,7 @@ export function buildColumnGroups(
     })),
     ...stepGroups,
     { title: 'The contest', columns: hasContest ? [BILL_COLUMN] : [] },
-    { title: 'Your questions', columns: plan.customVotes.filter(isWanted) },
+    { title: 'Your questions', columns: plan.customVotes.filter(isWanted).map(columnOfVote) },
     { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(isWanted) },
     { title: 'Your mysteries', columns: instructorMysteries.map(columnOf) },
   ];
