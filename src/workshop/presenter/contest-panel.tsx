@@ -1,7 +1,7 @@
 /** The presenter's contest panel: who has sent a plugin, the ranking's progress, and who leads. */
 
 import { useSignal } from '@preact/signals';
-import type { VNode } from 'preact';
+import type { RenderableProps, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { formatCount } from '../../explain/wording/format-count.ts';
 import { pageLesson } from '../client/lesson.ts';
@@ -21,7 +21,7 @@ interface ContestProps {
   readonly isRanking: boolean;
 }
 
-export function ContestPanel(props: ContestProps): VNode {
+export function ContestPanel(props: RenderableProps<ContestProps>): VNode {
   const { instructor, state, isRanking } = props;
   const { participants } = state;
   const entries = selectContestEntries(state.submissions);
@@ -31,6 +31,7 @@ export function ContestPanel(props: ContestProps): VNode {
         {entries.length} of {participants.length} {labelForCount('sent', entries.length)}
       </h2>
       <EditedClusterWarning instructor={instructor} />
+      {props.children}
       {isRanking && entries.length > 0 && <RankingStatus {...props} />}
     </>
   );

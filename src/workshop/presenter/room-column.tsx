@@ -9,7 +9,6 @@ import { taskOf } from '../agenda/slide-task.ts';
 import { CodeLinks } from '../instructor/code-links.tsx';
 import type { ClassState, Instructor } from '../instructor/instructor.ts';
 import { SendAnswer } from '../instructor/send-answer.tsx';
-import { draftKeyOf } from '../protocol/chapter-cards.ts';
 import { cardOfCode } from '../protocol/shared-code.ts';
 import { labelForCount } from '../slides/count-labels.ts';
 import { ContestPanel } from './contest-panel.tsx';
@@ -19,7 +18,10 @@ import {
   findUnfinished,
   type GroupKind,
   groupParticipants,
+  kindOf,
+  type RoomGroups,
   type RoomPerson,
+  selectSubmissions,
 } from './room-groups.ts';
 import { RoomNotices } from './room-notices.tsx';
 import { SkipOffer } from './skip-offer.tsx';
@@ -74,18 +76,35 @@ const NoClass = (): VNode =>
     </>
   );
 
-function ClassPanel({ teaching, ...props }: ClassProps & { readonly teaching: TeachingSession }): VNode {
-  const { row, slide } = teaching.show;
-  const isContest = row.kind === 'finale' || (row.kind === 'task' && row.task.id === CONTEST_TASK_ID);
-  const task = slide.kind === 'last-call' && taskOf(slide, teaching.show.catalog.value);
-  if (task) return <Progress {...props} task={task} />;
-  if (isContest && slide.kind !== 'task')
-    return <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking />;
-  if ('question' in slide) return <Votes {...props} question={slide.question} />;
-  if (row.kind === 'task') return <Progress {...props} task={row.task} />;
+interface PanelProps extends Omit<NamesProps, 'people'> {
+  readonly groups: RoomGroups;
+}
+
+function ClassPanel({ teaching, ...rest }: ClassProps & { readonly teaching: TeachingSession }): VNode {
+  const { row, slide, catalog } = teaching.show;
+  const { instructor, state } = rest;
+  const task = taskOf(slide, catalog.value) ?? ('task' in row ? row.task : undefined);
+  const submissions = selectSubmissions(state, catalog.value.tasks, task);
+  const groups = groupParticipants(instructor.room?.people ?? [], { ...state, submissions }, task);
+  const props = { ...rest, groups, selected: useSignal<number>() };
+  if (task && (slide.kind === 'task' || slide.kind === 'last-call'))
+    return <Progress {...props} task={task} />;
+  if (row.kind === 'finale' || row.kind === 'task')
+    return (
+      <ContestPanel {...rest} isFinale={row.kind === 'finale'} isRanking>
+        <HelpRequests {...props} />
+      </ContestPanel>
+    );
+  if ('question' in slide)
+    return (
+      <>
+        <Votes {...rest} question={slide.question} />
+        <HelpRequests {...props} />
+      </>
+    );
   return (
     <>
-      {row.kind === 'join' && props.instructor.ranking.hasFinale && (
+      {row.kind === 'join' && instructor.ranking.hasFinale && (
         <p role="alert">
           This class has already had its finale. To start a new class, press <b>Delete all</b> in the tab
           Results.
@@ -96,24 +115,35 @@ function ClassPanel({ teaching, ...props }: ClassProps & { readonly teaching: Te
   );
 }
 
-function Attendance({
-  instructor,
-  state,
-  teaching,
-}: ClassProps & { readonly teaching: TeachingSession }): VNode {
-  const names = { instructor, state, selected: useSignal<number>() };
-  const { participants, submissions } = state;
-  const { row } = teaching.show;
-  const offeredAnswers = submissions.filter(
-    ({ cell, purpose }) => row.kind === 'task-answer' && cell === row.task.cell && purpose === 'answer',
+function HelpRequests({ groups: { askedForHelp }, ...names }: PanelProps): VNode | null {
+  if (askedForHelp.length === 0) return null;
+  return (
+    <div class="asked-for-help">
+      <h3>{askedForHelp.flatMap(({ people }) => people).length} asked for help</h3>
+      {askedForHelp.map(({ verdict, people }) => (
+        <div key={verdict}>
+          <p>{verdict}</p>
+          <Names {...names} people={people} heading="asked for help" />
+        </div>
+      ))}
+    </div>
   );
-  const { others } = groupParticipants(instructor.room?.people ?? [], participants, offeredAnswers);
-  const peopleWho = (isOffline: boolean): RoomPerson[] =>
-    others.filter(({ kind }) => (kind === 'offline') === isOffline).flatMap(({ people }) => people);
-  const offline = peopleWho(true);
-  const unfinished = findUnfinished(teaching.show.agenda.rows, row, participants);
-  const isBehind = ({ number }: RoomPerson): boolean => unfinished.includes(number);
-  const behind = peopleWho(false).filter(isBehind);
+}
+
+function Attendance({ teaching, ...props }: PanelProps & { readonly teaching: TeachingSession }): VNode {
+  const { instructor, state, groups } = props;
+  const { participants } = state;
+  const { row } = teaching.show;
+  const unfinished = findUnfinished(teaching.show, state);
+  const isBehind = ({ number }: RoomPerson): boolean => unfinished?.numbers.includes(number) === true;
+  const others = groups.others.flatMap(({ people }) => people);
+  // A request for help already has its author's code, so only the name appears again here.
+  const asking = groups.askedForHelp
+    .flatMap(({ people }) => people)
+    .map((person) => ({ ...person, submission: undefined }));
+  const behind = [...asking, ...others].filter(isBehind);
+  const rest = others.filter((person) => !isBehind(person));
+  const offline = rest.filter(({ activity }) => activity === 'offline');
   return (
     <>
       <h2>
@@ -123,11 +153,17 @@ function Attendance({
       </h2>
       {row.kind === 'task-answer' && <RoomAnswer instructor={instructor} task={row.task} />}
       <JoinAddress teaching={teaching} />
-      <Names {...names} people={peopleWho(false).filter((person) => !isBehind(person))} />
+      <HelpRequests {...props} />
+      <Names {...props} people={rest.filter((person) => !offline.includes(person))} />
       {behind.length > 0 && (
-        <Group {...names} kind="trying" label="didn’t finish the last task" people={behind} />
+        <div>
+          <h3>
+            <TextWithCode of={`${behind.length} didn’t finish “${unfinished?.title}”`} />
+          </h3>
+          <Names {...props} people={behind} />
+        </div>
       )}
-      {offline.length > 0 && <Group {...names} kind="offline" people={offline} />}
+      {offline.length > 0 && <Group {...props} kind="offline" people={offline} />}
     </>
   );
 }
@@ -155,54 +191,33 @@ function Votes({ instructor, state, question }: ClassProps & { readonly question
   );
 }
 
-function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask }): VNode {
-  const names = { ...props, selected: useSignal<number>() };
-  const { participants, submissions } = props.state;
+function Progress({ task, ...props }: PanelProps & { readonly task: CatalogTask }): VNode {
+  const { instructor, state, groups } = props;
   const isContest = task.id === CONTEST_TASK_ID;
-  const people = props.instructor.room?.people ?? [];
-  const done = people.filter(({ activity }) => activity === 'done').map(({ number }) => number);
-  // Someone who's stuck in one chapter may be stuck in the next, so show their request until they're done.
-  const sent = submissions.filter(
-    ({ cell, participant, purpose, isOutdated, isHandled }) =>
-      cell === (task.cell ?? task.key) ||
-      (purpose === 'help' &&
-        !isOutdated &&
-        !isHandled &&
-        !done.includes(participant) &&
-        draftKeyOf(cell) === draftKeyOf(task.cell ?? '')),
+  const done = instructor.room?.people.filter(({ activity }) => activity === 'done').length ?? 0;
+  const hasCode = [...groups.askedForHelp, ...groups.others].some(({ people }) =>
+    people.some(({ submission }) => submission),
   );
-  const { askedForHelp, others } = groupParticipants(people, participants, sent, props.state.plan.goals);
-  const asking = askedForHelp.flatMap(({ people }) => people).length;
   return (
     <>
       {isContest ? (
         <ContestPanel {...props} isFinale={false} isRanking={false} />
       ) : (
         <h2>
-          {done.length} of {participants.length} {labelForCount('done', done.length)}
+          {done} of {state.participants.length} {labelForCount('done', done)}
         </h2>
       )}
-      {!isContest && <RoomAnswer instructor={props.instructor} task={task} />}
-      {asking > 0 && (
-        <div class="asked-for-help">
-          <h3>{asking} asked for help</h3>
-          {askedForHelp.map(({ verdict, people }) => (
-            <div key={verdict}>
-              <p>{verdict}</p>
-              <Names {...names} people={people} isWaitingForHelp />
-            </div>
-          ))}
-        </div>
-      )}
-      {others.map((group) => (
+      {!isContest && <RoomAnswer instructor={instructor} task={task} />}
+      <HelpRequests {...props} />
+      {groups.others.map((group) => (
         <Group
           key={group.kind}
-          {...names}
+          {...props}
           {...group}
           label={isContest && group.kind === 'done' ? 'entered' : undefined}
         />
       ))}
-      {sent.length > 0 && <p class="note">Names in a frame have sent their code. Select one to see it.</p>}
+      {hasCode && <p class="note">Names in a frame have sent their code. Select one to see it.</p>}
     </>
   );
 }
@@ -234,7 +249,7 @@ const Group = ({
     <h3>
       {props.people.length} {label ?? labelForCount(kind, props.people.length)}
     </h3>
-    <Names {...props} />
+    <Names {...props} heading={kind} />
   </div>
 );
 
@@ -243,8 +258,8 @@ function Names({
   state,
   people,
   selected,
-  isWaitingForHelp,
-}: NamesProps & { readonly isWaitingForHelp?: true }): VNode {
+  heading,
+}: NamesProps & { readonly heading?: GroupKind | 'asked for help' }): VNode {
   const submission = people.find(({ number }) => number === selected.value)?.submission;
   const card = submission && cardOfCode(state.plan.cards, submission.cell);
   return (
@@ -265,8 +280,8 @@ function Names({
             ) : (
               <span>{name}</span>
             )}
-            <small>{describeProgress(person, !isWaitingForHelp)}</small>
-            {sent && isWaitingForHelp && (
+            <small>{describeProgress(person, heading === kindOf(person))}</small>
+            {sent && heading === 'asked for help' && (
               <button
                 type="button"
                 class="handled"
