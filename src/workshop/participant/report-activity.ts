@@ -25,20 +25,23 @@ export const noteSentText = (cell: Cell, text: string): void => void sentTexts.s
 export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefined>): () => void {
   /** Each card's text at the previous check. */
   const texts = new WeakMap<object, string>();
+  /** The room's task, and its card's text when this page first saw that task. */
+  let start: { readonly key: string | undefined; readonly text: string } | undefined;
   let last = { report: '{}', at: performance.now() };
 
   const activityOn = (link: RowLink): ActivityReport => {
     if (!link.cell) return unfinishedSeeds().has(link.key ?? '') ? { activity: 'trying' } : {};
     const cell = findCard(link.cell);
-    if (!cell) return {};
+    if (!cell || cell.draft.isOpening.peek()) return {};
     const text = cell.text.peek();
     const isSettled = texts.get(cell) === text && cell.tasks.code.peek() === text;
     texts.set(cell, text);
+    if (!start || start.key !== link.key) start = { key: link.key, text };
     if (cell.runs.result.peek() && !sentTexts.has(cell)) noteSentText(cell, text);
     const { marker, usedSolutions } = pageProgress();
     const report = readActivity(
       link,
-      { key: classKeyOf(cell.source), statuses: cell.tasks.all.peek() },
+      { key: classKeyOf(cell.source), statuses: cell.tasks.all.peek(), isEdited: text !== start.text },
       { solved: Object.keys(marker.peek().solved), usedSolutions: usedSolutions.peek() },
     );
     // Keep the last state during an edit, so that typing doesn't restart the time of an error that stays.

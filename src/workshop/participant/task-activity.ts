@@ -15,6 +15,8 @@ export interface OpenCard {
   /** The key by which the class knows the card, which names its chapter or puzzle. */
   readonly key: string;
   readonly statuses: readonly TaskStatus[];
+  /** Whether the card's text has changed since the room reached the task, or since the page opened. */
+  readonly isEdited: boolean;
 }
 
 /** The keys of the tasks that the participant has solved, and of those whose solution they've used. */
@@ -42,7 +44,11 @@ export function readActivity({ key, cell }: RowLink, card: OpenCard, marks: Mark
   // An error in an earlier chapter also breaks the task's, but other work there isn't a start on the task.
   const [open = 0, wanted = 0] = [card.key, cell].map((each) => chapterOfCard(each)?.number);
   if (open > wanted) return {};
-  if (own || state === 'has an error') return { activity };
+  if (state === 'has an error') return { activity };
+  // A card judges all of its tasks at once, so the code for one task is often a near miss for the next.
+  const isLeftOver =
+    own !== card.statuses[0] || card.statuses.some((other) => other !== own && other.state === 'done');
+  if (own) return { activity: isLeftOver && !card.isEdited ? 'not started' : activity };
   return { activity: open < wanted || state === 'not started' ? 'not started' : 'trying' };
 }
 

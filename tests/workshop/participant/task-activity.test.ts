@@ -9,7 +9,11 @@ const [connect, forbidden, denied] = [puzzle('connect'), puzzle('forbidden'), pu
 
 function report([key, cell]: Task, [openKey = '', openCell]: Task, state: TaskState, marks?: Partial<Marks>) {
   const link = { title: '', path: '', cell, ...(key && { key }) };
-  const card = { key: openCell, statuses: [{ key: openKey, state, sentence: 'It quotes their file.' }] };
+  const card = {
+    key: openCell,
+    statuses: [{ key: openKey, state, sentence: 'It quotes their file.' }],
+    isEdited: false,
+  };
   return readActivity(link, card, { solved: [], usedSolutions: [], ...marks });
 }
 
@@ -54,3 +58,22 @@ test('the contest has no near miss, because the card’s goals aren’t its task
   const card = 'workbench/score.ts';
   expect(report([undefined, card], ['goals/score/2', card], 'near miss').activity).toBe('trying');
 });
+
+test.for<[TaskState, TaskState, isEdited: boolean, TaskState]>([
+  ['done', 'near miss', false, 'not started'],
+  ['done', 'trying', false, 'not started'],
+  ['near miss', 'near miss', false, 'not started'],
+  ['done', 'near miss', true, 'near miss'],
+  ['has an error', 'has an error', false, 'has an error'],
+])(
+  'if a card’s first task is "%s" and its next "%s", and an edit is %s, the next is reported as "%s"',
+  ([first, next, isEdited, activity]) => {
+    const link = { title: '', path: '', cell: 'cluster/scheduler.ts', key: 'goals/chapter-3-rush' };
+    const statuses = [
+      { key: 'goals/chapter-3', state: first, sentence: '' },
+      { key: link.key, state: next, sentence: '' },
+    ];
+    const marks = { solved: [], usedSolutions: [] };
+    expect(readActivity(link, { key: link.cell, statuses, isEdited }, marks)).toEqual({ activity });
+  },
+);
