@@ -178,6 +178,12 @@ test('Page Down takes a class through the five chapters, until each participant�
     );
   });
 
+  await test.step('the break says when to be back, and the presenter still has the request for help', async () => {
+    await pageDownTo('Ten-minute break');
+    await expect(slide).toContainText('We start again at');
+    await expect(column).toContainText('1 asked for help');
+  });
+
   await test.step('the last slide’s link leads to each participant’s own nginx', async () => {
     await pageDownTo('Get blog off its node');
     await expect(column).toContainText('Asked in chapter 3.');

@@ -61,6 +61,12 @@ test.for(AGENDA_IDS)('the notes of the agenda %s only name steps and chapters th
   expect(notes.filter((text) => /chapter \d/i.test(text))).toEqual([]);
 });
 
+test.for(AGENDA_IDS)('each break in the agenda %s says when to be back', async (id) => {
+  const { rows } = await loadBookAgenda(id);
+  const breaks = rows.filter(({ kind, title }) => kind === 'say' && /break|coffee|lunch/i.test(title));
+  expect(breaks.filter((row) => !('isBreak' in row))).toEqual([]);
+});
+
 test.for(['five-chapters', 'hands-on'])(
   'each task of the agenda %s has a hint with code, and a row with its answer',
   async (id) => {
