@@ -210,6 +210,19 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
   });
 });
 
+test('the projector view has room for a puzzle’s tabs, its whole file and its result', async ({ page }) => {
+  await page.goto('first-day/connect/#projector');
+  await expect(verdictOf(page)).toContainText('unknown authority');
+  const tab = cardOf(page).getByRole('tab').first();
+  const bar = await page.locator('.projector-bar').boundingBox();
+  expect((await tab.boundingBox())?.y).toBeGreaterThanOrEqual(bar?.height ?? Number.NaN);
+  for (const last of [
+    cardOf(page).locator('.code .line').last(),
+    outputOf(cardOf(page)).locator('pre').last(),
+  ])
+    await expect(last).toBeInViewport({ ratio: 1 });
+});
+
 test('a wide table scrolls with the keyboard, and only `describe` opens at its end', async ({ page }) => {
   await page.goto('first-day/image/');
   await button(page, 'Apply the book’s earlier repairs').click();
