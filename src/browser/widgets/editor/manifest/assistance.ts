@@ -46,10 +46,24 @@ async function buildFieldHelp(field: ManifestField): Promise<HTMLElement | null>
   return element;
 }
 
-async function hover({ state }: EditorView, offset: number): Promise<Tooltip | null> {
-  const field = fieldNameAt(state.doc.toString(), offset);
+/** The editors in which the reader has typed since they last used the pointer, which often rests on a field's name. */
+const typedIn = new WeakSet<EditorView>();
+
+const trackPointer = EditorView.domEventObservers({
+  keydown: (_event, view) => void typedIn.add(view),
+  beforeinput: (_event, view) => void typedIn.add(view),
+  pointerdown: (_event, view) => void typedIn.delete(view),
+  // Browsers also fire this event when the text moves under a resting pointer.
+  pointermove: ({ movementX, movementY }, view) => void ((movementX || movementY) && typedIn.delete(view)),
+});
+
+async function hover(view: EditorView, offset: number): Promise<Tooltip | null> {
+  const field = fieldNameAt(view.state.doc.toString(), offset);
   const dom = field && (await buildFieldHelp(field));
-  return dom ? { pos: field.from, end: field.to, create: () => ({ dom }) } : null;
+  if (!dom || typedIn.has(view)) return null;
+  // Open away from the cursor's line.
+  const above = view.hasFocus && view.state.selection.main.head > view.state.doc.lineAt(offset).to;
+  return { pos: field.from, end: field.to, above, create: () => ({ dom }) };
 }
 
 const isChoosing = (state: EditorState): boolean => completionStatus(state) === 'active';
@@ -131,6 +145,7 @@ const theme = EditorView.baseTheme({
 
 export const assistance = (): Extension => [
   autocompletion({ override: [complete], icons: false }),
+  trackPointer,
   hoverTooltip(hover, { hideOnChange: true }),
   Prec.highest(keymap.of([{ key: 'Tab', run: acceptCompletion }])),
   linter(diagnose, {
