@@ -44,9 +44,9 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
         onRun: () => void session.run(),
       });
       // Keep the editor in sync with the draft, which another browser tab can change.
-      unsubscribe = session.drafts.get(file)?.text.subscribe((text) => {
-        if (editor.current?.value !== text) editor.current?.setValue(text);
-      });
+      unsubscribe = session.drafts
+        .get(file)
+        ?.text.subscribe((text) => editor.current?.value === text || editor.current?.show({ text }));
     });
     return () => {
       isCurrent = false;

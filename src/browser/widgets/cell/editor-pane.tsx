@@ -3,12 +3,19 @@
  * editor is only taken out of the page, so it keeps its undo history and its cursor.
  */
 
-import { effect, type ReadonlySignal, signal } from '@preact/signals';
+import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { codeIn, type Files, isYaml } from '../../../runtime/card-text.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
-import type { Editor, EditorModule, EditorProblem, FileProblem, LineSpan } from '../editor/editor.ts';
+import type {
+  Editor,
+  EditorModule,
+  EditorProblem,
+  FileProblem,
+  FileView,
+  LineSpan,
+} from '../editor/editor.ts';
 import type { Extensions } from './extensions.ts';
 import type { Notices } from './notices.tsx';
 import { type CellSource, canOpen, editedPath, fileNameOf, tabsOf } from './source.ts';
@@ -128,6 +135,8 @@ class FileEditor {
   readonly #element = document.createElement('div');
   readonly #typeProblem = signal<FileProblem | undefined>(undefined);
   readonly #stops: (() => void)[] = [];
+  /** Whether the editor has an edit that the cell doesn't have yet. */
+  readonly #isAhead = signal(false);
   #isNew = true;
   #isBeingSet = false;
 
@@ -143,9 +152,7 @@ class FileEditor {
       value: cell.editors.opening?.text ?? cell.tabs.openText.peek(),
       beside: cell.source.beside,
       label: `Editor for ${cell.tabs.file}`,
-      // Defer the update. It may change folds or highlights, and an editor can't be modified inside its own
-      // change event.
-      onChange: () => this.#isBeingSet || queueMicrotask(() => cell.applyTypedText(this.editor.value)),
+      onChange: () => this.#isBeingSet || this.#sendEdit(),
       onTypeProblem: (problem) =>
         (this.#typeProblem.value = withTypeAdvice(problem, codeIn(cell.text.peek()))),
       onDefinition: cell.extensions.get('openDefinition'),
@@ -158,22 +165,19 @@ class FileEditor {
     const [cell, { editor }] = [this.#cell, this];
     if (!this.#isNew) parent.append(this.#element);
     cell.editors.attach(editor);
-    this.#stops.push(
-      cell.tabs.openText.subscribe((text) => {
-        if (cell.tabs.file !== this.file || editor.value === text) return;
-        this.#isBeingSet = true;
-        editor.setValue(text);
-        this.#isBeingSet = false;
-      }),
-    );
-    this.#whileOpen(cell.text, (text) => editor.setOtherTabs?.(this.#otherTabs(text)));
-    // Subscribe to these after the text, because they refer to its line numbers.
-    this.#whileOpen(cell.tabs.inView, editor.showOnly);
-    this.#whileOpen(cell.settings, editor.highlight);
-    this.#stops.push(
-      effect(() => void (cell.tabs.file === this.file && editor.mark(cell.errors))),
-      this.#typeProblem.subscribe((problem) => cell.editors.showTypeProblem(problem)),
-    );
+    const problems = computed(() => cell.errors);
+    this.#whileOpen(() => editor.setOtherTabs?.(this.#otherTabs(cell.text.value)));
+    this.#whileOpen(() => {
+      if (this.#isAhead.value) return;
+      const { openText, inView } = cell.tabs;
+      this.#show({
+        text: openText.value,
+        inView: inView.value,
+        highlights: cell.settings.value,
+        problems: problems.value,
+      });
+    });
+    this.#stops.push(this.#typeProblem.subscribe((problem) => cell.editors.showTypeProblem(problem)));
     const scroller = this.#element.querySelector('.cm-scroller');
     if (scroller) scroller.scrollTop = cell.tabs.scrollTops.get(this.file) ?? 0;
     if (this.#isNew) this.#takeOverSelection();
@@ -186,6 +190,28 @@ class FileEditor {
     this.#element.remove();
   };
 
+  #show(file: FileView): void {
+    this.#isBeingSet = true;
+    try {
+      untracked(() => this.editor.show(file));
+    } finally {
+      this.#isBeingSet = false;
+    }
+  }
+
+  #sendEdit(): void {
+    this.#isAhead.value = true;
+    // Defer the update. It may change folds or highlights, and an editor can't be modified inside its own
+    // change event.
+    queueMicrotask(() => {
+      try {
+        this.#cell.applyTypedText(this.editor.value);
+      } finally {
+        this.#isAhead.value = false;
+      }
+    });
+  }
+
   #otherTabs(text: string): Files {
     const { source } = this.#cell;
     const tabs = Object.entries(tabsOf(source, text)).filter(([name]) => canOpen(source, name));
@@ -193,11 +219,11 @@ class FileEditor {
   }
 
   /**
-   * Subscribes to `source`, but only while this file's tab is open. On a tab switch, the signals change
-   * before this editor is hidden.
+   * Runs an effect, but only while this file's tab is open. On a tab switch, the signals change before this editor
+   * is hidden.
    */
-  #whileOpen<Value>(source: { readonly value: Value }, use: (value: Value) => void): void {
-    this.#stops.push(effect(() => void (this.#cell.tabs.file === this.file && use(source.value))));
+  #whileOpen(update: () => void): void {
+    this.#stops.push(effect(() => void (this.#cell.tabs.file === this.file && update())));
   }
 
   /**

@@ -14,7 +14,7 @@ import {
 } from '@codemirror/commands';
 import { bracketMatching, indentOnInput, indentUnit } from '@codemirror/language';
 import { highlightSelectionMatches, openSearchPanel, search, searchKeymap } from '@codemirror/search';
-import { EditorState } from '@codemirror/state';
+import { EditorState, type TransactionSpec } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { baseEditorTheme } from './codemirror-base-theme.ts';
@@ -24,6 +24,7 @@ import { cardView, inView, settings, wrongLines } from './codemirror-view.ts';
 import type { Editor, EditorOptions } from './editor.ts';
 import { typescript } from './highlight.ts';
 import { smallestEdit } from './smallest-edit.ts';
+import { letTabLeave } from './tab-key.ts';
 import { manifestSupport } from './yaml.ts';
 
 const toCommand = (act: () => void) => (): boolean => {
@@ -58,8 +59,8 @@ export function createEditor(options: EditorOptions): Editor {
         // The search keys come first, so that Escape closes an open search. Tab isn't bound here, so it moves
         // the focus.
         keymap.of([...searchKeymap, ...historyKeymap, ...defaultKeymap]),
-        // In YAML, Tab indents. Escape makes it move the focus instead, until another key is pressed.
-        keymap.of([{ key: 'Escape', run: toCommand(() => view.setTabFocusMode(Number.MAX_SAFE_INTEGER)) }]),
+        // Escape prepares Tab to leave the editor, so it mustn't also close a dialog around the editor.
+        keymap.of([{ key: 'Escape', run: () => true }]),
         EditorView.contentAttributes.of({
           tabindex: '0',
           'aria-label': `${options.label}. To leave it, press Escape and then Tab.`,
@@ -75,18 +76,27 @@ export function createEditor(options: EditorOptions): Editor {
   });
   // Adjust for the on-screen keyboard now, because the tap that loaded the editor has already opened it.
   requestAnimationFrame(followKeyboard);
-  /** Replaces the text as a separate undo step from any recent typing. */
-  const replace = (text: string): void =>
-    view.dispatch({
-      changes: smallestEdit(view.state.doc.toString(), text),
-      annotations: isolateHistory.of('full'),
-    });
+  const stopWatchingTab = letTabLeave(view.dom);
+  /** Builds an edit that's a separate undo step from any recent typing. Returns undefined if the text is the same. */
+  const editTo = (text: string): TransactionSpec | undefined => {
+    const [before, after] = [view.state.doc.toString(), view.state.toText(text).toString()];
+    if (before === after) return undefined;
+    return { changes: smallestEdit(before, after), annotations: isolateHistory.of('full') };
+  };
 
   return {
     get value() {
       return view.state.doc.toString();
     },
-    setValue: replace,
+    show({ text, inView: lines = [1, Infinity], highlights = [], problems = [] }) {
+      const edit = editTo(text);
+      view.dispatch({
+        ...edit,
+        effects: [inView.effect.of(lines), settings.effect.of(highlights), wrongLines.effect.of(problems)],
+      });
+      // Setting the selection moves it out of the hidden lines.
+      if (edit || !view.hasFocus) view.dispatch({ selection: view.state.selection });
+    },
     revealCursor(y = 'nearest') {
       const effects = EditorView.scrollIntoView(view.state.selection.main, { y });
       if (view.hasFocus) view.dispatch({ effects });
@@ -105,19 +115,17 @@ export function createEditor(options: EditorOptions): Editor {
       view.dispatch({ selection: { anchor, head } });
       view.focus();
     },
-    mark: (list) => view.dispatch({ effects: wrongLines.effect.of(list) }),
-    showOnly: (lines) => view.dispatch({ effects: inView.effect.of(lines) }),
-    highlight: (spans) => view.dispatch({ effects: settings.effect.of(spans) }),
     async format() {
       const { anchor } = view.state.selection.main;
       selectAll(view);
       indentSelection(view);
-      const text = view.state.doc.toString();
-      const tidied = text.replace(/[ \t]+$/gm, '');
-      if (tidied !== text) replace(tidied);
+      view.dispatch(editTo(view.state.doc.toString().replace(/[ \t]+$/gm, '')) ?? {});
       view.dispatch({ selection: { anchor: Math.min(anchor, view.state.doc.length) } });
     },
     find: () => void openSearchPanel(view),
-    dispose: () => view.destroy(),
+    dispose() {
+      stopWatchingTab();
+      view.destroy();
+    },
   };
 }

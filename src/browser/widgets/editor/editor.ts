@@ -7,8 +7,8 @@ import type { LineSpan } from '../../base/code/spans.ts';
  */
 export interface Editor {
   readonly value: string;
-  /** Replaces the text, as an undoable edit. */
-  setValue(text: string): void;
+  /** Shows a file. If its text differs from the editor's, that's an undoable edit. */
+  show(file: FileView): void;
   /** Passes the card's other TypeScript files, by name, to an editor that checks types. */
   setOtherTabs?(tabs: Files): void;
   focus(): void;
@@ -18,17 +18,22 @@ export interface Editor {
   reveal(line: number, column: number): void;
   /** Selects the text between two offsets, and takes the focus. The cursor is at `head`. */
   select(anchor: number, head: number): void;
-  /** Marks the lines that have problems, without shifting the layout. An empty list clears the marks. */
-  mark(problems: readonly EditorProblem[]): void;
-  /** Hides all lines outside this range, and keeps the cursor inside it. */
-  showOnly(lines: LineRange): void;
-  /** Highlights the values that the picture's controls edit. */
-  highlight(spans: readonly LineSpan[]): void;
   /** Formats the text, as an undoable edit. */
   format(): Promise<void>;
   /** Opens the editor's search. */
   find(): void;
   dispose(): void;
+}
+
+/** A text, and everything that refers to its lines. They change together, so that no line number is stale. */
+export interface FileView {
+  readonly text: string;
+  /** The editor hides all other lines, and keeps the cursor within these. By default, it shows all lines. */
+  readonly inView?: LineRange;
+  /** The values that the picture's controls edit. */
+  readonly highlights?: readonly LineSpan[];
+  /** Their lines get a mark that doesn't shift the layout. */
+  readonly problems?: readonly EditorProblem[];
 }
 
 /** An inclusive range of 1-based line numbers. */

@@ -7,31 +7,43 @@ interface Hiding {
   setHiddenAreas(ranges: readonly monaco.IRange[], source: unknown, force: boolean): void;
 }
 
-/** Sets up line hiding for an editor. Returns a function that sets the range of visible lines. */
+interface LineHiding {
+  showOnly(lines: LineRange): void;
+  /** Moves the selection into the visible lines. */
+  clampSelection(): void;
+}
+
 export function setUpLineHiding(
   editor: monaco.editor.ICodeEditor,
   model: monaco.editor.ITextModel,
-): (lines: LineRange) => void {
-  let inView = model.getFullModelRange();
-  // Clamp the selection to the visible lines, or Select All and a keystroke would delete the hidden ones.
+): LineHiding {
+  let lines: LineRange = [1, Infinity];
+  const clampSelection = (): void => {
+    const last = Math.min(lines[1], model.getLineCount());
+    const inView = new monaco.Range(Math.min(lines[0], last), 1, last, model.getLineMaxColumn(last));
+    const selection = editor.getSelection();
+    if (!selection || inView.containsRange(selection)) return;
+    const nearest = selection.startLineNumber > last ? inView.collapseToEnd() : inView.collapseToStart();
+    editor.setSelection(inView.intersectRanges(selection) ?? nearest);
+  };
+  // Without this, Select All and a keystroke would delete the hidden lines.
   editor.onDidChangeCursorSelection(({ selection, reason }) => {
     if (
-      reason !== monaco.editor.CursorChangeReason.Explicit &&
-      !selection.equalsRange(model.getFullModelRange())
+      reason === monaco.editor.CursorChangeReason.Explicit ||
+      selection.equalsRange(model.getFullModelRange())
     )
-      return;
-    if (inView.containsRange(selection)) return;
-    const isBelow = selection.startLineNumber > inView.endLineNumber;
-    const nearest = isBelow ? inView.collapseToEnd() : inView.collapseToStart();
-    editor.setSelection(inView.intersectRanges(selection) ?? nearest);
+      clampSelection();
   });
-  return ([first, last]) => {
-    const count = model.getLineCount();
-    inView = new monaco.Range(first, 1, last, Number.MAX_SAFE_INTEGER);
-    const hidden = [
-      ...(first > 1 ? [new monaco.Range(1, 1, first - 1, 1)] : []),
-      ...(last < count ? [new monaco.Range(last + 1, 1, count, 1)] : []),
-    ];
-    (editor as unknown as Hiding).setHiddenAreas(hidden, undefined, true);
+  return {
+    clampSelection,
+    showOnly(range) {
+      const [first, last] = (lines = range);
+      const count = model.getLineCount();
+      const hidden = [
+        ...(first > 1 ? [new monaco.Range(1, 1, first - 1, 1)] : []),
+        ...(last < count ? [new monaco.Range(last + 1, 1, count, 1)] : []),
+      ];
+      (editor as unknown as Hiding).setHiddenAreas(hidden, undefined, true);
+    },
   };
 }

@@ -5,12 +5,13 @@
 import './monaco-features.ts';
 import './monaco-workers.ts';
 import * as monaco from 'monaco-editor/editor.js';
-import type { Editor, EditorOptions } from './editor.ts';
+import type { Editor, EditorOptions, EditorProblem, FileView } from './editor.ts';
 import { fontOptionsOf } from './monaco-font.ts';
 import { MonacoProject } from './monaco-project.ts';
 import { defineThemes, followTheme } from './monaco-themes.ts';
 import { setUpLineHiding } from './monaco-view.ts';
 import { smallestEdit } from './smallest-edit.ts';
+import { letTabLeave } from './tab-key.ts';
 
 export { addEngineTypes } from './monaco-project.ts';
 
@@ -21,6 +22,7 @@ export function createEditor(options: EditorOptions): Editor {
   void document.fonts.load('16px codicon');
   const project = new MonacoProject(options);
   const { model } = project;
+  model.setEOL(monaco.editor.EndOfLineSequence.LF);
   const unfollowTheme = followTheme();
   const editor = monaco.editor.create(options.parent, {
     model,
@@ -38,7 +40,6 @@ export function createEditor(options: EditorOptions): Editor {
     tabSize: 2,
     detectIndentation: false,
     guides: { indentation: false },
-    tabFocusMode: false,
     renderLineHighlight: 'none',
     showUnused: false, // Monaco fades unused code so much that it's unreadable.
     stickyScroll: { enabled: false },
@@ -90,19 +91,29 @@ export function createEditor(options: EditorOptions): Editor {
   editor.onDidFocusEditorText(() =>
     editor.trigger('one-pod', 'editor.gotoNextSymbolFromResult.cancel', undefined),
   );
-  freeTabOnEscape(editor);
+  const stopWatchingTab = letTabLeave(options.parent);
   closePopupsOnScroll(editor, options.parent);
+  const lines = setUpLineHiding(editor, model);
+  let shown: FileView | undefined;
 
   return {
     get value() {
       return model.getValue();
     },
-    setValue(text) {
-      const { from, to, insert } = smallestEdit(model.getValue(), text);
-      const range = monaco.Range.fromPositions(model.getPositionAt(from), model.getPositionAt(to));
-      editor.pushUndoStop();
-      editor.executeEdits('one-pod', [{ range, text: insert }]);
-      editor.pushUndoStop();
+    show(file) {
+      const { text, inView = [1, Infinity], highlights = [], problems = [] } = file;
+      const isEdited = replaceText(editor, model, text);
+      // Highlights change often while a picture plays. New hidden lines redraw everything, and new markers close F8's message.
+      if (text !== shown?.text || inView !== shown.inView || isEdited) lines.showOnly(inView);
+      if (text !== shown?.text || problems !== shown.problems || isEdited) markProblems(model, problems);
+      if (isEdited || !editor.hasTextFocus()) lines.clampSelection();
+      settings.set(
+        highlights.map(({ line, from, to }) => ({
+          range: new monaco.Range(line, from + 1, line, to + 1),
+          options: { inlineClassName: 'setting' },
+        })),
+      );
+      shown = file;
     },
     setOtherTabs: (tabs) => project.setOtherTabs(tabs),
     focus: () => editor.focus(),
@@ -124,35 +135,44 @@ export function createEditor(options: EditorOptions): Editor {
       editor.revealPosition(model.getPositionAt(head));
       editor.focus();
     },
-    mark(problems) {
-      const markers = problems.map(({ line, column, message }) => ({
-        severity: monaco.MarkerSeverity.Error,
-        message,
-        startLineNumber: line,
-        startColumn: column,
-        endLineNumber: line,
-        endColumn: model.getLineMaxColumn(Math.min(line, model.getLineCount())),
-      }));
-      monaco.editor.setModelMarkers(model, 'one-pod', markers);
-    },
-    showOnly: setUpLineHiding(editor, model),
-    highlight: (spans) =>
-      void settings.set(
-        spans.map(({ line, from, to }) => ({
-          range: new monaco.Range(line, from + 1, line, to + 1),
-          options: { inlineClassName: 'setting' },
-        })),
-      ),
     async format() {
       await editor.getAction('editor.action.formatDocument')?.run();
     },
     find: () => editor.trigger('one-pod', 'actions.find', undefined),
     dispose() {
+      stopWatchingTab();
       unfollowTheme();
       editor.dispose();
       project.dispose();
     },
   };
+}
+
+/** Replaces the text as a separate undo step from any recent typing. Returns whether the text was different. */
+function replaceText(
+  editor: monaco.editor.ICodeEditor,
+  model: monaco.editor.ITextModel,
+  text: string,
+): boolean {
+  const { from, to, insert } = smallestEdit(model.getValue(), text.replace(/\r\n?/g, '\n'));
+  if (from === to && !insert) return false;
+  const range = monaco.Range.fromPositions(model.getPositionAt(from), model.getPositionAt(to));
+  editor.pushUndoStop();
+  editor.executeEdits('one-pod', [{ range, text: insert }]);
+  editor.pushUndoStop();
+  return true;
+}
+
+function markProblems(model: monaco.editor.ITextModel, problems: readonly EditorProblem[]): void {
+  const markers = problems.map(({ line, column, message }) => ({
+    severity: monaco.MarkerSeverity.Error,
+    message,
+    startLineNumber: line,
+    startColumn: column,
+    endLineNumber: line,
+    endColumn: model.getLineMaxColumn(Math.min(line, model.getLineCount())),
+  }));
+  monaco.editor.setModelMarkers(model, 'one-pod', markers);
 }
 
 /** Scrolling less than this doesn't close popups, because typing can shift the page slightly. */
@@ -174,18 +194,4 @@ function closePopupsOnScroll(editor: monaco.editor.IStandaloneCodeEditor, parent
   editor.onDidChangeCursorPosition(() => (top = topOf()));
   document.addEventListener('scroll', close, true);
   editor.onDidDispose(() => document.removeEventListener('scroll', close, true));
-}
-
-/**
- * Lets keyboard users leave the editor: right after Escape, Tab moves the focus instead of indenting. An Escape
- * that closes a popup, such as F8's error message, counts too, because not everyone can see that one was open.
- */
-function freeTabOnEscape(editor: monaco.editor.IStandaloneCodeEditor): void {
-  const { Escape, Shift, Tab } = monaco.KeyCode;
-  const indentAgain = (): void => editor.updateOptions({ tabFocusMode: false });
-  editor.onKeyDown(({ keyCode }) => {
-    if (keyCode !== Shift && keyCode !== Tab) editor.updateOptions({ tabFocusMode: keyCode === Escape });
-  });
-  editor.onMouseDown(indentAgain);
-  editor.onDidBlurEditorText(indentAgain);
 }
