@@ -199,6 +199,20 @@ for (const { path, parts, read } of visits)
     },
   );
 
+test('a page whose first scripts fail says so, and works once the network is back', async ({
+  page,
+  consoleErrors,
+}) => {
+  await page.route(/\.js\b/, (route) => route.abort());
+  await page.goto(STEP, { waitUntil: 'load' });
+  const readMessage = () => page.evaluate(() => getComputedStyle(document.body, '::before').content);
+  await expect.poll(readMessage).toContain('Couldn’t load');
+  await Promise.all([page.waitForEvent('load'), page.unrouteAll()]);
+  await expect(cell(page, 'steps/score.ts').getByRole('button', { name: 'Run', exact: true })).toBeEnabled();
+  expect(await readMessage()).toBe('none');
+  expectOnlyFailedRequests(consoleErrors);
+});
+
 test('a late part doesn’t interrupt a reader who has moved on', async ({ page, context, consoleErrors }) => {
   await page.route(/_astro\/(?:offline|read-steps)\./, (route) => route.abort());
   await page.goto(STEP);

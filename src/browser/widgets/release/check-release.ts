@@ -1,10 +1,14 @@
 /**
  * The entry of check-release.js, which offers a reload if the server has another release of the open page.
+ * If the page's first scripts have failed, it reloads the page once the server has them again.
  * Pages of earlier releases load it too (components/frame/ReleaseCheck.astro), so its URL must not change, and it can't
  * rely on the page's scripts or style sheets.
  */
 const BANNER_ID = 'book-updated';
 const LATER_MS = 60_000;
+const RETRY_MS = 2_000;
+/** The key in sessionStorage for the time of the last automatic reload. */
+const RELOADED_AT = 'one-pod.reloaded-at';
 const BANNER_STYLE = `position: fixed; inset: 0.5rem 0.5rem auto; z-index: 100; display: flex; gap: 0.5rem;
   align-items: center; inline-size: fit-content; margin: 0 auto; padding: 0.5rem 0.75rem; border-radius: 0.375rem;
   border: 1px solid var(--rule-strong, GrayText); background: var(--paper-raised, Canvas);
@@ -61,7 +65,7 @@ function createButton(label: string, press: () => void): HTMLButtonElement {
   return button;
 }
 
-function offerReload(): void {
+function offerReload(reason: string): void {
   if (document.getElementById(BANNER_ID)) return;
   const banner = Object.assign(document.createElement('p'), { id: BANNER_ID });
   banner.setAttribute('role', 'alert');
@@ -73,7 +77,7 @@ function offerReload(): void {
   // The page's style sheet hides this class while an edit is unsaved.
   advice.className = button.className = 'if-saved';
   const message = document.createElement('span');
-  message.append('The book was updated. ', advice);
+  message.append(`${reason} `, advice);
   const postpone = (): void => {
     // A part that's missing asks for a check on each of its tries, which would bring a removed banner back at once.
     banner.style.display = 'none';
@@ -83,8 +87,51 @@ function offerReload(): void {
   document.body.prepend(banner);
 }
 
-isOutdated().then(
-  (outdated) => outdated && offerReload(),
-  // The server can't be reached. Whatever failed to load has its own message.
-  () => {},
-);
+/** Whether the server answers with each script that the page opens with. */
+async function canLoadScripts(): Promise<boolean> {
+  const links = document.querySelectorAll<HTMLLinkElement>('link[rel="modulepreload"]');
+  const responses = await Promise.all([...links].map(({ href }) => fetch(href)));
+  // Only a response that has been read to its end is cached.
+  await Promise.all(responses.map((response) => response.arrayBuffer()));
+  // A network's sign-in page also has the status 200.
+  return responses.every(({ ok, headers }) => ok && headers.get('content-type')?.includes('javascript'));
+}
+
+/** Allows one automatic reload a minute, so that a script that the browser blocks can't cause a loop. */
+function claimReload(): boolean {
+  try {
+    if (Date.now() - Number(sessionStorage.getItem(RELOADED_AT)) < LATER_MS) return false;
+    sessionStorage.setItem(RELOADED_AT, `${Date.now()}`);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Browsers remember a failed import, so only a reload can start the page's first scripts. */
+function restart(): void {
+  const root = document.documentElement;
+  // Several copies of this script may be waiting.
+  if (!root.hasAttribute('data-stalled')) return;
+  root.removeAttribute('data-stalled');
+  // The reader may be using a part of the page that did load.
+  const isInUse =
+    'unsaved' in root.dataset || document.activeElement?.matches('input, textarea, [contenteditable]');
+  if (!isInUse && claimReload()) location.reload();
+  else offerReload('Couldn’t load all of this page.');
+}
+
+async function check(): Promise<void> {
+  const isStalled = (): boolean => document.documentElement.hasAttribute('data-stalled');
+  try {
+    if (await isOutdated()) {
+      document.documentElement.removeAttribute('data-stalled');
+      offerReload('The book was updated.');
+    } else if (isStalled() && (await canLoadScripts())) restart();
+  } catch {
+    // The server can't be reached. Whatever failed to load has its own message.
+  }
+  if (isStalled()) setTimeout(check, RETRY_MS);
+}
+
+void check();
