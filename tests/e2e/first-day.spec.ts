@@ -9,7 +9,7 @@ import { bookTextAfter } from '../../src/explain/first-day/repairs.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { cell, codeOf, editorOf, outputOf } from './cell-card.ts';
 import { expect, findAxeViolations, firstVisit, overflow, smallest, test } from './fixtures.ts';
-import { kubectl, lastAnswer, logOf, terminalOf } from './terminal.ts';
+import { kubectl, lastAnswer, lineOf, logOf, terminalOf } from './terminal.ts';
 
 test.use({ ...firstVisit, viewport: { width: 1280, height: 720 } });
 
@@ -114,7 +114,9 @@ test('a reader repairs all seven faults by typing, watches the replay, and finds
       for (const part of [page.locator('.goal'), verdictOf(page), pictureOf(page)])
         await expect(part).toBeInViewport();
       await expect(page.getByRole('link', { name: ': passed' })).toHaveCount(index + 1);
-      await button(page, 'Back to the terminal').click();
+      await (index % 2 ? page.keyboard.press('Alt+K') : button(page, 'Back to the terminal').click());
+      await expect(lineOf(page)).toBeFocused();
+      await expect(pictureOf(page)).toBeHidden();
       for (const part of [page.locator('#run-map'), terminalOf(page)]) await expect(part).toBeVisible();
       await expect(mainButtonOf(page)).toHaveText(index < 6 ? /^Next/ : /^Replay/);
     });
@@ -170,6 +172,8 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await button(page, 'Show intranet in step 13’s picture').click();
     await expect(pictureOf(page)).toContainText('No node is left for intranet.');
     await button(page, 'Back to the terminal').click();
+    await expect(lineOf(page)).toBeFocused();
+    await page.keyboard.press('Escape');
     await expect(button(page, 'Show intranet in step 13’s picture')).toBeFocused();
   });
   await test.step('Reset keeps the earlier repairs, also after a reload', async () => {

@@ -29,17 +29,19 @@ interface Props {
   readonly script: ReplayScript;
   /** The page's parts that the build has written: the first and the last words, and the way on. */
   readonly words: HTMLTemplateElement;
-  onClose(): void;
+  onClose(wantsTerminal: boolean): void;
 }
 
-/** Opens the replay of a run that passes all puzzles. Resolves when the reader closes it. */
-export async function showReplay(run: PageRun, words: HTMLTemplateElement): Promise<void> {
+/** Opens the replay of a run that passes all puzzles. Once it's closed, resolves to whether the reader asked for the terminal. */
+export async function showReplay(run: PageRun, words: HTMLTemplateElement): Promise<boolean> {
   const script = await buildReplayScript(run);
-  const remove = await new Promise<() => void>((resolve) => {
-    const replay = <Replay run={run} script={script} words={words} onClose={() => resolve(unmount)} />;
-    const unmount = mount(replay, (host) => words.after(host));
+  let unmount: (() => void) | undefined;
+  const wantsTerminal = await new Promise<boolean>((resolve) => {
+    const replay = <Replay run={run} script={script} words={words} onClose={resolve} />;
+    unmount = mount(replay, (host) => words.after(host));
   });
-  remove();
+  unmount?.();
+  return wantsTerminal;
 }
 
 function Replay({ run, script: { story, pauses }, words, onClose }: Props): VNode {
@@ -78,10 +80,16 @@ function Replay({ run, script: { story, pauses }, words, onClose }: Props): VNod
     [],
   );
   return (
-    <dialog ref={dialog} class="replay" aria-labelledby="replay-title" onClose={onClose}>
+    <dialog
+      ref={dialog}
+      class="replay"
+      aria-labelledby="replay-title"
+      onClose={({ currentTarget }) => onClose(currentTarget.returnValue === 'terminal')}
+      onKeyDown={({ altKey, code }) => altKey && code === 'KeyK' && dialog.current?.close('terminal')}
+    >
       <header>
         <h2 id="replay-title">intranet’s trip, with your files</h2>
-        <button type="button" class="plain-button" onClick={() => dialog.current?.close()}>
+        <button type="button" class="plain-button" onClick={() => dialog.current?.close('terminal')}>
           Back to the terminal
         </button>
       </header>
