@@ -128,11 +128,16 @@ test.describe('on a phone', () => {
       await expect(drawing).toBeInViewport({ ratio: 0.99 });
     });
 
-    await test.step('“Edit the code” shows the code', async () => {
+    await test.step('“Edit the code” shows the task and the code', async () => {
       await page.getByRole('link', { name: 'Edit the code' }).tap();
+      await expect(editorOf(card).locator(':focus')).toBeAttached();
+      const [task, picture] = [
+        await card.locator('.tasks').boundingBox(),
+        await page.locator('#picture').boundingBox(),
+      ];
+      expect(task?.y).toBeGreaterThanOrEqual((picture?.y ?? 0) + (picture?.height ?? 0));
       await expect(card.locator('.cm-line').first()).toBeInViewport({ ratio: 1 });
       await expect(card.locator('.cm-line').nth(9)).toBeInViewport({ ratio: 1 });
-      await expect(editorOf(card).locator(':focus')).toBeAttached();
     });
 
     await test.step('typing brings the cursor’s line out from under the caption', async () => {

@@ -1,4 +1,4 @@
-/** Shows a card's code in a narrow window, where the picture, the task and the controls would fill the screen. */
+/** Shows a card's task and code in a narrow window, where the picture and the controls would fill the screen. */
 import { narrow } from '../../base/dom/narrow.ts';
 
 /** Matches windows in which the pinned picture shrinks to its caption while the reader edits. */
@@ -7,7 +7,9 @@ export const PHONE_QUERY = '(width < 36rem)';
 export function scrollToCode(card: Element): void {
   // Wait a frame, because the browser first follows the link to the card's top.
   if (narrow.matches)
-    requestAnimationFrame(() => card.querySelector('.text')?.scrollIntoView({ behavior: 'instant' }));
+    requestAnimationFrame(() =>
+      (card.querySelector('.tasks') ?? card).scrollIntoView({ behavior: 'instant' }),
+    );
 }
 
 /** If a link from another page has led to this card, shows its code and its Run button. */
