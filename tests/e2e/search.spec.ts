@@ -18,7 +18,16 @@ test('the / key opens the search dialog, which finds a step by its name and open
   await field.fill('Score');
   await expect(first.getByRole('link')).toContainText('Step 14, Score: Why does your favorite node lose?');
   await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
+  await expect(first.getByRole('link')).toBeFocused();
+  await field.fill('Filter');
+  await expect(first.getByRole('link')).toContainText('Step 13');
+  // Enter comes before the new results, and has to wait for them.
+  await field.evaluate(async (input: HTMLInputElement) => {
+    input.value = 'Score';
+    input.dispatchEvent(new Event('input'));
+    await Promise.resolve();
+    input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
+  });
   await page.waitForURL('3-handoff/score/');
 
   await test.step('typing / in an editor doesn’t open the search', async () => {

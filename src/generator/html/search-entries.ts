@@ -24,6 +24,13 @@ const closeUps = /<one-pod-close-up\b[\s\S]*?<\/one-pod-close-up>/g;
 /** Matches blocks that aren't prose: code, and captions, which only name a file or an event. */
 const nonProseBlocks = /<(pre|figcaption)\b[\s\S]*?<\/\1>/g;
 
+/**
+ * Matches the end of a block whose text ends in a symbol, such as a command's closing quote. Pagefind only ends a
+ * block with a period after a letter or a digit, so this one would run into the next.
+ */
+const openEnd =
+  /(?<=[^\p{L}\p{N}\s>.!?:])(?<![.!?][)”’"])(?=(?:<\/(?:code|a|b|em|strong|span)>)*\s*<\/(?:p|li|td|th|dd|dt|summary|h\d)>)/gu;
+
 /** Returns a page's entries in document order, or none if it has no `<main>` with a heading. */
 export function extractSearchEntries(html: string): SearchEntry[] {
   const [, attributes = '', content = ''] = /<main\b([^>]*)>([\s\S]*)<\/main>/.exec(html) ?? [];
@@ -75,6 +82,7 @@ const toIndexableHtml = (html: string): string =>
   html
     .replace(closeUps, '')
     .replace(heading, '')
+    .replace(openEnd, '.')
     .replace(nonProseBlocks, (block) => `<p>${CODE_BEGINS}</p>${block}<p>${CODE_ENDS}</p>`);
 
 const attributeOf = (attributes: string, name: string): string =>

@@ -25,7 +25,7 @@ const notSearched =
 const excludedSelectors = [
   ...['svg', 'nav', '.where', '.effort', 'button', 'template', 'noscript', '.mend', '[data-part="output"]'],
   ...['a[tabindex="-1"]', 'article pre', 'ul.names', '.to-mystery', '.symptoms', '.topics'],
-  '.step-ending',
+  ...['.step-ending', '.step-list'],
 ];
 /** The Pagefind files that we ship. Its prebuilt UI is left out. */
 const needed = /^(?:pagefind(?:-worker|-entry)?\.js(?:on)?|wasm\.en\.pagefind|.*\.pf_\w+)$/;

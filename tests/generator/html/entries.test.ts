@@ -42,6 +42,8 @@ test.each([
   ['<time>0:05</time><a href="/">Chapter</a>', '0:05 Chapter'],
   ['downloaded<b>1.07</b>', 'downloaded 1.07'],
   ['(<code>Pod</code>s), nginx:<wbr>latest', '(Pods), nginx:latest'],
+  ["<code>get --raw '/readyz'</code>", "get --raw '/readyz'."],
+  ['It says “Done.”', 'It says “Done.”'],
   ['<code><span>--bind</span><span>_ip</span></code>', '--bind_ip'],
 ])('in a search entry, %s reads as “%s”', (html, text) => {
   const [entry] = extractSearchEntries(`<main><h1>Raft</h1><p>${html}</p></main>`);

@@ -25,9 +25,7 @@ export function excerptOf(content: string, words: readonly string[], isDefinitio
     .replace(/^[\s.]+/, '')
     .replace(beforeLowercase, '\n');
   const marks = new RegExp(`(?<!\\w)(${words.map(stemPattern).join('|')})[\\w’'-]*`, 'gi');
-  const sentences = [...new Intl.Segmenter('en', { granularity: 'sentence' }).segment(text)].map(
-    ({ segment }) => segment.trim(),
-  );
+  const sentences = splitSentences(text);
   const score = (sentence: string): number =>
     isDefinition || isCode.test(sentence)
       ? 0
@@ -37,6 +35,17 @@ export function excerptOf(content: string, words: readonly string[], isDefinitio
     sentences.find((sentence) => !isCode.test(sentence)) ?? '',
   );
   return best === '' ? [] : splitAtMatches(truncateAroundMatch(best, marks), marks);
+}
+
+function splitSentences(text: string): string[] {
+  const segments = [...new Intl.Segmenter('en', { granularity: 'sentence' }).segment(text)];
+  // Intl.Segmenter also breaks within a word, as in `/readyz?verbose`.
+  const marked = segments.map(({ segment }) => segment.replace(/\s+$/, '\n'));
+  return marked
+    .join('')
+    .split('\n')
+    .map((sentence) => sentence.trim())
+    .filter(Boolean);
 }
 
 /**

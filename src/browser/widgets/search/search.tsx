@@ -19,6 +19,8 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
   const [text, setText] = useState(firstWords);
   const [results, setResults] = useState(NO_RESULTS);
   const words = text.trim();
+  /** What the reader's last key does to the first result, once the results for `words` have arrived. */
+  const [wanted, setWanted] = useState<'click' | 'focus'>();
 
   useLayoutEffect(() => {
     field.current?.focus();
@@ -32,12 +34,19 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
       isLatest = false;
     };
   }, [words, index]);
+  useLayoutEffect(() => {
+    if (!wanted || words !== results.words) return;
+    setWanted(undefined);
+    // The reader may have closed the search in the meantime.
+    if (document.activeElement === field.current) list.current?.querySelector('a')?.[wanted]();
+  }, [wanted, words, results]);
 
   /** The arrow keys move between the field and the results. Enter in the field opens the first result. */
   const onKeyDown = (event: KeyboardEvent): void => {
     const links = [...(list.current?.querySelectorAll('a') ?? [])];
     const at = links.indexOf(document.activeElement as HTMLAnchorElement);
-    if (event.key === 'Enter' && at === -1) links[0]?.click();
+    if (event.key === 'Enter' && at === -1) setWanted('click');
+    else if (event.key === 'ArrowDown' && at === -1) setWanted('focus');
     else if (event.key === 'ArrowDown') links[at + 1]?.focus();
     else if (event.key === 'ArrowUp') (links[at - 1] ?? field.current)?.focus();
     else return;
@@ -57,7 +66,10 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
         aria-label="Search the book"
         placeholder="A question, a term, or an error message"
         value={text}
-        onInput={({ currentTarget }) => setText(currentTarget.value)}
+        onInput={({ currentTarget }) => {
+          setText(currentTarget.value);
+          setWanted(undefined);
+        }}
         onKeyDown={onKeyDown}
       />
       <p class="label" aria-live="polite" aria-atomic="true">

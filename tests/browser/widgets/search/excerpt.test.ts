@@ -29,6 +29,12 @@ test('a sentence can start with a lowercase name', () => {
   expect(excerptOf(two, ['line']).join('')).toBe('kubectl prints one line.');
 });
 
+test('a question mark within a word doesn’t end a sentence', () => {
+  const two = `${TEXT_BEGINS} Run kubectl get --raw '/readyz?verbose'. Step 10, etcd and Raft.`;
+  expect(excerptOf(two, ['verbose']).join('')).toBe("Run kubectl get --raw '/readyz?verbose'.");
+  expect(excerptOf(two, ['raft']).join('')).toBe('Step 10, etcd and Raft.');
+});
+
 test('a long sentence is trimmed around the match, at word boundaries', () => {
   const long = `${TEXT_BEGINS} ${'one two three '.repeat(40)}pending ${'four five '.repeat(40)}.`;
   const parts = excerptOf(long, ['pending']);
