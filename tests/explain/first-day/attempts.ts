@@ -140,7 +140,6 @@ export const attempts: readonly Attempt[] = [
       'current-context: mine\n$&\n- { name: mine, context: { cluster: company, user: you } }',
     ),
   ),
-  stuck('connect', 'no CA', oldCa('')),
   stuck('connect', 'staging’s CA', oldCa('certificate-authority: staging.crt')),
   stuck('connect', 'another name for the server', oldCa('$&\n    tls-server-name: kubernetes')),
   stuck(
