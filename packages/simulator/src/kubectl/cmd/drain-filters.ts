@@ -22,7 +22,7 @@ export interface PodsToEvict {
   readonly warning: string;
 }
 
-interface Verdict {
+interface DrainVerdict {
   readonly evicts?: boolean;
   readonly refusal?: string;
   readonly warning?: string;
@@ -33,7 +33,7 @@ export async function listPodsToEvict(session: Session, node: string): Promise<P
     fieldSelector: `spec.nodeName=${node}`,
     ...omitEmpty({ labelSelector: session.flags.get('pod-selector') }),
   });
-  const verdicts: (Verdict & { readonly pod: Pod })[] = [];
+  const verdicts: (DrainVerdict & { readonly pod: Pod })[] = [];
   for (const pod of items as readonly Pod[]) verdicts.push({ pod, ...(await judgePod(session, pod)) });
   const summarize = (part: 'refusal' | 'warning'): string[] =>
     [...new Set(verdicts.flatMap((verdict) => verdict[part] ?? []))].map((message) => {
@@ -61,7 +61,7 @@ export function isOverdue(
  * Runs kubectl's filters in order, until one keeps the Pod on the node. kubectl only reports the last
  * filter's warning, so it never warns about deleting local storage.
  */
-async function judgePod(session: Session, pod: Pod): Promise<Verdict> {
+async function judgePod(session: Session, pod: Pod): Promise<DrainVerdict> {
   const { flags } = session;
   const owner = controllerOf(pod);
   if (isOverdue(session, pod)) return {};
