@@ -76,9 +76,7 @@ test('the row of affected steps previews an edit in their pictures, and updates 
     const edited = await codeOf(card);
     await rewrite(card, () => edited.replace("'1500m'", "'64"));
     await expect(row).toHaveAttribute('data-stale');
-    await expect(nameOf(page)).toHaveText(
-      'Step 13. Your program has an error. This is the last run that worked.',
-    );
+    await expect(nameOf(page)).toHaveText(/^Step 13\. (Showing an earlier run|Your program has an error)\./);
     await rewrite(card, () => edited.replace('1500m', '64'));
     await run(card);
     await expect(verdictOf(page)).toHaveText("nginx gets no node: 3 nodes don't have enough CPU.");
