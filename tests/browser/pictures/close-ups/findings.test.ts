@@ -192,7 +192,13 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['status-patch', 2, { startSeconds: 60 }, 'never asks the Pod'],
   ['status-patch', 2, { startSeconds: 8 }],
   ['first-request', 0, { web1Sleeps: true, web2Sleeps: true, hasProbe: false }],
-  ['first-request', 0, codeSolution({}, ['seq 12', 'seq 1']), 'went to one Pod'],
+  ['first-request', 0, codeSolution({}, ['seq 12', 'seq 1'])],
+  [
+    'first-request',
+    0,
+    codeSolution({}, ['  selector:', '  sessionAffinity: ClientIP\n  selector:']),
+    'went to one Pod',
+  ],
   [
     'first-request',
     1,
@@ -204,7 +210,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['deleting', 1, { handler: 'sleep 10; exit 0', preStopSeconds: 25.9, graceSeconds: 35 }, 'just after'],
   ['coming-back', 0, { firstPod: 'delete' }],
   ['coming-back', 0, codeSolution({ firstPod: 'relabel' }, ['--image nginx', '--image nginx:nope'])],
-  ['coming-back', 0, codeSolution({}, ['count < wanted', 'count < 5']), 'There are 5 Pods'],
+  ['coming-back', 0, codeSolution({}, ['count < wanted', 'count < 5'])],
   ['coming-back', 0, { firstPod: 'relabel' }, 'gets replaced'],
   ['coming-back', 1, { firstPod: 'label POD app-', secondPod: 'delete', isPaused: true }, 'doesn’t match'],
   ['rollout', 0, codeSolution({ preStopSeconds: 30 }, ['seq 65', 'seq 30'])],

@@ -176,8 +176,6 @@ const goals: readonly [step: string, goal: number, isMet: boolean, settings: Set
   ['pleg', 2, true, {}, inContainer('startupProbe: { exec: { command: [cat, /no] } }')],
   ['status-patch', 2, true, {}, ['image: nginx', 'image: redis']],
   ['sync-pod', 1, false, { automount: false, volume: 'emptyDir' }, ['image: nginx', 'image: redis']],
-  ['first-request', 0, false, {}, ['seq 12', 'seq 1']],
-  ['first-request', 0, true, {}, ['  selector:', '  sessionAffinity: ClientIP\n  selector:']],
   ['coming-back', 0, false, {}, ['count < wanted', 'count <= wanted']],
   ['coming-back', 0, false, {}, ['count < wanted', 'count < 72']],
   ['coming-back', 0, false, { firstPod: 'relabel' }, ['count < wanted', 'count <= wanted']],
