@@ -7,21 +7,22 @@ import type { Cell } from './cell.ts';
 import type { CardAction } from './notices.tsx';
 import { bookTexts, type CellSource, fileNameOf, firstFileOf } from './source.ts';
 
-/** Returns the Reset button, unless it would change nothing, or do the same as Undo. */
+/** Returns the Reset button, unless it would change nothing. */
 export function resetActionOf(cell: Cell): CardAction | undefined {
-  const { extensions, source, draft } = cell;
+  const { extensions, source } = cell;
   const slideAction = extensions.get('resetSlide');
   if (slideAction) return slideAction();
   const resetTab = extensions.get('resetTab');
-  const text = resetTab
-    ? resetTab()
-    : (extensions.get('resetText')?.value ?? source.staticText ?? source.original);
-  const isNeedless =
-    [cell.text.value, draft.replacement?.undone].includes(text) ||
-    (!resetTab && cell.text.value === source.original);
-  if (text === undefined || isNeedless || cell.origin.value.kind === 'submission') return undefined;
+  const text = resetTab ? resetTab() : resetTextOf(cell);
+  if (text === undefined || text === cell.text.value || cell.origin.value.kind === 'submission')
+    return undefined;
+  // On an untouched card, a later puzzle's Reset would apply the book's repairs.
+  if (!resetTab && cell.text.value === source.original) return undefined;
   return { label: resetTab ? 'Reset tab' : 'Reset', press: () => cell.replace('reset', text) };
 }
+
+const resetTextOf = ({ extensions, source }: Cell): string =>
+  extensions.get('resetText')?.value ?? source.staticText ?? source.original;
 
 export function undoActionOf(cell: Cell): CardAction | undefined {
   const name = cell.draft.replacement?.name;

@@ -85,7 +85,7 @@ test('an old replacement can only be undone while its files are unedited', async
   const cell = await openCard();
   cell.replace('solution', files('answer', 'book'));
   vi.setSystemTime(Date.now() + 2 * 3_600_000);
-  expect(viewOf(cell), 'Reset would do the same as Undo').toEqual([undefined, 'Undo solution', undefined]);
+  expect(viewOf(cell)).toEqual(['Reset', 'Undo solution', undefined]);
   cell.write(files('answer!', 'book'));
   expect(viewOf(cell)).toEqual(['Reset', undefined, undefined]);
 });
