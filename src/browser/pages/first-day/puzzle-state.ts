@@ -3,7 +3,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import { findReason, type Reason } from '../../../explain/first-day/faults.ts';
 import { type Progress, readProgress } from '../../../explain/first-day/progress.ts';
-import { type Puzzle, puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
+import { type Puzzle, puzzleKey, puzzles, puzzleTaskId } from '../../../explain/first-day/puzzles.ts';
 import type { TaskStatus } from '../../../explain/task-status.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
@@ -93,7 +93,7 @@ export class PuzzleState {
   }
 
   get #startKey(): string {
-    return `the start of ${puzzleKey(this.puzzle)}`;
+    return `the start of ${puzzleTaskId(this.puzzle)}`;
   }
 
   async #loadStart(work: PageWork): Promise<void> {
