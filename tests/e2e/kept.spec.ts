@@ -72,7 +72,7 @@ test('an edited program can be recovered after Reset', async ({ page }) => {
     await expect(entries).toHaveCount(4);
     await expect(entries.first()).toContainText(/after the reset.*current version/);
     const oldest = entries.last();
-    await expect(oldest).toContainText(/\d:\d\d.*edited\. Restore would change \S+\.ts\./);
+    await expect(oldest).toContainText(/\d:\d\d.*edited\. Restore would change score\.ts and plugin\.ts\./);
     await oldest.getByRole('button', { name: /^Compare/ }).click();
     await expect(oldest.locator('.diff')).toContainText(['mine']);
     await oldest.getByRole('button', { name: /^Restore the version/ }).click();

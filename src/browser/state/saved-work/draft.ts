@@ -71,6 +71,8 @@ export class Draft {
   #work: DraftStorage | undefined;
   #opening: Promise<void> | undefined;
   #isRevisionEnded = false;
+  /** Whether the text comes from `show`. After “Delete all”, a text is unsaved, too, but mustn't come back. */
+  #isOnlyShown = false;
   // These three are separate, so that a keystroke doesn't replay the history.
   readonly #replacedIndex = computed(() =>
     this.#history.value.findLastIndex(
@@ -237,7 +239,7 @@ export class Draft {
   /** Replaces the saved text with the one that `show` has shown, if there's one. */
   saveShown(): void {
     const [text, origin] = [this.#text.peek(), this.#origin.peek()];
-    if (text === this.#savedOrOriginal || origin.kind === 'submission') return;
+    if (!this.#isOnlyShown || text === this.#savedOrOriginal || origin.kind === 'submission') return;
     const name = origin.kind === 'link' ? 'link' : 'restore';
     this.#commit(text, { reason: reasonFor(name, false), replacement: name }, origin);
   }
@@ -268,6 +270,7 @@ export class Draft {
   /** Shows the text of a link or a submission, without saving it. */
   show(text: string, origin: Origin): void {
     this.#origins.remember(this.#text.peek(), this.#origin.peek());
+    this.#isOnlyShown = true;
     this.#set(text, origin);
   }
 
@@ -303,6 +306,7 @@ export class Draft {
    */
   #showFiles(text: string, ofNewFiles: Origin): void {
     this.#origins.remember(this.#text.peek(), this.#origin.peek());
+    this.#isOnlyShown = false;
     this.#set(text, this.#origins.of(text, ofNewFiles));
   }
 
