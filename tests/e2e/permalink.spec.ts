@@ -157,6 +157,7 @@ test('code from a link is kept apart from the reader’s own', async ({ page }) 
     await expect(card.locator('[data-part="code"]')).toContainText('mine');
     await expect(card.locator('.foreign')).toHaveCount(0);
     await expect(page).not.toHaveURL(/#v1/);
+    await expect(outputOf(card)).toContainText('mine');
   });
 
   await test.step('editing linked code saves it next to the reader’s version, but doesn’t run it', async () => {
@@ -166,7 +167,7 @@ test('code from a link is kept apart from the reader’s own', async ({ page }) 
     await expect(card.locator('.foreign')).toHaveCount(0);
     await expect(page).not.toHaveURL(/#v1/);
     await card.evaluate(({ cell }: CellElement) => cell.runs.settled());
-    await expect(card.locator('.result')).toHaveCount(0);
+    await expect(outputOf(card)).toHaveText('mine');
     await clickTool(card, 'History');
     await expect(card.locator('.history li')).toHaveCount(3);
     await expect(card.locator('.history li').nth(1)).toContainText('after the link');
