@@ -67,7 +67,7 @@ test('a permalink to a page that’s gone opens its program', async ({ page, con
     await page.reload();
     await expect.poll(() => codeOf(own)).toBe('// Mine.');
     await page.goto('your-work/');
-    await expect(page.locator('one-pod-work pre')).toHaveText('// Theirs. Edited.');
+    await expect(page.locator('one-pod-work pre')).toHaveText(['// Theirs. Edited.', '// Theirs.']);
   });
 
   await test.step('without code, the link says that its program is gone', async () => {
