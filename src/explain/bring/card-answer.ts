@@ -5,6 +5,7 @@ import { shortNameOf } from '../../compact/cluster/images.ts';
 import type { Program } from '../../runtime/protocol.ts';
 import type { ChapterFile } from '../chapters/chapters.ts';
 import type { ChapterFiles } from '../chapters/files.ts';
+import { ofKind, type Run } from '../questions/run.ts';
 import { code, formatNamed } from '../words.ts';
 import { type ClusterAnswer, describeFates } from './answer.ts';
 import { type RepeatedRun, type RunProgram, repeatRun } from './compare-clusters.ts';
@@ -16,7 +17,9 @@ import {
   isTie,
   listDifferences,
 } from './difference.ts';
+import type { FullAnswer } from './full-answer.ts';
 import { labelGaps } from './gaps.ts';
+import { listWrites } from './log-writes.ts';
 import type { ComparedPod } from './pod-outcome.ts';
 
 export interface CardCluster {
@@ -32,8 +35,35 @@ const SECONDS = 120;
 
 const RESULT_VERBS = { refused: 'is refused', warned: 'gets a warning', accepted: 'goes through' };
 
-/** There's no `program` if the files don't work on the full cluster. */
 export async function answerCard(
+  card: CardCluster,
+  book: ChapterFiles,
+  runProgram: RunProgram,
+): Promise<FullAnswer> {
+  let trace: Run = { events: [] };
+  const { answer, program } = await answerCarriedCard(card, book, async (each) => {
+    const run = await runProgram(each);
+    trace = run;
+    return run;
+  });
+  const [{ text, step }] = answer.sentences;
+  if (!program) return { kind: 'unknown', caption: text };
+  if (text.startsWith('We found nothing')) return { kind: 'agrees' };
+  const ends = ofKind(trace.events, 'command.finished');
+  const commands = card.log.commands.map((command) => {
+    const isRepeated = listWrites({ ...card.log, commands: [command] }).length > 0;
+    const end = isRepeated ? ends.shift()?.data : undefined;
+    const note = end ? undefined : { words: 'The full cluster didn’t repeat this command.' };
+    return { line: command.line, printed: end ? end.stdout + end.stderr : '', note, rows: [], more: 0 };
+  });
+  const log = { ...card.log, commands };
+  const leftOut = code(card.log.gaps?.[0]?.field ?? '');
+  const caption = text.replace('On the full cluster, ', '');
+  return { kind: 'differs', run: { caption, leftOut, ...(step && { step }), trace, log } };
+}
+
+/** There's no `program` if the files don't work on the full cluster. */
+export async function answerCarriedCard(
   card: CardCluster,
   book: ChapterFiles,
   runProgram: RunProgram,

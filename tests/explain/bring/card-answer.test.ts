@@ -1,6 +1,6 @@
 /** Tests what a chapter's card says about the full cluster, on real runs of both clusters. */
 import { expect, test } from 'vitest';
-import { answerCard } from '../../../src/explain/bring/card-answer.ts';
+import { answerCarriedCard } from '../../../src/explain/bring/card-answer.ts';
 import { CHAPTER_FILES } from '../../../src/explain/chapters/chapters.ts';
 import { type ChapterFiles, editedFiles } from '../../../src/explain/chapters/files.ts';
 import { CHAPTERS_FOLDER } from '../../../src/explain/chapters/program.ts';
@@ -30,7 +30,7 @@ async function readAnswer(chapter: number, changes: ChapterChanges): Promise<str
     await runChapter(chapter, changes),
   ];
   expect(log.gaps).toBeDefined();
-  const { answer } = await answerCard(
+  const { answer } = await answerCarriedCard(
     { files, edited: editedFiles(files, book), log },
     book,
     async (program) => {

@@ -71,7 +71,7 @@ function useAnswerSlot({ card: { cell, bookFiles }, result }: Props): RunSlot<Cl
           key: JSON.stringify([files, log.commands.map(({ line }) => line)]),
           graceMs: GRACE_MS,
           async run({ signal }) {
-            const { answer } = await part.answerCard({ files, edited, log }, bookFiles, (program) =>
+            const { answer } = await part.answerCarriedCard({ files, edited, log }, bookFiles, (program) =>
               cell.store.runner.run({ program, purpose: 'outlook', origin, signal }),
             );
             return answer;
