@@ -40,7 +40,7 @@ export async function answerCard(
   book: ChapterFiles,
   runProgram: RunProgram,
 ): Promise<FullAnswer> {
-  let trace: Run = { events: [] };
+  let trace: Run = { events: [], untraced: [] };
   const { answer, program } = await answerCarriedCard(card, book, async (each) => {
     const run = await runProgram(each);
     trace = run;
