@@ -16,6 +16,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'offline',
     'release',
     'cell',
+    'rules',
     'save-warning',
     'cluster',
     'close-up',

@@ -11,7 +11,7 @@ import { unzipSync } from 'fflate';
 import manifest from '../../package.json' with { type: 'json' };
 import { zipProgram } from '../../src/browser/widgets/cell/download-program.ts';
 import { buildCardProgram } from '../../src/browser/widgets/cell/source.ts';
-import { readRuleFiles, tickRule } from '../../src/browser/widgets/cell/together/tick-rule.ts';
+import { readRuleFiles, tickRule } from '../../src/browser/widgets/rules/tick-rule.ts';
 import { otherRulesOf } from '../../src/explain/step-rules.ts';
 import { readPackInfo } from '../../src/generator/pack/pack.ts';
 import { readCard } from '../../src/generator/programs/card-files.ts';

@@ -1,6 +1,6 @@
 /** Tests what a step's page says when its card also runs the reader's rules from other steps. */
 import { expect, test } from 'vitest';
-import { readRuleFiles, tickRule } from '../../../src/browser/widgets/cell/together/tick-rule.ts';
+import { readRuleFiles, tickRule } from '../../../src/browser/widgets/rules/tick-rule.ts';
 import { pickUnfolded } from '../../../src/explain/change/later-steps/edit-summary.ts';
 import { stepRules } from '../../../src/explain/step-rules.ts';
 import {

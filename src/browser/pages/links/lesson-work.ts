@@ -7,7 +7,7 @@ import { lessonKey, type Workbench } from '../../../explain/workbenches.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import { importedTabs, parseCard } from '../../../runtime/parse-card.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
-import { untickAll } from '../../widgets/cell/together/tick-rule.ts';
+import { untickAll } from '../../widgets/rules/tick-rule.ts';
 import { type BookCard, withRule } from '../workbench/files/with-rule.ts';
 
 /** The text of the lesson's card, and the workbench's `current` text. Each holds all of the card's files. */

@@ -7,6 +7,7 @@ import { lessonKey, type Workbench, workbenchOf } from '../../../explain/workben
 import type { Output } from '../../../runtime/protocol.ts';
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { load } from '../../base/loading/load.ts';
+import { CardControls } from '../../pictures/close-ups/card-controls.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { replayEarlyPresses } from '../../pictures/close-ups/early-presses.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
@@ -14,7 +15,6 @@ import { createPlayback } from '../../pictures/close-ups/playback.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { renderOverStaticHtml } from '../../pictures/close-ups/take-over.ts';
 import { firstError } from '../../state/run/run.ts';
-import { CardControls } from '../../widgets/cell/card-controls.ts';
 import { connectCard } from '../../widgets/cell/card-program.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';

@@ -19,11 +19,11 @@ export { describeExerciseResult } from '../../../explain/change/written-sentence
 export { MarkedOutput } from '../../pictures/output/marked-output.tsx';
 export { dockResult } from './dock.ts';
 export { showFailedCall } from './failed-calls.ts';
+export { findMissingLabel } from './missing-label.ts';
 export { explainMistakes } from './mistakes.ts';
 export { PodTable } from './pod-table.tsx';
 export { saveSolved } from './save-solved.ts';
 export { findSuggestedLine } from './suggested-line.ts';
-export { findMissingLabel } from './together/missing-label.ts';
 
 /**
  * Changed lines aren't highlighted in output longer than this, because drawing them would slow down typing.

@@ -4,7 +4,7 @@ import { downloadAs } from '../../../base/dom/download.ts';
 import { hasStoragePerPage } from '../../../base/dom/storage-per-page.ts';
 import type { Draft } from '../../../state/saved-work/draft.ts';
 import { pageWork } from '../../../state/saved-work/page-work.ts';
-import { PACKAGE_URL, zipFiles } from '../download-program.ts';
+import { PACKAGE_URL, zipFiles } from '../../../widgets/cell/download-program.ts';
 import { BOOK_FILES, bringableFilesIn, createChaptersDraft } from './chapters-draft.ts';
 
 /** Returns the zip, and a message that says whose files it has. */

@@ -1,8 +1,8 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
+import { zipForRealCluster } from '../../../../src/browser/pages/chapter/bring/download-files.ts';
 import { Draft } from '../../../../src/browser/state/saved-work/draft.ts';
 import { FROM_OUTSIDE } from '../../../../src/browser/state/saved-work/origin.ts';
-import { zipForRealCluster } from '../../../../src/browser/widgets/cell/bring/download-files.ts';
 import { CHAPTERS_KEY } from '../../../../src/explain/chapters/key.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { bookFile, scheduler } from '../../../explain/bring/chapter-files.ts';

@@ -2,12 +2,12 @@
  * Ticks and unticks another step's rule (see step-rules.ts) in a card's text. `key` names that card. Ticking
  * and unticking throw an `AmbiguousSettingError` if the reader's own code is in the way.
  */
-import { type StepRule, stepRules, tickedRulesOf } from '../../../../explain/step-rules.ts';
-import { type Files, isYaml, joinFiles, splitFiles } from '../../../../runtime/card-text.ts';
-import { importedTabs, parseCard } from '../../../../runtime/parse-card.ts';
-import { scanCode } from '../../../../runtime/scan-code.ts';
-import { catchAmbiguity } from '../../../pictures/close-ups/places/place.ts';
-import { fileNameOf } from '../source.ts';
+import { type StepRule, stepRules, tickedRulesOf } from '../../../explain/step-rules.ts';
+import { type Files, isYaml, joinFiles, splitFiles } from '../../../runtime/card-text.ts';
+import { importedTabs, parseCard } from '../../../runtime/parse-card.ts';
+import { scanCode } from '../../../runtime/scan-code.ts';
+import { catchAmbiguity } from '../../pictures/close-ups/places/place.ts';
+import { fileNameOf } from '../cell/source.ts';
 import { installRule, uninstallRule } from './install-rule.ts';
 
 /** Returns the names of the tabs that this code imports or reads, directly or indirectly. */

@@ -7,16 +7,16 @@ import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { findMissingLabel } from '../../../../src/browser/widgets/cell/missing-label.ts';
 import { resetActionOf, undoActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
-import { findMissingLabel } from '../../../../src/browser/widgets/cell/together/missing-label.ts';
-import { RuleBox } from '../../../../src/browser/widgets/cell/together/rule-box.ts';
+import { RuleBox } from '../../../../src/browser/widgets/rules/rule-box.ts';
 import {
   isSameRule,
   readRuleFiles,
   tickRule,
   untickAll,
   untickRule,
-} from '../../../../src/browser/widgets/cell/together/tick-rule.ts';
+} from '../../../../src/browser/widgets/rules/tick-rule.ts';
 import { readCalls } from '../../../../src/explain/questions/calls.ts';
 import { otherRulesOf, type StepRule, stepRules, tickedRulesOf } from '../../../../src/explain/step-rules.ts';
 import { type Workbench, workbenchAfter, workbenchKey } from '../../../../src/explain/workbenches.ts';

@@ -2,8 +2,8 @@
  * The lines that install a ticked rule in a card's program. Both functions throw an `AmbiguousSettingError` if
  * the reader's own code is in the way.
  */
-import { ownRuleOf, type StepRule, TICKED_PLUGIN_NAMES } from '../../../../explain/step-rules.ts';
-import { scanCode } from '../../../../runtime/scan-code.ts';
+import { ownRuleOf, type StepRule, TICKED_PLUGIN_NAMES } from '../../../explain/step-rules.ts';
+import { scanCode } from '../../../runtime/scan-code.ts';
 import {
   addOption,
   addStatement,

@@ -1,13 +1,13 @@
 /** The state and the actions of one checkbox that runs another step's rule on a card. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { type StepRule, tickedRulesOf } from '../../../../explain/step-rules.ts';
-import { type Files, fileIn } from '../../../../runtime/card-text.ts';
-import { type AmbiguousSettingError, catchAmbiguity } from '../../../pictures/close-ups/places/place.ts';
-import { Draft } from '../../../state/saved-work/draft.ts';
-import type { Origin } from '../../../state/saved-work/origin.ts';
-import type { ReplacementName } from '../../../state/saved-work/replacement.ts';
-import type { Cell } from '../cell.ts';
-import { tabsOf } from '../source.ts';
+import { type StepRule, tickedRulesOf } from '../../../explain/step-rules.ts';
+import { type Files, fileIn } from '../../../runtime/card-text.ts';
+import { type AmbiguousSettingError, catchAmbiguity } from '../../pictures/close-ups/places/place.ts';
+import { Draft } from '../../state/saved-work/draft.ts';
+import type { Origin } from '../../state/saved-work/origin.ts';
+import type { ReplacementName } from '../../state/saved-work/replacement.ts';
+import type { Cell } from '../cell/cell.ts';
+import { tabsOf } from '../cell/source.ts';
 import { isSameRule, readRuleFiles, tickRule, untickAll, untickRule } from './tick-rule.ts';
 
 export class RuleBox {

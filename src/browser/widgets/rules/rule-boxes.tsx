@@ -1,12 +1,12 @@
 /** The line "Run with your ☐ webhook (step 7)" in a card's Tools, and the result's notes on those rules. */
 
 import type { VNode } from 'preact';
-import { otherRulesOf } from '../../../../explain/step-rules.ts';
-import { pageWork } from '../../../state/saved-work/page-work.ts';
-import type { Cell } from '../cell.ts';
-import type { OutdatedCopy } from '../extensions.ts';
-import { OfferButton } from '../offer-button.tsx';
-import { tabsOf } from '../source.ts';
+import { otherRulesOf } from '../../../explain/step-rules.ts';
+import { pageWork } from '../../state/saved-work/page-work.ts';
+import type { Cell } from '../cell/cell.ts';
+import type { OutdatedCopy } from '../cell/extensions.ts';
+import { OfferButton } from '../cell/offer-button.tsx';
+import { tabsOf } from '../cell/source.ts';
 import { RuleBox } from './rule-box.ts';
 import { withTicksOf } from './tick-rule.ts';
 

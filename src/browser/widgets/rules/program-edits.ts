@@ -1,9 +1,9 @@
 /** Adds statements and `Cluster` options to a reader's program, so that removing them restores its exact text. */
 
-import { type CodeSearch, searchCode } from '../../../../explain/code/search-code.ts';
-import { splitStatements } from '../../../../explain/code/statements.ts';
-import { namesFile } from '../../../../runtime/card-text.ts';
-import { AmbiguousSettingError, replaceRange } from '../../../pictures/close-ups/places/place.ts';
+import { type CodeSearch, searchCode } from '../../../explain/code/search-code.ts';
+import { splitStatements } from '../../../explain/code/statements.ts';
+import { namesFile } from '../../../runtime/card-text.ts';
+import { AmbiguousSettingError, replaceRange } from '../../pictures/close-ups/places/place.ts';
 
 const CLUSTER = 'cluster = new Cluster(';
 

@@ -1,8 +1,8 @@
 /** Finds a label that a step's plugin reads, but that no Pod of the run has. */
 import type { KubeObject, TraceEvent } from '#engine';
-import { ofKind } from '../../../../explain/questions/run.ts';
-import { ownRuleOf } from '../../../../explain/step-rules.ts';
-import { fileIn } from '../../../../runtime/card-text.ts';
+import { ofKind } from '../../../explain/questions/run.ts';
+import { ownRuleOf } from '../../../explain/step-rules.ts';
+import { fileIn } from '../../../runtime/card-text.ts';
 
 /** Matches `pod.metadata.labels?.team` and `labels['team']`, but not `node.labels.disk`. */
 const LABEL_READ = /(?<![\w.])(?:pod\.metadata[?!]?\.)?labels[?!]?(?:\.(\w+)\b(?!\()|\.?\[['"](.+?)['"]\])/g;

@@ -2,14 +2,15 @@
  * Tells a card which values in its code are edited by the picture's controls, such as sliders. This module is
  * lazy-loaded with the picture.
  */
+
+import type { LineSpan } from '../../base/code/spans.ts';
 import {
   differsOnlyInSettings,
   findSettingSpans,
   type Places,
   readSettings,
   withSettings,
-} from '../../pictures/close-ups/settings.ts';
-import type { LineSpan } from '../editor/editor.ts';
+} from './settings.ts';
 
 export class CardControls {
   readonly places: Places;
