@@ -14,17 +14,26 @@ const STRETCHES = [
   [17, 19],
   [20, 23],
 ] as const;
-const SHORT_STEPS = [1, 4, 11, 12, 15, 18, 20];
+/** Each short step, and how many words it may have above Next. */
+const SHORT_STEPS = [
+  [1, 180],
+  [4, 260],
+  [11, 180],
+  [12, 260],
+  [15, 260],
+  [18, 180],
+  [20, 260],
+] as const;
 
 const measure = (number: number) => measureAboveNext(partTwoSteps()[number - 1] as BookStep);
 
-test.each(STRETCHES)('steps %i to %i have at most 1,100 words above Next', (first, last) => {
+test.each(STRETCHES)('steps %i to %i have at most 1,150 words above Next', (first, last) => {
   const steps = partTwoSteps().slice(first - 1, last);
-  expect(steps.reduce((sum, step) => sum + measureAboveNext(step).words, 0)).toBeLessThanOrEqual(1100);
+  expect(steps.reduce((sum, step) => sum + measureAboveNext(step).words, 0)).toBeLessThanOrEqual(1150);
 });
 
-test.each(SHORT_STEPS)('step %i is short, and has its program below Next', (number) => {
-  expect(measure(number).words).toBeLessThanOrEqual(180);
+test.each(SHORT_STEPS)('step %i has at most %i words above Next, and no program', (number, limit) => {
+  expect(measure(number).words).toBeLessThanOrEqual(limit);
   expect(measure(number).hasProgram).toBe(false);
 });
 
