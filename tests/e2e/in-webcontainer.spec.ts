@@ -77,7 +77,7 @@ async function expectMenuText(card: Locator, text: string): Promise<void> {
 async function expectRanIn(card: Locator, place: 'Web Worker' | 'WebContainer'): Promise<void> {
   const isContainer = place === 'WebContainer';
   await expect(card.locator('.ran-in')).toHaveText(isContainer ? ['Ran in a WebContainer'] : []);
-  expect(await card.evaluate(({ cell }: CellElement) => cell.runs.ranIn.value)).toBe(
+  expect(await card.evaluate(({ cell }: CellElement) => cell.state.resultRun.value?.ranIn)).toBe(
     isContainer ? 'webcontainer' : 'sandbox',
   );
 }

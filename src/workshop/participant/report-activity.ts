@@ -34,7 +34,7 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
     const cell = findCard(link.cell);
     if (!cell || cell.draft.isOpening.peek()) return {};
     const text = cell.text.peek();
-    const isSettled = texts.get(cell) === text && cell.tasks.code.peek() === text;
+    const isSettled = texts.get(cell) === text && cell.state.tasks.peek().code === text;
     texts.set(cell, text);
     if (!start || start.key !== link.key) start = { key: link.key, text };
     if (cell.runs.result.peek() && !sentTexts.has(cell)) noteSentText(cell, text);

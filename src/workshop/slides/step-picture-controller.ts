@@ -8,7 +8,7 @@ import type { Display } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../browser/pictures/close-ups/close-up-state.ts';
 import { createPlayback, type Playback } from '../../browser/pictures/close-ups/playback.ts';
-import { connectCopy, createProgramModel } from '../../browser/pictures/close-ups/program-runs.ts';
+import { createCopy } from '../../browser/pictures/close-ups/program-runs.ts';
 import { type Setting, withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import type { PageStore } from '../../browser/state/run/page-store.ts';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
@@ -72,7 +72,7 @@ export class StepPictureController {
     const [{ closeUp }, store, key] = [this, this.#store, `#slide-${++this.#copies}`];
     const original = withSettings(this.#built.program, whatIf?.set ?? {}, closeUp.settings);
     const source = { name: closeUp.program, title: 'the book’s program', build: programOfText };
-    const program = connectCopy(createProgramModel(key, original), store, source);
+    const program = createCopy(key, original, store, source);
     return new CloseUpState(closeUp, (whatIf ?? this.#built).scene, program);
   }
 }

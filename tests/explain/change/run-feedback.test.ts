@@ -82,14 +82,14 @@ test.each<[string, FeedbackFacts, Partial<RunFeedback>]>([
 test('a card’s result only has the facts about its own run, whenever they arrive', () => {
   const store = new PageStore(new Runtimes(async () => ''));
   stubEmptyWork();
-  const { runs } = new Cell({ key: 'card.ts', original: '' }, store, async () => {});
-  runs.showResult({ run: 1, code: '', outputs: [] });
-  runs.addFacts(1, { hint });
-  const first = runs.result.value;
-  runs.addFacts(2, { outputChange });
-  expect(runs.result.value).toBe(first);
-  runs.showResult({ run: 2, code: '', outputs: [] });
-  runs.addFacts(1, { comparison });
-  runs.addFacts(2, { authored });
-  expect(runs.result.value).toEqual({ run: 2, code: '', outputs: [], outputChange, authored });
+  const { state } = new Cell({ key: 'card.ts', original: '' }, store, async () => {});
+  state.showResult({ run: 1, code: '', outputs: [] });
+  state.addFacts(1, { hint });
+  const first = state.result.value;
+  state.addFacts(2, { outputChange });
+  expect(state.result.value).toBe(first);
+  state.showResult({ run: 2, code: '', outputs: [] });
+  state.addFacts(1, { comparison });
+  state.addFacts(2, { authored });
+  expect(state.result.value).toEqual({ run: 2, code: '', outputs: [], authored });
 });

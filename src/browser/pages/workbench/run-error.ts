@@ -4,8 +4,8 @@
  */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { isYaml } from '../../../runtime/card-text.ts';
+import type { CardResultData } from '../../state/run/card-result.ts';
 import { TYPING_PAUSE_MS } from '../../widgets/cell/extensions.ts';
-import type { CardResultData } from '../../widgets/cell/runs.ts';
 
 export interface RunErrorSummary {
   readonly headline: string;

@@ -72,7 +72,7 @@ export function createRunStatus(
  * Whether the code won't run until the reader presses Run: it came from a link, or its last run couldn't
  * start.
  */
-export function waitsForRun({ text, runs, origin, source }: Cell): boolean {
-  const hasRun = text.value === (runs.result.value?.code ?? source.original);
-  return origin.value.waitsForRun ? text.value !== source.original : !hasRun && runs.didNotStart.value;
+export function waitsForRun({ text, state, origin, source }: Cell): boolean {
+  const hasRun = text.value === (state.output.value?.code ?? source.original);
+  return origin.value.waitsForRun ? text.value !== source.original : !hasRun && state.didNotStart.value;
 }

@@ -4,20 +4,14 @@
  * controls already show its values, and the picture is marked as pending.
  */
 
-import { computed, type ReadonlySignal } from '@preact/signals';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { hasErrors } from '../../../explain/questions/half-typed.ts';
 import { ofKind, type Run } from '../../../explain/questions/run.ts';
 import { tickedRulesOf } from '../../../explain/step-rules.ts';
+import type { ProgramState } from '../../state/run/program-state.ts';
 import { firstError, isCurrent, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { CloseUp } from './close-up.ts';
 import type { PicturedProgram } from './program-runs.ts';
-import {
-  drawnCodeOf,
-  drawnRunOf,
-  hasFailed,
-  isPending,
-  isUndrawable,
-  type ProgramState,
-} from './program-state.ts';
 import { buildScene, type Scene, stopsOf, withSubjects } from './scene.ts';
 import { hasEditedCode, type Settings, withSettings } from './settings.ts';
 
@@ -40,7 +34,11 @@ export class CloseUpState {
   readonly closeUp: CloseUp;
   readonly original: string;
   readonly bookScene: Scene;
+  /** A copy's text before Reset, until the next change. */
+  readonly dropped: PicturedProgram['dropped'];
   readonly #program: PicturedProgram;
+  readonly #state: ProgramState;
+  readonly #picked = signal<string | undefined>(undefined);
   readonly #showsCommands: ReadonlySignal<boolean> | undefined;
 
   /** @param showsCommands while this is false, the picture leaves out what the reader's commands did */
@@ -51,21 +49,23 @@ export class CloseUpState {
     showsCommands?: ReadonlySignal<boolean>,
   ) {
     this.closeUp = closeUp;
-    this.original = program.state.peek().original;
+    this.original = program.state.source.original;
     this.bookScene = bookScene;
+    this.dropped = program.dropped;
     this.#program = program;
+    this.#state = program.state;
     this.#showsCommands = showsCommands;
   }
 
-  /** Returns a signal that only changes when this part of the program's state does. */
-  select<Part>(read: (state: ProgramState) => Part): ReadonlySignal<Part> {
-    return computed(() => read(this.#program.state.value));
-  }
-
   /** The subject and view that the reader has picked, which the run may not have. */
-  readonly picked: ReadonlySignal<string | undefined> = this.select(({ picked }) => picked);
-  readonly #run = this.select(drawnRunOf);
-  readonly #baselineRun = this.select(({ without }) => without);
+  readonly picked: ReadonlySignal<string | undefined> = this.#picked;
+  readonly #run = computed(() => this.#state.drawn.value);
+  readonly #baselineRun = computed(() => {
+    const { store } = this.#program;
+    return store.side.value === 'without' && store.runOf(this.#state) ? store.without.value : undefined;
+  });
+  /** The files of the run that's drawn, unless the reader has switched to the original. */
+  readonly drawnCode: ReadonlySignal<string> = computed(() => this.#run.value?.cell?.code ?? this.original);
 
   /** Whether the reader has switched from their edited run to the original. */
   readonly showsOriginal: ReadonlySignal<boolean> = computed(() => this.#baselineRun.value !== undefined);
@@ -101,11 +101,14 @@ export class CloseUpState {
   readonly scene: ReadonlySignal<Scene> = computed(() => this.#drawn.value.scene);
 
   /** Whether a new run is in progress, so that the picture may not match the controls yet. */
-  readonly isPending: ReadonlySignal<boolean> = this.select(isPending);
+  readonly isPending: ReadonlySignal<boolean> = computed(() => {
+    const { isRunning, attempt, source } = this.#state;
+    return isRunning.value || (source.isBusy.value && !isCurrent(attempt.value?.cell, source.text.value));
+  });
 
   /** Whether the picture is of other files than the program's, and no run is on its way. */
-  readonly isOld: ReadonlySignal<boolean> = this.select(
-    (state) => !isPending(state) && !isCurrent({ code: drawnCodeOf(state) }, state.text),
+  readonly isOld: ReadonlySignal<boolean> = computed(
+    () => !this.isPending.value && this.drawnCode.value !== this.#state.source.text.value,
   );
 
   /** Whether the picture shows partial results of the pending run, such as the first of 30 busy days. */
@@ -115,18 +118,19 @@ export class CloseUpState {
   readonly hasRun: ReadonlySignal<boolean> = computed(() => this.#run.value !== undefined);
 
   /** The text of the run that the picture shows, or is about to show. */
-  readonly program: ReadonlySignal<string> = this.select((state) => {
-    if (isPending(state) && !state.isTyped) return state.text;
-    return this.#baselineRun.value ? this.original : drawnCodeOf(state);
+  readonly program: ReadonlySignal<string> = computed(() => {
+    if (this.isPending.value && !this.#program.isTyped?.()) return this.#state.source.text.value;
+    return this.#baselineRun.value ? this.original : this.drawnCode.value;
   });
 
   /** The text whose settings the controls show. Unlike `program`, it may be untrusted and not yet run. */
-  readonly controlsText: ReadonlySignal<string> = this.select(({ waitsForRun, text }) =>
-    waitsForRun ? text : this.program.value,
+  readonly controlsText: ReadonlySignal<string> = computed(() =>
+    this.#program.waitsForRun?.() ? this.#state.source.text.value : this.program.value,
   );
 
-  readonly label: ReadonlySignal<RunLabel | undefined> = this.select((state) => {
-    const attempt = state.isRunning ? undefined : state.attempt;
+  readonly label: ReadonlySignal<RunLabel | undefined> = computed(() => {
+    const attempt = this.#state.isRunning.value ? undefined : this.#state.attempt.value;
+    const isUndrawable = this.#state.isUndrawable.value;
     const { hasCommands: isElsewhere = false } = this.#drawn.value;
     if (this.#baselineRun.value) return { text: 'Showing the run without your change.', isElsewhere };
     const error = firstError(attempt);
@@ -136,14 +140,17 @@ export class CloseUpState {
         isElsewhere,
         action: { label: 'Try again', press: () => void this.run() },
       };
-    const lastRun = drawnCodeOf(state) === this.original ? 'the book’s run' : 'the last run that worked';
+    const lastRun = this.drawnCode.value === this.original ? 'the book’s run' : 'the last run that worked';
     const ms = longerMsOf(attempt);
     if (ms) {
-      const text = `Your program took too long. This is ${isUndrawable(state) ? lastRun : 'how far it got'}.`;
+      const text = `Your program took too long. This is ${isUndrawable ? lastRun : 'how far it got'}.`;
       const action = { label: `Give it ${ms / 1000} s`, press: () => void this.#program.run(ms) };
       return { text, isElsewhere, action };
     }
-    if (hasFailed(state) && (isUndrawable(state) || !isElsewhere))
+    if (
+      attempt &&
+      (isUndrawable || (!isElsewhere && hasErrors(attempt) && !isCurrent(attempt.cell, this.drawnCode.value)))
+    )
       return { text: `Your program has an error. This is ${lastRun}.`, isElsewhere };
     const action = { label: 'Run again', press: () => void this.run() };
     return isElsewhere
@@ -167,7 +174,7 @@ export class CloseUpState {
     // A lesson's text describes the whole run, even if a command has replaced the run's end.
     const isForLesson = this.#showsCommands !== undefined;
     if (isForLesson && picked === undefined && run.cell?.code === this.original) return this.bookScene;
-    const whole = (isForLesson && this.#program.state.peek().lastWhole) || run;
+    const whole = (isForLesson && this.#state.lastWhole?.peek()) || run;
     const { events, programEvents } = whole;
     return this.#buildScene(
       events.length > programEvents ? { ...whole, events: events.slice(0, programEvents) } : whole,
@@ -194,13 +201,13 @@ export class CloseUpState {
   }
 
   reset(): Promise<void> {
-    this.#program.dispatch({ type: 'picked', picked: undefined });
+    this.#picked.value = undefined;
     return this.#program.edit(() => this.original, true);
   }
 
   /** Runs the step's program as it is. */
   run(): Promise<void> {
-    if (this.#drawn.peek().hasCommands) this.#program.dispatch({ type: 'picked', picked: undefined });
+    if (this.#drawn.peek().hasCommands) this.#picked.value = undefined;
     return this.#program.run();
   }
 
@@ -209,7 +216,7 @@ export class CloseUpState {
   }
 
   pick(picked: string): void {
-    this.#program.dispatch({ type: 'picked', picked });
+    this.#picked.value = picked;
     // The prebuilt scene only has one subject, so showing another needs a run.
     if (!this.#run.peek()) void this.run();
   }

@@ -1,40 +1,23 @@
-/** Connects a program's state (program-state.ts) to the page's store, and starts the runs that a copy wants. */
-import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
+/** What a picture's controls can do to its program, and the runs of a copy of the book's program. */
+import { batch, type ReadonlySignal, signal } from '@preact/signals';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { throwIfNotRun } from '../../state/run/outcome.ts';
+import type { ProgramState } from '../../state/run/program-state.ts';
 import { APPROVED } from '../../state/run/run.ts';
 import type { RunStore } from '../../state/run/run-store.ts';
-import { createProgramState, type ProgramAction, type ProgramState, reduceProgram } from './program-state.ts';
 
-export interface ProgramModel {
-  readonly state: ReadonlySignal<ProgramState>;
-  dispatch(action: ProgramAction): void;
-}
-
-/** The program behind a picture, and what its controls can do to it. Both methods resolve when its run has ended. */
-export interface PicturedProgram extends ProgramModel {
+/** The program behind a picture. Both methods resolve when its run has ended. */
+export interface PicturedProgram {
+  readonly state: ProgramState;
   readonly store: RunStore;
+  /** Whether the text is someone else's. The controls then edit it, but don't run it. */
+  waitsForRun?(): boolean;
+  /** Whether the next run follows typing. The controls then keep their values until it has ended. */
+  isTyped?(): boolean;
+  /** A copy's text before Reset, so that it can be undone until the next change. */
+  readonly dropped?: ReadonlySignal<string | undefined>;
   edit(change: (text: string) => string, isReset?: boolean): Promise<void>;
   run(timeoutMs?: number): Promise<void>;
-}
-
-/** Creates the model for a page whose picture only has one program. A step's page has one model for all of its own. */
-export function createProgramModel(key: string, original: string): ProgramModel {
-  const state = signal(createProgramState(key, original));
-  return { state, dispatch: (action) => (state.value = reduceProgram(state.peek(), action)) };
-}
-
-export function watchStore(
-  { dispatch }: ProgramModel,
-  store: RunStore,
-  isBusy: ReadonlySignal<boolean>,
-): void {
-  effect(() => {
-    const without = store.side.value === 'without' ? store.without.value : undefined;
-    const runs = { latest: store.latest.value, shown: store.run.value, without };
-    const action = { type: 'ran', isBusy: isBusy.value, ...runs } as const;
-    untracked(() => dispatch(action));
-  });
 }
 
 interface CopySource {
@@ -44,45 +27,37 @@ interface CopySource {
   build(text: string): Program;
 }
 
-/** Makes a model a copy of the book's program, which only the picture's controls change, and which isn't saved. */
-export function connectCopy(model: ProgramModel, store: RunStore, source: CopySource): PicturedProgram {
-  const { state, dispatch } = model;
+/** Creates a copy of the book's program, which only the picture's controls change, and which isn't saved. */
+export function createCopy(
+  key: string,
+  original: string,
+  store: RunStore,
+  source: CopySource,
+): PicturedProgram {
   const slot = store.createSlot();
-  watchStore(model, store, slot.isBusy);
-  computed(() => state.value.wanted).subscribe((wanted) => {
-    if (!wanted) return;
-    const { text: code, timeoutMs } = wanted;
-    const cell = { key: state.peek().key, code };
-    async function run(): Promise<void> {
-      await store.runner.warmedUp;
-      // End the last run, to reuse its warmed-up worker. That's safe, because a copy always creates a cluster.
-      store.end();
-      void store.runtimes.warmParts(source.name);
-      const { title, build } = source;
-      throwIfNotRun(
-        await store.start({
-          program: build(code),
-          purpose: 'copy',
-          origin: APPROVED,
-          title,
-          cell,
-          timeoutMs,
-        }),
-      );
-    }
-    // Let the run before it end, so that a dragged slider skips values, but keeps the warmed-up worker.
-    void slot.request({ graceMs: BOOK_RUN_TIMEOUT_MS, run });
-  });
-  const settle = async (action: ProgramAction): Promise<void> => {
-    dispatch(action);
-    // Inside a batch, the job is only requested afterward.
-    await Promise.resolve();
-    await slot.settled();
-  };
+  const [text, dropped] = [signal(original), signal<string | undefined>(undefined)];
+  async function start(code: string, timeoutMs: number | undefined): Promise<void> {
+    await store.runner.warmedUp;
+    // End the last run, to reuse its warmed-up worker. That's safe, because a copy always creates a cluster.
+    store.end();
+    void store.runtimes.warmParts(source.name);
+    const [program, cell, { title }] = [source.build(code), { key, code }, source];
+    throwIfNotRun(await store.start({ program, purpose: 'copy', origin: APPROVED, title, cell, timeoutMs }));
+  }
+  function change(code: string, isReset?: boolean, timeoutMs?: number): Promise<void> {
+    batch(() => {
+      dropped.value = isReset ? text.peek() : undefined;
+      text.value = code;
+      // Let the run before it end, so that a dragged slider skips values, but keeps the warmed-up worker.
+      void slot.request({ graceMs: BOOK_RUN_TIMEOUT_MS, run: () => start(code, timeoutMs) });
+    });
+    return slot.settled();
+  }
   return {
-    ...model,
+    state: store.addProgram({ key, original, text, isBusy: slot.isBusy }),
     store,
-    edit: (change, isReset = false) => settle({ type: 'changed', text: change(state.peek().text), isReset }),
-    run: (timeoutMs) => settle({ type: 'changed', text: state.peek().text, timeoutMs }),
+    dropped,
+    edit: (edit, isReset) => change(edit(text.peek()), isReset),
+    run: (timeoutMs) => change(text.peek(), false, timeoutMs),
   };
 }

@@ -5,11 +5,11 @@
  * picture draws and the terminal talks to. So after a syntax error, `latest` has the error and `run` is unchanged.
  * A program with checkpoints becomes `run` at the first one, while it's still pending.
  */
-import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
-import { hasUnreadableFile, isHalfTyped } from '../../../explain/questions/half-typed.ts';
+import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RunMessage, RunningProgram, TraceAnswer, TraceQuestion } from '../../../runtime/protocol.ts';
 import type { LiveRun, Replay } from './live-run.ts';
 import { wasNotRun } from './outcome.ts';
+import { isWorthShowing, type ProgramSource, ProgramState } from './program-state.ts';
 import { APPROVED, firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
 import { RunService, type RunSlot } from './run-service.ts';
 import type { Runner } from './runner.ts';
@@ -27,6 +27,7 @@ export class RunStore {
   protected readonly shownLive = signal<LiveRun | undefined>(undefined);
   protected runsStarted = 0;
   protected readonly withoutLive = signal<LiveRun | undefined>(undefined);
+  readonly #programs = new Map<string | undefined, ProgramState>();
 
   /** The run that started last. It may be pending, or have failed before it created a cluster. */
   readonly latest: ReadonlySignal<PageRun | undefined> = computed(() => this.latestLive.value?.state.value);
@@ -44,6 +45,21 @@ export class RunStore {
   constructor(runtimes: Runtimes) {
     this.runtimes = runtimes;
     this.runner = runtimes.runner;
+  }
+
+  /** Creates the state of a program. From now on, the store tells it about each run that has its key. */
+  addProgram(source: ProgramSource): ProgramState {
+    const program = new ProgramState(source);
+    this.#programs.set(source.key, program);
+    // The terminal can restore a copy's cluster before that copy's picture has loaded.
+    const shown = this.shownLive.peek()?.state;
+    if (shown?.peek().cell?.key === source.key) program.noteShown(shown);
+    return program;
+  }
+
+  /** Returns the run that the terminal and the map use, if it's this program's. */
+  runOf({ source }: ProgramState): PageRun | undefined {
+    return this.run.value?.cell?.key === source.key ? this.run.value : undefined;
   }
 
   /** Adds a slot for jobs that call `start`. It gives up on a failed job once another run has taken its place. */
@@ -95,19 +111,23 @@ export class RunStore {
     };
     this.runsStarted++;
     const live: LiveRun = this.runner.start({ ...request, onMessage }, replay);
+    const program = this.#programs.get(request.cell?.key);
     // Subscribing shows the run in the same update in which it stops being pending.
-    const unsubscribe = live.state.subscribe(({ status, clusters, outputs, events }) => {
-      if (clusters === 0 || this.latestLive.peek() !== live || this.shownLive.peek() === live) return;
-      const isCutShort = status === 'failed' || status === 'stopped';
-      const mayKeepLastRun = request.purpose === 'typing' && !hasUnreadableFile(events);
-      if (mayKeepLastRun && (isCutShort || isHalfTyped(outputs, events))) return;
-      this.shownLive.peek()?.kill();
-      this.shownLive.value = live;
-      this.withoutLive.value = undefined;
-      this.side.value = 'yours';
-      if (!keepsMoment) this.moment.value = undefined;
+    const unsubscribe = live.state.subscribe((run) => {
+      if (this.latestLive.peek() === live && this.shownLive.peek() !== live && isWorthShowing(run)) {
+        this.shownLive.peek()?.kill();
+        this.shownLive.value = live;
+        this.withoutLive.value = undefined;
+        this.side.value = 'yours';
+        if (!keepsMoment) this.moment.value = undefined;
+        program?.noteShown(live.state);
+      }
+      if (run.status !== 'pending') program?.noteEnd(run);
     });
-    this.latestLive.value = live;
+    batch(() => {
+      this.latestLive.value = live;
+      program?.noteStart(live.state.peek().id);
+    });
     const run = await live.ended;
     unsubscribe();
     // Leave "Original" even if the run isn't shown, so that the picture reports its error.

@@ -1,31 +1,19 @@
 /** Lets a picture draw a card's runs, and its controls edit the card's draft. */
-import { batch, effect, untracked } from '@preact/signals';
-import {
-  createProgramModel,
-  type PicturedProgram,
-  type ProgramModel,
-  watchStore,
-} from '../../pictures/close-ups/program-runs.ts';
+import { batch } from '@preact/signals';
+import type { PicturedProgram } from '../../pictures/close-ups/program-runs.ts';
 import type { Cell } from './cell.ts';
 
-export function connectCard(
-  cell: Cell,
-  model: ProgramModel = createProgramModel(cell.source.key, cell.source.original),
-): PicturedProgram {
-  const { store, runs } = cell;
-  effect(() => {
-    const draft = { text: cell.text.value, waitsForRun: cell.origin.value.waitsForRun };
-    const isTyped = runs.purpose.value === 'typing';
-    untracked(() => model.dispatch({ type: 'drafted', ...draft, isTyped }));
-  });
-  watchStore(model, store, runs.isBusy);
+export function connectCard(cell: Cell): PicturedProgram {
+  const { state, store, runs } = cell;
   const run = async (timeoutMs?: number): Promise<void> => {
     await cell.run({ purpose: 'control', timeoutMs });
     await runs.settled();
   };
   return {
-    ...model,
+    state,
     store,
+    waitsForRun: () => cell.origin.value.waitsForRun,
+    isTyped: () => runs.purpose.value === 'typing',
     run,
     async edit(change, isReset) {
       await cell.whenOpen();

@@ -1,17 +1,16 @@
 /**
- * A card's tasks. Each kind of task only judges a result. This file does the rest for all of them: it knows when
- * to ask, what an error, an unfinished run or our own failure means, and when a task gets its mark.
+ * A card's tasks. Each kind of task only judges a result. This file asks it about each result, gives its
+ * statuses to the card's state, and saves the marks.
  */
 import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
-import { type TaskStatus, UNFINISHED } from '../../../explain/task-status.ts';
-import { outcomeOf, wasNotRun } from '../../state/run/outcome.ts';
+import type { TaskStatus } from '../../../explain/task-status.ts';
+import type { CardResultData } from '../../state/run/card-result.ts';
+import { wasNotRun } from '../../state/run/outcome.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
-import { isCurrent } from '../../state/run/run.ts';
+import type { ProgramState } from '../../state/run/program-state.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
-import type { CardResultData, Runs } from './runs.ts';
-import type { CellSource } from './source.ts';
 
 export interface TaskJudge {
   /** The tasks' keys, in the book's order. */
@@ -33,30 +32,26 @@ export interface TaskJudge {
 
 /** The part of a `Cell` that its tasks need. */
 interface Card {
-  readonly source: CellSource;
   readonly step: number;
   readonly draft: Draft;
-  readonly runs: Runs;
+  readonly state: ProgramState;
   readonly store: PageStore;
 }
 
 export class CardTasks {
   readonly #card: Card;
   readonly #judge = signal<TaskJudge | undefined>(undefined);
-  readonly #judged = signal<{ readonly code?: string; readonly all: readonly TaskStatus[] }>({ all: [] });
   readonly #hasStarted = signal(false);
 
-  /** The files that were judged last. The statuses stay while newer files run. */
-  readonly code: ReadonlySignal<string | undefined> = computed(() => this.#judged.value.code);
   readonly all: ReadonlySignal<readonly TaskStatus[]> = computed(() =>
-    this.#judged.value.all.map((status) =>
+    this.#card.state.tasks.value.all.map((status) =>
       this.#hasStarted.value || status.state === 'done' || status.state === 'has an error'
         ? status
         : { ...status, state: 'not started' },
     ),
   );
   readonly isPending: ReadonlySignal<boolean> = computed(
-    () => this.#card.runs.isBusy.value || !!this.#judge.value?.isPending?.(),
+    () => this.#card.state.source.isBusy.value || !!this.#judge.value?.isPending?.(),
   );
 
   constructor(card: Card) {
@@ -74,45 +69,23 @@ export class CardTasks {
 
   /** Gives the card its tasks. A card only has one kind. */
   judgeWith(judge: TaskJudge): void {
-    const { source, draft, runs, store } = this.#card;
+    const { step, draft, state, store } = this.#card;
+    const { keys, saveMark = (key) => noteSolved(key, step) } = judge;
     this.#judge.value = judge;
-    this.#judged.value = { all: judge.keys.map((key) => ({ key, state: 'trying', sentence: '' })) };
+    state.listTasks(keys);
     effect(() => {
-      const isEdited = judge.hasStarted?.() ?? draft.text.value !== source.original;
+      const isEdited = judge.hasStarted?.() ?? draft.text.value !== state.source.original;
       // A command counts too, because some exercises are solved in the terminal.
-      if (isEdited || runs.result.value?.wasAskedFor || store.answer.value) this.#hasStarted.value = true;
+      if (isEdited || state.output.value?.wasAskedFor || store.answer.value) this.#hasStarted.value = true;
     });
     effect(() => {
-      const [code, last] = [draft.text.value, runs.result.value];
-      // A result from an earlier visit has no run to judge.
-      const result = isCurrent(last, code) && last?.run !== undefined ? last : undefined;
-      if (draft.origin.value.waitsForRun || wasNotRun(result)) return;
+      const [code, result, origin] = [draft.text.value, state.current.value, draft.origin.value];
+      if (origin.waitsForRun || wasNotRun(result)) return;
       const judged = judge.judge(result);
-      // An unfinished run earns nothing, however far it got. Its judge may only word the error.
-      const isTrusted = !result?.isUnfinished || judged?.every(({ state }) => state === 'has an error');
-      const all = (isTrusted && judged) || describeFailure(judge.keys, result);
-      if (all) untracked(() => this.#record(judge, code, all));
+      untracked(() => {
+        for (const status of state.recordTasks(judged))
+          if (status.state === 'done' && !isForeign(origin)) saveMark(status.key, code);
+      });
     });
   }
-
-  #record(judge: TaskJudge, code: string, all: readonly TaskStatus[]): void {
-    const { step, draft } = this.#card;
-    this.#judged.value = { code, all };
-    if (isForeign(draft.origin.peek())) return;
-    const { saveMark = (key) => noteSolved(key, step) } = judge;
-    for (const { key, state } of all) if (state === 'done') saveMark(key, code);
-  }
-}
-
-/** Leaves out the error's line, so that a class can group the participants who made the same mistake. */
-function describeFailure(
-  keys: readonly string[],
-  result: CardResultData | undefined,
-): TaskStatus[] | undefined {
-  const outcome = result && outcomeOf(result);
-  if (outcome?.kind === 'failed')
-    return keys.map((key) => ({ key, state: 'has an error', sentence: `Error: ${outcome.error.message}` }));
-  return result?.isUnfinished
-    ? keys.map((key) => ({ key, state: 'trying', sentence: UNFINISHED }))
-    : undefined;
 }

@@ -10,6 +10,7 @@ import type { Program } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
+import type { ProgramState } from '../../state/run/program-state.ts';
 import type { Ticket } from '../../state/run/run-service.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
 import type { Origin } from '../../state/saved-work/origin.ts';
@@ -50,6 +51,7 @@ export class Cell {
   readonly tabs: Tabs;
   readonly editors: Editors;
   readonly runs: Runs;
+  readonly state: ProgramState;
   readonly tasks: CardTasks;
   readonly playback = new CardPlayback();
   readonly notices = new Notices();
@@ -86,9 +88,10 @@ export class Cell {
     this.text = this.draft.text;
     this.origin = this.draft.origin;
     this.tabs = new Tabs(source, this.text);
-    this.runs = new Runs(this.draft, this.extensions, store, (options, ticket) =>
+    this.runs = new Runs(source, this.draft, this.extensions, store, (options, ticket) =>
       runner(this, options, ticket),
     );
+    this.state = this.runs.state;
     this.tasks = new CardTasks(this);
     this.editors = new Editors(this);
     // Close the Node.js notice for code that may not use the network. Its buttons would run that code in a

@@ -10,9 +10,9 @@ import { describeRenamedPod } from '../../../explain/change/renamed-pod.ts';
 import type { SentencePart } from '../../../explain/change/sentence.ts';
 import { describeSuggestedChange } from '../../../explain/change/written-sentence.ts';
 import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
+import type { CardResultData } from '../../state/run/card-result.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
-import type { CardResultData } from './runs.ts';
 import { suggestedText } from './source.ts';
 
 export { describeExerciseResult } from '../../../explain/change/written-sentence.ts';

@@ -13,13 +13,13 @@ import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml, namesFile } from '../../../runtime/card-text.ts';
 import { load } from '../../base/loading/load.ts';
+import type { CardResultData } from '../../state/run/card-result.ts';
 import { outcomeOf, wasNotRun } from '../../state/run/outcome.ts';
 import { firstError, isCurrent, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { saveRun } from '../../state/saved-work/last-runs.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
 import type { CardStatus } from './notices.tsx';
-import type { CardResultData } from './runs.ts';
 import { tabsOf } from './source.ts';
 
 /**
@@ -66,12 +66,13 @@ export function statusOf(run: PageRun, byReader: boolean): CardStatus {
   return { text: words, tone: 'done', leadsToRuntime: true };
 }
 
-export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
+export function showResult(cell: Cell, run: PageRun): void {
+  const wasAskedFor = run.purpose === 'button';
   const { id, exitCode = 0, swapped } = run;
   const code = run.cell?.code ?? '';
   if (wasNotRun(run)) {
     const outputs = run.outputs.filter((output) => output.kind === 'error' && output.error.failure);
-    return cell.runs.showResult({ code, outputs: outputs.slice(0, 1), run: id, wasAskedFor });
+    return cell.state.showResult({ code, outputs: outputs.slice(0, 1), run: id, wasAskedFor }, run);
   }
   const edited = editedResult.peek();
   const { outputs = run.outputs, ...mistakes } =
@@ -84,21 +85,24 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     cell.playback.setCalls(readCalls(run), code);
     cell.playback.setCalledRun({ id, code, isCutShort: run.status === 'stopped' || !!longerMsOf(run) });
   }
-  cell.runs.addFacts(id, {
+  cell.state.showResult(
+    {
+      code,
+      outputs: run.purpose === 'typing' && hasError ? firstErrorAndLogs(outputs) : outputs,
+      run: id,
+      wasAskedFor,
+      isUnfinished: run.status !== 'done',
+      hasBrokenYaml: hasBrokenYaml(run.events),
+      note: describeSwapped(swapped),
+    },
+    run,
+  );
+  cell.state.addFacts(id, {
     ...mistakes,
     ...(!hasError && edited?.markOutput(cell, run)),
     missingLabel: edited?.findMissingLabel(cell.source.key, code, run.events),
     authored: edited?.findAuthoredSentence(cell, run),
     comparison: isCompared ? 'pending' : undefined,
-  });
-  cell.runs.showResult({
-    code,
-    outputs: run.purpose === 'typing' && hasError ? firstErrorAndLogs(outputs) : outputs,
-    run: id,
-    wasAskedFor,
-    isUnfinished: run.status !== 'done',
-    hasBrokenYaml: hasBrokenYaml(run.events),
-    note: describeSwapped(swapped),
   });
   const isOwnEdit =
     run.purpose !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
@@ -131,7 +135,7 @@ export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> 
   const warnings = ofKind(run.events, 'manifest.noted').flatMap(({ data }) =>
     data.isWarning ? { ...data, column: 1 } : [],
   );
-  if (warnings.length > 0) cell.runs.addFacts(run.id, { problems: warnings });
+  if (warnings.length > 0) cell.state.addFacts(run.id, { problems: warnings });
   const files = Object.entries(tabsOf(cell.source, run.cell?.code ?? '')).filter(([file]) => isYaml(file));
   const commands = files.length > 0 ? ofKind(run.events, 'command.finished') : [];
   const refused = files.flatMap(([file, text]) => {
@@ -141,7 +145,7 @@ export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> 
   if (refused.length === 0) return;
   const { locateKubectlErrors } = await load('the output', () => import('./refused-file.ts'));
   const fileProblems = (await Promise.all(refused.map(locateKubectlErrors))).flat();
-  cell.runs.addFacts(run.id, {
+  cell.state.addFacts(run.id, {
     problems: [...warnings, ...fileProblems],
     isFileRefused: fileProblems.length > 0,
   });
@@ -155,7 +159,7 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
   );
   if (!hasRule || !mayNeedAdvice) return;
   const { adviceForRun } = await load('the output', () => import('../../../explain/admission/advice.ts'));
-  cell.runs.addFacts(run.id, { admissionAdvice: adviceForRun(run) });
+  cell.state.addFacts(run.id, { admissionAdvice: adviceForRun(run) });
 }
 
 /**
@@ -177,7 +181,7 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
     tone: isSolved ? 'solved' : 'failed',
     isOfRun: true,
   });
-  cell.runs.addFacts(run.id, { checks: results, exercise: describeExerciseResult(results) });
+  cell.state.addFacts(run.id, { checks: results, exercise: describeExerciseResult(results) });
 }
 
 async function fetchAllEvents({ store }: Cell, { events, kept }: PageRun): Promise<readonly TraceEvent[]> {
@@ -187,7 +191,7 @@ async function fetchAllEvents({ store }: Cell, { events, kept }: PageRun): Promi
 
 /** Runs the book's program too, and says what the reader's change did. After typing, only a step's card does. */
 export function compareWithBook(cell: Cell, run: PageRun): void {
-  const { runs, store } = cell;
+  const { runs, state, store } = cell;
   const wasAskedFor = run.purpose === 'button';
   const showsMarks = (): boolean => runs.result.peek()?.lines !== undefined;
   const isWanted = (): boolean => {
@@ -203,13 +207,13 @@ export function compareWithBook(cell: Cell, run: PageRun): void {
     ]);
     if (!isWanted()) return;
     if (!original) {
-      if (wasAskedFor) runs.addFacts(run.id, { comparison: 'failed' });
+      if (wasAskedFor) state.addFacts(run.id, { comparison: 'failed' });
       throw new Error('Couldn’t run the program without the reader’s change.');
     }
     const comparison = wasAskedFor
       ? summaries.compareRuns(original, run, showsMarks())
       : { sentence: summaries.summarizeChange(original, run, 'With', true).parts };
-    runs.addFacts(run.id, { comparison });
+    state.addFacts(run.id, { comparison });
   }
   if (isWanted()) void runs.comparison.request({ pauseMs: wasAskedFor ? 0 : undefined, run: compare });
 }

@@ -12,6 +12,7 @@ import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { useLazyModule } from '../../base/loading/use-lazy-module.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import { SpokenPlace } from '../../pictures/output/spoken-place.tsx';
+import type { CardResultData } from '../../state/run/card-result.ts';
 import { outcomeOf } from '../../state/run/outcome.ts';
 import { isCurrent } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
@@ -19,7 +20,6 @@ import { cursorIn } from './cursor.ts';
 import { describeStaleRun } from './describe-stale-run.ts';
 import { editedResult } from './explain.ts';
 import { OfferButton } from './offer-button.tsx';
-import type { CardResultData } from './runs.ts';
 import { fileNameOf, firstFileOf, isStepProgram } from './source.ts';
 
 export { announceChange } from './announce-change.ts';
@@ -49,7 +49,7 @@ export function ResultView({
   const hasSwitch = originalRun !== undefined && !hasFrame;
   const outputs = showsOriginal ? originalRun.outputs : result.outputs;
   const sentence = showsOriginal ? feedback.without : feedback.sentence;
-  const isOld = !isCurrent(result, cell.text.value) || cell.runs.didNotStart.value;
+  const isOld = !isCurrent(result, cell.text.value) || cell.state.didNotStart.value;
   const outdated = isOld ? undefined : cell.extensions.get('findOutdatedCopy')?.();
   const looksOld = isOld || !!outdated || cell.runs.running.value !== undefined;
   const isLasting = useDelayedFlag(looksOld);
@@ -146,7 +146,7 @@ export function ResultView({
         {outdated?.update && <OfferButton {...outdated.update} />}
         {isOld &&
           !cell.runs.isBusy.value &&
-          (cell.runs.didNotStart.value
+          (cell.state.didNotStart.value
             ? 'From an earlier run.'
             : 'From before your last change. Run it again.')}
         {!isOld &&

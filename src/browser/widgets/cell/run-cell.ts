@@ -34,7 +34,7 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
   const explain = await explaining;
   if (run) await explain.prepareResult(run);
   if (cell.runs.running.peek() !== running) return;
-  cell.runs.noteStart(run !== undefined);
+  cell.state.didNotStart.value = !run;
   const refusal = options.from && run?.outputs.find(({ kind }) => kind === 'error');
   if (refusal && refusal.kind === 'error' && refusal.error.name === 'ForkRefused') {
     await runCell(cell, {}, running);
@@ -43,15 +43,13 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
   // Our own failure only shows if the second try has it, too.
   if (run && !running.isRetry) throwIfNotRun(run);
   if (run) {
-    const wasAskedFor = run.purpose === 'button';
     batch(() => {
       const isByReader = running.signal.aborted || cell.store.latest.peek()?.id === run.id;
       cell.showStatus({ ...explain.statusOf(run, isByReader), isOfRun: true });
       // Skip the result of a run that was interrupted by the next change to a picture control, to avoid
       // flicker.
       if (run.purpose === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
-      cell.runs.noteRuntime(run.ranIn);
-      explain.showResult(cell, run, wasAskedFor);
+      explain.showResult(cell, run);
     });
     void explain.explainAdmission(cell, run).catch(console.warn);
     void explain.markFileProblems(cell, run).catch(console.warn);

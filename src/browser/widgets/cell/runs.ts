@@ -1,47 +1,15 @@
-/** Runs a card's program whenever its draft changes, or the reader asks, and holds the last result. */
+/** Runs a card's program whenever its draft changes, or the reader asks. `state` owns the result. */
 
 import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import type { MarkedLine } from '../../../explain/change/output-changes.ts';
-import type { FeedbackFacts } from '../../../explain/change/run-feedback.ts';
-import type { CheckResult } from '../../../explain/exercise/checks.ts';
-import type { CellRuntime, Output } from '../../../runtime/protocol.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import type { CardResultData } from '../../state/run/card-result.ts';
+import type { ProgramState } from '../../state/run/program-state.ts';
 import type { Purpose } from '../../state/run/purposes.ts';
 import type { RunSlot, Ticket } from '../../state/run/run-service.ts';
 import type { RunStore } from '../../state/run/run-store.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
-import type { FileProblem } from '../editor/editor.ts';
 import { type Extensions, QUICK_RERUNS } from './extensions.ts';
-
-/** What the page's parts have found out about a run. `chooseFeedback` decides which of it the card says. */
-interface ResultFacts extends FeedbackFacts {
-  /** A line diff between the outputs of a step's edited program and the original. */
-  readonly lines?: readonly MarkedLine[] | undefined;
-  /** An exercise's checks. */
-  readonly checks?: readonly CheckResult[] | undefined;
-  /** A label that the card's plugin reads, but that no Pod has. */
-  readonly missingLabel?: string | undefined;
-  /** Mistakes in the YAML files that didn't stop the program. */
-  readonly problems?: readonly FileProblem[] | undefined;
-}
-
-interface RunOutput {
-  /** The text that ran. */
-  readonly code: string;
-  readonly outputs: readonly Output[];
-  /** The run's ID in the store. Undefined for a result from an earlier visit. */
-  readonly run?: number;
-  /** Whether the reader pressed Run, as opposed to typing or using a control in the picture. */
-  readonly wasAskedFor?: boolean;
-  /** Whether a timeout, Stop, a crash or a limit ended the program. */
-  readonly isUnfinished?: boolean;
-  readonly hasBrokenYaml?: boolean;
-  /** Which built-in plugins the program has replaced. */
-  readonly note?: string | undefined;
-}
-
-export type CardResultData = RunOutput & ResultFacts;
 
 export interface RunOptions {
   /** What started the run. Defaults to the Run button. */
@@ -62,12 +30,6 @@ export class Runs {
   readonly #seed = signal<number | undefined>(undefined);
   readonly #purpose = signal<Purpose | undefined>(undefined);
   readonly #progress = signal('');
-  readonly #output = signal<RunOutput | undefined>(undefined);
-  /** The facts by run ID. The picture can report on a run before the card shows that run's output. */
-  readonly #facts = signal<ReadonlyMap<number | undefined, ResultFacts>>(new Map());
-  readonly #shownFacts = computed(() => this.#facts.value.get(this.#output.value?.run));
-  readonly #ranIn = signal<CellRuntime['kind'] | undefined>(undefined);
-  readonly #didNotStart = signal(false);
   readonly #panel = signal<ComponentChildren>(undefined);
 
   /** The random seed that the reader chose, or undefined for the default. */
@@ -80,14 +42,8 @@ export class Runs {
   readonly purpose: ReadonlySignal<Purpose | undefined> = this.#purpose;
   /** A progress message for a long run, giving the time simulated so far. */
   readonly progress: ReadonlySignal<string> = this.#progress;
-  /** The last run's output, and the facts about that run so far. */
-  readonly result: ReadonlySignal<CardResultData | undefined> = computed(
-    () => this.#output.value && { ...this.#output.value, ...this.#shownFacts.value },
-  );
-  /** The runtime that produced the result. */
-  readonly ranIn: ReadonlySignal<CellRuntime['kind'] | undefined> = this.#ranIn;
-  /** Whether the last run couldn't start, so that the result is from an earlier one. */
-  readonly didNotStart: ReadonlySignal<boolean> = this.#didNotStart;
+  readonly state: ProgramState;
+  readonly result: ReadonlySignal<CardResultData | undefined>;
   /** The panel that a run has opened below the buttons, such as a shell. */
   readonly panel: ReadonlySignal<ComponentChildren> = this.#panel;
   /** The slot for comparing a typed edit with the original, which waits until the page has nothing else to run. */
@@ -113,6 +69,7 @@ export class Runs {
   #lastRunMs = Number.POSITIVE_INFINITY;
 
   constructor(
+    { key, original }: { readonly key: string; readonly original: string },
     draft: Draft,
     extensions: Extensions,
     store: RunStore,
@@ -122,6 +79,8 @@ export class Runs {
     this.#extensions = extensions;
     this.#store = store;
     this.#slot = store.createSlot();
+    this.state = store.addProgram({ key, original, text: draft.text, isBusy: this.isBusy });
+    this.result = this.state.result;
     this.comparison = store.service.createSlot('extra');
     this.#run = run;
     this.stopFollowingDraft = this.#followDraft();
@@ -217,25 +176,6 @@ export class Runs {
     this.#progress.value = message;
   }
 
-  noteStart(hasStarted: boolean): void {
-    this.#didNotStart.value = !hasStarted;
-  }
-
-  noteRuntime(kind: CellRuntime['kind'] | undefined): void {
-    this.#ranIn.value = kind;
-  }
-
-  showResult(output: RunOutput): void {
-    this.#output.value = output;
-  }
-
-  /** Stores facts about a run, and drops those about the runs before the one that's shown. */
-  addFacts(run: number, facts: ResultFacts): void {
-    const shown = this.#output.peek()?.run ?? 0;
-    const current = new Map([...this.#facts.peek()].filter(([id = 0]) => id >= shown));
-    this.#facts.value = current.set(run, { ...current.get(run), ...facts });
-  }
-
   /** Shows a panel below the buttons. Pass undefined to close it. */
   showPanel(panel: ComponentChildren): void {
     this.#panel.value = panel;
@@ -245,6 +185,6 @@ export class Runs {
   clear(): void {
     this.#slot.clear();
     this.#handledText = undefined;
-    this.#output.value = undefined;
+    this.state.showResult();
   }
 }

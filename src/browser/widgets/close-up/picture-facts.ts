@@ -4,7 +4,6 @@ import { computed } from '@preact/signals';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
-import { drawnCodeOf } from '../../pictures/close-ups/program-state.ts';
 import { callAt, stopsOf } from '../../pictures/close-ups/scene.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { PictureFacts } from '../cell/playback.ts';
@@ -16,8 +15,7 @@ export function readPictureFacts(
   playback: Playback,
 ): PictureFacts {
   const { card } = runs;
-  const { closeUp, scene } = card;
-  const drawnCode = card.select(drawnCodeOf);
+  const { closeUp, scene, drawnCode } = card;
   const isShown = computed(() => runs.state.value === card);
   const stops = computed(() => stopsOf(closeUp, playback.scene.value));
   return {

@@ -25,7 +25,7 @@ export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
     return button ? { ...changed, text: `${whatIfName(button)} ${changed.text}`, of: 'what-if' } : changed;
   if (part.value === '#ending' && card.program.value !== card.original)
     return { text: `${book}, without your changes in the card`, of: 'book' };
-  const dropped = state.select((program) => program.dropped).value;
+  const dropped = state.dropped?.value;
   const action = dropped
     ? { label: 'Undo reset', press: () => state.set(readSettings(dropped, card.closeUp.settings)) }
     : undefined;

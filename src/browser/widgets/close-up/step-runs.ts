@@ -1,5 +1,5 @@
 /**
- * Holds a step's model (step-model.ts), and starts the runs that it wants. Each section has a program: the opening,
+ * Holds a step's programs, and which of them the picture shows (shown-run.ts). Each section has a program: the opening,
  * each what-if, the card and the ending. Their scenes are prebuilt, so scrolling never starts a program. Only the
  * card's program is saved. In other sections, the controls edit a temporary copy.
  */
@@ -12,8 +12,7 @@ import type { Program } from '../../../runtime/protocol.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
-import { connectCopy, type ProgramModel } from '../../pictures/close-ups/program-runs.ts';
-import { createProgramState, type ProgramState } from '../../pictures/close-ups/program-state.ts';
+import { createCopy } from '../../pictures/close-ups/program-runs.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import {
   isSameSetting,
@@ -29,7 +28,6 @@ import { connectCard } from '../cell/card-program.ts';
 import type { Cell } from '../cell/cell.ts';
 import { buildCardProgram, fileNameOf } from '../cell/source.ts';
 import { buildBookRunRequest } from './book-request.ts';
-import { reduceStep, type StepAction, type StepState } from './step-model.ts';
 
 const CONTINUED_TITLE = 'the program in the picture';
 
@@ -76,8 +74,7 @@ export interface FollowedEdits {
 export class StepRuns implements ClusterSource {
   readonly card: CloseUpState;
   readonly #cell: Cell;
-  readonly #model: Signal<StepState>;
-  readonly #shown = computed(() => this.#model.value.shown);
+  readonly #shown = signal(shownRun.INITIAL_SHOWN_RUN);
   readonly #copies = new Map<string | undefined, ProgramCopy>();
   readonly part: ReadonlySignal<shownRun.PagePart> = computed(() => shownRun.shownPart(this.#shown.value));
   readonly used: ReadonlySignal<shownRun.PagePart | undefined> = computed(() => this.#shown.value.used?.part);
@@ -93,7 +90,8 @@ export class StepRuns implements ClusterSource {
   );
   /** What the picture draws. */
   readonly state: ReadonlySignal<CloseUpState> = computed(() => this.copy.value?.state ?? this.card);
-  readonly chosenStep: ReadonlySignal<number | undefined> = computed(() => this.#model.value.chosenStep);
+  /** The step whose picture of the card's run the reader has chosen. It may be this page's own. */
+  readonly chosenStep: Signal<number | undefined> = signal(undefined);
   /** Set once the code that follows an edit is on its way. */
   readonly followed: Signal<FollowedEdits | undefined> = signal(undefined);
   readonly laterPicture: ReadonlySignal<LaterPicture | undefined> = computed(
@@ -109,15 +107,7 @@ export class StepRuns implements ClusterSource {
       ['#ending', {}],
       ...whatIfs.map((whatIf, at) => [shownRun.whatIfPart(at), whatIf] as const),
     ]);
-    const programs = Object.fromEntries([
-      ['card', createProgramState(source.key, source.original)],
-      ...[...copies].map(([part, { set = {} }]) => [
-        part,
-        createProgramState(part, withSettings(source.original, set, closeUp.settings)),
-      ]),
-    ]);
-    this.#model = signal({ shown: shownRun.INITIAL_SHOWN_RUN, programs });
-    this.card = new CloseUpState(closeUp, scene, connectCard(cell, this.#modelOf('card')));
+    this.card = new CloseUpState(closeUp, scene, connectCard(cell));
     const book = {
       name: source.key,
       title: fileNameOf(source.key),
@@ -125,7 +115,8 @@ export class StepRuns implements ClusterSource {
     };
     for (const [part, copy] of copies) {
       const showsCommands = computed(() => shownRun.showsCommandsOf(this.#shown.value, part));
-      const program = connectCopy(this.#modelOf(part), store, book);
+      const original = withSettings(source.original, copy.set ?? {}, closeUp.settings);
+      const program = createCopy(part, original, store, book);
       this.#copies.set(part, {
         state: new CloseUpState(closeUp, copy.scene ?? scene, program, showsCommands),
         button: copy.button,
@@ -144,15 +135,8 @@ export class StepRuns implements ClusterSource {
     });
   }
 
-  #modelOf(part: shownRun.PagePart): ProgramModel {
-    return {
-      state: computed(() => this.#model.value.programs[part] as ProgramState),
-      dispatch: (action) => this.dispatch({ type: 'program', part, action }),
-    };
-  }
-
-  dispatch(action: StepAction): void {
-    this.#model.value = reduceStep(this.#model.peek(), action);
+  dispatch(action: shownRun.ShownRunAction): void {
+    this.#shown.value = shownRun.reduce(this.#shown.peek(), action);
   }
 
   /** Applies a control's new settings to the current section's program. */

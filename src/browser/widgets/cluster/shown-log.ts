@@ -6,10 +6,10 @@
 import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { Command, StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
+import type { CardResultData } from '../../state/run/card-result.ts';
 import { isCurrent } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
 import { TYPING_PAUSE_MS } from '../cell/extensions.ts';
-import type { CardResultData } from '../cell/runs.ts';
 import { fileNameOf } from '../cell/source.ts';
 import { readLogOrError } from './log-or-error.ts';
 

@@ -1,10 +1,11 @@
 // @module-tag slow
 /** Tests that a close-up's picture, controls and status label always describe the same run. */
 
+import { type Signal, signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
-import { connectCopy, createProgramModel } from '../../../../src/browser/pictures/close-ups/program-runs.ts';
+import { createCopy } from '../../../../src/browser/pictures/close-ups/program-runs.ts';
 import { buildScene, meetsGoal } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
@@ -42,14 +43,15 @@ async function openStep(closeUp: CloseUp) {
     title: 'a.ts',
     build: (text: string) => programOfText(text, 'a.ts'),
   };
-  const program = connectCopy(createProgramModel(closeUp.program, original), store, source);
-  const state = new CloseUpState(closeUp, bookScene, program);
+  const program = createCopy(closeUp.program, original, store, source);
+  const isTyped = signal(false);
+  const state = new CloseUpState(closeUp, bookScene, { ...program, isTyped: () => isTyped.value });
   return {
     store,
     state,
     bookScene,
     edit(text: string, more: Partial<RunRequest> = {}) {
-      if (!more.cell) program.dispatch({ type: 'drafted', text, waitsForRun: false, isTyped: true });
+      if (!more.cell) [(program.state.source.text as Signal<string>).value, isTyped.value] = [text, true];
       return store.start({ ...request(text), ...more });
     },
   };

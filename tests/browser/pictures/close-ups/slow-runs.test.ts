@@ -6,7 +6,7 @@
 import { expect, test, vi } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
-import { connectCopy, createProgramModel } from '../../../../src/browser/pictures/close-ups/program-runs.ts';
+import { createCopy } from '../../../../src/browser/pictures/close-ups/program-runs.ts';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import type { Purpose } from '../../../../src/browser/state/run/purposes.ts';
@@ -29,11 +29,7 @@ function openStep() {
     store.start({ program: programOfText(''), purpose, origin: APPROVED, title: 'a.ts', cell, timeoutMs });
   const closeUp = { ...score, read: ({ events }) => events.length, stops: () => [] } as CloseUp;
   const source = { name: '', title: 'a.ts', build: programOfText };
-  const state = new CloseUpState(
-    closeUp,
-    { subjects: [] },
-    connectCopy(createProgramModel(cell.key, ''), store, source),
-  );
+  const state = new CloseUpState(closeUp, { subjects: [] }, createCopy(cell.key, '', store, source));
   const finishDay = (id: number): void => {
     const event = { id, at: 0, step: 14, actor: '', kind: 'day', basis: '', source: '', data: {} };
     realms.at(-1)?.message({ type: 'trace', events: [event], reset: id === 1 });

@@ -15,7 +15,7 @@ import type { CloseUp } from '../close-up.ts';
 import { CloseUpState } from '../close-up-state.ts';
 import { replayEarlyPresses } from '../early-presses.ts';
 import { mountLiveCloseUp } from '../live-close-up.tsx';
-import { connectCopy, createProgramModel } from '../program-runs.ts';
+import { createCopy } from '../program-runs.ts';
 import type { Scene } from '../scene.ts';
 
 export function startEmbed(
@@ -27,7 +27,7 @@ export function startEmbed(
   const original = programOf('');
   const store = new PageStore(new Runtimes(createAssetLoader(runtimeFolder)));
   const source = { name: closeUp.program, title: 'the book’s program', build: programOfText };
-  const program = connectCopy(createProgramModel(closeUp.program, original), store, source);
+  const program = createCopy(closeUp.program, original, store, source);
   const state = new CloseUpState(closeUp, scene, program);
   const playback = mountLiveCloseUp(figure, {
     state: signal(state),

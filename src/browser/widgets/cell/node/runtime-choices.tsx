@@ -51,7 +51,6 @@ export function RuntimeChoices({ cell, button, close }: RuntimeChoicesProps): VN
       if (hadFailed) bootInBackground(cell);
       return rememberRuntime(kind);
     }
-    cell.runs.noteRuntime(undefined);
     if (kind === 'webcontainer') cell.draft.allowNetwork();
     chooseRuntime(cell.store, kind);
     // Rerun in the new runtime, unless this is someone else's code that the reader hasn't run yet.

@@ -90,7 +90,7 @@ export class EditTracker {
     this.#cell = cell;
     this.#runs = runs;
     const { card } = runs;
-    const shown = card.select((state) => state.shown);
+    const { shown } = cell.state;
     this.#runId = computed(() =>
       shown.value && isWorthFollowing(cell, shown.value) ? shown.value.id : undefined,
     );
@@ -120,13 +120,12 @@ export class EditTracker {
       if (!run) this.#check.clear();
       // Forget a chosen step that isn't affected anymore, or its picture could come back while a slider moves.
       const isReset = isCurrent(shown.peek()?.cell, cell.source.original);
-      if (isReset || (run?.purpose === 'control' && !this.selected.peek()))
-        runs.dispatch({ type: 'chose a step', step: undefined });
+      if (isReset || (run?.purpose === 'control' && !this.selected.peek())) runs.chosenStep.value = undefined;
     });
   }
 
   select(step: number | undefined): void {
-    this.#runs.dispatch({ type: 'chose a step', step: step ?? this.#cell.step });
+    this.#runs.chosenStep.value = step ?? this.#cell.step;
   }
 
   #follow(
