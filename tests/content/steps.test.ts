@@ -1,5 +1,6 @@
 /** Checks how Part 2's steps read as one trip between the puzzles. */
 import { expect, test } from 'vitest';
+import { puzzles } from '../../src/explain/first-day/puzzles.ts';
 import { measureAboveNext } from '../../src/generator/content/above-next.ts';
 import { sentencesIn } from '../../src/generator/content/checks/prose.ts';
 import { type BookStep, partTwoSteps } from '../../src/generator/content/steps.ts';
@@ -39,6 +40,14 @@ test.each(SHORT_STEPS)('step %i has at most %i words above Next, and no program'
 
 test.each([7, 9, 13, 14])('step %i has its hook or plugin above Next', (number) => {
   expect(measure(number).hasProgram).toBe(true);
+});
+
+test('a step’s sentence about intranet is only for readers of the puzzle before it', () => {
+  const openers = partTwoSteps().flatMap(({ number, text }) => {
+    const puzzle = /<AfterPuzzle id="(.+)">\n.*intranet.*\n<\/AfterPuzzle>/.exec(text)?.[1];
+    return puzzle ? [[puzzle, number]] : [];
+  });
+  expect(openers).toEqual(puzzles.slice(1).map(({ steps }, before) => [puzzles[before]?.id, steps[0]]));
 });
 
 test('only the first sentence after each puzzle mentions intranet', () => {

@@ -9,6 +9,7 @@ import { announce } from '../../base/dom/announce.ts';
 import { load } from '../../base/loading/load.ts';
 import { APPROVED } from '../../state/run/run.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
+import { notePuzzleOpened } from '../../state/saved-work/note-progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { loadEditedResult } from '../../widgets/cell/explain.ts';
@@ -31,6 +32,7 @@ export async function connectPuzzle(): Promise<void> {
   const section = find('#puzzle');
   const bookStart = cell.source.staticText ?? '';
   const state = new PuzzleState(cell, Number(section.dataset['index']), bookStart);
+  notePuzzleOpened(state.puzzle.id);
 
   cell.extensions.add({
     pauseMs: PAUSE_MS,

@@ -22,6 +22,8 @@ export interface ProgressMarker {
    * The steps whose warm-up task is done. This isn't in the database, because only the step's card shows it.
    */
   readonly warmUps?: readonly number[] | undefined;
+  /** The IDs of the puzzles that the reader has opened. Only components/AfterPuzzle.astro uses them. */
+  readonly openedPuzzles?: readonly string[] | undefined;
 }
 
 export function readMarker(): ProgressMarker {
@@ -32,10 +34,11 @@ export function readMarker(): ProgressMarker {
       read = [],
       latest,
       warmUps,
+      openedPuzzles,
     } = readJson<Partial<ProgressMarker>>(markerItem) ?? {};
     // The database's upgrade can move a step's text to its workbench, and pages read the marker before that.
     const moved = texts.flatMap((key) => workbenchAfter(key) ?? []).map(workbenchKey);
-    return { texts: [...new Set([...texts, ...moved])], solved, read, latest, warmUps };
+    return { texts: [...new Set([...texts, ...moved])], solved, read, latest, warmUps, openedPuzzles };
   } catch {
     return { texts: [], solved: {}, read: [] }; // The item is JSON, but not a marker.
   }

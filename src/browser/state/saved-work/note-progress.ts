@@ -35,6 +35,11 @@ export function noteWarmUp(step: number): void {
   if (!warmUps.includes(step)) updateMarker({ ...marker, warmUps: [...warmUps, step] });
 }
 
+export function notePuzzleOpened(id: string): void {
+  const { openedPuzzles = [], ...marker } = readMarker();
+  if (!openedPuzzles.includes(id)) updateMarker({ ...marker, openedPuzzles: [...openedPuzzles, id] });
+}
+
 function writeToDatabase(write: (work: PageWork) => Promise<void>): void {
   void loadQuietly(() => import('./page-work.ts')).then(({ pageWork }) => write(pageWork()));
 }

@@ -58,7 +58,7 @@ const captionText = (children: ComponentChildren): string =>
  */
 export function paragraphsByStop(text: string, firstStop: string | undefined): Map<string, string[]> {
   const paragraphs = new Map<string, string[]>();
-  const nodes = childrenOf(mdxToMdast(text)).filter((node) => !textOf(node).includes('intranet'));
+  const nodes = childrenOf(mdxToMdast(text)).filter((node) => componentNameOf(node) !== 'AfterPuzzle');
   let stop = firstStop;
   for (const [index, node] of nodes.entries()) {
     if (componentNameOf(node) === 'Cue') stop = attribute(node, 'stop');

@@ -45,7 +45,7 @@ test('a step’s slide questions match its <WhatIf>s, in order, including those 
 
 test('paragraphsByStop collects the text from a <Cue> to the next heading, without a <WhatIf>’s setup or intranet', () => {
   const text = [
-    'intranet is stuck, so go back to nginx.',
+    '<AfterPuzzle id="pending">\nintranet is stuck, so go back to nginx.\n</AfterPuzzle>',
     'Intro.',
     '<Cue stop="Pull" />',
     '<Claim id="a">It pulls `nginx`.</Claim>',
