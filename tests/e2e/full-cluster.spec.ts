@@ -1,38 +1,46 @@
-/** Tests how a chapter's card gets its answer from the full cluster, and opens that run. */
+/** Tests how a chapter's card gets its result from the full cluster. */
 import type { Page } from '@playwright/test';
+import { rewrite } from './cell-card.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 
 test.use({ ...firstVisit, serviceWorkers: 'block' });
+
+const SELECT_DISK = "if (pod.metadata.name === 'redis') pod.spec.nodeSelector = { disk: 'hdd' };";
 
 async function type(page: Page, line: string): Promise<void> {
   await page.getByLabel('kubectl command').fill(line);
   await page.keyboard.press('Enter');
 }
 
-test('a card says what happens on the full cluster, and opens that run', async ({ page, consoleErrors }) => {
-  const note = page.locator('.full-cluster-note');
+test('the full cluster’s run is the result if it differs', async ({ page, consoleErrors }) => {
+  const [picture, log] = [page.locator('#picture'), page.locator('#log')];
   const card = page.locator('one-pod-cell[data-chapter]');
+  const caption = picture.locator('.close-up-caption');
   const engine = /engine-sent-empty-|\/on-demand\.js/;
   await page.route(engine, (route) => route.abort());
   await page.goto('3-handoff/#try-it');
   await type(page, 'kubectl run web --image nginx');
-  await expect(page.locator('#log')).toContainText('pod/web created');
-  await expect(note).toBeHidden();
+  await expect(log).toContainText('pod/web created');
+  await expect(caption).not.toContainText('cluster');
 
-  await test.step('without the download, it says what’s left out', async () => {
-    await type(page, 'kubectl run nginx-1.29 --image nginx:1.29');
-    await expect(note).toContainText(/can.t tell what Kubernetes would do.*Couldn’t load/);
+  await test.step('without the download, the caption says what’s left out', async () => {
+    await card.getByRole('tab', { name: 'admission.ts' }).click();
+    await rewrite(card, (code) => code.replace(/function mutate.*/, `$& ${SELECT_DISK}`));
+    await expect(caption).toContainText(/leaves out .*nodeSelector, so Kubernetes may differ.*Couldn’t load/);
     await page.unroute(engine);
   });
 
-  await expect(note).toContainText('must not contain dots');
+  await expect(caption).toContainText(/redis.*node-3/);
   consoleErrors.length = 0;
-  await expect(card.locator('[data-action="run"]')).toBeInViewport();
-  await note.getByRole('button', { name: 'Open this run on the full cluster' }).click();
-  await expect(page.getByRole('region', { name: 'Result' })).toContainText('nginx-1.29 is rejected');
-  await expect(page.locator('#run-map [data-node] [data-pod]')).toHaveCount(3);
-  await page.goBack();
-  await expect(note).toBeInViewport();
+  await expect(picture.locator('[data-node="node-3"] [data-pod="default/redis"]')).toBeVisible();
+  await type(page, 'kubectl get pod redis -o wide');
+  await expect(log.locator('.command').last()).toContainText(/redis .* node-3/);
+  await expect(picture.getByRole('button', { name: 'On the full cluster', pressed: true })).toBeVisible();
+  await picture.getByRole('button', { name: 'Compact' }).click();
+  await expect(caption).toContainText('isn’t what Kubernetes does');
+  await expect(picture.getByRole('button', { name: 'Compact' })).toBeFocused();
+  await card.getByRole('button', { name: 'Reset tab' }).click();
+  await expect(picture.locator('.world')).toBeHidden();
 
   await test.step('a command that the compact cluster lacks goes along', async () => {
     await type(page, 'kubectl logs web');

@@ -12,6 +12,7 @@ import { followLog } from '../../widgets/cluster/shown-log.ts';
 import type { WantRuns } from './background-runs.ts';
 import { watchBrokenFile } from './broken-file.tsx';
 import type { ChapterCard } from './chapter-card.ts';
+import { watchFullResult } from './full-result.ts';
 import type { PageModel } from './page-model.ts';
 import type { CardResult } from './page-state.ts';
 import type { PicturedRun } from './pictured-run.ts';
@@ -25,8 +26,6 @@ export class CardRun {
   /** Whether we're still finding out why the latest edit has changed nothing. */
   readonly isProbing: ReadonlySignal<boolean>;
   readonly result: ReadonlySignal<CardResult>;
-  /** Loads after the first edit or command. */
-  readonly explainer: ReadonlySignal<Awaited<ReturnType<typeof loadExplainer>> | undefined>;
 
   constructor(card: ChapterCard, model: PageModel, want: WantRuns) {
     const [{ cell, chapter, bookFiles }, built] = [card, model.book];
@@ -49,7 +48,6 @@ export class CardRun {
       async () => load('the captions', loadExplainer),
     );
     const explainer = explainerSlot.lastResult;
-    this.explainer = explainer;
 
     // The baseline is false if its files don't run together.
     const { result: baseline, failure } = want<{ files: ChapterFiles; commands: string[] }, Baseline | false>(
@@ -103,10 +101,12 @@ export class CardRun {
       },
     );
     this.isProbing = probe.isPending;
+    const full = watchFullResult(card, this.own);
     this.result = computed(() => {
       const [own, compared, explain] = [this.own.value, edit.value, explainer.value];
       return {
         own,
+        full: full.value,
         brokenFile: this.brokenFile.value,
         changedFile: changedFile.value,
         baseline: baseline.value || undefined,

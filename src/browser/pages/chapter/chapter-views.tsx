@@ -57,9 +57,14 @@ export function drawChapter(
       command,
     );
 
-  /** Offers the book's run, if the one in the picture differs from it. */
+  /** Offers the compact run next to the full cluster's, or else the book's run, if the reader's differs from it. */
   const Sides = (): VNode | false => {
-    const [{ kind }, { card, guess }] = [model.shown.value, finished.value];
+    const [{ kind, full, isCompactSide }, { card, guess }] = [model.shown.value, finished.value];
+    const choose = (showsEdited: boolean): void => model.dispatch({ type: 'chose a side', showsEdited });
+    if (full || isCompactSide)
+      return (
+        <SideSwitch label="On the full cluster" otherLabel="Compact" showsEdited={!!full} choose={choose} />
+      );
     const file = kind === 'card' ? card.differingFile : undefined;
     const isGuessOff =
       kind === 'guess' && (!showsEdited.value || readGuessResult(model.book, guess)?.agrees === false);
@@ -68,7 +73,7 @@ export function drawChapter(
         <SideSwitch
           label={file && file !== chapter.file ? `Edited ${file}` : 'Edited'}
           showsEdited={showsEdited.value}
-          choose={(showsEdited) => model.dispatch({ type: 'chose a side', showsEdited })}
+          choose={choose}
         />
       )
     );

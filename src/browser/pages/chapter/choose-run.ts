@@ -1,4 +1,5 @@
 /** Chooses the run, the moment and the verdict that a chapter's page shows. page-model.ts calls these pure functions. */
+import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { CardView } from '../../../explain/chapters/card-view.ts';
 import { clusterAt, firstCommands, momentAfter, rowsOf } from '../../../explain/chapters/cluster-at.ts';
 import type {
@@ -7,6 +8,7 @@ import type {
   GuessResult,
 } from '../../../explain/chapters/definitions/definition.ts';
 import { lowerFirstWord } from '../../../explain/chapters/describe-moment.ts';
+import { describeEnding } from '../../../explain/chapters/describe-run.ts';
 import { editedFiles } from '../../../explain/chapters/files.ts';
 import { judgeGuess } from '../../../explain/chapters/guesses.ts';
 import { findStop } from '../../../explain/chapters/stops.ts';
@@ -14,6 +16,7 @@ import type { TestRun } from '../../../explain/chapters/tasks.ts';
 import { formatFiles, type TextRun } from '../../../explain/chapters/text-runs.ts';
 import { chooseExperimentVerdict, chooseVerdict } from '../../../explain/chapters/verdict.ts';
 import { type Frame, viewProblem } from '../../../explain/chapters/view-problem.ts';
+import { code, formatList } from '../../../explain/words.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { withPendingCommands } from '../../widgets/cluster/shown-log.ts';
 import {
@@ -28,6 +31,7 @@ import {
 import type { PicturedRun, RunKind } from './pictured-run.ts';
 
 const BROKEN = 'Your files don’t run. The error is under “Try it”.';
+const NOT_LOADED = 'Couldn’t load the full cluster. Check your connection.';
 const FAILED_RUN: TextRun = { log: undefined, files: {}, edited: [] };
 
 /** Whether a run has an error in the reader's code, and not a failure of ours. */
@@ -54,8 +58,50 @@ export function chooseCardView({ book, runs, followsCommand }: PageInputs): Card
   return editView ?? viewProblem(book.chapter.warmUp, own.log);
 }
 
-/** @param previous the last result, which stays while an edit's effect isn't known */
+/**
+ * Returns the card's result: the full cluster's run if that disagrees with the compact one.
+ * @param previous the last result, which stays while an edit's effect isn't known
+ */
 export function chooseCardRun(state: PageInputs, previous?: PicturedRun): PicturedRun {
+  const { runs, showsEdited } = state;
+  const { own, full } = runs.card;
+  const lines = own.log.commands.map(({ line }) => line);
+  // Keep the map while the reader types, because the compact run would say something else in between.
+  if (previous?.full && !runs.draft && (own.isOld || full?.kind === 'running')) {
+    const log = withPendingCommands(previous.log, lines, own.isOld ? own.error : undefined);
+    return { ...previous, log, error: own.error, isOld: true, isStarting: !own.isOld };
+  }
+  if (!full) return chooseCompactRun(state, previous);
+  const gap = `The compact cluster leaves out ${full.kind === 'differs' ? full.run.leftOut : listGaps(own.log)}`;
+  if (full.kind === 'running')
+    return { ...own, isOld: true, isStarting: true, note: `${gap}, so we’re trying the full one.` };
+  if (full.kind === 'differs' && showsEdited) {
+    const { run } = full;
+    const log = { ...run.log, fileCount: own.log.fileCount, initialNodes: [] };
+    const note = `${gap}. ${run.note ?? ''}`.trim();
+    return { ...own, log, error: undefined, full: run, summary: run.caption, note };
+  }
+  const compact = chooseCompactRun({ ...state, showsEdited: showsEdited || full.kind === 'differs' });
+  if (full.kind === 'agrees') return { ...compact, note: full.note };
+  // The caption has to warn at every moment, so don't play from the edit's cause.
+  const doubted = { ...compact, cause: undefined };
+  const caption = compact.summary ?? describeEnding(own.log);
+  if (full.kind === 'differs')
+    return {
+      ...doubted,
+      isCompactSide: true,
+      summary: `${gap}, so this isn’t what Kubernetes does.`,
+      note: caption,
+    };
+  return full.kind === 'unknown'
+    ? { ...doubted, summary: `${caption} ${full.caption}` }
+    : { ...doubted, summary: `${gap}, so Kubernetes may differ. ${caption}`, note: NOT_LOADED };
+}
+
+const listGaps = ({ gaps = [] }: ChapterLog): string =>
+  formatList([...new Set(gaps.map(({ field }) => code(field)))]);
+
+function chooseCompactRun(state: PageInputs, previous?: PicturedRun): PicturedRun {
   const { book, runs, showsEdited } = state;
   const { own, baseline, edit, editView, differing, differingFile, isComparing } = runs.card;
   if (runs.draft === 'not run') {
@@ -179,7 +225,7 @@ function showText({ book, runs }: PageInputs, kind: RunKind, run: TextRun | unde
 /** Words the sentence at the bottom of the card. `previous` stays as long as the picture holds still. */
 export function chooseTaskVerdict(state: PageInputs, previous?: TaskVerdict): TaskVerdict | undefined {
   const { book, runs } = state;
-  const { own, edit, isComparing } = runs.card;
+  const { own, full, edit, isComparing } = runs.card;
   if (!runs.tasks || own.isOld || own.error || runs.draft === 'waits for Run') return undefined;
   const { done, marked: doneBefore, failures, isPending: isOld = false, couldNotTest } = runs.tasks;
   if (couldNotTest)
@@ -189,18 +235,29 @@ export function chooseTaskVerdict(state: PageInputs, previous?: TaskVerdict): Ta
       isOld: !!isComparing,
     };
   const experiment = commandTargetOf(state) === 'experiment' && book.chapter.experiment;
-  if (!experiment && isComparing) return previous && { ...previous, isOld: true };
+  if (!experiment && (isComparing || full?.kind === 'running'))
+    return previous && { ...previous, isOld: true };
+  const fullRun = !experiment && full?.kind === 'differs' ? full.run : undefined;
+  if (fullRun?.reached && !doneBefore.includes(fullRun.reached.task))
+    return { isDone: false, text: fullRun.reached.sentence };
   const { log, position = 0 } = runs.experiment ?? {};
   const attempt = { log: own.log, done, doneBefore, comparison: edit, failures, shownTask: taskOf(state) };
   const verdict = experiment
     ? log && chooseExperimentVerdict(experiment, position, { ...attempt, log })
     : chooseVerdict(book.chapter, attempt);
   if (!verdict) return isOld && previous?.testRun ? { ...previous, isOld } : undefined;
-  if (verdict.isDone) return { isDone: true, text: book.outcomes[verdict.task.id] ?? '', isOld };
+  // A task's own sentences describe the compact run, which isn't the one in the picture.
+  if (verdict.isDone) {
+    const text = fullRun
+      ? 'This solves the task, which uses the compact cluster.'
+      : book.outcomes[verdict.task.id];
+    return { isDone: true, text: text ?? '', isOld };
+  }
   const start = verdict.wasDone ? 'You solved this earlier. With this code,' : 'Not yet:';
+  const where = fullRun ? ' on the compact cluster, which the task uses,' : '';
   return {
     isDone: false,
-    text: `${start} ${lowerFirstWord(verdict.problem)}`,
+    text: `${start}${where} ${lowerFirstWord(verdict.problem)}`,
     isOld,
     testRun: verdict.testRun,
   };

@@ -4,5 +4,4 @@ export { compareRuns } from '../../../explain/chapters/edits/comparison.ts';
 export { findDifferingRows } from '../../../explain/chapters/edits/differences.ts';
 export { probeEdit } from '../../../explain/chapters/edits/probe.ts';
 export { announceChange } from '../../widgets/cell/announce-change.ts';
-export { CardNotes } from './card-notes.tsx';
 export { openFullCluster } from './open-full-cluster.ts';

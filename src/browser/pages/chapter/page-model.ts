@@ -164,7 +164,7 @@ function derive(inputs: PageInputs, previous?: PageState): PageState {
   const shown = chooseRun(inputs, atCard);
   // An edit that leaves all rows as they were mustn't restart the picture.
   const rows = shown.log.commands.map((command) => command.rows.map(({ words }) => words));
-  const sceneKey = JSON.stringify([shown.kind, shown.range, shown.cause, rows]);
+  const sceneKey = JSON.stringify([shown.kind, shown.isStarting, shown.range, shown.cause, rows]);
   return {
     ...inputs,
     atCard,

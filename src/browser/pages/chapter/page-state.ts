@@ -1,5 +1,6 @@
 /** The state of a chapter's page, and the questions that views ask of it. Only page-model.ts changes it. */
 import type { ChapterLog, ChapterRow } from '../../../compact/chapters/chapter-log.ts';
+import type { FullAnswer } from '../../../explain/bring/full-answer.ts';
 import type { CardView } from '../../../explain/chapters/card-view.ts';
 import type { ChapterFile, ChapterTask, ClusterChapter } from '../../../explain/chapters/chapters.ts';
 import { rowsOf } from '../../../explain/chapters/cluster-at.ts';
@@ -10,7 +11,7 @@ import { findOpenTask, type TestRun } from '../../../explain/chapters/tasks.ts';
 import type { TextRun } from '../../../explain/chapters/text-runs.ts';
 import type { TestFailures } from '../../../explain/chapters/verdict.ts';
 import type { SandboxFailure } from '../../../runtime/failure.ts';
-import type { PicturedRun, RunKind } from './pictured-run.ts';
+import type { MappedRun, PicturedRun, RunKind } from './pictured-run.ts';
 
 /** A part of the text that has its own picture. It runs from a cue or a heading to the next one. */
 export interface Section {
@@ -37,9 +38,18 @@ export interface BookChapter extends BuiltLogs {
   readonly sections: readonly Section[];
 }
 
+/** What the full cluster says about a run with gaps. `failed` is our failure, such as a download. */
+export type FullResult =
+  | Exclude<FullAnswer, { kind: 'differs' }>
+  | { readonly kind: 'differs'; readonly run: MappedRun }
+  | { readonly kind: 'running' | 'failed' };
+
 /** The run of all of the reader's files and commands, and how it compares with the book's. */
 export interface CardResult {
+  /** The compact cluster's run, which the tasks judge. */
   readonly own: PicturedRun;
+  /** Undefined unless that run has gaps. */
+  readonly full?: FullResult | undefined;
   /** The file from an earlier chapter that breaks this one. */
   readonly brokenFile?: ChapterFile | undefined;
   /** The file whose edits the card explains. */
@@ -129,7 +139,10 @@ export interface PageInputs {
   /** The section that the reader last used, until they scroll away. Each use makes a new object. */
   readonly used: { readonly section: Section } | undefined;
   readonly isProjected: boolean;
-  /** Whether the card and the guess show the reader's files, or the book's. */
+  /**
+   * The side of the picture's switch. If it's false, the card and the guess show the book's files, or the card shows
+   * the compact run instead of the full cluster's.
+   */
   readonly showsEdited: boolean;
   /** Whether the guess's answer is uncovered. Until then, its section shows the card's run. */
   readonly isGuessed: boolean;
@@ -183,14 +196,14 @@ export const isLed = ({ shown, picked }: PageState): boolean => shown.range !== 
 
 /**
  * Returns the Pod for the record next to the log, which is the one that the picture is about. There's no record in
- * an experiment or a test, on the projector, or next to a table that the reader has asked for.
+ * an experiment, a test or the full cluster's run, on the projector, or next to a table that the reader has asked for.
  * @param moment the moment of the entry in the picture, or undefined at the end of the run
  */
 export function recordedPodOf(state: PageState, moment: number | undefined): string | undefined {
   const { shown, picked, followsCommand, isProjected } = state;
   const { kind, log, range, shot, pod } = shown;
   const isTable = kind === 'card' && followsCommand && log.commands.at(-1)?.printed.includes('\n');
-  if (kind === 'experiment' || kind === 'test' || isProjected || (isTable && !picked.hasClock))
+  if (kind === 'experiment' || kind === 'test' || shown.full || isProjected || (isTable && !picked.hasClock))
     return undefined;
   const onNode = shot?.match(/^node of (.*)/)?.[1];
   const named = kind === 'opening' || kind === 'trip' ? 'nginx' : (pod ?? onNode);

@@ -1,4 +1,5 @@
 import type { ChapterLog, ChapterRow } from '../../../compact/chapters/chapter-log.ts';
+import type { FullRun } from '../../../explain/bring/full-answer.ts';
 import type { CardView } from '../../../explain/chapters/card-view.ts';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import type { ChapterFiles } from '../../../explain/chapters/files.ts';
@@ -6,12 +7,17 @@ import type { Shot } from '../../../explain/chapters/shot.ts';
 import type { MomentRange } from '../../../explain/chapters/stops.ts';
 import type { SandboxFailure } from '../../../runtime/failure.ts';
 import type { ShownLog } from '../../widgets/cluster/shown-log.ts';
+import type { RunMap } from '../../widgets/player/run-map.tsx';
 
 /**
  * `card` is the run with the reader's commands, and `test` is one of a task's tests. The others belong to a section
  * of the text: a `passage` has a cue above the card, and a `closing` has one below it.
  */
 export type RunKind = 'opening' | 'passage' | 'card' | 'test' | 'experiment' | 'guess' | 'closing' | 'trip';
+
+export interface MappedRun extends FullRun {
+  readonly map: RunMap;
+}
 
 /** The run that a chapter's picture, log and record show. */
 export interface PicturedRun extends ShownLog<ChapterLog> {
@@ -40,6 +46,10 @@ export interface PicturedRun extends ShownLog<ChapterLog> {
   readonly shot?: Shot | undefined;
   /** The Pod that the caption is about, if its events don't say so. */
   readonly pod?: string | undefined;
+  /** Set if this is the full cluster's run. `log` is then that cluster's, and its rows have no events. */
+  readonly full?: MappedRun | undefined;
+  /** Whether the reader has switched from the full cluster's run to this compact one. */
+  readonly isCompactSide?: boolean;
   /** The frame with an edit's cause. */
   readonly cause?: CardView['cause'] | undefined;
 }

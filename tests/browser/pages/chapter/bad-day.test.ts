@@ -26,12 +26,23 @@ vi.hoisted(() => vi.resetModules());
 const [chapter, book] = [chapterNumbered(3), readBookFiles(3)];
 const scheduler = book['scheduler.ts'] ?? '';
 const [SOLVED, HALF_TYPED] = [applyEdits(scheduler, chapter.warmUp.edits), `${scheduler}\nconst = ;`];
+/** Makes `mutate` ask for a disk, which only the full cluster's scheduler respects. */
+const selectDisk = (disk: string): ChapterFiles => ({
+  'admission.ts': (book['admission.ts'] ?? '').replace(
+    /function mutate.*/,
+    `$&\n  if (pod.metadata.name === 'redis') pod.spec.nodeSelector = { disk: '${disk}' };`,
+  ),
+});
+const nodeWithDisk = (files: ChapterFiles | undefined): string | undefined =>
+  ({ ssd: 'node-2', hdd: 'node-3' })[/disk: '(\w+)'/.exec(files?.['admission.ts'] ?? '')?.[1] ?? ''];
 const EDITS: readonly ChapterFiles[] = [
   { 'scheduler.ts': scheduler },
   { 'scheduler.ts': SOLVED },
   { 'scheduler.ts': HALF_TYPED },
   { 'scheduler.ts': scheduler.replace('10 * node.room', '-node.room') },
   { 'admission.ts': `${book['admission.ts']}\n// Mine.` },
+  selectDisk('ssd'),
+  selectDisk('hdd'),
 ];
 
 const eventsOf = (log: StoreLog | undefined): unknown =>
@@ -63,7 +74,12 @@ test.each(SEEDS)(
       expect(verdict?.text ?? '').not.toMatch(/don’t finish/);
 
       // The picture and the log come from the files that the page says they do.
-      if (shown.kind === 'card' && shown.code && !shown.isOld) {
+      if (shown.full) {
+        expect(shown.full.caption).toContain(nodeWithDisk(shown.files) ?? 'no disagreement');
+        if (!shown.isOld && !runs.card.isComparing) expect(shown.code).toBe(own.code);
+      } else if (shown.kind === 'card' && shown.code && !shown.isOld) {
+        // The compact run never passes for the answer while Kubernetes would do something else.
+        if (nodeWithDisk(shown.files) === 'node-3') expect(describeRun(shown)).toMatch(/may differ/);
         const { log: expected } = readLogOrError(await resultOf(buildCardProgram(source, shown.code)));
         expect(eventsOf(shown.log)).toEqual(eventsOf(expected));
         expect(withFiles(shown.code, shown.files ?? {})).toBe(shown.code);
@@ -96,7 +112,7 @@ test.each(SEEDS)(
     }
 
     [day.isOffline, day.isBusy] = [true, false];
-    cell.write(withFiles(cell.text.value, { 'scheduler.ts': SOLVED }));
+    cell.write(withFiles(cell.text.value, { ...book, 'scheduler.ts': SOLVED }));
     store.service.retry();
     for (const section of sections.toReversed()) {
       day.isOffline = true;
@@ -136,6 +152,35 @@ async function openChapter(number: number) {
   };
   return { day, card, model, wait, type };
 }
+
+test('the full cluster’s run is the result, unless the next key has come before it', async () => {
+  const { day, card, model, wait, type } = await openChapter(3);
+  const edit = (files: ChapterFiles): void => card.cell.write(withFiles(card.cell.text.value, files));
+  model.dispatch(scrollTo(SECTIONS.card));
+  day.isOffline = false;
+  edit(selectDisk('ssd'));
+  await wait(50);
+  expect(model.shown.value).toMatchObject({ isOld: true, isStarting: true });
+  day.isOffline = true;
+  await wait();
+  expect(describeRun(model.shown.value)).toMatch(/leaves out `\S*nodeSelector`, so Kubernetes may differ/);
+  day.isOffline = false;
+  await wait(6_000);
+  expect(describeRun(model.shown.value)).toMatch(/redis.*node-2/);
+  await type('kubectl get pods -o wide');
+  expect(model.shown.value.log.commands.at(-1)?.printed).toMatch(/redis .* node-2/);
+  model.dispatch({ type: 'chose a side', showsEdited: false });
+  expect(describeRun(model.shown.value)).toMatch(/isn’t what Kubernetes does/);
+  expect(model.shown.value.log.commands.at(-1)?.printed).toMatch(/redis .* node-1/);
+  model.dispatch({ type: 'chose a side', showsEdited: true });
+
+  edit(selectDisk('hdd'));
+  await wait(100);
+  expect(model.shown.value, 'the last map stays, and is pale').toMatchObject({ isOld: true, full: {} });
+  edit({ 'admission.ts': book['admission.ts'] ?? '' });
+  await day.pass(2_000, () => expect(describeRun(model.shown.value)).not.toContain('node-3'));
+  expect(model.shown.value.full).toBeUndefined();
+});
 
 test('in the text, a command that only reads answers at the picture’s moment, and isn’t saved', async () => {
   const { day, card, model, wait } = await openChapter(4);
