@@ -119,7 +119,17 @@ export class TimedStep {
    */
   async type(digit: number, caption = ''): Promise<Timing> {
     await this.page.keyboard.press('Shift+ArrowLeft');
+    return this.append(digit, caption);
+  }
+
+  /** Like `type`, but keeps the character before the cursor. */
+  append(digit: number, caption: string): Promise<Timing> {
     return this.#time(() => this.page.keyboard.press(String(digit)), caption);
+  }
+
+  /** Makes the page's thread this many times slower. The sandbox's workers keep their speed. */
+  async slowDown(rate: number): Promise<void> {
+    await this.#devtools.send('Emulation.setCPUThrottlingRate', { rate });
   }
 
   async #time(change: () => Promise<void>, caption = ''): Promise<Timing> {
