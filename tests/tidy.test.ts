@@ -10,7 +10,7 @@ import { browserImportsRunDownward } from '../scripts/lint/browser-structure.ts'
 import { sharingIsConfirmed } from '../scripts/lint/confirmed-sharing.ts';
 import { engineImportsAreAllowed, findOutOfOrderImports } from '../scripts/lint/engine-structure.ts';
 import { importsUseTheLoader } from '../scripts/lint/lazy-imports.ts';
-import { onlyTheRunnerCallsRuntimes } from '../scripts/lint/one-runner.ts';
+import { cardViewsReadTheirOwnRuns, onlyTheRunnerCallsRuntimes } from '../scripts/lint/one-runner.ts';
 import {
   bookImportsTheSimulatorByName,
   internalImportsAreListed,
@@ -49,6 +49,7 @@ const rules = {
   contentDoesNotImportThePage,
   browserImportsRunDownward,
   onlyTheRunnerCallsRuntimes,
+  cardViewsReadTheirOwnRuns,
   noImportCycles,
   importsHaveExtensions,
   everyFileIsUsed,
@@ -431,6 +432,20 @@ function readTree(): SourceFile[] {
     )
     .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
 }
+
+test('a card’s views can’t read the store’s runs, but the terminal can', () => {
+  const check = (path: string, text: string) => cardViewsReadTheirOwnRuns([{ path, text } as SourceFile]);
+  for (const text of [
+    'cell.store.latest.peek();',
+    'const { run, side } = cell.store;',
+    'function search({ service, run }: PageStore) {',
+    'function search({ store: { run } }: Cell) {',
+  ]) {
+    expect(check('src/browser/pages/workbench/a.ts', text), text).toHaveLength(1);
+    expect(check('src/browser/widgets/terminal/a.ts', text)).toEqual([]);
+  }
+  expect(check('src/browser/pages/a.ts', 'store.runner.run(request); store.runOf(state);')).toEqual([]);
+});
 
 test('page code can only start a program through the runner', () => {
   const check = (path: string, text: string) => onlyTheRunnerCallsRuntimes([{ path, text } as SourceFile]);

@@ -20,7 +20,7 @@ import { loadMember } from '../client/saved-member.ts';
 import { chapterOfCard, draftKeyOf } from '../protocol/chapter-cards.ts';
 import type { Lesson } from '../protocol/lesson.ts';
 import type { Handout, WithText } from '../protocol/shared-code.ts';
-import { findCard } from './card-run.ts';
+import { findCard } from './find-card.ts';
 import { previewHandout } from './handout-preview.tsx';
 
 /** The timestamp of the newest handout that the participant has opened or dismissed. */

@@ -14,7 +14,6 @@ import { readComparison } from '../../explain/questions/comparison.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../runtime/protocol.ts';
 import { sumOfBills, totalOf } from '../protocol/bill.ts';
 import { BILL_RULES, describeBill, formatDollars } from './bill-text.ts';
-import { trackCardRun } from './card-run.ts';
 import {
   BOOK_SOLUTION_TOTALS,
   clusterInView,
@@ -27,7 +26,7 @@ import { Practice, type PracticeBill } from './practice.ts';
 import { NO_BUSY_DAY, runContestProgram } from './run-entry.ts';
 
 export function showPracticeBills(cell: Cell): Practice {
-  const ownRun = trackCardRun(cell);
+  const { ended } = cell.state;
   const { original, key } = cell.source;
   const others: string[] = JSON.parse(document.getElementById(key)?.dataset['contest'] ?? '[]');
   const runner = new Runner(cell.store.runtimes.load);
@@ -38,15 +37,16 @@ export function showPracticeBills(cell: Cell): Practice {
     run: (text, stop) =>
       runContestProgram(runner, text, { seed: PRACTICE_SEED, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop }),
   });
-  ownRun.subscribe((run) => {
-    if (!run?.cell || wasNotRun(run)) return;
+  ended.subscribe((run) => {
+    if (!run?.cell || run.cell.code !== cell.text.peek() || run.status === 'stopped' || wasNotRun(run))
+      return;
     const error = firstError(run)?.message;
     void practice.update(run.cell.code, error ? { error } : (readComparison(run) ?? NO_BUSY_DAY));
   });
   // The unedited program shows a prebuilt result and doesn't run, so compute its bills here.
   void cell
     .whenOpen()
-    .then(() => (cell.text.peek() === original && !ownRun.peek() ? practice.update(original) : undefined));
+    .then(() => (cell.text.peek() === original && !ended.peek() ? practice.update(original) : undefined));
   classTask.value = <OwnBills cell={cell} practice={practice} others={others} />;
   return practice;
 }

@@ -7,7 +7,7 @@ import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { sendClassRequest } from '../client/class-api.ts';
 import { classKeyOf } from '../protocol/chapter-cards.ts';
 import { type ActivityReport, HEARTBEAT_MS, type RowLink, type Seat } from '../protocol/room.ts';
-import { findCard } from './card-run.ts';
+import { findCard } from './find-card.ts';
 import { readActivity } from './task-activity.ts';
 
 /**

@@ -12,7 +12,7 @@ import { bookUrl } from '../client/class-api.ts';
 import { type Member, memberName } from '../client/saved-member.ts';
 import type { Seat } from '../protocol/room.ts';
 import { ParticipantButtons, type ParticipantProps } from './card-buttons.tsx';
-import { findCard } from './card-run.ts';
+import { findCard } from './find-card.ts';
 import { isLinkOpen } from './is-link-open.ts';
 import { MysteryHelp } from './mystery-help.tsx';
 

@@ -2,7 +2,6 @@
 
 import { effect } from '@preact/signals';
 import { outcomeOf, throwIfNotRun, wasNotRun } from '../../browser/state/run/outcome.ts';
-import { isCurrent } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { type TaskStatus, UNFINISHED, WARM_UP } from '../../explain/task-status.ts';
@@ -77,9 +76,8 @@ export async function computeVerdict(
   practice?: Practice,
   focus: VerdictFocus = {},
 ): Promise<TaskVerdict> {
-  const { runs, tasks, origin } = cell;
-  const readResult = () =>
-    isCurrent(runs.result.peek(), text) && runs.result.peek()?.run ? runs.result.peek() : undefined;
+  const { state, tasks, origin } = cell;
+  const readResult = () => (state.resultRun.peek()?.cell?.code === text ? state.result.peek() : undefined);
   await waitUntilJudged(cell);
   const needsRun = !readResult() || wasNotRun(readResult());
   if (needsRun && !origin.peek().waitsForRun && !needsNode(cell.program.files))

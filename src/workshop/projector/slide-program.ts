@@ -35,7 +35,7 @@ export async function showSlideProgram(cell: Cell, hash: string): Promise<void> 
   cell.extensions.add({
     resetSlide: () => (cell.text.value === text ? undefined : { label: 'Reset', press: reset }),
   });
-  const isAlreadyShown = !whatIf && cell.text.peek() === text && !cell.store.latest.peek();
+  const isAlreadyShown = !whatIf && cell.text.peek() === text && !cell.store.hasStarted;
   if (isAlreadyShown) show();
   else void reset();
   cell.tabs.pickChanged(original, text);

@@ -52,10 +52,10 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   cell.showStatusText('Not run yet', 'done');
   // Dim the picture until this code has run, because it still shows an earlier program's run.
   const picture = document.querySelector('one-pod-close-up');
-  // A chapter's run has no trace, so it never becomes the store's `run`.
-  const shownRun = chapterOfCard(key) ? cell.store.latest : cell.store.run;
+  // A chapter's run has no trace, so the store never shows it.
+  const shownRun = chapterOfCard(key) ? cell.state.started : cell.state.shown;
   const unsubscribe = shownRun.subscribe((run) =>
-    picture?.toggleAttribute('inert', cell.origin.peek().waitsForRun || run?.cell?.key !== key),
+    picture?.toggleAttribute('inert', cell.origin.peek().waitsForRun || !run),
   );
   const name = submission.name || `participant ${submission.participant}`;
   const subject = submission.isOutdated ? 'An earlier attempt' : 'Code';

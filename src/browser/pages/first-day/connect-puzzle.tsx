@@ -1,7 +1,6 @@
 /** Connects a puzzle's page (components/Puzzle.astro) to its card's runs. */
 
 import { computed, effect, signal } from '@preact/signals';
-import { readOpeningCommands } from '../../../explain/first-day/opening-commands.ts';
 import type { Progress } from '../../../explain/first-day/progress.ts';
 import { puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
@@ -73,16 +72,10 @@ export async function connectPuzzle(): Promise<void> {
     find('.bar [rel="next"]').classList.toggle('earned', isSolved && !isLast);
   });
 
-  const terminal = (find('one-pod-terminal') as TerminalElement).load();
+  void (find('one-pod-terminal') as TerminalElement).load().then(({ log }) => state.showPreview(log));
   await cell.whenOpen();
   // A permalink's code and moment wait for Run.
   if (!/^#v\d+\./.test(location.hash)) await cell.run({ purpose: 'page' });
-  const run = cell.store.run.peek();
-  const opening = run ? readOpeningCommands(run) : [];
-  void terminal.then((loaded) => {
-    if (loaded.log.entries.peek().length > 0) return;
-    for (const { line, output, exitCode } of opening) loaded.showEarlier(line, output, exitCode);
-  });
   // That module docks the result, so that the verdict stays in view.
   await load('the output', loadEditedResult);
 }

@@ -2,13 +2,14 @@
 
 import { computed, effect, signal } from '@preact/signals';
 import { findReason, type Reason } from '../../../explain/first-day/faults.ts';
+import { readOpeningCommands } from '../../../explain/first-day/opening-commands.ts';
 import { type Progress, readProgress } from '../../../explain/first-day/progress.ts';
 import { type Puzzle, puzzleKey, puzzles, puzzleTaskId } from '../../../explain/first-day/puzzles.ts';
 import type { TaskStatus } from '../../../explain/task-status.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
 import { throwIfNotRun, wasNotRun } from '../../state/run/outcome.ts';
-import { type Consent, isCurrent, longerMsOf, type PageRun } from '../../state/run/run.ts';
+import { type Consent, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { savedOrigin } from '../../state/saved-work/file-origins.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
@@ -16,6 +17,7 @@ import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
 import { loadPassedRevision, savePassedText } from '../../state/saved-work/passed-texts.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
+import type { TerminalLog } from '../../state/terminal/log.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 
@@ -38,15 +40,25 @@ export class PuzzleState {
   readonly cell: Cell;
   readonly index: number;
   readonly puzzle: Puzzle;
-  /** The progress of the run that the card shows. */
-  readonly progress = signal<Progress | undefined>(undefined);
+  /** The run that the card shows, and its progress, unless that run was cut short. */
+  readonly #judged = computed(() => {
+    const run = this.cell.state.resultRun.value;
+    // A timeout may be a busy computer's fault, so it isn't a mistake in the reader's files.
+    const hasEnded = run?.status === 'done' || (run?.status === 'failed' && !longerMsOf(run));
+    return hasEnded && !wasNotRun(run) ? { run, progress: readProgress(run) } : undefined;
+  });
+  /** Undefined next to other files that aren't about to run, such as a link's, where the verdict would mislead. */
+  readonly progress = computed(() => {
+    const [{ state, origin }, { run, progress } = {}] = [this.cell, this.#judged.value];
+    return state.isOutdated(run?.cell?.code) || origin.value.waitsForRun ? undefined : progress;
+  });
   readonly isSolved = computed(() => (this.progress.value?.passed ?? 0) > this.index);
   /** The first run for each reason that has stopped intranet at this puzzle, in the order that the reader met them. */
   readonly stuckRuns = new Map<Reason, PageRun>();
   /** The run that `progress` is about, without the terminal's commands, if it gets as far as this puzzle. */
   readonly drawnRun = computed(() => {
     const { passed = -1, mistake } = this.progress.value ?? {};
-    return passed > this.index || (passed === this.index && !mistake) ? this.#run : undefined;
+    return passed > this.index || (passed === this.index && !mistake) ? this.#judged.value?.run : undefined;
   });
   readonly arrival = signal<Arrival | undefined>(undefined);
   /** Whether the files that the reader started from were already past this puzzle. Typing doesn't change that. */
@@ -54,11 +66,9 @@ export class PuzzleState {
   readonly isRepairing = signal(false);
   /** The text that Reset restores: the reader's own files when they reached this puzzle, or else the book's. */
   readonly start = signal('');
-  readonly #judgedRun = signal<number | undefined>(undefined);
   readonly #bookStart: string;
   /** The files that the reader started from: when the page opened, or after Reset, Restore, Undo or the repairs. */
   #givenText: string | undefined;
-  #run: PageRun | undefined;
   #hasArrived = false;
   #hasOwnStart = false;
 
@@ -75,20 +85,12 @@ export class PuzzleState {
       if (isFreshStart || !cell.runs.wasUsedByReader)
         this.#givenText = cell.draft.savedText ?? cell.source.original;
     });
-    computed(() => cell.runs.result.value?.run).subscribe((id) => {
-      this.#judge(id);
-      this.#judgedRun.value = id;
-    });
+    this.#judged.subscribe((judged) => judged && this.#noteRun(judged.run, judged.progress));
     cell.tasks.judgeWith({
       keys: [puzzleKey(this.puzzle)],
-      judge: (result) => (result && result.run === this.#judgedRun.value ? this.#status() : undefined),
+      judge: (result) => result && this.#status(),
       hasStarted: () => cell.text.value !== this.start.value && cell.runs.wasUsedByReader,
-      saveMark: (key) => this.#wasSkipped(key) || noteSolved(key, 0),
-    });
-    // Next to other files that aren't about to run, such as a link's, the verdict would mislead.
-    effect(() => {
-      const isOld = !isCurrent(cell.runs.result.value, cell.text.value) && !cell.runs.isBusy.value;
-      if (isOld || cell.origin.value.waitsForRun) this.progress.value = undefined;
+      saveMark: (key, text) => this.#wasSkipped(key, text) || noteSolved(key, 0),
     });
   }
 
@@ -103,18 +105,10 @@ export class PuzzleState {
     this.start.value = saved.text;
   }
 
-  #judge(id: number | undefined): void {
+  #noteRun(run: PageRun, progress: Progress): void {
     const { cell, index } = this;
-    // A half-typed file's run is only in `latest`.
-    const run = [cell.store.latest.peek(), cell.store.run.peek()].find((each) => each && each.id === id);
-    // A timeout may be a busy computer's fault, so it isn't a mistake in the reader's files.
-    const hasEnded = run?.status === 'done' || (run?.status === 'failed' && !longerMsOf(run));
-    const progress = hasEnded && !wasNotRun(run) ? readProgress(run) : undefined;
-    this.#run = run && { ...run, events: run.events.slice(0, run.programEvents) };
-    const reason = this.#run && progress?.passed === index && findReason(index, this.#run);
-    if (reason && !this.stuckRuns.has(reason)) this.stuckRuns.set(reason, this.#run as PageRun);
-    this.progress.value = progress;
-    if (!progress || !run?.cell) return;
+    const reason = progress.passed === index && findReason(index, run);
+    if (reason && !this.stuckRuns.has(reason)) this.stuckRuns.set(reason, run);
     const { passed, nearMiss, mistake } = progress;
     const arrival = this.arrival.peek();
     const isFirst = !this.#hasArrived;
@@ -122,7 +116,7 @@ export class PuzzleState {
     if (passed < index && (isFirst || (arrival === 'caught up' && !mistake && !nearMiss)))
       this.arrival.value = 'behind';
     else if (passed >= index && arrival === 'behind') this.arrival.value = 'caught up';
-    const { code } = run.cell;
+    const { code = '' } = run.cell ?? {};
     if (code === this.#givenText) this.wasGivenRepair.value = passed > index;
     const origin = cell.draft.originOf(code);
     if (isForeign(origin) || this.wasGivenRepair.peek()) return;
@@ -146,8 +140,17 @@ export class PuzzleState {
   }
 
   /** Whether the book or an instructor repaired this fault on another page. That earns no mark. */
-  #wasSkipped(key: string): boolean {
-    return this.wasGivenRepair.peek() && pageProgress().usedSolutions.peek().includes(key);
+  #wasSkipped(key: string, text: string): boolean {
+    const wasGiven = text === this.#givenText || this.wasGivenRepair.peek();
+    return wasGiven && pageProgress().usedSolutions.peek().includes(key);
+  }
+
+  /** Makes the terminal open with the first commands of the card's run, and follow that run as it changes. */
+  showPreview(log: TerminalLog): void {
+    const { shown } = this.cell.state;
+    computed(() => shown.value?.id).subscribe(() =>
+      log.showPreview(readOpeningCommands(shown.peek() ?? { events: [] })),
+    );
   }
 
   /** Runs other files than the card's. Rejects if we couldn't. */

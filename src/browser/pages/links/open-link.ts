@@ -133,10 +133,10 @@ function describeLink(
 }
 
 function goToAfterRun(cell: Cell, place: TraceBookmark): void {
-  const { store } = cell;
-  const before = store.latest.value?.id ?? 0;
+  const { state, store } = cell;
+  const before = state.started.value?.id ?? 0;
   const stop = effect(() => {
-    const run = store.run.value;
+    const run = state.shown.value;
     // Wait for the cell's result. It arrives after the store has shown the run, which resets `store.moment`.
     if (!run || run.id <= before || cell.runs.result.value?.run !== run.id) return;
     stop();

@@ -135,7 +135,9 @@ export class ClusterCard {
   }
 
   get #isStale(): boolean {
-    return this.cell.text.peek() !== (this.cell.store.latest.peek()?.cell?.code ?? this.cell.source.original);
+    return (
+      this.cell.text.peek() !== (this.cell.state.started.peek()?.cell?.code ?? this.cell.source.original)
+    );
   }
 
   /** The tabs for which the page offers to import the reader's passing answer. */

@@ -43,8 +43,8 @@ export async function connectResults(element: CellElement): Promise<void> {
     closeUp,
     trackLastGoodScene(
       state,
-      () => firstError(store.run.value) !== undefined,
-      () => store.latest.value?.id !== store.run.value?.id,
+      () => firstError(cell.state.shown.value) !== undefined,
+      () => cell.state.started.value?.id !== cell.state.shown.value?.id,
     ),
   );
   const { clock } = playback;
@@ -55,7 +55,9 @@ export async function connectResults(element: CellElement): Promise<void> {
   playback.scene.subscribe(
     (scene) => (workbenchFactsOf(scene).table || state.isFillingIn.peek()) && clock.seek(clock.end.peek()),
   );
-  cell.extensions.add({ outputs: computed(() => allOutputs(cell) ?? built.outputs) });
+  // The card's own result omits the outputs that came after an error.
+  const { resultRun, output } = cell.state;
+  cell.extensions.add({ outputs: computed(() => (resultRun.value ?? output.value ?? built).outputs) });
   // Keep the last whole scene's Pod and day while a comparison fills in.
   let whole = built.scene;
   const drawn = computed(() => (whole = state.isFillingIn.value ? whole : state.scene.value));
@@ -73,13 +75,6 @@ export async function connectResults(element: CellElement): Promise<void> {
   connectSampleWebhook(cell, closeUp.settings);
   replayEarlyPresses(clock);
   await runSavedProgram(cell);
-}
-
-/** Returns all outputs of the card's last run. The card's own result omits those that came after an error. */
-function allOutputs({ runs, store }: Cell): readonly Output[] | undefined {
-  const result = runs.result.value;
-  const run = store.latest.peek();
-  return (run && run.id === result?.run ? run : result)?.outputs;
 }
 
 function showProblems(report: HTMLElement, cell: Cell, { failure }: RunStatus): void {

@@ -6,7 +6,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { GapSearch, GapState } from '../../pictures/close-ups/steps/admission/gaps.tsx';
 import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
-import type { PageStore } from '../../state/run/page-store.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
 import { runAside } from './run-aside.ts';
 
 /**
@@ -40,15 +40,15 @@ const mayRejectPods = ({ fileToCheck, rules, rows }: TrialTable): boolean =>
   fileToCheck !== undefined &&
   (rules.some(({ isValidating }) => isValidating) || rows.some(({ result }) => result === 'denied'));
 
-/** @param isCurrent whether `table` and the store's run belong to the code in the editor */
+/** @param isCurrent whether `table` and the card's run belong to the code in the editor */
 export function searchForGaps(
-  { service, run, runtimes }: PageStore,
+  { store: { service, runtimes }, state }: Cell,
   table: ReadonlySignal<TrialTable | undefined>,
   isCurrent: ReadonlySignal<boolean>,
 ): ReadonlySignal<GapState> {
   const isWanted = computed(() => table.value !== undefined && mayRejectPods(table.value));
   const slot = service.want<GapSearch>('verdict', () => {
-    const { status, program } = run.value ?? {};
+    const { status, program } = state.shown.value ?? {};
     if (!isCurrent.value || !isWanted.value || status !== 'done' || !program) return false;
     return {
       key: JSON.stringify(program),
@@ -64,7 +64,11 @@ export function searchForGaps(
   return computed(() => {
     if (slot.failure.value) return 'failed';
     // Also say `running` while the reader types, so that the line doesn't come and go with each key.
-    const isTyping = isWanted.value && !isCurrent.value && run.value?.cell?.isOld?.value === false;
+    const isTyping =
+      isWanted.value &&
+      !isCurrent.value &&
+      !!state.shown.value &&
+      !state.isOutdated(state.shown.value.cell?.code);
     return slot.isPending.value || isTyping ? 'running' : slot.result.value;
   });
 }

@@ -7,13 +7,13 @@ import { KNOWN_DAYS_FILE, serializeKnownDays } from '@one-pod/simulator/workbenc
 import type { Comparison } from '#engine';
 import { readComparison } from '../../../explain/questions/comparison.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import type { PageStore } from '../../state/run/page-store.ts';
+import type { PageRun } from '../../state/run/run.ts';
 
 /** The current input's comparison with the most completed rounds. A later one may have stopped early. */
 let longest: Comparison | undefined;
 
-export function withKnownDays(program: Program, { run }: PageStore): Program {
-  const last = readComparison(run.peek() ?? { events: [] });
+export function withKnownDays(program: Program, lastRun: PageRun | undefined): Program {
+  const last = readComparison(lastRun ?? { events: [] });
   if (last && (last.digest !== longest?.digest || last.days.length > longest.days.length)) longest = last;
   return longest
     ? { ...program, files: { ...program.files, [KNOWN_DAYS_FILE]: serializeKnownDays(longest) } }

@@ -15,5 +15,5 @@ export async function adaptRunForLargeCluster(cell: Cell, request: RunRequest): 
   const { program, timeoutMs = BOOK_RUN_TIMEOUT_MS } = request;
   if ((program.files[CLUSTER_FILE]?.length ?? 0) <= LARGE_CHARS) return request;
   const days = await load('the busy day', () => import('./known-days.ts'));
-  return { ...request, timeoutMs, program: days.withKnownDays(program, cell.store) };
+  return { ...request, timeoutMs, program: days.withKnownDays(program, cell.state.shown.peek()) };
 }

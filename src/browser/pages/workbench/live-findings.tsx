@@ -65,8 +65,8 @@ export function showFindings(
   const table = computed(() => workbenchFactsOf(playback.scene.value).table);
   const isDrawn = computed(() => !state.isPending.value && state.program.value === cell.text.value);
   const startups = checkStartups(store.service, table, isDrawn, createSandboxPodChecker(store.runtimes));
-  const hasRun = computed(() => isDrawn.value && isCurrent(store.run.value?.cell, cell.text.value));
-  const gaps = searchForGaps(store, table, hasRun);
+  const hasRun = computed(() => isDrawn.value && isCurrent(cell.state.shown.value?.cell, cell.text.value));
+  const gaps = searchForGaps(cell, table, hasRun);
   function LiveFindings(): VNode {
     const isOld = isSetAside.value || failed.value !== undefined;
     const isSettled = finalRun.value !== undefined && (!isOld || failure.value !== undefined);

@@ -18,8 +18,8 @@ const PROFILES_MAX = 3;
 
 export function offerProfiles(cell: Cell): void {
   let offered = '';
-  cell.store.run.subscribe((run) => {
-    if (run?.cell?.key !== cell.source.key) return;
+  cell.state.shown.subscribe((run) => {
+    if (!run) return;
     const [started] = run.events;
     const names = (started?.kind === 'comparison.started' && started.data.unusedProfiles) || [];
     if (offered === `${names}`) return;

@@ -4,7 +4,7 @@ import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import { firstError, isCurrent } from '../../state/run/run.ts';
+import { firstError } from '../../state/run/run.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { readHookFailure } from './hook-failure.ts';
 import { debounceRunError } from './run-error.ts';
@@ -27,22 +27,18 @@ export interface RunStatus {
 }
 
 export function createRunStatus(
-  { runs, store, text }: Cell,
+  { runs, state: { result, current, resultRun, shown }, text }: Cell,
   workbench: Workbench,
   state: CloseUpState,
   drawn: ReadonlySignal<Scene>,
 ): RunStatus {
   const isSetAside = computed(() => {
-    const run = runs.result.value?.run;
-    return run !== undefined && run > (store.run.value?.id ?? 0);
+    const run = result.value?.run;
+    return run !== undefined && run > (shown.value?.id ?? 0);
   });
-  const runError = debounceRunError(text, runs.result, isSetAside);
+  const runError = debounceRunError(text, result, isSetAside);
   const finalRun = computed(() =>
-    !runs.running.value &&
-    isCurrent(runs.result.value, text.value) &&
-    store.latest.value?.status !== 'stopped'
-      ? runs.result.value?.run
-      : undefined,
+    runs.running.value || resultRun.value?.status === 'stopped' ? undefined : current.value?.run,
   );
   const failed = computed(() =>
     state.isFillingIn.value || state.scene.value === drawn.value ? undefined : state.scene.value,
@@ -50,9 +46,9 @@ export function createRunStatus(
   const failureOfRun = computed((): Failure | undefined => {
     const { day, report } = failed.value && !isSetAside.value ? workbenchFactsOf(failed.value) : {};
     // The card only lists thrown errors. A plugin can also fail by returning an error Status.
-    const isListed = firstError(store.run.value) !== undefined;
+    const isListed = firstError(shown.value) !== undefined;
     if (runError.value && workbench.kind !== 'scheduling')
-      return readHookFailure(store.latest.peek()) ?? runError.value;
+      return readHookFailure(resultRun.peek()) ?? runError.value;
     if (!report || !day?.error || (isListed && !runError.value)) return runError.value;
     return {
       headline: report.headline,

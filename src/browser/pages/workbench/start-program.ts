@@ -24,6 +24,6 @@ export function prepareProgram(cell: Cell): void {
 export async function runSavedProgram(cell: Cell): Promise<void> {
   const { store, source, text } = cell;
   await cell.whenOpen();
-  if (text.peek() !== source.original && canRun(cell) && !store.latest.peek())
+  if (text.peek() !== source.original && canRun(cell) && !store.hasStarted)
     await (store.hasSavedCluster ? store.open() : cell.run({ purpose: 'typing' }));
 }

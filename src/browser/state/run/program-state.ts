@@ -24,7 +24,7 @@ export interface ProgramSource {
 type GrowingRun = ReadonlySignal<PageRun>;
 
 export class ProgramState {
-  readonly #runningId = signal<number | undefined>(undefined);
+  readonly #started = signal<PageRun | undefined>(undefined);
   readonly #ended = signal<PageRun | undefined>(undefined);
   readonly #attempt = signal<PageRun | undefined>(undefined);
   readonly #shown = signal<GrowingRun | undefined>(undefined);
@@ -40,7 +40,11 @@ export class ProgramState {
   /** The last shown run whose end no terminal command has replaced. */
   lastWhole: GrowingRun | undefined;
 
-  readonly isRunning: ReadonlySignal<boolean> = computed(() => this.#runningId.value !== undefined);
+  /** The last run that has started, as it was at its start. */
+  readonly started: ReadonlySignal<PageRun | undefined> = this.#started;
+  readonly isRunning: ReadonlySignal<boolean> = computed(
+    () => this.#started.value?.id !== this.#ended.value?.id,
+  );
   /** The last run that has ended, without the commands that came after it. */
   readonly ended: ReadonlySignal<PageRun | undefined> = this.#ended;
   /** Like `ended`, but only a run that followed a change or a press. It may have no cluster to draw. */
@@ -78,8 +82,13 @@ export class ProgramState {
     this.source = source;
   }
 
-  noteStart(id: number): void {
-    this.#runningId.value = id;
+  /** Whether `code` is an earlier version of the files, and no run of the current ones is on its way. */
+  isOutdated(code: string | undefined): boolean {
+    return code !== this.source.text.value && !this.source.isBusy.value;
+  }
+
+  noteStart(run: PageRun): void {
+    this.#started.value = run;
   }
 
   noteShown(run: GrowingRun): void {
@@ -90,8 +99,7 @@ export class ProgramState {
   noteEnd(run: PageRun): void {
     if (run.id === this.shown.peek()?.id && !hasErrors(run)) this.#lastGood.value = this.#shown.peek();
     // Ignore a run that a newer one of this program has replaced.
-    if (run.id !== this.#runningId.peek()) return;
-    this.#runningId.value = undefined;
+    if (run.id !== this.#started.peek()?.id) return;
     this.#ended.value = run;
     // The page and the terminal only repeat a run that the picture already has.
     if (run.purpose !== 'page' && run.purpose !== 'terminal') this.#attempt.value = run;

@@ -33,6 +33,11 @@ export class RunStore {
   readonly latest: ReadonlySignal<PageRun | undefined> = computed(() => this.latestLive.value?.state.value);
   /** The run on the screen. Undefined while the page still shows what the build drew. */
   readonly run: ReadonlySignal<PageRun | undefined> = computed(() => this.shownLive.value?.state.value);
+  /** Whether `run` is from an earlier version of its program's files, and no newer run is on its way. */
+  readonly isRunOutdated: ReadonlySignal<boolean> = computed(() => {
+    const { key, code } = this.run.value?.cell ?? {};
+    return !!this.#programs.get(key)?.isOutdated(code);
+  });
   readonly isPending: ReadonlySignal<boolean> = computed(() => this.latest.value?.status === 'pending');
   /** The same program without the reader's change, once `compare` has run it. */
   readonly without: ReadonlySignal<PageRun | undefined> = computed(() =>
@@ -60,6 +65,16 @@ export class RunStore {
   /** Returns the run that the terminal and the map use, if it's this program's. */
   runOf({ source }: ProgramState): PageRun | undefined {
     return this.run.value?.cell?.key === source.key ? this.run.value : undefined;
+  }
+
+  /** Whether any program has started a run on this visit. */
+  get hasStarted(): boolean {
+    return this.latestLive.peek() !== undefined;
+  }
+
+  /** Whether the page's latest run is this program's. */
+  isLatest({ source }: ProgramState): boolean {
+    return this.latest.peek()?.cell?.key === source.key;
   }
 
   /** Adds a slot for jobs that call `start`. It gives up on a failed job once another run has taken its place. */
@@ -126,7 +141,7 @@ export class RunStore {
     });
     batch(() => {
       this.latestLive.value = live;
-      program?.noteStart(live.state.peek().id);
+      program?.noteStart(live.state.peek());
     });
     const run = await live.ended;
     unsubscribe();
@@ -182,7 +197,7 @@ export class RunStore {
       title: time ? `${titleBeforeFork}, changed at ${time}` : title,
       titleBeforeFork,
       isClusterTitle,
-      cell: cell && { key: cell.key, code: cell.code, isOld: cell.isOld },
+      cell: cell && { key: cell.key, code: cell.code },
       timeoutMs,
       runtime,
       isTemporary,

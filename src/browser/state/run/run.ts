@@ -1,6 +1,5 @@
 /** A run as the page sees it: where it came from, how far it is, what it printed, and its trace. */
 
-import type { ReadonlySignal } from '@preact/signals';
 import type { TraceEvent, UntracedWrite } from '#engine';
 import type { CellError, CellRuntime, Output, Program, RunMessage } from '../../../runtime/protocol.ts';
 import type { CommandSegment, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
@@ -21,8 +20,6 @@ export interface RunningCell {
   readonly key: string;
   /** The text that ran. */
   readonly code: string;
-  /** Whether the card has other files by now, and isn't about to run them. */
-  readonly isOld?: ReadonlySignal<boolean> | undefined;
   /** The program as the book has it, if the reader's run can be compared with it. */
   readonly original?: Program | undefined;
   /** Runs the book's program up to an event, and the reader's from there. */
@@ -87,10 +84,7 @@ export interface PageRun extends RunRequest {
   readonly stretches: readonly CommandSegment[];
 }
 
-/**
- * Whether a result belongs to the files in `text`. The output, the picture, the terminal and the verdict all ask
- * this, and say so if it doesn't.
- */
+/** Whether a result belongs to the files in `text`. */
 export const isCurrent = (
   result: { readonly code?: string | undefined } | undefined,
   text: string,

@@ -22,6 +22,8 @@ export interface CommandEntry {
   readonly printed: Signal<CommandOutput>;
   /** Whether a newer run has replaced the cluster that answered. */
   readonly isOutdated?: boolean;
+  /** Whether the card's program ran the command, and not the reader. */
+  readonly isPreview?: boolean;
 }
 
 export interface NoteEntry {
@@ -43,12 +45,23 @@ export const opensAtEnd = (line: string): boolean =>
 export class TerminalLog {
   readonly entries: Signal<readonly TerminalEntry[]> = signal([]);
   #lastId = 0;
+  /** Whether the log has ever had more than a preview. */
+  #isUsed = false;
 
   /** Adds a command. Its output goes into the entry's `printed`. */
   addCommand(sign: string, line: string, printed: CommandOutput = { text: '' }): CommandEntry {
     const entry = { kind: 'command', id: ++this.#lastId, sign, line, printed: signal(printed) } as const;
     this.#insert(entry);
     return entry;
+  }
+
+  /** Shows the commands of a card's run in place of those of its last run, until the reader uses the terminal. */
+  showPreview(commands: readonly { line: string; output: string; exitCode: number }[]): void {
+    if (this.#isUsed) return;
+    this.entries.value = commands.map(({ line, output, exitCode }) => {
+      const printed = signal({ text: output.trimEnd(), exitCode });
+      return { kind: 'command', id: ++this.#lastId, sign: '$', line, printed, isPreview: true };
+    });
   }
 
   /** Adds a sentence from the page, at the end or above an entry. */
@@ -61,7 +74,7 @@ export class TerminalLog {
     const entries = this.entries.peek();
     const hasEnded = (entry: TerminalEntry): boolean =>
       entry.kind === 'command' && !entry.isOutdated && entry.printed.peek().exitCode !== undefined;
-    if (!entries.some(hasEnded)) return;
+    if (!this.#isUsed || !entries.some(hasEnded)) return;
     this.entries.value = entries.map((entry) => (hasEnded(entry) ? { ...entry, isOutdated: true } : entry));
     const running = entries.find(
       (entry) => entry.kind === 'command' && !entry.isOutdated && !hasEnded(entry),
@@ -77,6 +90,7 @@ export class TerminalLog {
   }
 
   #insert(entry: TerminalEntry, before?: TerminalEntry): void {
+    this.#isUsed = true;
     const entries = [...this.entries.peek()];
     const at = before ? entries.indexOf(before) : -1;
     entries.splice(at < 0 ? entries.length : at, 0, entry);

@@ -60,10 +60,12 @@ export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   );
 }
 
-async function copy({ source, store, text, runs: { seed } }: Cell, asksAgain = false): Promise<CopyResult> {
-  const [run, moment] = [store.run.value, store.moment.value];
-  const place =
-    run?.cell?.key === source.key && moment ? createBookmark(run.events, moment.position) : undefined;
+async function copy(
+  { source, state, store, text, runs: { seed } }: Cell,
+  asksAgain = false,
+): Promise<CopyResult> {
+  const [run, moment] = [store.runOf(state), store.moment.value];
+  const place = run && moment ? createBookmark(run.events, moment.position) : undefined;
   try {
     const copied = await shareCardLink(
       { source, text: text.value, asksAgain },

@@ -77,7 +77,7 @@ export function showResult(cell: Cell, run: PageRun): void {
   const edited = editedResult.peek();
   const { outputs = run.outputs, ...mistakes } =
     edited?.explainMistakes(cell.source, code, run, cell.places) ?? {};
-  const hasCluster = cell.store.run.peek()?.id === id;
+  const hasCluster = cell.state.shown.peek()?.id === id;
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   if (hasError) cell.playback.revealCalls();
@@ -195,7 +195,7 @@ export function compareWithBook(cell: Cell, run: PageRun): void {
   const wasAskedFor = run.purpose === 'button';
   const showsMarks = (): boolean => runs.result.peek()?.lines !== undefined;
   const isWanted = (): boolean => {
-    if (!isComparable(run, cell) || store.run.peek()?.id !== run.id) return false;
+    if (!isComparable(run, cell) || store.runOf(state)?.id !== run.id) return false;
     const isTyped = run.purpose === 'typing' && isCurrent(run.cell, cell.text.peek());
     return wasAskedFor || (isTyped && showsMarks() && !runs.result.peek()?.authored && run.kept === 0);
   };

@@ -28,7 +28,7 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
   const round = calls
     .slice(0, at + 1)
     .filter(({ method, object }) => method === failed.method && object === failed.object);
-  const isInTrace = failed.method === 'review' && cell.store.run.peek()?.id === run.id;
+  const isInTrace = failed.method === 'review' && cell.state.shown.peek()?.id === run.id;
   cell.playback.setCalledRun({
     id: run.id,
     code: run.cell?.code ?? '',

@@ -35,26 +35,28 @@ export function ResultView({
   readonly cell: Cell;
   readonly result: CardResultData;
 }): VNode {
-  const { store } = cell;
+  const { state, store } = cell;
+  const liveRun = store.runOf(state);
+  const isLive = result.run === liveRun?.id;
   const element = useRef<HTMLElement>(null);
   const task = cell.extensions.get('taskResultOf')?.(result.code);
   const verdict = cell.extensions.get('verdictOf')?.(result.code);
   const feedback = chooseFeedback({ ...result, task, verdict });
   const choice = verdict === 'pending' ? undefined : verdict?.choice;
   const isCompared = feedback.isCompared || store.side.value === 'without';
-  const originalRun = result.run === store.run.value?.id && isCompared ? store.without.value : undefined;
+  const originalRun = isLive && isCompared ? store.without.value : undefined;
   const showsOriginal = originalRun !== undefined && store.side.value === 'without';
   // A step's picture has the switch, unless a call or the map covers it.
   const hasFrame = isStepProgram(cell.source) && !cell.playback.showsCall.value && !store.isMapOpen.value;
   const hasSwitch = originalRun !== undefined && !hasFrame;
   const outputs = showsOriginal ? originalRun.outputs : result.outputs;
   const sentence = showsOriginal ? feedback.without : feedback.sentence;
-  const isOld = !isCurrent(result, cell.text.value) || cell.state.didNotStart.value;
+  const isOld = !isCurrent(result, cell.text.value) || state.didNotStart.value;
   const outdated = isOld ? undefined : cell.extensions.get('findOutdatedCopy')?.();
   const looksOld = isOld || !!outdated || cell.runs.running.value !== undefined;
   const isLasting = useDelayedFlag(looksOld);
   const { followsPress, wasUsedByReader } = cell.runs;
-  const ending = followsPress && result.run === store.run.value?.id && cell.playback.ending.value;
+  const ending = followsPress && isLive && cell.playback.ending.value;
   const isFinal = !isOld && !cell.runs.running.value && !feedback.isPending;
   // While the reader types, only announce a step's verdict, and only if it has changed.
   const isNews = followsPress || (wasUsedByReader && !!(task?.isDone || task?.message || verdict));
@@ -82,15 +84,11 @@ export function ResultView({
     </>
   );
 
-  // Read the store here, because the terminal or the picture can replace its run later.
   const isHeldBack =
-    store.side.value === 'yours' &&
-    (result.run ?? 0) > 0 &&
-    !isCurrent(store.run.value?.cell, result.code) &&
-    !hasLog;
+    store.side.value === 'yours' && result.run && !isCurrent(liveRun?.cell, result.code) && !hasLog;
   const note =
     isHeldBack && (outcomeOf(result).kind === 'failed' || result.hasBrokenYaml)
-      ? describeStaleRun(store.run.value, cell.source)
+      ? describeStaleRun(store, cell.source)
       : result.note;
   const edited = editedResult.value;
   const lines = !showsOriginal && result.lines?.some(({ change }) => change) ? result.lines : undefined;
@@ -152,7 +150,7 @@ export function ResultView({
         {!isOld &&
           !outdated &&
           result.run === undefined &&
-          `From your last visit.${cell.source.driver || cell.runs.running.value || isCurrent(store.run.value?.cell, result.code) ? '' : ' Run it again to see it in the picture.'}`}
+          `From your last visit.${cell.source.driver || cell.runs.running.value || isCurrent(liveRun?.cell, result.code) ? '' : ' Run it again to see it in the picture.'}`}
       </p>
       <p class="sentence" data-done={(task?.isDone && !showsOriginal) || undefined}>
         {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}

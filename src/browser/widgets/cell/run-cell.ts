@@ -1,6 +1,6 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 
-import { batch, computed } from '@preact/signals';
+import { batch } from '@preact/signals';
 import { codeIn, fileIn, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
@@ -9,7 +9,6 @@ import { idle } from '../../base/dom/first-interaction.ts';
 import { load, preload } from '../../base/loading/load.ts';
 import { throwIfNotRun } from '../../state/run/outcome.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
-import { isCurrent } from '../../state/run/run.ts';
 import type { Ticket } from '../../state/run/run-service.ts';
 import type { Cell } from './cell.ts';
 import { loadScanner, scanner } from './load-scanner.ts';
@@ -44,7 +43,7 @@ export async function runCell(cell: Cell, options: RunOptions, running: Ticket):
   if (run && !running.isRetry) throwIfNotRun(run);
   if (run) {
     batch(() => {
-      const isByReader = running.signal.aborted || cell.store.latest.peek()?.id === run.id;
+      const isByReader = running.signal.aborted || cell.store.isLatest(cell.state);
       cell.showStatus({ ...explain.statusOf(run, isByReader), isOfRun: true });
       // Skip the result of a run that was interrupted by the next change to a picture control, to avoid
       // flicker.
@@ -174,7 +173,6 @@ function buildRunRequest(cell: Cell, { from, purpose = 'button' }: RunOptions): 
     cell: {
       key: source.key,
       code,
-      isOld: computed(() => !isCurrent({ code }, cell.text.value) && !cell.runs.isBusy.value),
       original: isEdited ? seeded(source.original) : undefined,
       runFrom: canFork(cell) ? (position) => void cell.run({ from: position }) : undefined,
     },

@@ -11,15 +11,16 @@ import type { Cell } from '../cell/cell.ts';
 const PAUSE_MS = 300;
 
 export function drawFailedRuleOnLeave(cell: Cell): void {
-  const { store, source, runs } = cell;
+  const { state, store, source, runs } = cell;
   let pause: ReturnType<typeof setTimeout> | undefined;
   const checkSoon = (): void => {
     clearTimeout(pause);
     pause = setTimeout(check, PAUSE_MS);
   };
   const check = (): void => {
-    const [run, card] = [store.latest.peek(), document.getElementById(source.key)];
-    const isHeldBack = run?.purpose === 'typing' && run.id !== store.run.peek()?.id;
+    const [run, card] = [state.ended.peek(), document.getElementById(source.key)];
+    const isHeldBack =
+      run?.purpose === 'typing' && run.id !== state.shown.peek()?.id && store.isLatest(state);
     if (!isHeldBack || !isCurrent(run.cell, cell.text.peek()) || !hasFailedRule(run.events)) return;
     // An open call belongs to this run, so don't replace the run while the reader inspects it.
     if (runs.running.peek() || cell.playback.showsCall.peek()) return;

@@ -10,7 +10,7 @@ import type { PictureFacts } from '../cell/playback.ts';
 import type { StepRuns } from './step-runs.ts';
 
 export function readPictureFacts(
-  { runs: { result }, store }: Cell,
+  { state: { result, shown } }: Cell,
   runs: StepRuns,
   playback: Playback,
 ): PictureFacts {
@@ -22,7 +22,7 @@ export function readPictureFacts(
     listed: computed(() => {
       const run = result.value?.run;
       // A close-up can choose the calls to list, such as those of one of 30 busy days.
-      const isChosen = closeUp.calls && run === store.run.value?.id && !card.showsOriginal.value;
+      const isChosen = closeUp.calls && run === shown.value?.id && !card.showsOriginal.value;
       // Until the card has run, list the calls of the book's run, or of the cluster that a reload has restored.
       const code = result.value?.run ? result.value.code : drawnCode.value;
       return !run || isChosen ? { calls: scene.value.calls ?? [], code } : undefined;

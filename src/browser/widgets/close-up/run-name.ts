@@ -44,13 +44,12 @@ function nameOfCardsRun(cell: Cell, book: string, { program, hasRun, isOld }: Cl
   return { text: book, of: 'book' };
 }
 
-function buildSideSwitch({ store, source, origin }: Cell, card: CloseUpState): RunName['sides'] {
+function buildSideSwitch({ state, store, origin }: Cell, card: CloseUpState): RunName['sides'] {
   const showsEdited = !card.showsOriginal.value;
   if (showsEdited && (card.program.value === card.original || origin.value.waitsForRun)) return undefined;
   const showOriginal = async (): Promise<void> => {
     // The store can only compare its current run, which may be another card's.
-    const { key, original } = store.run.peek()?.cell ?? {};
-    if (key !== source.key || !original) await card.run();
+    if (!store.runOf(state)?.cell?.original) await card.run();
     if (await store.compare()) store.side.value = 'without';
   };
   return { showsEdited, choose: (isEdited) => (isEdited ? (store.side.value = 'yours') : showOriginal()) };

@@ -113,24 +113,25 @@ export class StepRuns implements ClusterSource {
       title: fileNameOf(source.key),
       build: (text: string) => buildCardProgram(source, text),
     };
+    const programs = [cell.state];
     for (const [part, copy] of copies) {
       const showsCommands = computed(() => shownRun.showsCommandsOf(this.#shown.value, part));
       const original = withSettings(source.original, copy.set ?? {}, closeUp.settings);
       const program = createCopy(part, original, store, book);
+      programs.push(program.state);
+      // After a copy's run, preload the rest of the engine, in case the reader goes offline.
+      program.state.attempt.subscribe((run) => {
+        if (run?.status === 'done') void idle().then(() => Promise.allSettled([store.runtimes.warmEngine()]));
+      });
       this.#copies.set(part, {
         state: new CloseUpState(closeUp, copy.scene ?? scene, program, showsCommands),
         button: copy.button,
       });
     }
     void cell.warmUp();
-    // After a copy's run, preload the rest of the engine, in case the reader goes offline.
-    store.run.subscribe((run) => {
-      if (run?.purpose === 'copy' && run.status === 'done')
-        void idle().then(() => Promise.allSettled([store.runtimes.warmEngine()]));
-    });
     store.isAtPicture.subscribe((isAtPicture) => isAtPicture && this.dispatch({ type: 'returned' }));
     store.answer.subscribe((answer) => {
-      const part = this.#partOf(store.run.peek());
+      const part = this.#partOf(programs.map((program) => store.runOf(program)).find(Boolean));
       if (answer && part && !store.isAtPicture.peek()) this.dispatch({ type: 'answered', part });
     });
   }

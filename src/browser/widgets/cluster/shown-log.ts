@@ -6,7 +6,7 @@
 import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { Command, StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
-import type { CardResultData } from '../../state/run/card-result.ts';
+import type { RunOutput } from '../../state/run/card-result.ts';
 import { isCurrent } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
 import { TYPING_PAUSE_MS } from '../cell/extensions.ts';
@@ -54,6 +54,7 @@ export function followLog<Log extends StoreLog>(
   built: Log,
   commandsIn: (text: string) => string[],
 ): ReadonlySignal<ShownLog<Log>> {
+  const { state } = cell;
   const shown = signal<ShownLog<Log>>({ log: built });
   let [shownCode, shownAt] = [cell.source.original, Number.NEGATIVE_INFINITY];
   /**
@@ -62,9 +63,8 @@ export function followLog<Log extends StoreLog>(
    */
   let baseline: Log | undefined;
 
-  function show({ code, outputs, wasAskedFor }: CardResultData): (() => void) | undefined {
-    const latest = cell.store.latest.value;
-    const log = readLogOrError(latest ?? { outputs: [] }).log as Log | undefined;
+  function show({ code, outputs, wasAskedFor }: RunOutput): (() => void) | undefined {
+    const log = readLogOrError(state.resultRun.peek() ?? { outputs: [] }).log as Log | undefined;
     const { error } = readLogOrError({ outputs });
     const isEdit = commandsIn(code).join('\n') === commandsIn(shownCode).join('\n');
     const draw = (): undefined => {
@@ -95,7 +95,7 @@ export function followLog<Log extends StoreLog>(
   const hasFailedToStart = (): boolean => !cell.runs.running.value && cell.runs.hasBegun;
 
   effect(() => {
-    const [result, text] = [cell.runs.result.value, cell.text.value];
+    const [result, text] = [state.output.value, cell.text.value];
     if (cell.origin.value.waitsForRun) {
       const nodes = built.nodes.map((node) => ({ ...node, pods: [] }));
       shownCode = '';
@@ -103,11 +103,11 @@ export function followLog<Log extends StoreLog>(
         log: withPendingCommands({ ...built, commands: [], nodes }, commandsIn(text)),
         isOld: true,
       };
-    } else if (!cell.store.latest.peek()) {
+    } else if (!state.started.peek()) {
       if (text === cell.source.original) shown.value = { log: built };
       else if (result?.run === undefined && !cell.editors.current.peek())
         shown.value = { ...shown.peek(), isOld: true, isStarting: !hasFailedToStart() };
-    } else if (result && isCurrent(result, text) && result.run === cell.store.latest.peek()?.id)
+    } else if (result?.run && isCurrent(result, text) && !state.isRunning.peek())
       return untracked(() => show(result));
     return undefined;
   });

@@ -44,8 +44,7 @@ export function describeMoment(store: PageStore): Note | undefined {
       text: 'Commands answer at the picture’s moment.',
       action: { label: 'Jump to the end', press: () => store.jumpToEnd() },
     };
-  if (store.run.value?.cell?.isOld?.value)
-    return { text: 'Commands go to a run of an earlier version of your files.' };
+  if (store.isRunOutdated.value) return { text: 'Commands go to a run of an earlier version of your files.' };
   const picture = store.pictureMoment.value;
   if (!picture || store.isMapOpen.value) return undefined;
   const text = store.isClusterChanged.value

@@ -142,10 +142,8 @@ test('after the book’s program has run, an error still calls that run the book
   await edit(`const = ;\n${state.original}`);
   expect(state.label.value?.text).toBe(bookRunLabel);
   const { original } = state;
-  expect(describeStaleRun(store.run.value, { key: score.program, original })).toMatch(
-    /the book’s program\.$/,
-  );
-  expect(describeStaleRun(store.run.value, { key: 'other.ts', original })).toMatch(/an earlier run\.$/);
+  expect(describeStaleRun(store, { key: score.program, original })).toMatch(/the book’s program\.$/);
+  expect(describeStaleRun(store, { key: 'other.ts', original })).toMatch(/an earlier run\.$/);
 });
 
 test('“Original” works after an edit that failed, until the next one fails', async () => {
@@ -183,7 +181,7 @@ test('after two errors in a row, the picture shows the run from before both', as
   await edit(`const = ;\n${state.original}`);
   await store.command({ kind: 'kubectl', line: 'get pods' });
   expect([state.scene.value, state.label.value?.text]).toEqual([good, staleRunLabel]);
-  expect(describeStaleRun(store.run.value, { key: score.program, original: state.original })).toBe(
+  expect(describeStaleRun(store, { key: score.program, original: state.original })).toBe(
     'kubectl still shows an earlier run, which also had an error.',
   );
 });

@@ -2,15 +2,39 @@
 
 import { scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { RandomStream } from '@one-pod/simulator/sim/random.ts';
-import { onTestFinished, vi } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
+import type { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { failureMessage, type SandboxFailure } from '../../../../src/runtime/failure.ts';
 import { type CellRuntime, exitCodes, type RunningProgram } from '../../../../src/runtime/protocol.ts';
 import { createRunState } from '../../../../src/runtime/run/run-state.ts';
+import { chooseVerdict } from '../../../../src/workshop/participant/verdict.ts';
 import { stubEmptyWork } from '../saved-work/fake-browser.ts';
 
 export const SEEDS: readonly number[] = Array.from({ length: scaleForSoak(4) }, (_, at) => at + 1);
+
+/**
+ * Checks the views that every card has: its output, its tasks, a class's verdict, and the terminal's note.
+ * @param isSolved whether a text does the task `key`
+ */
+export function checkCardViews(cell: Cell, key: string, isSolved: (text: string) => boolean): void {
+  const { state, store, text } = cell;
+  const [result, run, isBusy] = [state.result.value, state.resultRun.value, cell.runs.isBusy.value];
+  expect([result?.run, result?.code]).toEqual([run?.id, run?.cell?.code]);
+  // A result of other files has a run on its way, unless that needs consent.
+  if (result && !isBusy && !cell.origin.value.waitsForRun) expect(result.code).toBe(text.value);
+
+  const { code = '' } = state.tasks.value;
+  const isDone = cell.tasks.statusOf(key)?.state === 'done';
+  expect(isDone, 'the task’s state is about the files that were judged').toBe(isSolved(code));
+  const forClass = chooseVerdict(cell.tasks.all.value, { preferred: [key] });
+  expect(forClass?.task === key && forClass.verdict === 'Solved.').toBe(isDone);
+
+  const inTerminal = store.runOf(state);
+  if (inTerminal) expect(inTerminal).toBe(state.shown.value);
+  if (inTerminal && !isBusy) expect(store.isRunOutdated.value).toBe(inTerminal.cell?.code !== text.value);
+}
 
 export class BadDay {
   readonly pick: <Item>(items: readonly Item[]) => Item;

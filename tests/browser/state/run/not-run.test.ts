@@ -16,7 +16,7 @@ import { BadDay } from './bad-day.ts';
 vi.hoisted(() => vi.resetModules());
 
 const { findCard, sendClassRequest } = vi.hoisted(() => ({ findCard: vi.fn(), sendClassRequest: vi.fn() }));
-vi.mock('../../../../src/workshop/participant/card-run.ts', () => ({ findCard }));
+vi.mock('../../../../src/workshop/participant/find-card.ts', () => ({ findCard }));
 vi.mock('../../../../src/workshop/client/class-api.ts', () => ({ sendClassRequest }));
 
 vi.mock('../../../../src/browser/state/saved-work/last-runs.ts');

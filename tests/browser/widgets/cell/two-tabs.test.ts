@@ -4,13 +4,15 @@
  */
 import { describe, expect, test, vi } from 'vitest';
 import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
-import { isCurrent } from '../../../../src/browser/state/run/run.ts';
 import { Draft } from '../../../../src/browser/state/saved-work/draft.ts';
+import { Terminal } from '../../../../src/browser/state/terminal/terminal.ts';
+import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
+import { readOpeningCommands } from '../../../../src/explain/first-day/opening-commands.ts';
 import { readProgress } from '../../../../src/explain/first-day/progress.ts';
 import { bookTextAfter } from '../../../../src/explain/first-day/repairs.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
-import { BadDay, SEEDS } from '../../state/run/bad-day.ts';
-import { builtSandbox } from '../../state/run/built-sandbox.ts';
+import { BadDay, checkCardViews, SEEDS } from '../../state/run/bad-day.ts';
+import { builtSandbox, resultOf } from '../../state/run/built-sandbox.ts';
 import { shareFakeWork } from '../../state/saved-work/fake-browser.ts';
 import { openPuzzle, openStep, type TaskCard } from './task-cards.ts';
 
@@ -23,7 +25,9 @@ interface Page extends TaskCard {
   /** Presses a button that only this kind of page has. */
   press(): Promise<void>;
   /** Checks what only this kind of page shows. */
-  check(): void;
+  check(): unknown;
+  /** Whether a text does the card's task. */
+  isSolved(text: string): boolean;
 }
 
 const breakFile = (file: string | undefined, line: string) => (text: string) =>
@@ -35,6 +39,7 @@ async function step(store: PageStore): Promise<Page> {
   return {
     ...card,
     edits: [() => card.solved, () => cell.source.original, breakFile(undefined, 'const = ;')],
+    isSolved: (text) => text.includes('app=shop') && !text.includes('const = ;'),
     press: () => runs.card.set({ image: 'redis' }),
     check() {
       const { program, isPending, isOld, label } = runs.card;
@@ -43,9 +48,20 @@ async function step(store: PageStore): Promise<Page> {
   };
 }
 
+/** Opens a puzzle with its terminal. `preview` returns what that terminal shows. */
+async function openPuzzlePage(store: PageStore, index: number) {
+  const card = await openPuzzle(store, index);
+  const { log } = new Terminal(store, { followsCard: true });
+  card.state.showPreview(log);
+  const preview = (): string[] =>
+    log.entries.value.map((entry) => (entry.kind === 'note' ? entry.text : entry.printed.value.text));
+  return { ...card, log, preview };
+}
+
 async function puzzle(store: PageStore): Promise<Page> {
-  const { state, ...card } = await openPuzzle(store, 1);
+  const { state, preview, ...card } = await openPuzzlePage(store, 1);
   const { cell } = card;
+  const progresses = new Map<string, number>();
   return {
     ...card,
     edits: [
@@ -54,14 +70,47 @@ async function puzzle(store: PageStore): Promise<Page> {
       breakFile('pod.yaml', '  - ['),
     ],
     press: () => state.catchUp(),
-    check() {
+    isSolved: (text) => (progresses.get(text) ?? 0) > 1,
+    async check() {
+      const runAlone = async (text: string) => {
+        const { trace, outputs } = await resultOf(buildCardProgram(cell.source, text));
+        return { events: trace, outputs };
+      };
+      const [judged, inTerminal] = [cell.state.tasks.value.code, store.run.value?.cell?.code];
+      if (judged) progresses.set(judged, readProgress(await runAlone(judged)).passed);
+      const commands = inTerminal ? readOpeningCommands(await runAlone(inTerminal)) : [];
+      expect(preview()).toEqual(commands.map(({ output }) => output.trimEnd()));
       const run = store.latest.value;
       if (!state.progress.value || cell.runs.isBusy.value) return;
       expect(run?.cell?.code).toBe(cell.text.value);
       expect(state.progress.value).toEqual(run && readProgress(run));
+      if (!state.progress.value.mistake) expect(inTerminal).toBe(cell.text.value);
     },
   };
 }
+
+test('if a puzzle’s saved repair arrives late, the terminal’s preview follows it, until the reader types there', {
+  tags: ['slow'],
+}, async () => {
+  const day = Object.assign(new BadDay(1, builtSandbox), { isBusy: false });
+  const { otherTab } = shareFakeWork();
+  const { cell, solved, state, log, preview } = await openPuzzlePage(day.store, 0);
+  const saved = new Draft(cell.source);
+  await Promise.all([
+    cell.run({ purpose: 'page' }),
+    saved.open(otherTab),
+    cell.whenOpen().then(() => day.pass(500, () => {})),
+  ]);
+  expect(preview()).toEqual([expect.stringContaining('x509')]);
+  saved.write(solved);
+  await day.pass(2_000, () => {});
+  expect([state.isSolved.value, preview()]).toEqual([true, [expect.stringContaining('Forbidden')]]);
+
+  log.addCommand('$', 'ls', { text: 'pod.yaml', exitCode: 0 });
+  saved.write(cell.source.original);
+  await day.pass(2_000, () => {});
+  expect(preview().slice(1)).toEqual(['pod.yaml', expect.stringContaining('from an earlier run')]);
+});
 
 describe.each([step, puzzle].map((open) => [open.name, open] as const))(
   'on a %s',
@@ -79,14 +128,9 @@ describe.each([step, puzzle].map((open) => [open.name, open] as const))(
         const other = new Draft(cell.source);
         await Promise.all([cell.whenOpen(), other.open(otherTab)]);
 
-        function check(): void {
-          const { result, isBusy } = cell.runs;
-          const isWaiting = isBusy.value || cell.origin.value.waitsForRun;
-          // A result of other files is labeled by `isCurrent`, and a run is on its way, unless it needs consent.
-          if (result.value && !isWaiting) expect(result.value.code).toBe(cell.text.value);
-          const { cell: ran } = store.run.value ?? {};
-          if (ran && !isBusy.value) expect(ran.isOld?.value).toBe(!isCurrent(ran, cell.text.value));
-          page.check();
+        async function check(): Promise<void> {
+          await page.check();
+          checkCardViews(cell, key, page.isSolved);
         }
 
         let unfinished = 0;

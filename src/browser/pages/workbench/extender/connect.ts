@@ -17,7 +17,7 @@ export async function connectExtender(details: HTMLDetailsElement, note: HTMLEle
   effect(() => {
     if (!isOpen.value) return;
     const text = cell.text.value;
-    const run = [cell.store.run.value, cell.store.latest.value].find((each) => isCurrent(each?.cell, text));
+    const run = [cell.state.shown.value, cell.state.ended.value].find((each) => isCurrent(each?.cell, text));
     const advice: ExtenderAdvice = text === cell.source.original ? {} : buildExtenderAdvice(text, run);
     const { message = '', flags = '', isRefused = false } = advice;
     note.toggleAttribute('data-refused', isRefused);

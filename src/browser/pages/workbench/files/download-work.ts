@@ -49,7 +49,7 @@ async function downloadScheduling(cell: Cell, code: Files, isEdited: boolean): P
     'the download',
     () => import('./download-configuration.ts'),
   );
-  const [text, run] = [cell.text.peek(), cell.store.run.peek()];
+  const [text, run] = [cell.text.peek(), cell.state.shown.peek()];
   const comparison = run && isCurrent(run.cell, text) ? readComparison(run) : undefined;
   const hasPlugin = isEdited || (comparison?.days.some((day) => day.with.hasPluginActed) ?? true);
   let configuration: string | undefined;
@@ -96,5 +96,5 @@ async function downloadAdmission(cell: Cell, code: Files, fileName: string): Pro
 
 async function freshRun(cell: Cell): Promise<PageRun | undefined> {
   await cell.run({ purpose: 'typing' });
-  return cell.store.latest.peek();
+  return cell.state.ended.peek();
 }

@@ -242,7 +242,7 @@ function notifyIfBroken(cell: Cell, runSignal: AbortSignal): void {
     });
   followContainer((state) => {
     if (state.kind === 'running') cell.notices.show('broken', undefined);
-    if (state.kind !== 'broken' || cell.store.latest.peek()?.cell?.key !== cell.source.key) return;
+    if (state.kind !== 'broken' || !cell.store.isLatest(cell.state)) return;
     const actions = [{ label: 'Restart the WebContainer', press: restart }];
     cell.notices.show('broken', { message: state.words, tone: 'warning', actions });
   }, runSignal);
