@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { zipChapterProgram } from '../../src/browser/widgets/cell/download-program.ts';
+import { zipChapterProgram } from '../../src/browser/pages/chapter/download-chapter.ts';
 import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import type { ChapterLog } from '../../src/compact/chapters/chapter-log.ts';
 import { CHAPTER_FILES, clusterChapters } from '../../src/explain/chapters/chapters.ts';

@@ -4,6 +4,8 @@ import { expect, test } from 'vitest';
 import type { TraceEvent } from '#engine';
 import { settings } from '../../src/browser/pictures/close-ups/steps/score/settings.ts';
 import { explainMistakes } from '../../src/browser/widgets/cell/mistakes.ts';
+import { COURSE_CARD } from '../../src/browser/widgets/cell/plain-card.tsx';
+import { STEP_CARD } from '../../src/browser/widgets/close-up/step-card.tsx';
 import { adviceForRun } from '../../src/explain/admission/advice.ts';
 import { chooseFeedback } from '../../src/explain/change/run-feedback.ts';
 import { readCard } from '../../src/generator/programs/card-files.ts';
@@ -85,7 +87,12 @@ async function runWith(name: keyof typeof places, change: (rule: string) => stri
       return message.type === 'answer';
     },
   });
-  const { outputs, ...facts } = explainMistakes({ key, original }, code, run, settings);
+  const { outputs, ...facts } = explainMistakes(
+    { source: { key, original }, kind: STEP_CARD },
+    code,
+    run,
+    settings,
+  );
   const { advice } = chooseFeedback({ ...facts, admissionAdvice: adviceForRun({ ...run, untraced: [] }) });
   const error = outputs.find((output) => output.kind === 'error')?.error;
   if (error) expect(error.file).toContain(file);
@@ -140,7 +147,10 @@ test("an error in another file of the compact control plane names that file, and
   const card = readCard('small/store.ts');
   const explained = (name: string) => {
     const error = { name: 'TypeError', message: 'Oops', file: `content/cells/small/${name}`, line: 7 };
-    return explainMistakes(card, card.original, { outputs: [{ kind: 'error', error }], events: [] }).outputs;
+    return explainMistakes({ source: card, kind: COURSE_CARD }, card.original, {
+      outputs: [{ kind: 'error', error }],
+      events: [],
+    }).outputs;
   };
   expect(explained('store.ts')).toMatchObject([{ error: { line: 7 } }]);
   expect(explained('registry.ts')).toEqual([
@@ -156,7 +166,7 @@ test.for([
   ["Buffer.from('a').toString('base64');", 'btoa'],
 ] as const)('the hint for %s suggests %s', ([code, hint]) => {
   const error = { name: 'ReferenceError', message: 'Buffer is not defined' };
-  const { outputs } = explainMistakes({ key: 'server.ts', original: code }, code, {
+  const { outputs } = explainMistakes({ source: { key: 'server.ts', original: code }, kind: {} }, code, {
     outputs: [{ kind: 'error', error }],
     events: [],
   });

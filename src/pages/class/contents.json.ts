@@ -1,5 +1,4 @@
 /** The book's steps, tasks and cards, for the server of a class. */
-import { isStepProgram } from '../../browser/widgets/cell/source.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';
 import { exercisesOf } from '../../generator/content/exercises.ts';
 import { cellsIn } from '../../generator/content/mdx/mdx-cells.ts';
@@ -50,7 +49,7 @@ export async function GET(): Promise<Response> {
           const task = lastGoalOf(file) ?? (exercise && file);
           return {
             cell: file,
-            title: `Step ${number}: ${(exercise ?? (isStepProgram({ key: file }) ? title : heading)).replaceAll('`', '')}`,
+            title: `Step ${number}: ${(exercise ?? (/^(?:steps|workbench)\//.test(file) ? title : heading)).replaceAll('`', '')}`,
             path,
             ...(task && { task }),
           };

@@ -27,7 +27,7 @@ export function previewHandout(props: Props): void {
 function Preview({ cell, files, isBooksAnswer, close }: Props & { close(): void }): VNode {
   const title = isBooksAnswer ? 'The book’s answer' : 'Your instructor’s code';
   // A page that has just opened needs a moment to find a broken file, and this dialog is then drawn again.
-  const broken = isBooksAnswer && cell.extensions.get('brokenFile')?.value;
+  const broken = isBooksAnswer && cell.kind.findBrokenFile?.();
   const repair = broken &&
     !fileIn(files, nameInText(broken)) && { [broken]: fileIn(cell.source.original, nameInText(broken)) };
   const before = cell.text.peek();

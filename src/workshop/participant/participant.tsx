@@ -24,7 +24,7 @@ export async function mountClassWidgets(): Promise<void> {
   if (await isInstructor()) {
     for (const { cell } of await findClassCards()) {
       if (cell.source.key === CONTEST_CELL) showPracticeBills(cell);
-      cell.extensions.add({ classButtons: <InstructorButtons cell={cell} /> });
+      cell.liveClass.value = { buttons: <InstructorButtons cell={cell} /> };
     }
     return;
   }
@@ -49,7 +49,7 @@ export async function mountClassWidgets(): Promise<void> {
   buttons.value = cards.map(({ cell }) => {
     const practice = cell.source.key === CONTEST_CELL ? showPracticeBills(cell) : undefined;
     const props = { cell, practice, membership, seat };
-    cell.extensions.add({ classButtons: <ParticipantButtons {...props} />, classTask });
+    cell.liveClass.value = { buttons: <ParticipantButtons {...props} />, task: classTask };
     return props;
   });
   addEventListener('hashchange', () => whileOpening(openLinkedHandout()));

@@ -32,9 +32,9 @@ export async function showSlideProgram(cell: Cell, hash: string): Promise<void> 
     if (waitsForRun) cell.showStatusText('Not run yet', 'done');
     else await cell.run({ purpose: 'typing' });
   };
-  cell.extensions.add({
-    resetSlide: () => (cell.text.value === text ? undefined : { label: 'Reset', press: reset }),
-  });
+  cell.slide.value = {
+    findReset: () => (cell.text.value === text ? undefined : { label: 'Reset', press: reset }),
+  };
   const isAlreadyShown = !whatIf && cell.text.peek() === text && !cell.store.hasStarted;
   if (isAlreadyShown) show();
   else void reset();

@@ -6,7 +6,7 @@
 import { convertText } from '../../browser/state/saved-work/migration/convert.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
 import { reachCard } from '../../browser/widgets/cell/reach-card.ts';
-import { changedLines, isStepProgram, tabsOf } from '../../browser/widgets/cell/source.ts';
+import { changedLines, tabsOf } from '../../browser/widgets/cell/source.ts';
 import { functionAtLine } from '../../explain/chapters/functions.ts';
 import { getJson } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';
@@ -66,7 +66,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
       unsubscribe();
       picture?.removeAttribute('inert');
       cell.swapText(() => cell.draft.showSaved());
-      if (isStepProgram(cell.source) && !location.hash.startsWith('#submission/'))
+      if (cell.kind.isPictured && !location.hash.startsWith('#submission/'))
         void cell.run({ purpose: 'typing' });
     },
   });

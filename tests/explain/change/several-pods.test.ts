@@ -7,6 +7,7 @@ import { settings } from '../../../src/browser/pictures/close-ups/steps/bind/set
 import { closeUp } from '../../../src/browser/pictures/close-ups/steps/filter.tsx';
 import { explainMistakes } from '../../../src/browser/widgets/cell/mistakes.ts';
 import type { CellSource } from '../../../src/browser/widgets/cell/source.ts';
+import { STEP_CARD } from '../../../src/browser/widgets/close-up/step-card.tsx';
 import { chooseFeedback } from '../../../src/explain/change/run-feedback.ts';
 import { withFile } from '../../../src/runtime/card-text.ts';
 import { runText } from '../../browser/pictures/close-ups/play.ts';
@@ -159,7 +160,10 @@ test.each([
 ])('the card first says if an edited file is never read: %s', async (line, sentence) => {
   const text = withFile(editCard(15, [APPLY, line]), 'redis.yaml', pod('redis', URGENT));
   const source = { key: 'steps/bind.ts', original: editCard(15) } as CellSource;
-  const facts = explainMistakes(source, text, { outputs: [], events: (await runText(text)).events });
+  const facts = explainMistakes({ source, kind: STEP_CARD }, text, {
+    outputs: [],
+    events: (await runText(text)).events,
+  });
   expect(chooseFeedback({ ...facts, verdict: { text: 'It runs.', notes: [] } }).sentence.join('')).toBe(
     sentence,
   );

@@ -1,7 +1,7 @@
 /** Tells a screen reader what a press, an edit or a command has changed. Scrolling announces nothing. */
 import { computed, effect, signal } from '@preact/signals';
 import { announce } from '../../base/dom/announce.ts';
-import { TYPING_PAUSE_MS } from '../../widgets/cell/extensions.ts';
+import { TYPING_PAUSE_MS } from '../../widgets/cell/kind.ts';
 import { describeAt, describeRun } from './chapter-picture.tsx';
 import type { PageModel } from './page-model.ts';
 import type { PicturedRun } from './pictured-run.ts';

@@ -17,10 +17,22 @@ import {
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import { load } from '../../base/loading/load.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
-import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
-import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
+import { type CardKind, QUICK_RERUNS } from '../../widgets/cell/kind.ts';
 import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
+
+export const CHAPTER_CARD: CardKind = {
+  isCompact: true,
+  prefersContainer: true,
+  reruns: QUICK_RERUNS,
+  reset: {
+    isOfTab: true,
+    findText: ({ text, tabs: { open }, source }) =>
+      withFile(text.value, open.value, fileIn(source.original, open.value) ?? ''),
+  },
+  download: async (program) =>
+    (await load('the download', () => import('./download-chapter.ts'))).downloadChapterProgram(program),
+};
 
 export class ChapterCard {
   readonly cell: Cell;
@@ -49,7 +61,6 @@ export class ChapterCard {
     this.hasSavedDraft = readMarker().texts.includes(cell.source.key);
     this.isOpening = cell.draft.isOpening;
     this.bookFiles = filesIn(cell.source.original, chapter.number);
-    cell.extensions.add({ ...QUICK_RERUNS, resetTab: () => this.#textAfterReset() });
     void cell
       .whenOpen()
       .then(
@@ -114,14 +125,6 @@ export class ChapterCard {
     this.cell.runs.followsPress = false;
     // Only Run approves code from a link, and the other tabs may have some.
     return this.cell.run({ purpose: 'typing', prefersContainer: true });
-  }
-
-  #textAfterReset(): string | undefined {
-    const { origin, text, tabs, source } = this.cell;
-    const name = tabs.open.value;
-    return isForeign(origin.value)
-      ? undefined
-      : withFile(text.value, name, fileIn(source.original, name) ?? '');
   }
 
   #offerToKeepLink(isUnsaved: boolean): void {

@@ -1,9 +1,8 @@
 /** Connects a puzzle's page (components/Puzzle.astro) to its card's runs. */
 
-import { computed, effect, signal } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import type { Progress } from '../../../explain/first-day/progress.ts';
 import { puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
-import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { announce } from '../../base/dom/announce.ts';
 import { load } from '../../base/loading/load.ts';
 import { APPROVED } from '../../state/run/run.ts';
@@ -15,12 +14,9 @@ import { loadEditedResult } from '../../widgets/cell/explain.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import { connectPictureButtons } from './open-picture.ts';
+import { CLUSTER, livePuzzle } from './puzzle-card.tsx';
 import { PuzzleState } from './puzzle-state.ts';
 import { PuzzleVerdict, spokenTextOf } from './puzzle-views.tsx';
-
-const CLUSTER = { title: 'the company’s cluster', isClusterTitle: true } as const;
-/** Longer than other cards' pause, because a half-typed value often gets a verdict of its own. */
-const PAUSE_MS = 600;
 
 export async function connectPuzzle(): Promise<void> {
   await Promise.all(
@@ -33,18 +29,8 @@ export async function connectPuzzle(): Promise<void> {
   const state = new PuzzleState(cell, Number(section.dataset['index']), bookStart);
   notePuzzleOpened(state.puzzle.id);
 
-  cell.extensions.add({
-    pauseMs: PAUSE_MS,
-    resetText: state.start,
-    successText: signal('Ran on a fresh cluster'),
-    resultHint: <PuzzleVerdict state={state} explanation={find('.explanation').innerHTML} />,
-    // Most of a run is the book's own setup, so it gets the time that the book's programs get.
-    amendRun: async (request) => ({
-      ...request,
-      ...CLUSTER,
-      timeoutMs: request.timeoutMs ?? BOOK_RUN_TIMEOUT_MS,
-    }),
-  });
+  const verdict = <PuzzleVerdict state={state} explanation={find('.explanation').innerHTML} />;
+  livePuzzle.value = { verdict, start: state.start };
   cell.store.setClusterSource({
     async firstRun() {
       await cell.whenOpen();
@@ -73,7 +59,7 @@ export async function connectPuzzle(): Promise<void> {
   });
 
   void (find('one-pod-terminal') as TerminalElement).load().then(({ log }) => state.showPreview(log));
-  await cell.whenOpen();
+  await state.opened;
   // A permalink's code and moment wait for Run.
   if (!/^#v\d+\./.test(location.hash)) await cell.run({ purpose: 'page' });
   // That module docks the result, so that the verdict stays in view.

@@ -66,6 +66,8 @@ export class PuzzleState {
   readonly isRepairing = signal(false);
   /** The text that Reset restores: the reader's own files when they reached this puzzle, or else the book's. */
   readonly start = signal('');
+  /** Resolves when the draft and `start` have loaded. */
+  readonly opened: Promise<void>;
   readonly #bookStart: string;
   /** The files that the reader started from: when the page opened, or after Reset, Restore, Undo or the repairs. */
   #givenText: string | undefined;
@@ -77,7 +79,7 @@ export class PuzzleState {
     this.index = index;
     this.puzzle = puzzles[index] as Puzzle;
     this.start.value = this.#bookStart = bookStart;
-    cell.extensions.add({ readWork: (work) => this.#loadStart(work) });
+    this.opened = cell.whenOpen().then(() => this.#loadStart(pageWork()));
     effect(() => {
       if (cell.draft.isOpening.value) return;
       const { reason, replacement } = cell.draft.history.value.at(-1) ?? {};

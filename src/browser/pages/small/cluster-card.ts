@@ -12,7 +12,7 @@ import { isCurrent } from '../../state/run/run.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
-import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
+import { type CardKind, QUICK_RERUNS } from '../../widgets/cell/kind.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { commandsIn, withCommands } from '../../widgets/cluster/commands-text.ts';
 import {
@@ -33,15 +33,15 @@ export class ClusterCard {
   readonly checking = signal(0);
   readonly #work = signal<ClusterWork | undefined>(undefined);
 
-  constructor(cell: Cell) {
-    this.cell = cell;
-    cell.extensions.add({
-      noteOn: (tab) => this.#labelFor(tab),
-      resetTab: () =>
-        isForeign(cell.origin.value) ? undefined : this.#textAfterReset(fileNameOf(cell.tabs.file)),
+  constructor(createCell: (kind: CardKind) => Cell) {
+    const cell = createCell({
+      isCompact: true,
+      scrollsCode: true,
+      reruns: QUICK_RERUNS,
+      reset: { isOfTab: true, findText: ({ tabs }) => this.#textAfterReset(fileNameOf(tabs.file)) },
       readWork: (work) => this.#loadWork(work),
-      ...QUICK_RERUNS,
     });
+    this.cell = cell;
     const keys = challenges.map(({ id }) => challengeKey(id));
     cell.tasks.judgeWith({
       keys,
@@ -62,7 +62,7 @@ export class ClusterCard {
     return this.#work.value?.trustedTextIn(this.cell.draft.history.value) ?? this.cell.source.original;
   }
 
-  #labelFor(tab: string): string {
+  labelFor(tab: string): string {
     const owner = tabOriginOf(this.cell.text.value, tab, this.sources);
     if (owner !== 'edited' || !isForeign(this.cell.origin.value)) return tabOriginLabels[owner];
     return this.cell.origin.value.kind === 'link' ? 'from the link' : 'sent in';

@@ -46,7 +46,7 @@ export function connectViews(card: ClusterCard, built: StoreLog, openDownload: (
           cell={cell}
           onDownload={openDownload}
           onLine={page.goToLine}
-          classButtons={cell.extensions.get('classButtons')}
+          classButtons={cell.liveClass.value?.buttons}
           onCheck={(challenge) => page.check(challenge)}
           onClose={close}
         />

@@ -9,8 +9,7 @@ import { load, loadForAction, preload } from '../../base/loading/load.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.tsx';
-import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
-import type { TokensByLine } from '../../widgets/cell/code-lines.tsx';
+import { type CellElement, createCell, showCard } from '../../widgets/cell/cell-element.tsx';
 import { connectSides } from '../workbench/sides.ts';
 import { connectTyping } from '../workbench/typing.ts';
 import { ClusterCard } from './cluster-card.ts';
@@ -21,10 +20,19 @@ const part = (selector: string): HTMLElement => document.querySelector(selector)
 
 export function connectCluster(): void {
   const element = part('one-pod-cell') as CellElement;
-  const cell = cellOf(element);
-  const card = new ClusterCard(cell);
-  cell.extensions.add({ view: (colors) => <CardView card={card} colors={colors} /> });
-  customElements.define('one-pod-cell', CellElement);
+  const card = new ClusterCard((kind) => createCell(element, kind));
+  const { cell } = card;
+  showCard(element, ({ colors }) => (
+    <>
+      <CardText cell={cell} colors={colors} noteOn={(tab) => card.labelFor(tab)} />
+      <CardTypeProblem cell={cell} />
+      <CardButtons cell={cell}>
+        <button type="button" onClick={() => void openDownload(card)}>
+          Download
+        </button>
+      </CardButtons>
+    </>
+  ));
   connectDivider(part('.divider'));
   connectSides();
   connectTyping();
@@ -61,20 +69,6 @@ async function loadViews(card: ClusterCard, element: HTMLElement): Promise<void>
   const views = await load('the cluster', () => import('./cluster-views.tsx'));
   views.connectViews(card, JSON.parse(element.dataset['built'] ?? ''), () => void openDownload(card));
   presses.release();
-}
-
-function CardView({ card, colors }: { readonly card: ClusterCard; readonly colors: TokensByLine }): VNode {
-  return (
-    <>
-      <CardText cell={card.cell} colors={colors} />
-      <CardTypeProblem cell={card.cell} />
-      <CardButtons cell={card.cell}>
-        <button type="button" onClick={() => void openDownload(card)}>
-          Download
-        </button>
-      </CardButtons>
-    </>
-  );
 }
 
 async function openDownload(card: ClusterCard): Promise<void> {

@@ -8,26 +8,28 @@ import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { storyFileOf, storyKey, textOfStoryFile } from '../../state/saved-work/text-keys.ts';
-import { Card } from '../../widgets/cell/card.tsx';
+import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.tsx';
+import { CardCalls } from '../../widgets/cell/card-output.tsx';
 import { Cell } from '../../widgets/cell/cell.ts';
 import { tokenizeLines } from '../../widgets/cell/custom-card.tsx';
+import type { CardKind } from '../../widgets/cell/kind.ts';
 import type { SwitchName } from './examples.ts';
 import type { PageProps, StoryPage } from './page.ts';
 
 function createCell(page: StoryPage, name: SwitchName, element: Element): Cell {
   const { storyStore } = page;
   const source = { key: storyKey(name), original: textOfStoryFile(storyStore.originals[name]) };
-  const cell = new Cell(source, storeOf(element), (edited) => rerunStory(edited, page, name), {
-    draft: page.drafts[name],
-  });
-  cell.extensions.add({
+  const kind: CardKind = {
     dropsWaitForRun: true,
-    errors: () =>
+    findErrors: () =>
       storyStore.errors.value.flatMap(({ program, line, column = 1, message }) =>
         program === name && line ? { message, line, column } : [],
       ),
+  };
+  return new Cell(source, storeOf(element), (edited) => rerunStory(edited, page, name), {
+    kind,
+    draft: page.drafts[name],
   });
-  return cell;
 }
 
 /**
@@ -96,7 +98,16 @@ export function ProgramCard({ page, name }: Props): ComponentChildren {
   return (
     <div ref={element} class="program">
       <one-pod-cell>
-        <div class="card">{cell && <Card cell={cell} colors={colors} />}</div>
+        <div class="card">
+          {cell && (
+            <>
+              <CardText cell={cell} colors={colors} />
+              <CardCalls cell={cell} />
+              <CardButtons cell={cell} />
+              <CardTypeProblem cell={cell} />
+            </>
+          )}
+        </div>
       </one-pod-cell>
     </div>
   );

@@ -34,8 +34,6 @@ export async function connectResults(element: CellElement): Promise<void> {
   const built: { scene: Scene; outputs: Output[] } = JSON.parse(element.dataset['built'] ?? '');
   const closeUp = await load('the results', () => loadCloseUpOf(source.key));
   if (!closeUp) return;
-  // Don't highlight the `favorite` setting in the code, because only the lesson has a control for it.
-  cell.extensions.add({ controls: new CardControls(closeUp.settings, ['favorite']) });
   void waitUntilReading().then(() => cell.warmUp());
   void waitUntilReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
   const state = new CloseUpState(withReport(closeUp), built.scene, connectCard(cell));
@@ -55,13 +53,15 @@ export async function connectResults(element: CellElement): Promise<void> {
   playback.scene.subscribe(
     (scene) => (workbenchFactsOf(scene).table || state.isFillingIn.peek()) && clock.seek(clock.end.peek()),
   );
-  // The card's own result omits the outputs that came after an error.
-  const { resultRun, output } = cell.state;
-  cell.extensions.add({ outputs: computed(() => (resultRun.value ?? output.value ?? built).outputs) });
   // Keep the last whole scene's Pod and day while a comparison fills in.
   let whole = built.scene;
   const drawn = computed(() => (whole = state.isFillingIn.value ? whole : state.scene.value));
   cell.playback.follow({
+    // Don't highlight the `favorite` setting in the code, because only the lesson has a control for it.
+    controls: new CardControls(closeUp.settings, ['favorite']),
+    amendEdit: connectSampleWebhook(cell, closeUp.settings),
+    // The card's own result omits the outputs that came after an error.
+    outputs: computed(() => (cell.state.resultRun.value ?? cell.state.output.value ?? built).outputs),
     drawnPod: computed(() => drawn.value.subject && nameOf(drawn.value.subject)),
     drawnDay: computed(() => workbenchFactsOf(drawn.value).day?.number),
   });
@@ -72,7 +72,6 @@ export async function connectResults(element: CellElement): Promise<void> {
   picture.dataset['ready'] = '';
 
   prepareProgram(cell);
-  connectSampleWebhook(cell, closeUp.settings);
   replayEarlyPresses(clock);
   await runSavedProgram(cell);
 }

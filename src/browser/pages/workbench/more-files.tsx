@@ -27,8 +27,8 @@ export function foldedFiles(source: CellSource, text: string, open?: string): st
  * Returns the names of the files in a cell's menu. Settings that the page changes by itself, such as
  * switching the webhook on, don't count as edits.
  */
-export function foldedFilesOfCell({ source, text, tabs, extensions }: Cell): string[] {
-  const typed = extensions.get('controls')?.withQuietSettings(text.value, source.original) ?? text.value;
+export function foldedFilesOfCell({ source, text, tabs, playback }: Cell): string[] {
+  const typed = playback.controls?.withQuietSettings(text.value, source.original) ?? text.value;
   return foldedFiles(source, typed, fileNameOf(tabs.file));
 }
 

@@ -5,7 +5,7 @@
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { isYaml } from '../../../runtime/card-text.ts';
 import type { CardResultData } from '../../state/run/card-result.ts';
-import { TYPING_PAUSE_MS } from '../../widgets/cell/extensions.ts';
+import { TYPING_PAUSE_MS } from '../../widgets/cell/kind.ts';
 
 export interface RunErrorSummary {
   readonly headline: string;

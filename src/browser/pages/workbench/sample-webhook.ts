@@ -36,13 +36,14 @@ function connectSamplePolicy(
   };
 }
 
+/** Returns a function that amends each typed edit, if the workbench has a sample webhook. */
 export function connectSampleWebhook(
-  cell: Pick<Cell, 'source' | 'text' | 'notices' | 'write' | 'extensions'>,
+  cell: Pick<Cell, 'source' | 'text' | 'notices' | 'write'>,
   places: Places = {},
-): void {
+): ((text: string) => string) | undefined {
   const { original } = cell.source;
   const { hasWebhook } = places;
-  if (!hasWebhook) return;
+  if (!hasWebhook) return undefined;
   const inWebhook = Object.fromEntries(Object.entries(places).filter(([, { file }]) => file === FILE));
   const isSample = (text: string): boolean =>
     fileIn(text, FILE)?.trim() ===
@@ -72,7 +73,6 @@ export function connectSampleWebhook(
     if (amended !== text) showNotice('We switched off our sample webhook, so only your policy runs.');
     return amended;
   };
-  cell.extensions.add({ amendEdit });
   const state = computed(() => {
     const text = cell.text.value;
     if (fileIn(text, FILE) === undefined || !isOff(text)) return 'on';
@@ -84,4 +84,5 @@ export function connectSampleWebhook(
     else if (now === 'on' || last === 'own off') showNotice(undefined);
     last = now;
   });
+  return amendEdit;
 }

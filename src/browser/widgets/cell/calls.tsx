@@ -12,7 +12,6 @@ import { ruleFileOf } from '../../../runtime/parse-card.ts';
 import type { RecordedCall } from '../../../runtime/protocol.ts';
 import { loadForAction } from '../../base/loading/load.ts';
 import type { Cell } from './cell.ts';
-import { isStepProgram } from './source.ts';
 
 const SHOWN_AT_FIRST = 6;
 
@@ -47,10 +46,11 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const [showsAll, setShowsAll] = useState(false);
   const [opened, setOpened] = useState<number>();
   const { calledRun, openedCall, showsCall } = cell.playback;
+  const { isPictured = false } = cell.kind;
   const failedRun = calledRun.value?.calls && calledRun.value;
   const calls = failedRun?.calls ?? cell.playback.calls.value;
   const isOld = (failedRun?.code ?? cell.playback.callsCode.value) !== cell.text.value;
-  if (isStepProgram(cell.source) && !cell.playback.areCallsRevealed.value) return null;
+  if (isPictured && !cell.playback.areCallsRevealed.value) return null;
   // Code that waits for Run, such as a link's, hasn't made any calls yet.
   if (calls.length === 0 || (isOld && cell.origin.value.waitsForRun)) return null;
   const groups = groupIdenticalCalls(calls);
@@ -68,7 +68,7 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
     );
   const shown = groups.filter((group) => showsAll || leaders.includes(group[0]) || isLit(group));
   // Expand the first patch or rejection reason by default, except on a step, whose picture already shows it.
-  const openAtFirst = isStepProgram(cell.source) ? undefined : first.find(({ detail }) => detail);
+  const openAtFirst = isPictured ? undefined : first.find(({ detail }) => detail);
   const open = opened === undefined ? openAtFirst : calls[opened];
   const differ = (field: 'callee' | 'object'): boolean =>
     calls.some((call) => call[field] !== calls[0]?.[field]);
@@ -77,9 +77,7 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   // The call panel needs recorded calls. There are none for policies and controllers, or for the story's
   // cards, which have no run of their own.
   const canOpen = ({ kind }: ReaderCall): boolean =>
-    kind !== 'policy' &&
-    kind !== 'reconcile' &&
-    (calledRun.value !== undefined || isStepProgram(cell.source));
+    kind !== 'policy' && kind !== 'reconcile' && (calledRun.value !== undefined || isPictured);
   const isOpen = (call: ReaderCall): boolean =>
     canOpen(call) ? isSameCall(call, openedCall.value) : call === open;
   const toggle = async (call: ReaderCall, button: HTMLElement): Promise<void> => {

@@ -1,10 +1,11 @@
 /**
  * The model of one editable program. A cell connects the parts of a card: an edit is stored in `draft`, and may
- * switch `tabs`. The `runs` follow the draft. `card.tsx` draws the cell, and pages customize it with
- * `extensions`.
+ * switch `tabs`. The `runs` follow the draft. Its `kind` says how it differs from a plain program's card.
  */
 
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { VNode } from 'preact';
+import type { FeedbackFacts } from '../../../explain/change/run-feedback.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
@@ -20,9 +21,9 @@ import type { EditorProblem, LineSpan } from '../editor/editor.ts';
 import { CardTasks } from './card-tasks.ts';
 import { watchDraft } from './draft-notices.ts';
 import { Editors } from './editors.ts';
-import { Extensions } from './extensions.ts';
+import type { CardKind } from './kind.ts';
 import { loadScanner } from './load-scanner.ts';
-import { type CardStatus, Notices } from './notices.tsx';
+import { type CardAction, type CardStatus, Notices } from './notices.tsx';
 import { CardPlayback } from './playback.ts';
 import { type RunOptions, Runs } from './runs.ts';
 import { bookTexts, buildCardProgram, type CellSource, fileNameOf, firstFileOf } from './source.ts';
@@ -32,6 +33,7 @@ import { Tabs } from './tabs.ts';
 export type CellRunner = (cell: Cell, options: RunOptions, ticket: Ticket) => Promise<void>;
 
 interface CellOptions {
+  readonly kind?: CardKind;
   readonly step?: number;
   /** An existing draft to use, for a page that needs the text before the card is created. */
   readonly draft?: Draft;
@@ -43,6 +45,7 @@ export class Cell {
   readonly #status = signal<CardStatus | undefined>(undefined);
 
   readonly source: CellSource;
+  readonly kind: CardKind;
   readonly store: PageStore;
   /** The step that the program belongs to, or 0. */
   readonly step: number;
@@ -55,7 +58,17 @@ export class Cell {
   readonly tasks: CardTasks;
   readonly playback = new CardPlayback();
   readonly notices = new Notices();
-  readonly extensions = new Extensions();
+  /** Return how a step's run of `code` does on the open task, and how its Pod ends up. */
+  readonly verdicts = signal<{
+    taskResultOf?(code: string): FeedbackFacts['task'];
+    verdictOf?(code: string): FeedbackFacts['verdict'];
+  }>({});
+  /** What a live class adds: its buttons, such as "Ask for help", and the ID of the task that it's working on. */
+  readonly liveClass = signal<{ buttons: VNode; task?: ReadonlySignal<string | undefined> } | undefined>(
+    undefined,
+  );
+  /** Set while the card is on a workshop's slide, which replaces the Reset button. */
+  readonly slide = signal<{ findReset(): CardAction | undefined } | undefined>(undefined);
 
   /** The current contents of all of the card's files, joined into one string (see card-text.ts). */
   readonly text: ReadonlySignal<string>;
@@ -67,8 +80,8 @@ export class Cell {
   /** The highlighted code in the open file. On a step, that's the values that the picture's controls edit. */
   readonly settings: ReadonlySignal<readonly LineSpan[]> = computed(
     () =>
-      this.extensions.get('controls')?.spansIn(this.text.value, this.tabs.open.value) ??
-      this.extensions.get('highlights')?.value ??
+      this.playback.controls?.spansIn(this.text.value, this.tabs.open.value) ??
+      this.playback.picture.value.highlights?.value ??
       [],
   );
   readonly #onEdit: CellOptions['onEdit'];
@@ -78,9 +91,10 @@ export class Cell {
     source: CellSource,
     store: PageStore,
     runner: CellRunner,
-    { step = 0, draft, onEdit }: CellOptions = {},
+    { kind = {}, step = 0, draft, onEdit }: CellOptions = {},
   ) {
     this.source = source;
+    this.kind = kind;
     this.store = store;
     this.step = step;
     this.draft = draft ?? new Draft({ ...source, bookTexts: bookTexts(source) });
@@ -88,7 +102,7 @@ export class Cell {
     this.text = this.draft.text;
     this.origin = this.draft.origin;
     this.tabs = new Tabs(source, this.text);
-    this.runs = new Runs(source, this.draft, this.extensions, store, (options, ticket) =>
+    this.runs = new Runs(source, this.draft, kind.reruns, store, (options, ticket) =>
       runner(this, options, ticket),
     );
     this.state = this.runs.state;
@@ -106,7 +120,7 @@ export class Cell {
 
   /** The locations in the code where the picture's controls write their values. */
   get places(): Places {
-    return this.extensions.get('controls')?.places ?? {};
+    return this.playback.controls?.places ?? {};
   }
 
   get program(): Program {
@@ -115,8 +129,7 @@ export class Cell {
 
   /** The last run's errors in the open file. An error goes away when the reader changes its line. */
   get errors(): readonly EditorProblem[] {
-    const customErrors = this.extensions.get('errors');
-    if (customErrors) return customErrors();
+    if (this.kind.findErrors) return this.kind.findErrors();
     const { outputs = [], problems = [], code = '', run } = this.runs.result.value ?? {};
     if (run === undefined) return [];
     const before = fileIn(code, this.tabs.open.value)?.split('\n');
@@ -137,7 +150,7 @@ export class Cell {
 
   /** Resolves when the reader's saved work has loaded, or the page has gone on without the database. */
   whenOpen(): Promise<void> {
-    this.#opened ??= this.draft.open(pageWork()).then(() => this.extensions.get('readWork')?.(pageWork()));
+    this.#opened ??= this.draft.open(pageWork()).then(() => this.kind.readWork?.(pageWork()));
     return this.#opened;
   }
 
@@ -148,7 +161,7 @@ export class Cell {
 
   applyTypedText(content: string): void {
     const text = withFile(this.text.peek(), this.tabs.open.peek(), content);
-    this.write(this.extensions.get('amendEdit')?.(text) ?? text);
+    this.write(this.playback.picture.peek().amendEdit?.(text) ?? text);
     this.runs.followsPress = false;
     if (this.tabs.isRuleOpen) this.playback.revealCalls();
   }
@@ -156,7 +169,7 @@ export class Cell {
   /** Call this before a change that the reader doesn't type. If the open file is unaffected, opens one that changes. */
   openChangedFile(text: string): void {
     const before = this.text.peek();
-    this.tabs.pickChanged(this.extensions.get('controls')?.withQuietSettings(before, text) ?? before, text);
+    this.tabs.pickChanged(this.playback.controls?.withQuietSettings(before, text) ?? before, text);
   }
 
   /** Saves the reader's edit, as `Draft.write` does. */

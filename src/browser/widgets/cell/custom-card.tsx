@@ -9,8 +9,9 @@ import type { Program } from '../../../runtime/protocol.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
 import { tokensOf } from '../editor/highlight.ts';
-import { CellElement, cellsIn, createCell } from './cell-element.tsx';
+import { type CellElement, cellsIn } from './cell-element.tsx';
 import type { TokensByLine } from './code-lines.tsx';
+import { openPlainCard } from './plain-card.tsx';
 import type { CellSource } from './source.ts';
 import '../../pictures/output/output.css';
 import './beside.css';
@@ -57,8 +58,6 @@ export function openCard({ program: { files, entry }, note, opens, isFromOutside
 
 /** Adds a card at the end of the page's text, below the sentence `note`. */
 export function appendCard(source: CellSource, note: string): CellElement {
-  if (!customElements.get('one-pod-cell')) customElements.define('one-pod-cell', CellElement);
-
   const section = document.createElement('section');
   section.className = 'own-cell';
   section.ariaLabel = 'Your own program';
@@ -78,7 +77,7 @@ export function appendCard(source: CellSource, note: string): CellElement {
     section,
   );
   const element = section.querySelector('one-pod-cell') as CellElement;
-  element.start(createCell(element, source), tokenizeLines(source.original));
+  openPlainCard(element, undefined, source, tokenizeLines(source.original));
   return element;
 }
 

@@ -1,7 +1,6 @@
 /** Saves a card's files as a zipped npm project, which installs the engine from this site and runs in Node.js. */
 
 import { strToU8, zipSync } from 'fflate';
-import { CHAPTERS_FOLDER, WITHOUT_ENTRY } from '../../../explain/chapters/program.ts';
 import { type Files, isYaml } from '../../../runtime/card-text.ts';
 import { isEngineImport } from '../../../runtime/link/engine-import.ts';
 import { outsideImports } from '../../../runtime/needs-node.ts';
@@ -46,7 +45,7 @@ export const zipFiles = (files: Files, folder: string): Uint8Array<ArrayBuffer> 
     Object.fromEntries(Object.entries(files).map(([name, text]) => [folder + name, strToU8(`${text}\n`)])),
   );
 
-const zipProject = (program: Program, folder = ''): Uint8Array<ArrayBuffer> =>
+export const zipProject = (program: Program, folder = ''): Uint8Array<ArrayBuffer> =>
   zipFiles({ ...program.files, 'README.md': README, 'package.json': formatPackageJson(program) }, folder);
 
 const rewriteImportsForNode = (code: string): string =>
@@ -63,18 +62,6 @@ export function zipProgram({ files, entry }: Program): Uint8Array<ArrayBuffer> {
   ]);
   return zipProject({ files: Object.fromEntries(renamed), entry: rename(entry) });
 }
-
-/** Zips a chapter's program as the folder `cluster`. Its files keep their names, which errors refer to. */
-export function zipChapterProgram({ files, entry }: Program): Uint8Array<ArrayBuffer> {
-  const relative = (path: string): string => path.replace(`${CHAPTERS_FOLDER}/`, '');
-  const used = Object.entries(files)
-    .filter(([path]) => path !== WITHOUT_ENTRY)
-    .map(([path, text]) => [relative(path), text]);
-  return zipProject({ files: Object.fromEntries(used), entry: relative(entry) }, 'cluster/');
-}
-
-export const downloadChapterProgram = (program: Program): void =>
-  downloadAs(new Blob([zipChapterProgram(program)], { type: 'application/zip' }), 'cluster.zip');
 
 export const downloadProgram = (program: Program): void =>
   downloadAs(

@@ -14,7 +14,7 @@ export async function showDropped(cell: Cell, text: string, tab: string): Promis
   cell.notices.show('drop', undefined);
   cell.tabs.pick(fileNameOf(tab));
   // Treat the file as outside code, without network access, because the reader may not have read it.
-  const origin = cell.extensions.get('dropsWaitForRun') ? FROM_OUTSIDE : afterRun(FROM_OUTSIDE);
+  const origin = cell.kind.dropsWaitForRun ? FROM_OUTSIDE : afterRun(FROM_OUTSIDE);
   cell.replace('new file', text, origin);
   await cell.editors.open();
 }
@@ -34,7 +34,7 @@ export async function dropFiles(cell: Cell, tab: string, files: readonly File[])
       if (dropped) return await showDropped(cell, dropped.text, dropped.tab);
       return warn('Drop one file at a time, or give each file the name of its tab.');
     }
-    if (await cell.extensions.get('takeFiles')?.(files)) return;
+    if (await cell.kind.takeFiles?.(cell, files)) return;
     const [content] = await Promise.all([readManifestFiles(files), cell.whenOpen()]);
     if (!isYaml(tab)) return warn(`${tab} is a program, so only a TypeScript file can replace it.`);
     const text = cell.text.peek();

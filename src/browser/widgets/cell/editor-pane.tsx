@@ -16,7 +16,7 @@ import type {
   FileView,
   LineSpan,
 } from '../editor/editor.ts';
-import type { Extensions } from './extensions.ts';
+import type { CardKind } from './kind.ts';
 import type { Notices } from './notices.tsx';
 import { type CellSource, canOpen, editedPath, fileNameOf, tabsOf } from './source.ts';
 import type { Tabs } from './tabs.ts';
@@ -34,9 +34,9 @@ export interface EditorHandoff {
 /** The part of a `Cell` that an editor needs. */
 export interface EditedCell {
   readonly source: CellSource;
+  readonly kind: Pick<CardKind, 'openDefinition'>;
   readonly text: ReadonlySignal<string>;
   readonly tabs: Tabs;
-  readonly extensions: Extensions;
   readonly notices: Notices;
   readonly editors: {
     readonly current: ReadonlySignal<Editor | undefined>;
@@ -155,7 +155,7 @@ class FileEditor {
       onChange: () => this.#isBeingSet || this.#sendEdit(),
       onTypeProblem: (problem) =>
         (this.#typeProblem.value = withTypeAdvice(problem, codeIn(cell.text.peek()))),
-      onDefinition: cell.extensions.get('openDefinition'),
+      onDefinition: cell.kind.openDefinition,
       onRun: () => void cell.run(),
     });
     scrollTo(scrollX, scrollY);

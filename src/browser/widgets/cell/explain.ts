@@ -10,7 +10,6 @@ import type { Check } from '../../../explain/exercise/checks.ts';
 import { readCalls } from '../../../explain/questions/calls.ts';
 import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
-import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml, namesFile } from '../../../runtime/card-text.ts';
 import { load } from '../../base/loading/load.ts';
 import type { CardResultData } from '../../state/run/card-result.ts';
@@ -46,12 +45,7 @@ export const loadComparison = () => import('../../../explain/change/change-summa
 export const checksOf = async (file: string): Promise<Check> =>
   (await import('../../../explain/exercise/checks.ts')).loadCheck(file);
 
-/**
- * Whether to compare a run with the original program: only after an edit, and not on a workbench, which has
- * its own summary.
- */
-const isComparable = ({ cell }: PageRun, { source }: Cell): boolean =>
-  cell?.original !== undefined && !isWorkbench(source.key);
+const isComparable = ({ cell }: PageRun, { kind }: Cell): boolean => !!cell?.original && !kind.comparison;
 
 export function statusOf(run: PageRun, byReader: boolean): CardStatus {
   const { status, cell, from, outputs } = run;
@@ -75,8 +69,7 @@ export function showResult(cell: Cell, run: PageRun): void {
     return cell.state.showResult({ code, outputs: outputs.slice(0, 1), run: id, wasAskedFor }, run);
   }
   const edited = editedResult.peek();
-  const { outputs = run.outputs, ...mistakes } =
-    edited?.explainMistakes(cell.source, code, run, cell.places) ?? {};
+  const { outputs = run.outputs, ...mistakes } = edited?.explainMistakes(cell, code, run, cell.places) ?? {};
   const hasCluster = cell.state.shown.peek()?.id === id;
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
   const hasError = outputs.some(({ kind }) => kind === 'error');

@@ -35,7 +35,7 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
     failedDay: day,
     calls: isInTrace ? undefined : round.slice(-CALLS_BEFORE - 1).map(toListedCall),
   });
-  const hasRoom = !narrow.matches && !cell.source.key.startsWith('steps/');
+  const hasRoom = !narrow.matches && !cell.kind.callCovers;
   if (run.purpose === 'button' && run.cell?.original && hasRoom)
     (await loadForAction('the call', () => import('./call/open-call.tsx')))?.openCall(cell);
 }

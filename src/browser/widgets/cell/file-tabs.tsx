@@ -8,16 +8,22 @@ import { fileNameOf, shownTabs, tabsOf } from './source.ts';
 
 const moves: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
+export interface FileTabsProps {
+  readonly cell: Cell;
+  /** The files whose tabs are hidden. */
+  readonly folded?: readonly string[];
+  /** Returns a short note to show below a tab's name. */
+  readonly noteOn?: (tab: string) => string;
+}
+
+export function FileTabs({ cell, folded, noteOn }: FileTabsProps): VNode {
   const [files, originals] = [
     tabsOf(cell.source, cell.text.value),
     tabsOf(cell.source, cell.source.original),
   ];
   const open = fileNameOf(cell.tabs.file);
-  const folded = cell.extensions.get('foldedFiles')?.();
   const names = shownTabs(cell.source, cell.text.value, open).filter((name) => !folded?.includes(name));
   if (names.length === 1 && !folded) return <div class="file">{open}</div>;
-  const noteOn = cell.extensions.get('noteOn');
   const move = ({ key, currentTarget }: KeyboardEvent): void => {
     if (!moves[key]) return;
     const index = (names.indexOf(open) + moves[key] + names.length) % names.length;

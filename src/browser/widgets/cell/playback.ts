@@ -5,7 +5,9 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
-import type { RecordedCall } from '../../../runtime/protocol.ts';
+import type { Output, RecordedCall } from '../../../runtime/protocol.ts';
+import type { CardControls } from '../../pictures/close-ups/card-controls.ts';
+import type { LineSpan } from '../editor/editor.ts';
 
 /** The run whose calls the reader can inspect in the call panel. */
 interface CalledRun {
@@ -30,6 +32,14 @@ export interface ListedCalls {
 export interface PictureFacts {
   /** The calls to list instead of the last result's. */
   readonly listed?: ReadonlySignal<ListedCalls | undefined>;
+  /** The picture's controls, which edit the card's text. */
+  readonly controls?: CardControls;
+  /** Transforms the text after each typed or pasted edit, for a control that follows such edits. */
+  readonly amendEdit?: ((text: string) => string) | undefined;
+  /** The code to highlight in the open file, for a picture without controls. */
+  readonly highlights?: ReadonlySignal<readonly LineSpan[]>;
+  /** The program's output, which the call panel shows for a card that doesn't draw its own result. */
+  readonly outputs?: ReadonlySignal<readonly Output[]>;
   readonly drawnDay?: CardPlayback['drawnDay'];
   readonly drawnPod?: CardPlayback['drawnPod'];
   readonly playingCall?: CardPlayback['playingCall'];
@@ -45,6 +55,7 @@ export class CardPlayback {
   readonly #showsCall = signal(false);
   readonly #openedCall = signal<RecordedCall | undefined>(undefined);
 
+  readonly picture: ReadonlySignal<PictureFacts> = this.#picture;
   /** The calls to the reader's functions in the last run that was shown. */
   readonly calls: ReadonlySignal<readonly ReaderCall[]> = computed(() => this.#listed.value.calls);
   /** The card's code at the time of `calls`. */
@@ -66,6 +77,10 @@ export class CardPlayback {
   );
   /** The final caption of a step's picture, or `'playing'` until playback has reached it. */
   readonly ending: ReadonlySignal<ComponentChildren> = computed(() => this.#picture.value.ending?.value);
+
+  get controls(): CardControls | undefined {
+    return this.#picture.value.controls;
+  }
 
   follow(picture: PictureFacts): void {
     this.#picture.value = picture;

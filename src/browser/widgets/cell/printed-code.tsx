@@ -63,9 +63,8 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       cell.tabs.scrollTops.get(cell.tabs.file) ??
       (scrollFraction && box && scrollFraction * box.scrollHeight - box.clientHeight / 2);
     if (top) box?.scrollTo(0, top);
-    // The keyboard has to be able to scroll such a file, and the long files of "Your cluster".
-    const { hiddenFile, unusedFiles } = cell.source;
-    if ((hiddenFile && !unusedFiles) || (at > 0 && lines.length > YAML_LINES_IN_VIEW))
+    // The keyboard has to be able to scroll such a file.
+    if (cell.kind.scrollsCode || (at > 0 && lines.length > YAML_LINES_IN_VIEW))
       box?.setAttribute('tabindex', '0');
     // A screen reader gets the same code from the textarea. YAML stays, because a box that scrolls can get the focus.
     else if (!isYaml(cell.tabs.file)) box?.setAttribute('aria-hidden', 'true');

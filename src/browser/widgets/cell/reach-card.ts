@@ -20,8 +20,5 @@ export async function reachCard(key: string): Promise<CellElement | undefined> {
   const { appendCard } = await load('the card', () => import('./custom-card.tsx'));
   const note = `${key} isn’t one of the book’s programs, so it opens here. If you edit it, you’ll find it under “Your work”.`;
   // Look again, because another call may have added the card in the meantime.
-  const added = findCardOnPage(key) ?? appendCard({ key, original: '' }, note);
-  // There's no original to go back to.
-  added.cell.extensions.add({ resetTab: () => undefined });
-  return added;
+  return findCardOnPage(key) ?? appendCard({ key, original: '' }, note);
 }

@@ -2,6 +2,7 @@
 import { formatList } from '@one-pod/simulator/display/listed.ts';
 import { type Files, isYaml } from '../../../runtime/card-text.ts';
 import { filesByName } from '../../state/saved-work/file-edits.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
 import { undoLabelOf } from '../../state/saved-work/replacement.ts';
 import type { Cell } from './cell.ts';
 import type { CardAction } from './notices.tsx';
@@ -9,20 +10,16 @@ import { bookTexts, type CellSource, fileNameOf, firstFileOf } from './source.ts
 
 /** Returns the Reset button, unless it would change nothing. */
 export function resetActionOf(cell: Cell): CardAction | undefined {
-  const { extensions, source } = cell;
-  const slideAction = extensions.get('resetSlide');
-  if (slideAction) return slideAction();
-  const resetTab = extensions.get('resetTab');
-  const text = resetTab ? resetTab() : resetTextOf(cell);
-  if (text === undefined || text === cell.text.value || cell.origin.value.kind === 'submission')
-    return undefined;
+  const { source, kind, slide, text, origin } = cell;
+  if (slide.value) return slide.value.findReset();
+  const { isOfTab, findText } = kind.reset ?? {};
+  const restored = findText?.(cell) ?? source.staticText ?? source.original;
+  // A program that isn't in the book has no original to go back to.
+  if (!restored || restored === text.value || origin.value.kind === 'submission') return undefined;
   // On an untouched card, a later puzzle's Reset would apply the book's repairs.
-  if (!resetTab && cell.text.value === source.original) return undefined;
-  return { label: resetTab ? 'Reset tab' : 'Reset', press: () => cell.replace('reset', text) };
+  if (isOfTab ? isForeign(origin.value) : text.value === source.original) return undefined;
+  return { label: isOfTab ? 'Reset tab' : 'Reset', press: () => cell.replace('reset', restored) };
 }
-
-const resetTextOf = ({ extensions, source }: Cell): string =>
-  extensions.get('resetText')?.value ?? source.staticText ?? source.original;
 
 export function undoActionOf(cell: Cell): CardAction | undefined {
   const name = cell.draft.replacement?.name;

@@ -19,8 +19,9 @@ import type { Cell } from './cell.ts';
 import { cursorIn } from './cursor.ts';
 import { describeStaleRun } from './describe-stale-run.ts';
 import { editedResult } from './explain.ts';
+import type { CardAction } from './notices.tsx';
 import { OfferButton } from './offer-button.tsx';
-import { fileNameOf, firstFileOf, isStepProgram } from './source.ts';
+import { fileNameOf, firstFileOf } from './source.ts';
 
 export { announceChange } from './announce-change.ts';
 export { TypeProblem } from './type-problem.tsx';
@@ -28,31 +29,45 @@ export { TypeProblem } from './type-problem.tsx';
 const loadPicture = async () => (await import('./result-picture.tsx')).loadResultPicture();
 const loadLog = () => import('../../pictures/output/store-log.tsx');
 
-export function ResultView({
-  cell,
-  result,
-}: {
+export interface ResultProps {
   readonly cell: Cell;
-  readonly result: CardResultData;
-}): VNode {
+  /** A hint to show with the program's output, with a button that acts on it. */
+  readonly hint?: VNode | undefined;
+  /** Whether advice is left out unless there's an error, because it could give a repair away. */
+  readonly hidesAdvice?: boolean;
+  /** When the result stays in view. It never does after the reader has pressed Run. */
+  readonly dock?: 'always' | 'while typing';
+  /** Returns a copy of another card's code that's out of date, so that this result is too. */
+  readonly findOutdatedCopy?: (() => OutdatedCopy | undefined) | undefined;
+}
+
+export interface OutdatedCopy {
+  /** Words such as "an older copy of your webhook". */
+  readonly description: string;
+  /** Undefined if the reader's own code is in the way of an update. */
+  readonly update: CardAction | undefined;
+}
+
+export function ResultView(props: ResultProps & { readonly result: CardResultData }): VNode {
+  const { cell, result, dock } = props;
   const { state, store } = cell;
   const liveRun = store.runOf(state);
   const isLive = result.run === liveRun?.id;
   const element = useRef<HTMLElement>(null);
-  const task = cell.extensions.get('taskResultOf')?.(result.code);
-  const verdict = cell.extensions.get('verdictOf')?.(result.code);
+  const task = cell.verdicts.value.taskResultOf?.(result.code);
+  const verdict = cell.verdicts.value.verdictOf?.(result.code);
   const feedback = chooseFeedback({ ...result, task, verdict });
   const choice = verdict === 'pending' ? undefined : verdict?.choice;
   const isCompared = feedback.isCompared || store.side.value === 'without';
   const originalRun = isLive && isCompared ? store.without.value : undefined;
   const showsOriginal = originalRun !== undefined && store.side.value === 'without';
   // A step's picture has the switch, unless a call or the map covers it.
-  const hasFrame = isStepProgram(cell.source) && !cell.playback.showsCall.value && !store.isMapOpen.value;
+  const hasFrame = cell.kind.isPictured && !cell.playback.showsCall.value && !store.isMapOpen.value;
   const hasSwitch = originalRun !== undefined && !hasFrame;
   const outputs = showsOriginal ? originalRun.outputs : result.outputs;
   const sentence = showsOriginal ? feedback.without : feedback.sentence;
   const isOld = !isCurrent(result, cell.text.value) || state.didNotStart.value;
-  const outdated = isOld ? undefined : cell.extensions.get('findOutdatedCopy')?.();
+  const outdated = isOld ? undefined : props.findOutdatedCopy?.();
   const looksOld = isOld || !!outdated || cell.runs.running.value !== undefined;
   const isLasting = useDelayedFlag(looksOld);
   const { followsPress, wasUsedByReader } = cell.runs;
@@ -66,7 +81,7 @@ export function ResultView({
   );
   const { checks = [] } = result;
   const picture = useLazyModule('the picture', loadPicture, cell.source.subject !== undefined);
-  const hasLog = cell.source.driver !== undefined;
+  const hasLog = !!cell.kind.isCompact;
   const log = useLazyModule('the picture', loadLog, hasLog);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   useRepairAnnouncement(
@@ -75,8 +90,8 @@ export function ResultView({
   );
   const advice = !showsOriginal && (
     <>
-      {cell.extensions.get('resultHint')}
-      {feedback.advice && (hasError || !cell.source.startsBroken) && (
+      {props.hint}
+      {feedback.advice && (hasError || !props.hidesAdvice) && (
         <p class="advice">
           <TextWithCode of={feedback.advice} />
         </p>
@@ -95,13 +110,12 @@ export function ResultView({
   // Shorten the output while typing, and for plugins and hooks, whose code is never folded, so that both fit
   // on one screen.
   const isBrief = !result.wasAskedFor || Object.keys(splitFiles(result.code).others).some(isRule);
-  // A card that starts broken shows its verdict from the start.
-  const docks = !result.wasAskedFor && (cell.editors.current.value !== undefined || cell.source.startsBroken);
+  const docks = !result.wasAskedFor && (dock === 'always' || (dock && !!cell.editors.current.value));
 
-  useEffect(() => {
-    const canDock = cell.source.bookLines || cell.source.startsBroken || element.current?.closest('.beside');
-    return docks && canDock && element.current ? edited?.dockResult(element.current) : undefined;
-  }, [docks, edited]);
+  useEffect(
+    () => (docks && element.current ? edited?.dockResult(element.current) : undefined),
+    [docks, edited],
+  );
   useEffect(() => {
     if (result.wasAskedFor && element.current) bringIntoView(element.current, cell);
   }, [result.run]);
@@ -150,7 +164,7 @@ export function ResultView({
         {!isOld &&
           !outdated &&
           result.run === undefined &&
-          `From your last visit.${cell.source.driver || cell.runs.running.value || isCurrent(liveRun?.cell, result.code) ? '' : ' Run it again to see it in the picture.'}`}
+          `From your last visit.${hasLog || cell.runs.running.value || isCurrent(liveRun?.cell, result.code) ? '' : ' Run it again to see it in the picture.'}`}
       </p>
       <p class="sentence" data-done={(task?.isDone && !showsOriginal) || undefined}>
         {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}

@@ -1,7 +1,7 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 
 import { batch } from '@preact/signals';
-import { codeIn, fileIn, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
+import { codeIn, fileIn, isYaml, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
@@ -20,7 +20,7 @@ import {
   runtimeChoiceFor,
 } from './node/card-runtime.ts';
 import type { RunOptions } from './runs.ts';
-import { buildCardProgram, fileNameOf, isStepProgram, suggestedText } from './source.ts';
+import { buildCardProgram, fileNameOf, firstFileOf, suggestedText } from './source.ts';
 
 const loadExplain = () => import('./explain.ts');
 const loadNodeRuntime = () => import('./node/node-runtime.tsx');
@@ -104,8 +104,7 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   const tabs = (cell.source.tabs ?? []).map((name) => [name, `${fileIn(cell.text.peek(), name) ?? ''}\n`]);
   store.cardFiles.value = { ...Object.fromEntries(tabs), ...yamlFilesOf(request.program.files) };
   void store.runtimes.warmParts(cell.source.key);
-  const amendRun = cell.extensions.get('amendRun');
-  const amended = amendRun ? await amendRun(request) : request;
+  const amended = cell.kind.amendRun ? await cell.kind.amendRun(request, cell) : request;
   if (signal.aborted) return undefined;
   // Read the origin again, because the reader may have allowed the network in the meantime.
   const run = await store.start({
@@ -121,10 +120,10 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
 }
 
 /** Whether the program imports a Node.js module or a package. Call `loadScanner` first. */
-function needsNode({ source, program }: Pick<Cell, 'source' | 'program'>): boolean {
+function needsNode({ source, kind, program }: Cell): boolean {
   // Skip a driver's dozens of files, which are slow to scan, and are written for the sandbox.
   const files = Object.entries(program.files).filter(
-    ([path, text]) => !source.driver || text !== source.beside?.[path],
+    ([path, text]) => !kind.isCompact || text !== source.beside?.[path],
   );
   return scanner.peek()?.needsNode(Object.fromEntries(files)) ?? false;
 }
@@ -147,7 +146,7 @@ function showProgress(cell: Cell): (now: number) => void {
 async function startSubmission(cell: Cell, signal: AbortSignal): Promise<PageRun> {
   const { store } = cell;
   const request = buildRunRequest(cell, {});
-  const { timeoutMs } = (await cell.extensions.get('amendRun')?.(request)) ?? request;
+  const { timeoutMs } = (await cell.kind.amendRun?.(request, cell)) ?? request;
   return store.start({ ...request, timeoutMs, signal, isTemporary: true });
 }
 
@@ -158,11 +157,11 @@ function buildRunRequest(cell: Cell, { from, purpose = 'button' }: RunOptions): 
   const seeded = (text: string): Program =>
     seed === undefined ? buildCardProgram(source, text) : withSeed(buildCardProgram(source, text), seed);
   const program = seeded(code);
-  const isEdited = code !== source.original && !source.startsBroken;
+  const isEdited = code !== source.original && cell.kind.comparison !== 'none';
   // The book's programs are known to end, so they get more time.
   const isBookCode =
     hasOnlySettingChanges(cell) ||
-    source.yaml ||
+    isYaml(firstFileOf(source)) ||
     codeIn(code) === codeIn(source.original) ||
     [source.original, suggestedText(source), source.solution].includes(code);
   return {
@@ -182,22 +181,22 @@ function buildRunRequest(cell: Cell, { from, purpose = 'button' }: RunOptions): 
 }
 
 /** Whether the card's text differs from the original only in values that the picture's controls can set. */
-const hasOnlySettingChanges = ({ source, text, extensions }: Cell): boolean =>
-  isStepProgram(source) &&
-  (extensions.get('controls')?.canProduce(text.peek(), source.original) ?? text.peek() === source.original);
+const hasOnlySettingChanges = ({ source, kind, text, playback }: Cell): boolean =>
+  !!kind.isPictured &&
+  (playback.controls?.canProduce(text.peek(), source.original) ?? text.peek() === source.original);
 
 /**
  * Whether the edited program can take over midway through the original's run. A fork only swaps hooks and
  * plugins, so the YAML must be unchanged.
  */
-const canFork = ({ source, program }: Cell): boolean =>
-  !needsNode({ source, program }) &&
-  !source.yaml &&
-  JSON.stringify(yamlFilesOf(program.files)) ===
-    JSON.stringify(yamlFilesOf(splitFiles(source.original).others));
+const canFork = (cell: Cell): boolean =>
+  !needsNode(cell) &&
+  JSON.stringify(yamlFilesOf(cell.program.files)) ===
+    JSON.stringify(yamlFilesOf(splitFiles(cell.source.original).others));
 
 /** Preloads what the first run needs, without booting a WebContainer. */
-export async function warmCell({ source, store, program }: Cell): Promise<void> {
+export async function warmCell(cell: Cell): Promise<void> {
+  const { source, store } = cell;
   await preload(
     () => store.runtimes.warm(source.key),
     // Request this module now, or it would arrive a round trip after explain.ts.
@@ -206,6 +205,6 @@ export async function warmCell({ source, store, program }: Cell): Promise<void> 
       const { checksOf, loadEditedResult } = await loadExplain();
       await Promise.all([loadEditedResult(), source.check && checksOf(source.check)]);
     },
-    () => loadScanner().then(async () => needsNode({ source, program }) && loadNodeRuntime()),
+    () => loadScanner().then(async () => needsNode(cell) && loadNodeRuntime()),
   );
 }

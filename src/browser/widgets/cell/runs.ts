@@ -9,7 +9,7 @@ import type { Purpose } from '../../state/run/purposes.ts';
 import type { RunSlot, Ticket } from '../../state/run/run-service.ts';
 import type { RunStore } from '../../state/run/run-store.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
-import { type Extensions, QUICK_RERUNS } from './extensions.ts';
+import { type CardKind, QUICK_RERUNS } from './kind.ts';
 
 export interface RunOptions {
   /** What started the run. Defaults to the Run button. */
@@ -60,7 +60,7 @@ export class Runs {
   /** Ends the automatic runs, for a card that's removed while its draft lives on. */
   readonly stopFollowingDraft: () => void;
   readonly #draft: Draft;
-  readonly #extensions: Extensions;
+  readonly #reruns: CardKind['reruns'];
   readonly #store: RunStore;
   readonly #slot: RunSlot<void>;
   readonly #run: (options: RunOptions, ticket: Ticket) => Promise<void>;
@@ -71,12 +71,12 @@ export class Runs {
   constructor(
     { key, original }: { readonly key: string; readonly original: string },
     draft: Draft,
-    extensions: Extensions,
+    reruns: CardKind['reruns'],
     store: RunStore,
     run: (options: RunOptions, ticket: Ticket) => Promise<void>,
   ) {
     this.#draft = draft;
-    this.#extensions = extensions;
+    this.#reruns = reruns;
     this.#store = store;
     this.#slot = store.createSlot();
     this.state = store.addProgram({ key, original, text: draft.text, isBusy: this.isBusy });
@@ -156,7 +156,7 @@ export class Runs {
   }
 
   #timingOf(name: 'pauseMs' | 'graceMs'): number {
-    return this.#extensions.get(name) ?? (this.#lastRunMs < QUICK_RUN_MS ? QUICK_RERUNS : SLOW_RERUNS)[name];
+    return this.#reruns?.[name] ?? (this.#lastRunMs < QUICK_RUN_MS ? QUICK_RERUNS : SLOW_RERUNS)[name];
   }
 
   cancelRerun(): void {

@@ -11,9 +11,9 @@ const BACKUP = { after: 3, every: 10 } as const;
 
 /** @param text the text that passed the checks */
 export async function saveSolved(cell: Cell, text: string): Promise<void> {
-  const { key, driver } = cell.source;
+  const { key } = cell.source;
   const work = pageWork();
-  if (driver) await savePassedText(work, key, text, cell.draft.originOf(text));
+  if (cell.kind.isCompact) await savePassedText(work, key, text, cell.draft.originOf(text));
   // Count only solved programs toward the backup reminder, not goals or questions.
   const before = Object.keys(readMarker().solved).filter((each) => each.endsWith('.ts'));
   await work.markSolved({ cell: key, at: Date.now(), step: cell.step });

@@ -1,15 +1,15 @@
 /** Finds the element that shows a step's suggested change in its card. */
 import { narrow } from '../../base/dom/narrow.ts';
 import type { Cell } from './cell.ts';
-import { changedLines, hasSuggestedChange, isStepProgram, suggestedText } from './source.ts';
+import { changedLines, hasSuggestedChange, suggestedText } from './source.ts';
 
 /**
  * Finds the line that "Make this change" edited, so that a narrow screen can scroll it clear of the pinned
  * picture.
  */
-export function findSuggestedLine({ source, text }: Cell): Element | undefined {
+export function findSuggestedLine({ source, kind, text }: Cell): Element | undefined {
   const card = document.getElementById(source.key);
-  if (!card || !narrow.matches || !isStepProgram(source) || !hasSuggestedChange(source, text.peek()))
+  if (!card || !narrow.matches || !kind.isPictured || !hasSuggestedChange(source, text.peek()))
     return undefined;
   const suggested = suggestedText(source);
   const [number = 0] = changedLines(source.original, suggested);

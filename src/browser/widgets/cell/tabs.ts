@@ -61,7 +61,7 @@ export class Tabs {
 
   /** The open file's language, which determines its editor. */
   get language(): { readonly yaml: boolean } {
-    return { yaml: Boolean(this.#source.yaml) || isYaml(this.file) };
+    return { yaml: isYaml(this.file) };
   }
 
   /** Whether errors should name their file, because the card has several TypeScript tabs. */

@@ -9,7 +9,7 @@ import type { CellError } from '../../../runtime/protocol.ts';
 import type { RunOutput } from '../../state/run/card-result.ts';
 import { isCurrent } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
-import { TYPING_PAUSE_MS } from '../cell/extensions.ts';
+import { TYPING_PAUSE_MS } from '../cell/kind.ts';
 import { fileNameOf } from '../cell/source.ts';
 import { readLogOrError } from './log-or-error.ts';
 

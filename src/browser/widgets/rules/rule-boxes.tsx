@@ -4,8 +4,8 @@ import type { VNode } from 'preact';
 import { otherRulesOf } from '../../../explain/step-rules.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import type { Cell } from '../cell/cell.ts';
-import type { OutdatedCopy } from '../cell/extensions.ts';
 import { OfferButton } from '../cell/offer-button.tsx';
+import type { OutdatedCopy } from '../cell/result.tsx';
 import { tabsOf } from '../cell/source.ts';
 import { RuleBox } from './rule-box.ts';
 import { withTicksOf } from './tick-rule.ts';
@@ -15,27 +15,35 @@ interface Props {
   readonly boxes: readonly RuleBox[];
 }
 
-export async function showRuleBoxes(cell: Cell): Promise<void> {
+export interface OtherRules {
+  readonly hint: VNode;
+  drawBoxes(isToolsOpen: boolean): VNode;
+  findOutdatedCopy(): OutdatedCopy | undefined;
+  withTicks(text: string): string;
+  untick(): Promise<void>;
+}
+
+export async function openOtherRules(cell: Cell): Promise<OtherRules> {
   const { source, tabs } = cell;
   await cell.whenOpen();
   const boxes = otherRulesOf(source.key).map(
     (rule) => new RuleBox(cell, rule, source.otherRules?.[rule.key] ?? ''),
   );
   await Promise.all(boxes.map(({ sourceDraft }) => sourceDraft.open(pageWork())));
-  cell.extensions.add({
-    ruleBoxes: (isToolsOpen) => <RuleBoxes cell={cell} boxes={boxes} isToolsOpen={isToolsOpen} />,
-    findOutdatedCopy: () => findOutdatedCopy({ cell, boxes }),
-    resultHint: <LabelHint cell={cell} boxes={boxes} />,
-    amendBookText: (text) => withTicksOf(source.key, cell.text.peek(), text),
-    async untickRules() {
-      for (const box of boxes) if (box.isTicked.peek()) await box.toggle();
-    },
-  });
   // Go back to the card's own rule if the open tab was a copy, and has been removed.
   cell.text.subscribe((text) => {
     const picked = tabs.picked.peek();
     if (picked && !(picked in tabsOf(source, text))) tabs.pick(source.tab);
   });
+  return {
+    hint: <LabelHint cell={cell} boxes={boxes} />,
+    drawBoxes: (isToolsOpen) => <RuleBoxes cell={cell} boxes={boxes} isToolsOpen={isToolsOpen} />,
+    findOutdatedCopy: () => findOutdatedCopy({ cell, boxes }),
+    withTicks: (text) => withTicksOf(source.key, cell.text.peek(), text),
+    async untick() {
+      for (const box of boxes) if (box.isTicked.peek()) await box.toggle();
+    },
+  };
 }
 
 function findOutdatedCopy({ cell, boxes }: Props): OutdatedCopy | undefined {

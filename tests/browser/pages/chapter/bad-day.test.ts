@@ -1,7 +1,7 @@
 /** Mixes edits, commands, scrolling, slow runs and failed downloads in chapter 3, and checks each state of the page. */
 
 import { expect, test, vi } from 'vitest';
-import { ChapterCard } from '../../../../src/browser/pages/chapter/chapter-card.ts';
+import { CHAPTER_CARD, ChapterCard } from '../../../../src/browser/pages/chapter/chapter-card.ts';
 import { describeRun } from '../../../../src/browser/pages/chapter/chapter-picture.tsx';
 import { ChapterPlayback } from '../../../../src/browser/pages/chapter/chapter-playback.ts';
 import { startRuns } from '../../../../src/browser/pages/chapter/chapter-runs.ts';
@@ -55,7 +55,7 @@ test.each(SEEDS)(
     const { source, log, without } = await prerenderChapter(chapter);
     const day = new BadDay(seed, builtSandbox);
     const { pick, store } = day;
-    const cell = new Cell(source, store, runCell);
+    const cell = new Cell(source, store, runCell, { kind: CHAPTER_CARD });
     const card = new ChapterCard(cell, chapter);
     const sections = Object.values(SECTIONS);
     const outcomes = { [chapter.warmUp.id]: 'Solved' };
@@ -133,7 +133,7 @@ async function openChapter(number: number) {
   const [chapter, files] = [chapterNumbered(number), readBookFiles(number)];
   const { source, log, without } = await prerenderChapter(chapter);
   const day = Object.assign(new BadDay(1, builtSandbox), { isBusy: false });
-  const card = new ChapterCard(new Cell(source, day.store, runCell), chapter);
+  const card = new ChapterCard(new Cell(source, day.store, runCell, { kind: CHAPTER_CARD }), chapter);
   const model = new PageModel({
     chapter,
     files,

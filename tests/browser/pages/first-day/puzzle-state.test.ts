@@ -42,7 +42,7 @@ async function visit(index: number) {
     saveRevision: async (revision) => void (stored = mergeHistories(stored, [revision])),
   });
   const { cell, state } = await openPuzzle(day.store, index);
-  await cell.whenOpen();
+  await state.opened;
   const settle = (): Promise<void> => day.pass(7_000, () => {});
   return { cell, state, settle };
 }

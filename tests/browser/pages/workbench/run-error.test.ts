@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
 import { debounceRunError } from '../../../../src/browser/pages/workbench/run-error.ts';
 import type { CardResultData } from '../../../../src/browser/state/run/card-result.ts';
-import { TYPING_PAUSE_MS } from '../../../../src/browser/widgets/cell/extensions.ts';
+import { TYPING_PAUSE_MS } from '../../../../src/browser/widgets/cell/kind.ts';
 
 afterEach(() => void vi.useRealTimers());
 

@@ -5,7 +5,6 @@ import { connectSampleWebhook } from '../../../../src/browser/pages/workbench/sa
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
-import { Extensions } from '../../../../src/browser/widgets/cell/extensions.ts';
 import { Notices } from '../../../../src/browser/widgets/cell/notices.tsx';
 import { readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
@@ -16,15 +15,15 @@ function open({ program: key, settings }: typeof mutate | typeof validate, saved
   const original = readCardText(key);
   const [text, notices] = [signal(original), new Notices()];
   const write = async (next: string) => void (text.value = next);
-  const cell = { source: { key, original }, text, notices, write, extensions: new Extensions() };
-  connectSampleWebhook(cell, settings);
+  const cell = { source: { key, original }, text, notices, write };
+  const amendEdit = connectSampleWebhook(cell, settings);
   text.value = saved(original);
   return {
     notice: (name = 'webhook') => notices.byName.value[name],
     policy: () => fileIn(text.value, 'policy.yaml'),
     /** Replaces a file's content as if it were typed, and returns whether the webhook is on afterward. */
     type(file: string, content: string) {
-      text.value = cell.extensions.get('amendEdit')?.(withFile(text.value, file, content)) ?? '';
+      text.value = amendEdit?.(withFile(text.value, file, content)) ?? '';
       return readSettings(text.value, settings)['hasWebhook'];
     },
   };

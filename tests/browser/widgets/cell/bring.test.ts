@@ -34,7 +34,10 @@ test('a line from chapter 2 works in step 7’s starter', async () => {
 test('a plugin that reads node.room gets advice, unless it was brought', () => {
   const source = { key: SCORE, original: readCardText(SCORE) };
   const adviceFor = (code: string): string | undefined =>
-    explainMistakes(source, withFile(source.original, 'plugin.ts', code), { outputs: [], events: [] }).hint;
+    explainMistakes({ source, kind: {} }, withFile(source.original, 'plugin.ts', code), {
+      outputs: [],
+      events: [],
+    }).hint;
   expect(adviceFor('export const plugin = { filter: (pod, node) => node.room > 0 };')).toContain('chapter 3');
   expect(adviceFor(wrap('scheduler.ts', bookFile('scheduler.ts')))).toBeUndefined();
 });

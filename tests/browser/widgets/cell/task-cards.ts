@@ -1,13 +1,15 @@
 /** Opens a card with each kind of task in Node.js, as its page would. */
 
 import { challenges } from '../../../../content/cells/small/challenges/texts.ts';
-import { ChapterCard } from '../../../../src/browser/pages/chapter/chapter-card.ts';
+import { CHAPTER_CARD, ChapterCard } from '../../../../src/browser/pages/chapter/chapter-card.ts';
 import { createChapterJudge } from '../../../../src/browser/pages/chapter/chapter-judge.ts';
 import { startRuns } from '../../../../src/browser/pages/chapter/chapter-runs.ts';
 import { PageModel } from '../../../../src/browser/pages/chapter/page-model.ts';
+import { PUZZLE_CARD } from '../../../../src/browser/pages/first-day/puzzle-card.tsx';
 import { PuzzleState } from '../../../../src/browser/pages/first-day/puzzle-state.ts';
 import { ClusterCard } from '../../../../src/browser/pages/small/cluster-card.ts';
 import { ClusterPage } from '../../../../src/browser/pages/small/cluster-page.ts';
+import { WORKBENCH_CARD } from '../../../../src/browser/pages/workbench/connect-workbench.tsx';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
 import { buildScene } from '../../../../src/browser/pictures/close-ups/scene.ts';
@@ -17,9 +19,11 @@ import type { PageStore } from '../../../../src/browser/state/run/page-store.ts'
 import { connectCard } from '../../../../src/browser/widgets/cell/card-program.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { createExerciseJudge } from '../../../../src/browser/widgets/cell/exercise-task.ts';
+import { COURSE_CARD } from '../../../../src/browser/widgets/cell/plain-card.tsx';
 import { runCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
 import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
 import { createGoalJudge } from '../../../../src/browser/widgets/close-up/goal-tasks.ts';
+import { STEP_CARD } from '../../../../src/browser/widgets/close-up/step-card.tsx';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
 import { applyEdits } from '../../../../src/explain/chapters/files.ts';
 import { challengeKey } from '../../../../src/explain/course.ts';
@@ -57,7 +61,7 @@ async function openChapter(store: PageStore): Promise<TaskCard> {
   const chapter = chapterNumbered(3);
   const { id, file, edits } = chapter.warmUp;
   const { source, log, without } = await prerenderChapter(chapter);
-  const cell = new Cell(source, store, runCell);
+  const cell = new Cell(source, store, runCell, { kind: CHAPTER_CARD });
   const card = new ChapterCard(cell, chapter);
   const book = { chapter, files: readBookFiles(3), log, without, outcomes: { [id]: 'Solved.' } };
   const model = new PageModel({ ...book, sections: Object.values(SECTIONS) });
@@ -70,7 +74,7 @@ export async function openStep(store: PageStore): Promise<TaskCard & { readonly 
   const closeUp = await closeUpOf('command-line');
   const source = readCard(closeUp.program);
   const { trace } = await resultOf(buildCardProgram(source, source.original));
-  const cell = new Cell(source, store, runCell, { step: 1 });
+  const cell = new Cell(source, store, runCell, { kind: STEP_CARD, step: 1 });
   const runs = new StepRuns(closeUp, cell, buildScene(closeUp, { events: trace, untraced: [] }), []);
   store.setClusterSource(runs);
   cell.tasks.judgeWith(createGoalJudge('command-line', cell, runs.card));
@@ -82,7 +86,7 @@ async function openWorkbench(store: PageStore): Promise<TaskCard> {
   const closeUp = mutateCloseUp as CloseUp;
   const source = readCard(closeUp.program);
   const { trace } = await resultOf(buildCardProgram(source, source.original));
-  const cell = new Cell(source, store, runCell);
+  const cell = new Cell(source, store, runCell, { kind: WORKBENCH_CARD });
   const scene = buildScene(closeUp, { events: trace, untraced: [] });
   const state = new CloseUpState(closeUp, scene, connectCard(cell));
   cell.tasks.judgeWith(createGoalJudge('mutating-admission', cell, state));
@@ -94,7 +98,7 @@ export async function openPuzzle(
   store: PageStore,
   index = 0,
 ): Promise<TaskCard & { readonly state: PuzzleState }> {
-  const cell = new Cell({ ...readCard(FIRST_DAY_KEY), startsBroken: true }, store, runCell);
+  const cell = new Cell(readCard(FIRST_DAY_KEY), store, runCell, { kind: PUZZLE_CARD });
   const { original } = cell.source;
   const state = new PuzzleState(cell, index, bookTextAfter(original, index));
   return { cell, key: puzzleKey(state.puzzle), solved: bookTextAfter(original, index + 1), state };
@@ -102,15 +106,15 @@ export async function openPuzzle(
 
 async function openExercise(store: PageStore): Promise<TaskCard> {
   const key = 'small/update.ts';
-  const cell = new Cell({ ...readCard(key), check: SMALL_CHECK }, store, runCell);
+  const cell = new Cell({ ...readCard(key), check: SMALL_CHECK }, store, runCell, { kind: COURSE_CARD });
   cell.tasks.judgeWith(createExerciseJudge(cell));
   return { cell, key, solved: readProgramFile(`content/cells/${key}`) };
 }
 
 async function openChallenge(store: PageStore): Promise<TaskCard> {
   const { source, log } = await prerenderCluster();
-  const cell = new Cell(source, store, runCell);
-  const page = new ClusterPage(new ClusterCard(cell), log);
+  const card = new ClusterCard((kind) => new Cell(source, store, runCell, { kind }));
+  const [{ cell }, page] = [card, new ClusterPage(card, log)];
   const challenge = challenges[0] as (typeof challenges)[number];
   const { id, solutionFile: file } = challenge;
   const solved = withFile(source.original, file, challengeSolution(id));

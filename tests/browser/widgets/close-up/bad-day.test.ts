@@ -5,6 +5,7 @@ import { readSettings } from '../../../../src/browser/pictures/close-ups/setting
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { runCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
 import { EditTracker } from '../../../../src/browser/widgets/close-up/follow/edit-tracker.ts';
+import { STEP_CARD } from '../../../../src/browser/widgets/close-up/step-card.tsx';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { editCard, inWebhook, replays } from '../../../explain/change/follow-edit.ts';
@@ -29,7 +30,10 @@ test.each(SEEDS)(
     const bookScene = buildScene(closeUp, await runText(BOOK));
     const day = new BadDay(seed, replays);
     const { pick, store } = day;
-    const cell = new Cell({ key: closeUp.program, original: BOOK }, store, runCell, { step: 7 });
+    const cell = new Cell({ key: closeUp.program, original: BOOK }, store, runCell, {
+      kind: STEP_CARD,
+      step: 7,
+    });
     const runs = new StepRuns(closeUp, cell, bookScene, []);
     store.setClusterSource(runs);
     const { card } = runs;
@@ -105,7 +109,10 @@ test('a command that fails offline leaves the picture alone, and lets a failed c
   const closeUp = await closeUpOf('mutating-admission');
   const bookScene = buildScene(closeUp, await runText(BOOK));
   const day = new BadDay(1, replays);
-  const cell = new Cell({ key: closeUp.program, original: BOOK }, day.store, runCell, { step: 7 });
+  const cell = new Cell({ key: closeUp.program, original: BOOK }, day.store, runCell, {
+    kind: STEP_CARD,
+    step: 7,
+  });
   const runs = new StepRuns(closeUp, cell, bookScene, []);
   day.store.setClusterSource(runs);
   const wait = (ms: number): Promise<void> => day.pass(ms, () => {});

@@ -6,6 +6,7 @@ import type { PagePart } from '../../../../src/browser/pictures/close-ups/shown-
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
 import { shareMoment } from '../../../../src/browser/widgets/close-up/share-moment.ts';
+import { STEP_CARD } from '../../../../src/browser/widgets/close-up/step-card.tsx';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
 import { describeMoment } from '../../../../src/browser/widgets/terminal/moment-note.tsx';
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
@@ -18,7 +19,9 @@ export async function openCard(step: number, ...edits: readonly TextEdit[]) {
   const { store } = nodeStore();
   const closeUp = await closeUpOf(stepAt(step).name);
   stubEmptyWork();
-  const cell = new Cell({ key: closeUp.program, original: editCard(step) }, store, async () => {});
+  const cell = new Cell({ key: closeUp.program, original: editCard(step) }, store, async () => {}, {
+    kind: STEP_CARD,
+  });
   await store.start({ ...buildBookRunRequest(cell.source, editCard(step, ...edits)), purpose: 'button' });
   const runs = new StepRuns(closeUp, cell, { subjects: [] }, []);
   store.setClusterSource(runs);

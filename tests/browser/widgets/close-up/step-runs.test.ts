@@ -13,6 +13,7 @@ import { FROM_LINK } from '../../../../src/browser/state/saved-work/origin.ts';
 import { Cell, type CellRunner } from '../../../../src/browser/widgets/cell/cell.ts';
 import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
 import { nameOfRun } from '../../../../src/browser/widgets/close-up/run-name.ts';
+import { STEP_CARD } from '../../../../src/browser/widgets/close-up/step-card.tsx';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
 import { programOf } from '../../pictures/close-ups/play.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
@@ -33,7 +34,7 @@ function openStep() {
   const run: CellRunner = async ({ source, text }) =>
     void (await store.start({ ...buildBookRunRequest(source, text.peek()), purpose: 'control' }));
   stubEmptyWork();
-  const cell = new Cell({ key: closeUp.program, original }, store, run);
+  const cell = new Cell({ key: closeUp.program, original }, store, run, { kind: STEP_CARD });
   vi.spyOn(cell, 'whenOpen').mockResolvedValue(undefined);
   const runs = new StepRuns(closeUp as CloseUp, cell, { subjects: [], subject: 'book' }, [
     { button: 'Cordon', set: { isCordoned: true }, scene: { subjects: [], subject: 'what-if' } },

@@ -79,14 +79,14 @@ export function CallDetailsView({ cell, code, call, details }: Props): VNode {
 }
 
 /** Adds a line number and a hint to a call's error, matching those in the card's result. */
-function explainError({ source, runs, places }: Cell, code: string, error: CellError): CellError {
+function explainError({ source, kind, runs, places }: Cell, code: string, error: CellError): CellError {
   const placed = placeReaderCode(error, buildCardProgram(source, code));
   const run = { outputs: [{ kind: 'error', error: placed } as const], events: [] };
   const known = runs.result.value?.outputs.find(
     (each) =>
       each.kind === 'error' && each.error.line === placed.line && each.error.message.endsWith(error.message),
   );
-  const output = known ?? explainMistakes(source, code, run, places).outputs[0];
+  const output = known ?? explainMistakes({ source, kind }, code, run, places).outputs[0];
   return output?.kind === 'error' ? { ...output.error, message: error.message } : placed;
 }
 

@@ -34,7 +34,7 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
   const [wantsOutput, setWantsOutput] = useState(false);
   const shown = opened.shown.value;
   const { call, details, list } = shown ?? {};
-  const outputs = cell.extensions.get('outputs')?.value;
+  const outputs = cell.playback.picture.value.outputs?.value;
   const hasNoCalls = list?.calls.length === 0;
   const showsOutput = outputs && (wantsOutput || hasNoCalls);
   const isOld = useDelayedFlag(shown !== undefined && !isCurrent(shown, cell.text.value));

@@ -7,7 +7,6 @@ import { batch, computed, effect } from '@preact/signals';
 import { mount } from '../../../base/dom/mount.ts';
 import { narrow } from '../../../base/dom/narrow.ts';
 import type { Cell } from '../cell.ts';
-import { isStepProgram } from '../source.ts';
 import { CallPanel } from './call-panel.tsx';
 import { OpenedCall } from './opened-call.ts';
 import type { RequestedCall } from './rounds.ts';
@@ -82,5 +81,5 @@ function lastRunSucceeded({ runs, playback }: Cell): boolean {
   return !!result && !called?.isCutShort && !result.outputs.some(({ kind }) => kind === 'error');
 }
 
-const columnOf = ({ source }: Cell, card: Element): Element | null =>
-  card.closest('.workbench') ?? (isStepProgram(source) ? document.querySelector('.close-up-place') : null);
+const columnOf = ({ kind }: Cell, card: Element): Element | null =>
+  card.closest('.workbench') ?? (kind.callCovers ? document.querySelector(kind.callCovers) : null);

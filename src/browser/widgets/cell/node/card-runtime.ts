@@ -19,12 +19,6 @@ export const originOfRun = (cell: Cell): Consent => ({
   mayUseNetwork: !needsConsent(cell),
 });
 
-/** Whether the card is part of a chapter's or a step's lesson, as opposed to an exercise or a workbench. */
-export const isLessonCard = ({ step, source }: Cell): boolean =>
-  (step > 0 || source.key.startsWith('cluster/')) &&
-  !source.check &&
-  !/^(?:workbench|small)\//.test(source.key);
-
 /**
  * Returns the runtime chosen for the page, but replaces WebContainer with the sandbox if this card's code
  * needs consent.
@@ -37,7 +31,7 @@ export function runtimeChoiceFor(cell: Cell): RuntimeChoice {
 /** Returns the page's WebContainer, if this card's code may run there now, without waiting for a boot. */
 export function readyContainerFor(cell: Cell): CellRuntime | undefined {
   const { kind, automatic, chosenBoot, node } = cell.store.runtimes;
-  if (kind.value === 'sandbox' || !isLessonCard(cell) || needsConsent(cell)) return undefined;
+  if (kind.value === 'sandbox' || !cell.kind.prefersContainer || needsConsent(cell)) return undefined;
   if (kind.value === 'webcontainer') return chosenBoot.value === 'ready' ? node : undefined;
   return typeof automatic.value === 'object' ? automatic.value : undefined;
 }
@@ -47,7 +41,7 @@ export function bootInBackground(cell: Cell): void {
   const { runtimes } = cell.store;
   const kind = runtimes.kind.peek();
   const isWanted = kind === 'automatic' ? shouldTryWebContainer() : kind === 'webcontainer';
-  if (isWanted && isLessonCard(cell) && !needsConsent(cell))
+  if (isWanted && cell.kind.prefersContainer && !needsConsent(cell))
     loadQuietly(() => import('./automatic.ts'))
       .then(({ prepareContainer }) => prepareContainer(runtimes))
       .catch(console.warn);

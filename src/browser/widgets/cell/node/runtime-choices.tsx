@@ -14,7 +14,7 @@ import { type RuntimeChoice, shouldTryWebContainer } from '../../../state/run/ch
 import { checkIsolation, type Isolation, isolateByWorker, stopIsolating } from '../../offline/isolation.ts';
 import type { Cell } from '../cell.ts';
 import { clearFailure } from './automatic.ts';
-import { bootInBackground, isLessonCard, needsConsent, runtimeChoiceFor } from './card-runtime.ts';
+import { bootInBackground, needsConsent, runtimeChoiceFor } from './card-runtime.ts';
 import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';
 
 export interface RuntimeChoicesProps {
@@ -101,7 +101,7 @@ function describeAutomatic(cell: Cell): string {
     return 'Uses a WebContainer if one can start, because this program imports from Node.js.';
   const isTried =
     automatic === 'untried' ? shouldTryWebContainer() : automatic !== 'failed' && automatic !== 'unavailable';
-  return isPossible && isLessonCard(cell) && isTried
+  return isPossible && cell.kind.prefersContainer && isTried
     ? 'Starts in a Web Worker. Run uses a WebContainer once one has passed a test.'
     : 'Uses a Web Worker here.';
 }
@@ -119,7 +119,7 @@ function describeNextRun(cell: Cell): string {
   if (failure && cell.store.runtimes.needsReload.value) return failure;
   if (failure)
     return `A WebContainer didn’t work in this browser, so programs stay in a Web Worker for up to a day. ${failure} To try again, choose Automatic.`;
-  if (kind === 'sandbox' || !isLessonCard(cell)) return '';
+  if (kind === 'sandbox' || !cell.kind.prefersContainer) return '';
   if (automatic === 'trying') return 'A WebContainer is starting in the background.';
   if (typeof automatic === 'object')
     return 'A WebContainer has passed the test, so Run uses it. Typing stays in a Web Worker.';
