@@ -69,7 +69,7 @@ const formatPods = (names: readonly string[]): string =>
 function describeProgress(cluster: ClusterState): string {
   const { pods } = cluster;
   const isIdle = cluster.runtimes.size === 0 && [...pods.values()].every(({ spec }) => !spec?.nodeName);
-  if (isIdle && pods.size > 1) return `${formatPods([...pods.keys()])} are stored. The nodes are idle.`;
+  if (isIdle && pods.size > 1) return `${formatPods([...pods.keys()])} are stored, and have no node.`;
   const { hosts, sandbox, rejection } = readPodFacts(cluster, 'nginx');
   if (pods.size === 0 && !sandbox && !rejection) return 'The database has no Pods.';
   const leftBehind = findLeftBehind(cluster);

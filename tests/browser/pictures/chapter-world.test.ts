@@ -144,9 +144,9 @@ describe('the stacks', () => {
     expect(textsOf(log)['node-3']).toEqual(['room for 3', 'disk=ssd']);
   });
 
-  test('keep their nodes if filter throws', async () => {
+  test('aren’t drawn until a Pod has been scored, as if filter throws', async () => {
     const log = await runChapter(3, { edits: { 'scheduler.ts': [['node.room > 0', 'node.no.such']] } });
-    expect(textsOf(log)['node-1']).toEqual(['room for 5']);
+    expect(textsOf(log)).not.toHaveProperty('node-1');
   });
 
   test('say so if filter rules out every node', async () => {
@@ -173,14 +173,14 @@ describe('a node shows its runtime, and the database shows what was stored', () 
     const log = await runChapter(4, { warmUps: ['scheduler.ts'] });
     for (const size of SIZES)
       expect(textsOf(log, size), `${size}`).toMatchObject({
-        'node-1': ['nginx created', expect.stringContaining('blog')],
-        'node-2': ['redis created'],
+        'node-1': ['nginx not started', expect.stringContaining('blog')],
+        'node-2': ['redis not started'],
       });
   });
 
   test('a recreated Pod does not adopt the deleted Pod’s sandbox', async () => {
     const log = await runChapter(4, { commands: ['kubectl run blog --image nginx'] });
-    expect(textsOf(log)['node-1']?.slice(2)).toEqual(['blog deleted, still here', 'blog created']);
+    expect(textsOf(log)['node-1']?.slice(2)).toEqual(['blog deleted, still here', 'blog not started']);
   });
 
   test('a crashed nginx is Running in the database until the kubelet reports it', async () => {
@@ -243,11 +243,11 @@ test.each(['node-1', 'node-2', 'node-3'])('each step of nginx’s trip to %s has
   const steps: [words: string, shot: Shot, labels: Record<string, unknown>][] = [
     ['adds team=web', 'admission', { nginx: ['mutate adds team=web'] }],
     ['scheduler sees nginx', 'scheduler', { 'a copy of nginx': [] }],
-    [`nginx → ${node}`, 'scheduler', { [`nginx → ${node}`]: [] }],
+    [`nginx → ${node}`, 'scheduler', { [`nginx → ${node}`]: expect.any(Array) }],
     [`${node} sees nginx`, 'whole', { 'a copy of nginx': [] }],
     ['sandbox for nginx', 'node of nginx', { 'nginx’s sandbox': [`10.244.${node.at(-1)}.2`], runtime: [] }],
     ['pulls image nginx', 'node of nginx', { image: ['nginx'], [`${node}’s kubelet`]: [] }],
-    ['container for nginx', 'node of nginx', { 'nginx’s container': ['created'], image: ['nginx'] }],
+    ['container for nginx', 'node of nginx', { 'nginx’s container': ['not started'], image: ['nginx'] }],
     ['starts nginx', 'node of nginx', { 'nginx’s container': ['running'] }],
     ['reports Running', 'whole', { [`${node} reports`]: ['Running'], [node]: ['nginx running'] }],
   ];
@@ -256,6 +256,8 @@ test.each(['node-1', 'node-2', 'node-3'])('each step of nginx’s trip to %s has
     for (const [words, shot, labels] of steps)
       expect(textsOf(log, size, momentOf(log, words), shot), `${words} in ${size}`).toMatchObject(labels);
   }
+  const binding = textsOf(log, LAPTOP, momentOf(log, `nginx → ${node}`), 'scheduler');
+  expect(binding[`nginx → ${node}`]).toEqual(['to the API server']);
   const file = calloutsOf(log).find(({ title }) => title === 'report.ts');
   expect(file?.at[0]).toBe(buildStage(log).plots.get(node)?.kubelet.at[0]);
 });
@@ -342,7 +344,7 @@ describe('a close-up labels the event that it rests on', () => {
     ['starts nginx', 5, CRASH, NODE, /nginx’s container running, 1 restart/],
     ['node-1 answers', 5, {}, NODE, /Welcome to nginx! from node-1/],
     ["rejects redis's binding", 3, BINDS_TWICE, 'scheduler', /points for redis.*rejects redis's binding/],
-    ['stores nginx-x', 2, RENAMES, 'admission', /stores nginx-x mutate sets name=nginx-/],
+    ['stores nginx-x', 2, RENAMES, 'admission', /stores nginx-x after mutate sets/],
   ])('%s', async (words, chapter, changes, shot, label) => {
     const log = await runChapter(chapter, changes);
     const moment = rowsOf(log).findLastIndex((row) => row.words === words) + 1;

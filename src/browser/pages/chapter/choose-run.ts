@@ -1,7 +1,13 @@
 /** Chooses the run, the moment and the verdict that a chapter's page shows. page-model.ts calls these pure functions. */
 import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { CardView } from '../../../explain/chapters/card-view.ts';
-import { clusterAt, firstCommands, momentAfter, rowsOf } from '../../../explain/chapters/cluster-at.ts';
+import {
+  clusterAt,
+  firstCommands,
+  logUntil,
+  momentAfter,
+  rowsOf,
+} from '../../../explain/chapters/cluster-at.ts';
 import type {
   ChapterStop,
   Experiment,
@@ -24,7 +30,6 @@ import {
   commandTargetOf,
   type PageInputs,
   sectionOf,
-  showsGuess,
   type TaskVerdict,
   taskOf,
 } from './page-state.ts';
@@ -48,7 +53,8 @@ export function chooseRun(state: PageInputs, atCard: PicturedRun): PicturedRun {
     return withTyped(showExperiment(state, experiment), state.experiment.typed, runs.card.own.error);
   if (stops[name]) return showStop(state, kind, stops[name]);
   if (kind === 'opening' || kind === 'trip') return showText(state, kind, runs[kind]);
-  return showsGuess(state) ? showGuess(state) : atCard;
+  if (kind !== 'guess') return atCard;
+  return state.isGuessed ? showGuess(state) : (showQuestion(state) ?? atCard);
 }
 
 /** Returns the frame for the reader's last command or edit, or before those, for the warm-up's problem. */
@@ -74,7 +80,7 @@ export function chooseCardRun(state: PageInputs, previous?: PicturedRun): Pictur
   if (!full) return chooseCompactRun(state, previous);
   const gap = `The compact cluster leaves out ${full.kind === 'differs' ? full.run.leftOut : listGaps(own.log)}`;
   if (full.kind === 'running')
-    return { ...own, isOld: true, isStarting: true, note: `${gap}, so we’re trying the full one.` };
+    return { ...own, isOld: true, isStarting: true, summary: `${gap}, so we’re trying the full one…` };
   if (full.kind === 'differs' && showsEdited) {
     const { run } = full;
     const log = { ...run.log, fileCount: own.log.fileCount, initialNodes: [] };
@@ -126,6 +132,14 @@ function chooseCompactRun(state: PageInputs, previous?: PicturedRun): PicturedRu
     each.note === edit.note ? { ...each, note: undefined } : each,
   );
   return { ...shown, log: { ...own.log, commands }, differing, bookLog: edit.book.log };
+}
+
+/** Keeps the last picture, pale, while the run for the next passage is on its way. */
+export function keepWhilePending(next: PicturedRun, state: PageInputs, last?: PicturedRun): PicturedRun {
+  const isEmpty = next.isStarting && next.log.commands.length === 0;
+  // Before a saved draft has run, the last picture is the book's. An experiment has another kind of picture.
+  if (!last || !isEmpty || state.runs.draft || [last.kind, next.kind].includes('experiment')) return next;
+  return { ...last, kind: next.kind, isOld: true, isStarting: true };
 }
 
 /** Lists the reader's commands that `error` has kept from running, so that they get an answer. */
@@ -199,6 +213,15 @@ export function readGuessResult(
   guess: TextRun | undefined,
 ): GuessResult | undefined {
   return guess && (guess.log ? judgeGuess(guess.log, chapter.guess) : { agrees: false, summary: BROKEN });
+}
+
+/** Shows the guess's run up to its question. Returns undefined if the reader's files don't get that far. */
+function showQuestion(state: PageInputs): PicturedRun | undefined {
+  const { askedAt: at, shot } = state.book.chapter.guess;
+  const run = showText(state, 'passage', state.runs.guess);
+  if (!state.runs.guess) return run;
+  const range = findStop(run.log, { at, shot });
+  return range && { ...run, log: logUntil(run.log, range.to), range, shot };
 }
 
 function showGuess(state: PageInputs): PicturedRun {

@@ -5,7 +5,7 @@
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { TestRun } from '../../../explain/chapters/tasks.ts';
 import { keepsUsedPart, type ScrollSinceUse } from '../../pictures/close-ups/used-part.ts';
-import { chooseCardRun, chooseRun, chooseTaskVerdict } from './choose-run.ts';
+import { chooseCardRun, chooseRun, chooseTaskVerdict, keepWhilePending } from './choose-run.ts';
 import {
   type BookChapter,
   commandTargetOf,
@@ -161,7 +161,7 @@ function derive(inputs: PageInputs, previous?: PageState): PageState {
   // Keep the same object if only other runs have changed, so that the picture and the log aren't drawn again.
   const atCard =
     previous && hasSameCard(inputs, previous) ? previous.atCard : chooseCardRun(inputs, previous?.atCard);
-  const shown = chooseRun(inputs, atCard);
+  const shown = keepWhilePending(chooseRun(inputs, atCard), inputs, previous?.shown);
   // An edit that leaves all rows as they were mustn't restart the picture.
   const rows = shown.log.commands.map((command) => command.rows.map(({ words }) => words));
   const sceneKey = JSON.stringify([shown.kind, shown.isStarting, shown.range, shown.cause, rows]);

@@ -144,7 +144,7 @@ export interface PageInputs {
    * the compact run instead of the full cluster's.
    */
   readonly showsEdited: boolean;
-  /** Whether the guess's answer is uncovered. Until then, its section shows the card's run. */
+  /** Whether the guess's answer is uncovered. Until then, the picture stops short of it. */
   readonly isGuessed: boolean;
   /** Whether the last change to the card's run was a command, and not an edit. */
   readonly followsCommand: boolean;
@@ -179,9 +179,6 @@ export function commandTargetOf(state: PageInputs): 'card' | 'experiment' {
   const { kind, hasEditor } = sectionOf(state);
   return kind === 'experiment' || (state.experiment.isInUse && hasEditor) ? 'experiment' : 'card';
 }
-
-export const showsGuess = (state: PageInputs): boolean =>
-  sectionOf(state).kind === 'guess' && state.isGuessed;
 
 /** Returns the card's task: the one that the reader has chosen, or whose commands they've typed, or the warm-up. */
 export const taskOf = ({ book: { chapter }, taskId, runs }: PageInputs): ChapterTask =>

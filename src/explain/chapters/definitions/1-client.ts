@@ -36,6 +36,7 @@ export const client: ChapterDefinition<'run.ts'> = {
     edits: [],
     commands: [NGINX, GET],
     plays: [3],
+    askedAt: writes('kubectl', 'nginx'),
     shot: 'kubectl',
     judge(cluster) {
       const { size } = cluster.pods;

@@ -128,15 +128,17 @@ export const gate: ChapterDefinition<'admission.ts'> = {
     },
     'A gap in the rule': { from: sent('helper'), at: writes('kubectl', 'helper'), shot: 'admission' },
     'So far': {
-      at: happens('curl', { result: 'no-address' }),
+      from: sent('nginx'),
+      at: writes('kubectl', 'nginx'),
       isTrueOf: (cluster) => isWaiting(cluster, 'nginx'),
-      shot: 'whole',
+      shot: 'admission',
     },
   },
   guess: {
     edits: [],
     commands: ['kubectl label pod nginx team=nobody --overwrite'],
     plays: [5],
+    askedAt: writes('kubectl', 'nginx'),
     shot: 'admission',
     judge(cluster) {
       const { stored, rejection } = readPodFacts(cluster, 'nginx');

@@ -155,6 +155,7 @@ export const handoff: ChapterDefinition<'scheduler.ts'> = {
     edits: [],
     commands: ['stop scheduler', BLOG, SHOP, 'start scheduler'],
     plays: [4],
+    askedAt: happens('stopped', {}),
     shot: 'scheduler',
     judge(cluster) {
       const bound = eventsOfType(cluster, 'stored').filter(({ by }) => by.part === 'scheduler');

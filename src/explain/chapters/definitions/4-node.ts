@@ -109,6 +109,7 @@ export const node: ChapterDefinition<'sync.ts'> = {
     edits: [['&${mine}', '']],
     commands: [],
     plays: [0, 1],
+    askedAt: writes('kubectl', 'nginx'),
     shot: 'whole',
     judge(cluster) {
       const { hosts } = readPodFacts(cluster, 'nginx');

@@ -78,6 +78,7 @@ export const firstBreath: ChapterDefinition<'report.ts'> = {
     edits: [["state !== 'created'", 'false']],
     commands: [],
     plays: [2],
+    askedAt: runtimeDoes('create'),
     shot: 'whole',
     judge(cluster) {
       const { stored, answer } = readPodFacts(cluster, 'nginx');

@@ -33,9 +33,14 @@ const wordsAt = ({ shown }: PageState, end: 'from' | 'to'): string | undefined =
 const edited = after(page, scrollTo(card), { type: 'edited', isTyped: true }, finish(warmUp));
 const inRushHour = after(edited, { type: 'opened a task', id: 'chapter-3-rush' });
 
-test('a section shows an empty cluster until its own run has finished', () => {
+test('the last picture stays, pale, until a section’s own run has finished', () => {
   const waiting = after(page, scrollTo(binding));
-  expect(waiting.shown).toMatchObject({ kind: 'passage', isStarting: true, log: { commands: [] } });
+  expect(waiting.shown).toMatchObject({
+    kind: 'passage',
+    isStarting: true,
+    isOld: true,
+    log: page.shown.log,
+  });
   const shown = after(waiting, finish({ walk: bookRun }));
   expect(wordsAt(shown, 'to')).toBe('nginx → node-1');
   expect(after(shown, finish({ walk: bookRun, draft: 'opening' })).shown.isStarting).toBe(true);
@@ -84,13 +89,18 @@ test('the picture and the verdict hold still until the next edit has been compar
 test('the original’s run shows until the reader returns to the card, or moves on', () => {
   const original = after(edited, { type: 'chose a side', showsEdited: false });
   expect(wordsAt(original, 'to')).toBe('redis → node-1');
-  for (const action of [{ type: 'used', section: card } as const, scrollTo(guess)])
+  for (const action of [{ type: 'used', section: card } as const, scrollTo({ kind: 'card' })])
     expect(wordsAt(after(original, action), 'from')).toBe('redis → node-2');
 });
 
-test('the guess’s section shows the card’s run until its answer is uncovered', () => {
-  const covered = after(page, scrollTo(guess), finish({ guess: bookRun }));
-  expect(covered.shown.kind).toBe('card');
+test('the guess’s run stops at its question until the answer is uncovered', async () => {
+  const { commands } = page.book.chapter.guess;
+  const covered = after(
+    page,
+    scrollTo(guess),
+    finish({ guess: { ...bookRun, log: await runChapter(3, { commands }) } }),
+  );
+  expect(covered.shown.log.commands.at(-1)?.line).toBe('stop scheduler');
   expect(after(covered, { type: 'uncovered the guess' }).shown.kind).toBe('guess');
 });
 
@@ -180,7 +190,11 @@ test('a failed test shows on request, until the reader changes something or move
   ]);
   const shown = after(showOffer(lucky), { type: 'used', section: card }, finish(lucky.runs));
   expect([shown.shown.kind, shown.shown.summary, shown.verdict]).toEqual(['test', problem, lucky.verdict]);
-  const actions: PageAction[] = [{ type: 'edited', isTyped: true }, { type: 'typed' }, scrollTo(guess)];
+  const actions: PageAction[] = [
+    { type: 'edited', isTyped: true },
+    { type: 'typed' },
+    scrollTo({ kind: 'card' }),
+  ];
   for (const action of actions) expect(after(shown, action).shown.kind).toBe('card');
 });
 

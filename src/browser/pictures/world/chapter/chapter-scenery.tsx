@@ -27,7 +27,7 @@ interface ChapterSceneryProps {
 }
 
 export function ChapterScenery({ stage, frame, view }: ChapterSceneryProps): ComponentChildren {
-  const { state, passedGates, lastRow } = frame;
+  const { state, passedGates } = frame;
   const { x, y, zoom } = view.camera;
   const { hasAdmission, writers, scheduler, hasKubelets } = stage;
   const gates = hasAdmission ? Object.values(ADMISSION_GATES).map((gate) => GATES[gate]) : [];
@@ -75,7 +75,7 @@ export function ChapterScenery({ stage, frame, view }: ChapterSceneryProps): Com
             isStopped={state.stopped.has(scheduler.id)}
           />
           {drawPipe(scheduler)}
-          {hasScoreboard({ ...view, lastRow }) &&
+          {hasScoreboard({ ...view, ...frame }) &&
             state.scores.map((stack, index) => (
               <Stack key={index} at={stackAt(index)} scale={STACK_SCALE} stack={stack} />
             ))}
@@ -103,7 +103,8 @@ export function ChapterScenery({ stage, frame, view }: ChapterSceneryProps): Com
       )}
       <Laptop />
       <Screen lines={state.screen} isReadable={view.crop === 'laptop' && zoom > 1.2} />
-      {state.trails.map(({ way, share, tone }, index) => (
+      {/* In a node's close-up, a trail would come from nowhere. */}
+      {(view.crop === 'node' ? [] : state.trails).map(({ way, share, tone }, index) => (
         <g key={index} data-tone={tone}>
           <Line d={pathAlong(way, share)} color="var(--solid)" width={8} dashes=".1 16" />
         </g>

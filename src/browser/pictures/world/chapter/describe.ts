@@ -33,7 +33,7 @@ export const formatImage = (pod: KubeObject): string => `${imageOf(pod) ?? 'miss
 export const formatNode = ({ spec }: KubeObject): string => `${spec?.nodeName ?? 'no node'}`;
 
 export const formatContainer = ({ container, restarts }: SandboxFacts): string =>
-  `${container ?? 'no container'}${restarts ? `, ${formatCount(restarts, 'restart')}` : ''}`;
+  `${container === 'created' ? 'not started' : (container ?? 'no container')}${restarts ? `, ${formatCount(restarts, 'restart')}` : ''}`;
 
 export const describeAnswer = ({ pod, result }: EventOf<'curl'>): string =>
   ({

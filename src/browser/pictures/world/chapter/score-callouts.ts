@@ -41,22 +41,15 @@ const labelStack = (node: string, traits: readonly string[], tone: Tone, index: 
 });
 
 /** Whether the stacks are drawn. Without their labels, they'd be mistaken for nodes. */
-export const hasScoreboard = ({ crop, lastRow }: Pick<Shown, 'crop' | 'lastRow'>): boolean =>
-  crop === 'scheduler' || lastRow?.event?.type === 'scored';
+export const hasScoreboard = ({ crop, lastRow, facts }: Pick<Shown, 'crop' | 'lastRow' | 'facts'>): boolean =>
+  !!facts.scoring && (crop === 'scheduler' || lastRow?.event?.type === 'scored');
 
 export function labelScores(shown: Shown): Callout[] {
   const { facts, state, camera, fontSize } = shown;
-  if (!hasScoreboard(shown)) return [];
-  if (!shown.scheduler)
+  if (!shown.scheduler && shown.crop === 'scheduler')
     return [{ title: 'no scheduler', tone: 'quiet', at: middleOf(PLATFORM), gap: [0, 0] }];
+  if (!facts.scoring || !hasScoreboard(shown)) return [];
   const isCrowded = STACK_GAP * camera.zoom < NODE_LABEL_WIDTH * fontSize;
-  if (!facts.scoring)
-    return [
-      { title: 'scoreboard', tone: 'scheduler', at: stackPointAt(1, 30), gap: [0, -0.3] },
-      ...facts.nodes.flatMap(({ name, traits }, at) =>
-        isCrowded ? [] : labelStack(name, traits, 'quiet', at),
-      ),
-    ];
   const { pod, scores } = facts.scoring;
   const fits = scores.some(({ points }) => points !== undefined);
   // From afar, a small picture only has room for the points.

@@ -78,7 +78,7 @@ export const Pipe = memo<{ way: Way; tone: Tone; lit: number }>(({ way, tone, li
     {lit > 0 && (
       <>
         <Tube way={way} share={lit} edge="var(--solid)" fill="var(--mid)" />
-        <path d={arrowsAlong(way, 48, lit, 5) || undefined} fill="var(--accent)" />
+        <Line d={arrowsAlong(way, 48, lit, 3.5)} color="var(--accent)" width={2} />
       </>
     )}
   </g>
