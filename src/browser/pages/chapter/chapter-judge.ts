@@ -52,7 +52,10 @@ export function createChapterJudge(
         : error;
       if (sentence) return keys.map((key) => ({ key, state: 'has an error', sentence }));
       const { isPending, couldNotTest } = results.value;
-      const isJudged = current && isCurrent(own.value, current.code) && !isPending && !couldNotTest;
+      // The model can lag behind `own`, so ask it which run its results are about.
+      const tested = model.state.value.runs.card.own;
+      const isJudged =
+        current && isCurrent(tested, current.code) && !tested.isOld && !isPending && !couldNotTest;
       return isJudged ? chapter.tasks.map(judgeTask) : undefined;
     },
     isPending: () => !!result.value.isComparing || isProbing.value || !!results.value.isPending,

@@ -89,7 +89,7 @@ export function showFindings(
             error={failure.value}
             isPending={state.isPending.value}
             stop={state.isFillingIn.value ? () => state.stop() : undefined}
-            isJudged={state.judgedText.value !== undefined}
+            isJudged={state.judgedScene.value !== undefined}
             reachedGoals={reached.value}
             task={classTask.value}
             actions={actions}

@@ -70,26 +70,40 @@ export class CloseUpState {
   /** Whether the reader has switched from their edited run to the original. */
   readonly showsOriginal: ReadonlySignal<boolean> = computed(() => this.#baselineRun.value !== undefined);
 
-  /**
-   * A key that decides when the scene is rebuilt. It changes with each run and command. Passing time only
-   * changes it after a command has modified the cluster.
-   */
+  readonly #programVersion = computed(
+    () => this.#run.value && `${this.#run.value.id} ${this.#run.value.programEvents}`,
+  );
+
+  /** The scene of the program's own run, without commands. It's built once, for the judge and the drawing. */
+  readonly #ownScene = computed((): Scene => {
+    const run = this.#programVersion.value && this.#run.peek();
+    if (!run) return this.bookScene;
+    // A lesson's text describes the whole run, even if a command has replaced the run's end.
+    const isForLesson = this.#showsCommands !== undefined;
+    if (isForLesson && this.picked.value === undefined && run.cell?.code === this.original)
+      return this.bookScene;
+    const whole = (isForLesson && this.#state.lastWhole?.peek()) || run;
+    const { events, programEvents } = whole;
+    const own = events.length > programEvents ? { ...whole, events: events.slice(0, programEvents) } : whole;
+    return this.#buildScene(own, run.cell?.code);
+  });
+
+  /** Changes with each command. Passing time only changes it after a command has modified the cluster. */
   readonly #version = computed(() => {
     const run = this.#run.value;
     const commands = run?.typed.filter(({ kind }) => kind !== 'sleep').length;
-    return run && `${run.id} ${run.programEvents} ${commands} ${hasChangedCluster(run) && run.events.length}`;
+    return run && `${run.id} ${commands} ${hasChangedCluster(run) && run.events.length}`;
   });
 
   readonly #drawn = computed((): Drawn => {
     const [baselineRun, picked] = [this.#baselineRun.value, this.picked.value];
     const run = this.#version.value === undefined ? undefined : this.#run.peek();
-    if (baselineRun) return { scene: this.#buildScene(baselineRun, picked) };
-    if (!run) return { scene: this.bookScene };
-    const scene = this.#buildSceneWithoutCommands(run, picked);
-    if (run.typed.length + run.stretches.length === 0 || this.#showsCommands?.value === false)
+    if (baselineRun) return { scene: this.#buildScene(baselineRun) };
+    const scene = this.#ownScene.value;
+    if (!run || run.typed.length + run.stretches.length === 0 || this.#showsCommands?.value === false)
       return { scene };
     // A command that only reads leaves the picture alone, but the reader can pick it as the subject.
-    const after = this.#buildScene(run, picked);
+    const after = this.#buildScene(run, run.cell?.code);
     const isWanted =
       hasChangedCluster(run) ||
       (picked !== undefined && after.subject === picked && scene.subject !== picked);
@@ -159,31 +173,20 @@ export class CloseUpState {
   });
 
   /**
-   * The text of the displayed program, for checking goals. Undefined if it hasn't run, has failed, is
-   * pending or isn't current, or if the picture has terminal commands, another step's rule or another Pod.
+   * The scene that the goals are checked on, also while the picture shows the original. Undefined if the current
+   * files haven't run without an error, or if the picture has terminal commands, another step's rule or another Pod.
    */
-  readonly judgedText: ReadonlySignal<string | undefined> = computed(() => {
+  readonly judgedScene: ReadonlySignal<Scene | undefined> = computed(() => {
     const run = this.#run.value;
-    if (run?.status !== 'done' || firstError(run) || this.isOld.value) return undefined;
-    if (this.scene.value.isAside) return undefined;
-    if (tickedRulesOf(this.closeUp.program, this.program.value).length > 0) return undefined;
-    return this.isPending.value || this.label.value?.isElsewhere ? undefined : this.program.value;
+    if (run?.status !== 'done' || firstError(run) || this.isOld.value || this.isPending.value)
+      return undefined;
+    if (this.label.value?.isElsewhere) return undefined;
+    const isTicked = tickedRulesOf(this.closeUp.program, this.drawnCode.value).length > 0;
+    return isTicked || this.#ownScene.value.isAside ? undefined : this.#ownScene.value;
   });
 
-  #buildSceneWithoutCommands(run: PageRun, picked: string | undefined): Scene {
-    // A lesson's text describes the whole run, even if a command has replaced the run's end.
-    const isForLesson = this.#showsCommands !== undefined;
-    if (isForLesson && picked === undefined && run.cell?.code === this.original) return this.bookScene;
-    const whole = (isForLesson && this.#state.lastWhole?.peek()) || run;
-    const { events, programEvents } = whole;
-    return this.#buildScene(
-      events.length > programEvents ? { ...whole, events: events.slice(0, programEvents) } : whole,
-      picked,
-    );
-  }
-
-  #buildScene(run: Run, picked: string | undefined): Scene {
-    const code = (!this.#baselineRun.peek() && this.#run.peek()?.cell?.code) || this.original;
+  #buildScene(run: Run, code = this.original): Scene {
+    const picked = this.picked.value;
     const isEdited = hasEditedCode(code, this.original, this.closeUp.settings);
     try {
       const scene = buildScene(this.closeUp, run, picked, undefined, isEdited);

@@ -37,6 +37,8 @@ export class ProgramState {
   readonly source: ProgramSource;
   /** Whether the card's last job couldn't start a run, so that the result is from an earlier one. */
   readonly didNotStart = signal(false);
+  /** The keys of the tasks that have been done on this visit. A page removes a key to open that task again. */
+  readonly doneKeys = signal<readonly string[]>([]);
   /** The last shown run whose end no terminal command has replaced. */
   lastWhole: GrowingRun | undefined;
 
@@ -125,18 +127,22 @@ export class ProgramState {
   }
 
   /**
-   * Records a judge's statuses for the current files, and returns those that count. If the judge can't tell, the
+   * Records a judge's statuses for the current files, and returns the keys of the tasks that are done. If the judge can't tell, the
    * statuses stay, unless the run has failed.
    */
-  recordTasks(judged: readonly TaskStatus[] | undefined): readonly TaskStatus[] {
+  recordTasks(judged: readonly TaskStatus[] | undefined): string[] {
     const result = this.current.peek();
     // An unfinished run earns nothing, however far it got. Its judge may only word the error.
     const isTrusted = !result?.isUnfinished || judged?.every(({ state }) => state === 'has an error');
     const failure = result && describeFailure(result);
     const all =
       (isTrusted && judged) || (failure && this.#tasks.peek().all.map(({ key }) => ({ key, ...failure })));
-    if (all) this.#tasks.value = { code: this.source.text.peek(), all };
-    return all ?? [];
+    if (!all) return [];
+    this.#tasks.value = { code: this.source.text.peek(), all };
+    const done = all.flatMap(({ key, state }) => (state === 'done' ? key : []));
+    const added = done.filter((key) => !this.doneKeys.peek().includes(key));
+    if (added.length > 0) this.doneKeys.value = [...this.doneKeys.peek(), ...added];
+    return done;
   }
 }
 

@@ -83,8 +83,7 @@ export class CardTasks {
       if (origin.waitsForRun || wasNotRun(result)) return;
       const judged = judge.judge(result);
       untracked(() => {
-        for (const status of state.recordTasks(judged))
-          if (status.state === 'done' && !isForeign(origin)) saveMark(status.key, code);
+        for (const key of state.recordTasks(judged)) if (!isForeign(origin)) saveMark(key, code);
       });
     });
   }

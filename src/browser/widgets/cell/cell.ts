@@ -5,7 +5,6 @@
 
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
-import type { FeedbackFacts } from '../../../explain/change/run-feedback.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { load } from '../../base/loading/load.ts';
@@ -58,11 +57,6 @@ export class Cell {
   readonly tasks: CardTasks;
   readonly playback = new CardPlayback();
   readonly notices = new Notices();
-  /** Return how a step's run of `code` does on the open task, and how its Pod ends up. */
-  readonly verdicts = signal<{
-    taskResultOf?(code: string): FeedbackFacts['task'];
-    verdictOf?(code: string): FeedbackFacts['verdict'];
-  }>({});
   /** What a live class adds: its buttons, such as "Ask for help", and the ID of the task that it's working on. */
   readonly liveClass = signal<{ buttons: VNode; task?: ReadonlySignal<string | undefined> } | undefined>(
     undefined,

@@ -54,9 +54,8 @@ export function ResultView(props: ResultProps & { readonly result: CardResultDat
   const liveRun = store.runOf(state);
   const isLive = result.run === liveRun?.id;
   const element = useRef<HTMLElement>(null);
-  const task = cell.verdicts.value.taskResultOf?.(result.code);
-  const verdict = cell.verdicts.value.verdictOf?.(result.code);
-  const feedback = chooseFeedback({ ...result, task, verdict });
+  const { task, verdict } = result;
+  const feedback = chooseFeedback(result);
   const choice = verdict === 'pending' ? undefined : verdict?.choice;
   const isCompared = feedback.isCompared || store.side.value === 'without';
   const originalRun = isLive && isCompared ? store.without.value : undefined;

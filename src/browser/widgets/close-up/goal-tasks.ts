@@ -28,21 +28,22 @@ export function judgeGoals(name: string, closeUp: CloseUp, scene: Scene): TaskSt
 }
 
 export function createGoalJudge(name: string, { step, source }: Cell, card: CloseUpState): TaskJudge {
-  const { closeUp, scene } = card;
+  const { closeUp } = card;
   const isStepLesson = !isWorkbench(source.key);
   const keys = [...goalKeysOf(name, closeUp), WARM_UP];
   return {
     keys,
     judge(result) {
-      if (!result || card.isPending.value || card.label.value) return undefined;
-      if (outcomeOf(result).kind === 'failed') return undefined;
+      if (!result || card.isPending.value || outcomeOf(result).kind === 'failed') return undefined;
+      if (card.label.value?.isElsewhere) return undefined;
+      const scene = card.judgedScene.value;
       const isTicked = tickedRulesOf(source.key, result.code).length > 0;
-      if (card.judgedText.value === undefined)
+      if (!scene)
         return keys.map((key) => ({ key, state: 'trying', sentence: isTicked ? NOT_JUDGED : NOT_CLOSE }));
-      const { facts } = scene.value;
+      const { facts } = scene;
       const isWarm = isStepLesson && facts !== undefined && closeUp.isWarmUpDone?.(facts);
       return [
-        ...judgeGoals(name, closeUp, scene.value),
+        ...judgeGoals(name, closeUp, scene),
         { key: WARM_UP, state: isWarm ? 'done' : 'trying', sentence: '' },
       ];
     },

@@ -2,6 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { CHAPTER_CARD, ChapterCard } from '../../../../src/browser/pages/chapter/chapter-card.ts';
+import { createChapterJudge } from '../../../../src/browser/pages/chapter/chapter-judge.ts';
 import { describeRun } from '../../../../src/browser/pages/chapter/chapter-picture.tsx';
 import { ChapterPlayback } from '../../../../src/browser/pages/chapter/chapter-playback.ts';
 import { startRuns } from '../../../../src/browser/pages/chapter/chapter-runs.ts';
@@ -13,11 +14,13 @@ import { runCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
 import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
 import { readLogOrError } from '../../../../src/browser/widgets/cluster/log-or-error.ts';
 import type { StoreLog } from '../../../../src/compact/driver/store-log.ts';
-import { applyEdits, type ChapterFiles, withFiles } from '../../../../src/explain/chapters/files.ts';
+import { applyEdits, type ChapterFiles, filesIn, withFiles } from '../../../../src/explain/chapters/files.ts';
+import { chapterTaskKey } from '../../../../src/explain/progress-keys.ts';
 import { prerenderChapter } from '../../../../src/generator/programs/chapter-card.ts';
 import { chapterNumbered, readBookFiles } from '../../../explain/chapters/run-edit.ts';
-import { BadDay, SEEDS } from '../../state/run/bad-day.ts';
+import { BadDay, checkCardViews, SEEDS } from '../../state/run/bad-day.ts';
 import { builtSandbox, resultOf } from '../../state/run/built-sandbox.ts';
+import { openBrowser } from '../../state/saved-work/fake-browser.ts';
 import { SECTIONS, scrollTo } from './open-page.ts';
 
 // `BadDay` waits for all imports, so forget any that an earlier file has left unfinished.
@@ -55,12 +58,14 @@ test.each(SEEDS)(
     const { source, log, without } = await prerenderChapter(chapter);
     const day = new BadDay(seed, builtSandbox);
     const { pick, store } = day;
+    openBrowser();
     const cell = new Cell(source, store, runCell, { kind: CHAPTER_CARD });
     const card = new ChapterCard(cell, chapter);
     const sections = Object.values(SECTIONS);
     const outcomes = { [chapter.warmUp.id]: 'Solved' };
     const model = new PageModel({ chapter, files: book, log, without, outcomes, sections });
     const { cardRun } = startRuns(model, card);
+    cell.tasks.judgeWith(createChapterJudge(model, card, cardRun));
     model.dispatch({ type: 'uncovered the guess' });
 
     async function check(): Promise<void> {
@@ -88,6 +93,9 @@ test.each(SEEDS)(
         expect(atCard.code).toBe(own.code);
         if (verdict.text === 'Solved') expect(shown.files?.['scheduler.ts']).toBe(SOLVED);
       }
+      const isSolved = (text: string): boolean => filesIn(text, 3)['scheduler.ts'] === SOLVED;
+      checkCardViews(cell, chapterTaskKey(chapter.warmUp.id), isSolved);
+      if (card.files.value['scheduler.ts'] === scheduler) expect(runs.tasks?.marked).toEqual([]);
       // A page that's waiting has something to wait for.
       if (shown.isStarting && !isHalfTyped) expect(vi.getTimerCount()).toBeGreaterThan(0);
     }
@@ -133,6 +141,7 @@ async function openChapter(number: number) {
   const [chapter, files] = [chapterNumbered(number), readBookFiles(number)];
   const { source, log, without } = await prerenderChapter(chapter);
   const day = Object.assign(new BadDay(1, builtSandbox), { isBusy: false });
+  openBrowser();
   const card = new ChapterCard(new Cell(source, day.store, runCell, { kind: CHAPTER_CARD }), chapter);
   const model = new PageModel({
     chapter,
@@ -142,7 +151,7 @@ async function openChapter(number: number) {
     outcomes: {},
     sections: Object.values(SECTIONS),
   });
-  startRuns(model, card);
+  card.cell.tasks.judgeWith(createChapterJudge(model, card, startRuns(model, card).cardRun));
   await card.cell.whenOpen();
   const wait = (ms = 2_000): Promise<void> => day.pass(ms, () => {});
   const type = (line: string): Promise<void> => {
@@ -180,6 +189,17 @@ test('the full cluster’s run is the result, unless the next key has come befor
   edit({ 'admission.ts': book['admission.ts'] ?? '' });
   await day.pass(2_000, () => expect(describeRun(model.shown.value)).not.toContain('node-3'));
   expect(model.shown.value.full).toBeUndefined();
+});
+
+test('a task keeps its mark through a mistake, and loses it once its file is reset', async () => {
+  const { card, model, wait } = await openChapter(3);
+  const marksAfter = async (text: string): Promise<unknown> => {
+    card.cell.write(withFiles(card.cell.text.value, { 'scheduler.ts': text }));
+    await wait();
+    return model.state.value.runs.tasks?.marked;
+  };
+  for (const text of [SOLVED, HALF_TYPED]) expect(await marksAfter(text)).toEqual([chapter.warmUp.id]);
+  for (const text of [scheduler, HALF_TYPED]) expect(await marksAfter(text)).toEqual([]);
 });
 
 test('in the text, a command that only reads answers at the picture’s moment, and isn’t saved', async () => {

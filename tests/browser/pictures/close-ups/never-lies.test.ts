@@ -22,9 +22,9 @@ import { programOf, runText } from './play.ts';
 /** The settings that meet step 14's first goal. */
 const NODE_3_WINS = { favorite: 'node-3', yourWeight: 4 };
 
-/** Whether the first goal counts as met. Like `createGoalJudge`, this only judges a run that has `judgedText`. */
-const isFirstGoalMet = ({ judgedText, closeUp, scene }: CloseUpState): boolean =>
-  judgedText.value !== undefined && meetsGoal(closeUp.goals[0], scene.value);
+/** Whether the first goal counts as met. Like `createGoalJudge`, this only judges `judgedScene`. */
+const isFirstGoalMet = ({ judgedScene, closeUp }: CloseUpState): boolean =>
+  judgedScene.value !== undefined && meetsGoal(closeUp.goals[0], judgedScene.value);
 
 async function openStep(closeUp: CloseUp) {
   const { store } = nodeStore();
@@ -117,9 +117,10 @@ test('a program that throws doesn’t meet a goal, even if its picture would', a
     false,
   ]);
   await edit(solved);
-  expect([state.judgedText.value, isFirstGoalMet(state)]).toEqual([solved, true]);
+  expect([state.program.value, isFirstGoalMet(state)]).toEqual([solved, true]);
+  expect(state.judgedScene.value, 'the judge and the drawing share one scene').toBe(state.scene.value);
   await edit(`const = ;\n${solved}`, { purpose: 'typing' });
-  expect([state.judgedText.value, isFirstGoalMet(state)]).toEqual([undefined, false]);
+  expect([state.judgedScene.value, isFirstGoalMet(state)]).toEqual([undefined, false]);
 });
 
 const staleRunLabel = 'Your program has an error. This is the last run that worked.';

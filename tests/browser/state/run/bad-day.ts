@@ -26,8 +26,9 @@ export function checkCardViews(cell: Cell, key: string, isSolved: (text: string)
   if (result && !isBusy && !cell.origin.value.waitsForRun) expect(result.code).toBe(text.value);
 
   const { code = '' } = state.tasks.value;
-  const isDone = cell.tasks.statusOf(key)?.state === 'done';
-  expect(isDone, 'the task’s state is about the files that were judged').toBe(isSolved(code));
+  const status = cell.tasks.statusOf(key);
+  const isDone = status?.state === 'done';
+  expect(isDone, `the judged files get “${status?.sentence}”`).toBe(isSolved(code));
   const forClass = chooseVerdict(cell.tasks.all.value, { preferred: [key] });
   expect(forClass?.task === key && forClass.verdict === 'Solved.').toBe(isDone);
 

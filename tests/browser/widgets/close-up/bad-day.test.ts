@@ -96,7 +96,8 @@ test.each(SEEDS)(
     expect([cell.status.value?.text, card.label.value?.action?.label]).toEqual(['Didn’t run', 'Try again']);
     day.isOffline = false;
     await day.pass(6_000, check);
-    expect([card.judgedText.value, card.label.value, tracker.isStale.value]).toEqual([
+    expect(card.judgedScene.value).toBe(card.scene.value);
+    expect([card.program.value, card.label.value, tracker.isStale.value]).toEqual([
       cell.text.value,
       undefined,
       false,
