@@ -1,4 +1,4 @@
-/** Why a page runs a program. The purpose decides the run's limits, its worker, and whether its result is cached. */
+/** Why a page runs a program. The purpose decides the run's default limit, its worker, and whether its result is cached. */
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 
 declare global {

@@ -1,5 +1,5 @@
 /**
- * The only code on a page that starts programs. It owns the sandboxes, applies each purpose's limits, and refuses
+ * Starts the programs of a page's cards and pictures. It owns the sandboxes, applies the limits, and refuses
  * code that the reader hasn't agreed to run. Every run ends, with an outcome (outcome.ts).
  */
 import type { LoadAsset } from '../../../runtime/assets.ts';
