@@ -70,7 +70,7 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   const isSkipped = !cell.origin.value.waitsForRun && practice.hasFailed.value;
   const lacksBill =
     !sum && (isSkipped || practiceBills.some((each) => each?.text === text && 'error' in each.result));
-  const isFinal = cell.runs.result.value !== undefined && practiceBills.every((each) => each?.text === text);
+  const isFinal = cell.state.result.value !== undefined && practiceBills.every((each) => each?.text === text);
   useAnnouncement(isFinal && sum !== false && (() => `Your three bills add up to ${sum}.`));
   const { original } = cell.source;
   const hasBooksCluster = contestCluster(text, original) === contestCluster(undefined, original);

@@ -37,7 +37,7 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
     const isSettled = texts.get(cell) === text && cell.state.tasks.peek().code === text;
     texts.set(cell, text);
     if (!start || start.key !== link.key) start = { key: link.key, text };
-    if (cell.runs.result.peek() && !sentTexts.has(cell)) noteSentText(cell, text);
+    if (cell.state.result.peek() && !sentTexts.has(cell)) noteSentText(cell, text);
     const { marker, usedSolutions } = pageProgress();
     const report = readActivity(
       link,

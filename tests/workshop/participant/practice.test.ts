@@ -133,7 +133,10 @@ test.for([
   void practice.update(billedText, cardResult);
   const cell = {
     origin: signal(OWN),
-    runs: { result: signal({ code: text, outputs: [], run: 1 }) },
+    state: {
+      result: signal({ code: text, outputs: [], run: 1 }),
+      resultRun: signal({ cell: { code: text } }),
+    },
     tasks: { isPending: signal(false) },
   } as unknown as Cell;
   expect(await computeEntryVerdict(cell, text, practice)).toEqual(

@@ -38,12 +38,12 @@ export function PuzzleVerdict({
   const { cell, index } = state;
   const [progress, arrival] = [state.progress.value, state.arrival.value];
   const element = useRef<HTMLDivElement>(null);
-  const { followsPress, running, result, wasUsedByReader } = cell.runs;
+  const { followsPress, running, wasUsedByReader } = cell.runs;
   useAnnouncement(
     (wasUsedByReader || !!arrival || state.wasGivenRepair.value) &&
       !running.value &&
       (() => `${spokenTextOf(element.current)} ${progress?.mistake ?? ''}`),
-    followsPress ? result.value?.run : undefined,
+    followsPress ? cell.state.result.value?.run : undefined,
   );
   if (!progress) return undefined;
   const { passed, mistake, nearMiss, symptom, welcome, isHalfway, fillsNode } = progress;

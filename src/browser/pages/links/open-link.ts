@@ -56,12 +56,12 @@ async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
       Object.keys(linked).find((name) => canOpen(cell.source, name) && linked[name] !== book[name]),
     );
   }
-  const earlierRun = cell.runs.result.peek()?.run;
+  const earlierRun = cell.state.result.peek()?.run;
   cell.notices.show('link', {
     tone: 'warning',
     // A getter, so that the notice updates when one of these signals changes.
     get message() {
-      const waits = cell.origin.value.waitsForRun || cell.runs.result.value?.run === earlierRun;
+      const waits = cell.origin.value.waitsForRun || cell.state.result.value?.run === earlierRun;
       return describeLink(link, savedText !== undefined, waits);
     },
     // Once the link's code has been saved, the card's Undo takes the first button's place.
@@ -138,7 +138,7 @@ function goToAfterRun(cell: Cell, place: TraceBookmark): void {
   const stop = effect(() => {
     const run = state.shown.value;
     // Wait for the cell's result. It arrives after the store has shown the run, which resets `store.moment`.
-    if (!run || run.id <= before || cell.runs.result.value?.run !== run.id) return;
+    if (!run || run.id <= before || cell.state.result.value?.run !== run.id) return;
     stop();
     const { position, how } = findBookmark(run.events, place);
     store.moment.value = {

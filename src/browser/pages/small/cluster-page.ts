@@ -41,7 +41,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     this.#cell = cell;
     const shown = followLog(cell, built, commandsIn);
     this.shown = computed(() => ({ ...shown.value, log: this.#markEditedColumns(shown.value.log) }));
-    cell.runs.result.subscribe((result) => {
+    cell.state.result.subscribe((result) => {
       if (result?.wasAskedFor) this.backToCommands();
     });
     shown.subscribe(({ error }) => {

@@ -61,7 +61,7 @@ export function showFindings(
   cell.tasks.judgeWith(createGoalJudge(workbench.step, cell, state));
   const keys = goalKeysOf(workbench.step, state.closeUp);
   const reached = computed(() => keys.map((key) => key in pageProgress().marker.value.solved));
-  const canAddFigure = computed(() => withExampleMetric(cell.runs.result.value?.code ?? '') !== undefined);
+  const canAddFigure = computed(() => withExampleMetric(cell.state.result.value?.code ?? '') !== undefined);
   const table = computed(() => workbenchFactsOf(playback.scene.value).table);
   const isDrawn = computed(() => !state.isPending.value && state.program.value === cell.text.value);
   const startups = checkStartups(store.service, table, isDrawn, createSandboxPodChecker(store.runtimes));

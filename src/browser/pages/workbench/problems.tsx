@@ -21,7 +21,7 @@ export function renderProblems(
   onLine: (line: number, column: number, file?: string) => void,
   clues?: string,
 ): VNode | undefined {
-  const result = cell.runs.result.value;
+  const result = cell.state.result.value;
   const { outputs = [], problems = [], wasAskedFor, code = cell.source.original } = result ?? {};
   const { advice } = chooseFeedback(result ?? {});
   const errors = outputs.filter(({ kind }) => kind === 'error');

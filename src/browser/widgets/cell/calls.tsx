@@ -87,7 +87,7 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   };
   const hasFailedSince =
     isOld &&
-    (cell.state.didNotStart.value || cell.runs.result.value?.outputs.some(({ kind }) => kind === 'error'));
+    (cell.state.didNotStart.value || cell.state.result.value?.outputs.some(({ kind }) => kind === 'error'));
   return (
     <section
       class={`calls ${isOld ? 'old' : ''}`}

@@ -124,7 +124,7 @@ export class Cell {
   /** The last run's errors in the open file. An error goes away when the reader changes its line. */
   get errors(): readonly EditorProblem[] {
     if (this.kind.findErrors) return this.kind.findErrors();
-    const { outputs = [], problems = [], code = '', run } = this.runs.result.value ?? {};
+    const { outputs = [], problems = [], code = '', run } = this.state.result.value ?? {};
     if (run === undefined) return [];
     const before = fileIn(code, this.tabs.open.value)?.split('\n');
     const now = this.tabs.openText.value.split('\n');

@@ -162,12 +162,12 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
 export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   const { check: file } = cell.source;
   if (!file || run.status === 'stopped' || firstError(run)) return;
-  const shownRun = cell.runs.result.peek()?.run;
+  const shownRun = cell.state.result.peek()?.run;
   const [check, { describeExerciseResult }] = await load('the exercise’s checks', () =>
     Promise.all([checksOf(file), loadEditedResult()]),
   );
   const results = check(await fetchAllEvents(cell, run), run.outputs);
-  if (cell.runs.result.peek()?.run !== shownRun) return;
+  if (cell.state.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);
   cell.showStatus({
     text: isSolved ? 'Solved' : 'Not solved yet',
@@ -186,11 +186,11 @@ async function fetchAllEvents({ store }: Cell, { events, kept }: PageRun): Promi
 export function compareWithBook(cell: Cell, run: PageRun): void {
   const { runs, state, store } = cell;
   const wasAskedFor = run.purpose === 'button';
-  const showsMarks = (): boolean => runs.result.peek()?.lines !== undefined;
+  const showsMarks = (): boolean => state.result.peek()?.lines !== undefined;
   const isWanted = (): boolean => {
     if (!isComparable(run, cell) || store.runOf(state)?.id !== run.id) return false;
     const isTyped = run.purpose === 'typing' && isCurrent(run.cell, cell.text.peek());
-    return wasAskedFor || (isTyped && showsMarks() && !runs.result.peek()?.authored && run.kept === 0);
+    return wasAskedFor || (isTyped && showsMarks() && !state.result.peek()?.authored && run.kept === 0);
   };
   async function compare(): Promise<void> {
     if (!isWanted()) return;

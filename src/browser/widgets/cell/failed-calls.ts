@@ -24,7 +24,7 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
   const { calls = [], day } = validateCallAnswer(answer?.call).list ?? {};
   const at = calls.findIndex(({ result }) => result === 'failed');
   const failed = calls[at];
-  if (!failed || cell.runs.result.peek()?.run !== run.id) return;
+  if (!failed || cell.state.result.peek()?.run !== run.id) return;
   const round = calls
     .slice(0, at + 1)
     .filter(({ method, object }) => method === failed.method && object === failed.object);

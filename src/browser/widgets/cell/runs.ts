@@ -3,7 +3,6 @@
 import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
-import type { CardResultData } from '../../state/run/card-result.ts';
 import type { ProgramState } from '../../state/run/program-state.ts';
 import type { Purpose } from '../../state/run/purposes.ts';
 import type { RunSlot, Ticket } from '../../state/run/run-service.ts';
@@ -43,7 +42,6 @@ export class Runs {
   /** A progress message for a long run, giving the time simulated so far. */
   readonly progress: ReadonlySignal<string> = this.#progress;
   readonly state: ProgramState;
-  readonly result: ReadonlySignal<CardResultData | undefined>;
   /** The panel that a run has opened below the buttons, such as a shell. */
   readonly panel: ReadonlySignal<ComponentChildren> = this.#panel;
   /** The slot for comparing a typed edit with the original, which waits until the page has nothing else to run. */
@@ -80,7 +78,6 @@ export class Runs {
     this.#store = store;
     this.#slot = store.createSlot();
     this.state = store.addProgram({ key, original, text: draft.text, isBusy: this.isBusy });
-    this.result = this.state.result;
     this.comparison = store.service.createSlot('extra');
     this.#run = run;
     this.stopFollowingDraft = this.#followDraft();
@@ -141,7 +138,7 @@ export class Runs {
     this.#progress.value = '';
     const startedAt = performance.now();
     await this.#run(options, ticket);
-    const hasError = this.result.peek()?.outputs.some(({ kind }) => kind === 'error');
+    const hasError = this.state.output.peek()?.outputs.some(({ kind }) => kind === 'error');
     // A run that was stopped or has failed says nothing about how long the program takes.
     if (!ticket.signal.aborted && !hasError) this.#lastRunMs = performance.now() - startedAt;
   }

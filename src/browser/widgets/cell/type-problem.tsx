@@ -9,7 +9,7 @@ import { fileNameOf } from './source.ts';
  */
 export function TypeProblem({ cell }: { readonly cell: Cell }): VNode | null {
   const problem = cell.editors.typeProblem.value;
-  const isSettled = isCurrent(cell.runs.result.value, cell.text.value) && cell.errors.length === 0;
+  const isSettled = isCurrent(cell.state.result.value, cell.text.value) && cell.errors.length === 0;
   if (!problem || !isSettled) return null;
   const { file, line, column, message } = problem;
   return (

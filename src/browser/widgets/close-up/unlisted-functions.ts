@@ -48,7 +48,7 @@ export function addFunctionToPlugin(text: string, name: string): string {
 
 export function offerToListFunctions(cell: Cell): void {
   // Check the code that last ran, so that the notice only appears once typing has paused.
-  computed(() => findUnlistedFunction(cell.runs.result.value?.code ?? '')).subscribe((name) =>
+  computed(() => findUnlistedFunction(cell.state.result.value?.code ?? '')).subscribe((name) =>
     cell.notices.show(
       'unlisted',
       name === undefined

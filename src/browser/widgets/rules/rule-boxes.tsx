@@ -59,7 +59,7 @@ function findOutdatedCopy({ cell, boxes }: Props): OutdatedCopy | undefined {
 
 /** Says which label the plugin misses, and offers the webhook if that may add it. */
 function LabelHint({ cell, boxes }: Props): VNode | null {
-  const label = cell.runs.result.value?.missingLabel;
+  const label = cell.state.result.value?.missingLabel;
   const box = boxes.find(({ rule }) => rule.kind === 'webhook');
   if (!label || !box || box.isOutdated || cell.origin.value.kind === 'submission') return null;
   const isOffered = !box.isTicked.value && !box.obstacle && box.mentions(label);

@@ -37,7 +37,7 @@ async function editOffline() {
 test('our failure shows without advice, and isn’t saved as the card’s output', async () => {
   const { cell } = await editOffline();
   const outputs = [{ kind: 'error', error: expect.objectContaining({ failure: expect.anything() }) }];
-  expect(cell.runs.result.value).toEqual({ code: EDITED, outputs, run: 2, wasAskedFor: false });
+  expect(cell.state.result.value).toEqual({ code: EDITED, outputs, run: 2, wasAskedFor: false });
   expect(saveRun).not.toHaveBeenCalled();
 });
 

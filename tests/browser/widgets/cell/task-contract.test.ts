@@ -127,7 +127,7 @@ describe.each(Object.entries(taskCards))('%s', { tags: ['slow'] }, (kind, open) 
       const sandbox = createBuiltSandbox((program) => (isCardRun(program) ? undefined : { moment: 2, end }));
       const { cell, solved, type } = await openCard(sandbox);
       expect(await type(solved)).not.toBe('done');
-      expect(cell.runs.result.value?.isUnfinished).toBe(false);
+      expect(cell.state.result.value?.isUnfinished).toBe(false);
       expect(readMarker().solved).toEqual({});
     },
   );

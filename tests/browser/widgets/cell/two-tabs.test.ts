@@ -158,7 +158,7 @@ describe.each([step, puzzle].map((open) => [open.name, open] as const))(
         // If an import has brought this text, it waits until the reader presses Run in either tab.
         other.allowRuns();
         await day.pass(10_000, check);
-        expect([unfinished, cell.runs.isBusy.value, cell.runs.result.value?.code]).toEqual([
+        expect([unfinished, cell.runs.isBusy.value, cell.state.result.value?.code]).toEqual([
           0,
           false,
           page.solved,

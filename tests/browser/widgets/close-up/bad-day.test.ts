@@ -40,7 +40,7 @@ test.each(SEEDS)(
     const tracker = new EditTracker(cell, runs);
 
     function check(): void {
-      const [label, result] = [card.label.value?.text ?? '', cell.runs.result.value];
+      const [label, result] = [card.label.value?.text ?? '', cell.state.result.value];
       if (!result?.code.includes('image = ;')) {
         expect(label).not.toMatch(/^Your program/);
         expect(cell.status.value?.text ?? '').not.toMatch(/error|too long/);

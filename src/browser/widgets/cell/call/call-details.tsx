@@ -79,10 +79,10 @@ export function CallDetailsView({ cell, code, call, details }: Props): VNode {
 }
 
 /** Adds a line number and a hint to a call's error, matching those in the card's result. */
-function explainError({ source, kind, runs, places }: Cell, code: string, error: CellError): CellError {
+function explainError({ source, kind, state, places }: Cell, code: string, error: CellError): CellError {
   const placed = placeReaderCode(error, buildCardProgram(source, code));
   const run = { outputs: [{ kind: 'error', error: placed } as const], events: [] };
-  const known = runs.result.value?.outputs.find(
+  const known = state.result.value?.outputs.find(
     (each) =>
       each.kind === 'error' && each.error.line === placed.line && each.error.message.endsWith(error.message),
   );

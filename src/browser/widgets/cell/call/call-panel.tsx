@@ -38,7 +38,7 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
   const hasNoCalls = list?.calls.length === 0;
   const showsOutput = outputs && (wantsOutput || hasNoCalls);
   const isOld = useDelayedFlag(shown !== undefined && !isCurrent(shown, cell.text.value));
-  const result = cell.runs.result.value;
+  const result = cell.state.result.value;
   const errors = result?.outputs.filter(({ kind }) => kind === 'error') ?? [];
   // If the panel shows the run's only error, the card hides its own copy. A panel below the code may be out
   // of view during typing, so there this only applies after the reader presses Run.

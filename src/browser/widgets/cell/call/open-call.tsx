@@ -76,8 +76,8 @@ function mountPanel(cell: Cell, card: Element, opened: OpenedCall): void {
 }
 
 /** Whether the card's last run got to its end without an error. */
-function lastRunSucceeded({ runs, playback }: Cell): boolean {
-  const [result, called] = [runs.result.value, playback.calledRun.value];
+function lastRunSucceeded({ state, playback }: Cell): boolean {
+  const [result, called] = [state.result.value, playback.calledRun.value];
   return !!result && !called?.isCutShort && !result.outputs.some(({ kind }) => kind === 'error');
 }
 
