@@ -104,6 +104,7 @@ test('a reader repairs all seven faults by typing, watches the replay, and finds
       await expect(cardOf(page).getByRole('tab')).toHaveCount(index < 4 ? 3 : 4);
       await expect(terminalOf(page)).toContainText(symptom);
       await expect(cardOf(page).locator('.code .line').nth(11)).toBeInViewport({ ratio: 1 });
+      await expect(page.getByRole('link', { name: ': stuck' })).toHaveCount(index < 3 ? 1 : 0);
       for (const edit of edits) {
         await retype(page, ...edit);
         await cardOf(page).evaluate(({ cell }: CellElement) => cell.runs.settled());

@@ -13,11 +13,13 @@ import {
 } from '../../../src/browser/pictures/first-day/puzzle-stops.ts';
 import { buildReplayScript } from '../../../src/browser/pictures/first-day/replay-script.ts';
 import { GATES } from '../../../src/browser/pictures/world/layout.ts';
+import { buildFilm } from '../../../src/browser/pictures/world/run/film.ts';
 import { originalAt } from '../../../src/browser/pictures/world/story/control-plane.ts';
 import { instantOf } from '../../../src/browser/pictures/world/story/timeline.ts';
 import { World } from '../../../src/browser/pictures/world/story/world.tsx';
 import { STOPPING_DISTANCE } from '../../../src/browser/pictures/world/traffic.ts';
 import { INTRANET } from '../../../src/explain/first-day/faults.ts';
+import { cutToOpening } from '../../../src/explain/first-day/opening-commands.ts';
 import { IMAGE } from '../../../src/explain/first-day/progress.ts';
 import { FIRST_DAY_KEY, puzzles } from '../../../src/explain/first-day/puzzles.ts';
 import { withBookRepairs } from '../../../src/explain/first-day/repairs.ts';
@@ -157,3 +159,23 @@ describe.each(attempts.filter(({ isHonest }) => isHonest))(
     });
   },
 );
+
+test('a puzzle’s map opens on what kubectl’s output proves, and doesn’t name the fault', async () => {
+  const starts = await Promise.all(puzzles.map((_, index) => prerenderPuzzle(index)));
+  const stops = starts.map(([start]) => buildFilm(cutToOpening(start as Run)).stops.at(-1));
+  expect(stops.map((stop) => stop?.changes.some(({ isBad }) => isBad))).toEqual([
+    true,
+    true,
+    true,
+    false,
+    false,
+    false,
+    false,
+  ]);
+  expect(stops.slice(3).map((stop) => stop?.changes.at(-1)?.by)).toEqual([
+    'kubectl',
+    'scheduler',
+    'scheduler',
+    'scheduler',
+  ]);
+});

@@ -18,6 +18,8 @@ export class ColumnElement extends HTMLElement {
     const { opensWith } = this.dataset;
     if (opensWith === 'close-up') return this.#connectAsOverlay(store);
     store.isMapOpen.value = true;
+    // A puzzle draws its card's map itself.
+    if (opensWith === 'card') return;
     const hasRun = new Promise((resolve) => store.latest.subscribe((run) => run && resolve(run)));
     void Promise.race([waitUntilReading(), hasRun]).then(() => this.#show(store));
     if (opensWith !== 'headline') return;

@@ -4,16 +4,12 @@ import { fetchJson } from '../../base/dom/fetch-json.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { InitialRun } from '../../widgets/player/playback.ts';
 
-/** Shows the map. Returns a function that removes it, if it can be closed. */
-type ShowMap = (onClose?: () => void) => (() => void) | undefined;
+/** Shows the map. Returns a function that removes it. */
+type ShowMap = (onClose?: () => void) => () => void;
 
 export async function downloadMap(column: HTMLElement, store: PageStore): Promise<ShowMap> {
   const place = column.querySelector('.player-place') as HTMLElement;
   const root = new URL(column.dataset['rootUrl'] ?? '', document.baseURI).href;
-  if (column.dataset['opensWith'] === 'card') {
-    const { showOutcome } = await import('../../widgets/player/show-outcome.tsx');
-    return () => void showOutcome(place, store);
-  }
   const [{ showPlayer }, Picture, opening] = await Promise.all([
     import('../../widgets/player/show-player.tsx'),
     document.querySelector('one-pod-playground')

@@ -1,6 +1,7 @@
 /** Connects a puzzle's page (components/Puzzle.astro) to its card's runs. */
 
-import { computed, effect } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
+import { cutToOpening } from '../../../explain/first-day/opening-commands.ts';
 import type { Progress } from '../../../explain/first-day/progress.ts';
 import { puzzleKey, puzzles } from '../../../explain/first-day/puzzles.ts';
 import { announce } from '../../base/dom/announce.ts';
@@ -12,6 +13,7 @@ import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { loadEditedResult } from '../../widgets/cell/explain.ts';
 import { buildCardProgram } from '../../widgets/cell/source.ts';
+import { showOutcome } from '../../widgets/player/show-outcome.tsx';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import { connectPictureButtons } from './open-picture.ts';
 import { CLUSTER, livePuzzle } from './puzzle-card.tsx';
@@ -48,7 +50,14 @@ export async function connectPuzzle(): Promise<void> {
   // Orca's arrow keys don't leave a hint's button, so they can't reach its text.
   for (const hint of section.querySelectorAll<HTMLDetailsElement>('.hint'))
     hint.addEventListener('toggle', () => hint.open && announce(spokenTextOf(hint.querySelector('div'))));
-  effect(() => showProgress(section, state.progress.value));
+  const hasOpenedHint = signal(false);
+  find('.hint').addEventListener('toggle', () => (hasOpenedHint.value = true));
+  // Until the reader has looked for the fault, the track and the map would find it for them.
+  const showsFault = computed(() => hasOpenedHint.value || !!cell.store.answer.value || state.isSolved.value);
+  effect(() => showProgress(section, state.progress.value, showsFault.value));
+  showOutcome(find('#run-map .player-place'), cell.store, (run) =>
+    showsFault.value ? run : cutToOpening(run),
+  );
   state.isSolved.subscribe((isSolved) => {
     section.toggleAttribute('data-solved', isSolved);
     find('.afterward').toggleAttribute('open', isSolved);
@@ -81,14 +90,17 @@ function warnAfterReset({ cell, index, progress }: PuzzleState): void {
 }
 
 /** Fills in the stations. A broken file leaves them as they were. */
-function showProgress(section: HTMLElement, progress: Progress | undefined): void {
+function showProgress(section: HTMLElement, progress: Progress | undefined, showsFault: boolean): void {
   const stations = section.querySelector('.stations') as HTMLElement;
   stations.toggleAttribute('data-outdated', !progress || !!progress.mistake);
   if (!progress || progress.mistake) return;
   const { passed, nearMiss } = progress;
+  // Once the Pod is stored, its status alone doesn't say where it's stuck.
+  const isProven =
+    showsFault || !!nearMiss || passed <= puzzles.findIndex(({ station }) => station === 'Stored');
   for (const [at, link] of stations.querySelectorAll('a').entries()) {
     const here = nearMiss ? 'not quite' : 'stuck';
-    const state = at < passed ? 'passed' : at === passed ? here : 'not reached';
+    const state = at < passed ? 'passed' : at === passed && isProven ? here : 'not reached';
     link.ariaLabel = `${link.textContent}: ${state}`;
     link.firstElementChild?.setAttribute('data-state', state);
   }

@@ -1,7 +1,8 @@
 /** The command prompt below the log of "Your cluster" or a chapter, with suggested commands to click. */
 import type { VNode } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import type { StoreLog } from '../../../compact/driver/store-log.ts';
+import { focusPrompt } from '../../base/dom/focus-prompt.ts';
 import { COMMANDS_MAX, parseCommandLines } from './commands-text.ts';
 
 interface Props {
@@ -16,6 +17,12 @@ export function Prompt({ log, suggestions, onType }: Props): VNode {
   const field = useRef<HTMLInputElement>(null);
   /** The position in the command history (ArrowUp goes back), and the text that was in the field before. */
   const recall = useRef({ back: 0, draft: '' }).current;
+  useEffect(() => {
+    const terminal = field.current?.form?.parentElement;
+    const focus = (event: Event): void => focusPrompt(event, field.current);
+    terminal?.addEventListener('click', focus);
+    return () => terminal?.removeEventListener('click', focus);
+  }, []);
 
   const type = (text: string): boolean => {
     const lines = parseCommandLines(text);

@@ -1,6 +1,7 @@
 /** The terminal's contents: the log and the input line, or the file editor in their place. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { focusPrompt } from '../../base/dom/focus-prompt.ts';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { loadForAction } from '../../base/loading/load.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
@@ -53,7 +54,8 @@ export function TerminalView({
   return (
     <>
       {file && <FileView key={file} file={file} terminal={terminal} />}
-      <div class="shell" hidden={file !== undefined}>
+      {/* biome-ignore lint/a11y: The keyboard reaches the prompt with Tab. */}
+      <div class="shell" hidden={file !== undefined} onClick={(event) => focusPrompt(event, field.current)}>
         {!terminal.followsCard && <Tools terminal={terminal} makesPrograms={makesPrograms} />}
         <LogView log={terminal.log}>
           {note && <p class="note">{note}</p>}
