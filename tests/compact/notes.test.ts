@@ -32,7 +32,7 @@ describe('a run’s gaps', () => {
   test.each<[ChapterChanges, Gap[]]>([
     [inMutate('first.resources = {}'), [{ field: 'spec.containers[0].resources', file: 'admission.ts' }]],
     [inMutate("metadata.labels.a = 'b@c'"), [{ field: 'metadata.labels', file: 'admission.ts' }]],
-    [inScore('pod.spec.priority;'), [{ field: 'spec.priority', file: 'scheduler.ts' }]],
+    [inScore('pod.spec.priority;'), [{ field: 'spec.priority', file: 'scheduler.ts', isRead: true }]],
     [replace('run.ts', 'spec: {', 'spec: { a: 1,'), [{ field: 'spec.a', file: 'run.ts' }]],
     [
       { commands: [patchNode({ spec: { taints: [{ key: 'a' }] } })] },
@@ -87,7 +87,9 @@ describe('a run’s gaps', () => {
   });
 
   test('don’t exist in the book’s runs, the warm-ups, the tasks or the guesses', async () => {
-    const images = ['miner:latest', 'docker.io/library/miner', 'evil.example/nginx', 'nginx:1.29'];
+    const images = ['miner:latest', 'docker.io/library/miner', 'nginx:1.29'];
+    // Chapter 2's stranger sends this image. From chapter 4 on, only the full cluster could pull it.
+    const stranger = 'k run site --image evil.example/nginx';
     const commands = [
       ...images.map((image, at) => `k run web-${at} --image ${image} -l app.kubernetes.io/name=web`),
       'k run nginx --image nginx',
@@ -99,8 +101,10 @@ describe('a run’s gaps', () => {
       'crash nginx',
     ];
     for (const chapter of [1, 2, 3, 4, 5])
-      for (const warmUps of [[], CHAPTER_FILES])
-        expect((await runChapter(chapter, { warmUps, commands })).gaps).toBeUndefined();
+      for (const warmUps of [[], CHAPTER_FILES]) {
+        const typed = chapter < 4 ? [stranger, ...commands] : commands;
+        expect((await runChapter(chapter, { warmUps, commands: typed })).gaps).toBeUndefined();
+      }
   });
 });
 

@@ -96,10 +96,15 @@ export interface Question {
   sandboxes: (PodSandbox & { node: string })[];
 }
 
-/** A field whose effect only the full cluster can show. Without a `file`, a typed command has set it. */
+/** Something whose effect only the full cluster can show. Without a `file`, it comes from a typed command. */
 export interface Gap {
+  /** A field's path, a request such as `POST /namespaces/shop/pods`, or a typed command. */
   field: string;
   file: string | undefined;
+  /** For a request or a command that the compact cluster doesn't support: the command's index, and our message. */
+  unsupported?: { command: number; message: string };
+  /** Whether the reader's code has read the field, which Kubernetes would have filled in. */
+  isRead?: true;
 }
 
 export interface ChapterLog extends StoreLog {

@@ -2,9 +2,10 @@
 
 import type { Pod } from '../cluster/objects.ts';
 import type { Typed } from '../driver/entries.ts';
-import { CommandError, runLine, splitWords } from '../driver/shell.ts';
+import { CommandError, runLine } from '../driver/shell.ts';
 import type { Columns } from '../tables.ts';
 import type { CompactCluster } from './cluster.ts';
+import { readCommandLine } from './command-line.ts';
 import { kubectlRun } from './run-command.ts';
 import { crash, curl, stopOrStart } from './shortcuts.ts';
 
@@ -31,8 +32,6 @@ const WIDE_POD_COLUMNS: Columns = {
   ...POD_COLUMNS,
   IP: (pod) => (pod as Pod).status?.podIP ?? '<none>',
 };
-/** With one of these, the real `kubectl run` stores nothing. */
-const ONLY_PRINTS = /^(-h|--help|--dry-run(=client|=server)?)$/;
 
 export const runChapterLine = (typed: Typed, cluster: CompactCluster): Promise<void> =>
   runLine(typed, {
@@ -52,18 +51,8 @@ export const runChapterLine = (typed: Typed, cluster: CompactCluster): Promise<v
   });
 
 async function kubectl(line: string, typed: Typed, cluster: CompactCluster): Promise<void> {
-  const words = splitWords(line);
-  // Skip flags and their values, as in `-n default run`.
-  const verbAt = words.findIndex(
-    (word, at) => !word.startsWith('-') && !/^(-\w|--[\w-]+)$/.test(words[at - 1] ?? ''),
-  );
-  const verb = words[verbAt];
-  if (verb === 'run' && !words.some((word) => ONLY_PRINTS.test(word)))
-    return kubectlRun(
-      words.filter((_, at) => at !== verbAt),
-      typed,
-      cluster,
-    );
+  const { verb, words, callsRun } = readCommandLine(line);
+  if (callsRun) return kubectlRun(words, typed, cluster);
   if (verb === 'edit')
     throw new CommandError("There's no editor at this prompt. Use kubectl label or patch.");
 

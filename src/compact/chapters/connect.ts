@@ -12,7 +12,7 @@ import { wrap } from '../driver/wrap.ts';
 import type { PodWrite } from './chapter-log.ts';
 import { causeIn, type Journal, type RequestCause, senderOf } from './journal.ts';
 import { noteFilledInFields } from './notes/filled-in.ts';
-import { noteOnRequest } from './notes/requests.ts';
+import { noteOnRequest, recordUnsupported, recordUnusualRequest } from './notes/requests.ts';
 import { pickPodName } from './pod-name.ts';
 import { expectPod } from './reader-files.ts';
 
@@ -71,13 +71,17 @@ export function connect(
       const sending = next(method, path, object);
       const note = noteOnRequest(method, path);
       if (note) journal.note(note);
+      const field = `${method} ${path}`;
+      if (file === 'run.ts') recordUnusualRequest(field, object, note, journal);
       if (write?.request === 'create' || write?.request === 'update') journal.copies.forget(write.pod);
       const addQuery = (): void => {
         if (!write && !journal.queries.has(path))
           journal.queries.set(path, journal.terminal.typed.length - 1);
       };
       // Without an await, a refusal would be an unhandled rejection in client.ts.
-      sending.then(addQuery, () => {});
+      sending.then(addQuery, (error) =>
+        recordUnsupported(field, file, String(Object(error).message), journal),
+      );
       return sending;
     },
     list(next, path) {

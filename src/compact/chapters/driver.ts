@@ -14,7 +14,7 @@ import { buildChapterCommand, COLUMNS } from './event-rows.ts';
 import { withoutRepeatedNotes } from './notes/repeats.ts';
 import { noteOnSelector } from './notes/requests.ts';
 import { CHAPTER_NOTES } from './notes/rules.ts';
-import { recordUnusualFields } from './notes/used-fields.ts';
+import { recordGaps } from './notes/used-fields.ts';
 import type { ReaderFiles } from './reader-files.ts';
 
 const LOG_IS_FULL = 'The log is full, so the run ends before this command. Remove some commands.';
@@ -91,7 +91,7 @@ export async function answerQuestions(questions: Question[]): Promise<void> {
 async function runCommand(line: string, cluster: CompactCluster): Promise<ChapterCommand> {
   const { terminal, journal } = cluster;
   const typed = await terminal.type(line);
-  recordUnusualFields(typed, journal);
+  recordGaps(typed, journal);
   const aboutCopy = journal.copies.takeNote(typed.entries, terminal.objects('Pod'));
   if (aboutCopy) journal.note(aboutCopy);
   return { ...buildChapterCommand(typed), note: noteOn(typed, cluster, CHAPTER_NOTES) };

@@ -79,7 +79,11 @@ export class Journal {
   }
 
   addGap(gap: Gap): void {
-    if (!this.gaps.some(({ field, file }) => field === gap.field && file === gap.file)) this.gaps.push(gap);
+    const known = this.gaps.find(
+      ({ field, file, isRead }) => field === gap.field && file === gap.file && isRead === gap.isRead,
+    );
+    if (!known) this.gaps.push(gap);
+    else if (gap.unsupported) known.unsupported ??= gap.unsupported;
   }
 
   note(words: string): void {

@@ -1,18 +1,18 @@
-/** Reads the arguments of `kubectl run`, and calls run.ts. */
+/** Calls run.ts for `kubectl run`. */
 import { Refused } from '../client.ts';
 import type { Client } from '../cluster/client.ts';
 import type { Typed } from '../driver/entries.ts';
 import { CommandError } from '../driver/shell.ts';
 import type { Place } from '../driver/store-log.ts';
 import { wrap } from '../driver/wrap.ts';
-import type { Labels } from '../objects.ts';
 import type { CompactCluster } from './cluster.ts';
+import { parseRunArguments } from './command-line.ts';
 import { connect, readPodWrite } from './connect.ts';
 import { causeIn, eventsOf, type Journal } from './journal.ts';
+import { noteFilledInFields } from './notes/filled-in.ts';
 import { callExport } from './reader-files.ts';
 
 const FILE = 'run.ts';
-const FLAG = /^(?:(--image|--labels|--namespace)(?:=|$)|(-[ln])=?)(.*)/;
 
 /** Creates kubectl's client, which stops at any error of the server. */
 function connectKubectl(typed: Typed, journal: Journal): Client {
@@ -20,7 +20,11 @@ function connectKubectl(typed: Typed, journal: Journal): Client {
     const response = await journal.network.connect('kubectl', cause)(request);
     const [, warning] = response.headers.get('Warning')?.split('"') ?? [];
     if (warning) typed.printed.push(`Warning: ${warning}`);
-    if (response.ok) return response;
+    if (response.ok) {
+      const read = response.json.bind(response);
+      const json = async () => noteFilledInFields(await read(), journal, FILE);
+      return Object.assign(response, { json });
+    }
     const { reason, message } = await response.json();
     throw new Refused(`Error from server (${reason}): ${message}`);
   };
@@ -46,7 +50,7 @@ export async function kubectlRun(
   { files, journal }: CompactCluster,
 ): Promise<void> {
   if (!files[FILE]) throw new CommandError("There's no run.ts yet, so nothing is sent.");
-  const { name, image, labels } = parseArguments(words);
+  const { name, image, labels } = parseRunArguments(words);
   const api = connectKubectl(typed, journal);
   let failure: string | undefined = "run.ts didn't finish.";
   // Don't await the reader's code, which may never finish.
@@ -77,34 +81,4 @@ function noteNewName({ printed }: Typed, journal: Journal): void {
         `The API server stored this Pod as \`${pod.metadata.name}\`. The real kubectl prints the name in the server's answer, which \`api.send\` returns.`,
       );
   }
-}
-
-function parseArguments(words: string[]): { name: string; image: string; labels: Labels } {
-  const flags: Record<string, string | undefined> = {};
-  let name: string | undefined;
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at] ?? '';
-    const [, long, short, value] = FLAG.exec(word) ?? [];
-    // `--labels` and `-l` share their first letter.
-    const letter = long?.[2] ?? short?.[1];
-    if (letter) flags[letter] = value || word.endsWith('=') ? value : words[++at];
-    else if (!name && !word.startsWith('-')) name = word;
-    else
-      throw new CommandError(
-        `Our kubectl run doesn't take ${word}. It takes a name, ` +
-          '--image and --labels. Set other fields in run.ts.',
-      );
-  }
-  const { i: image, l: labels, n: namespace = 'default' } = flags;
-  if (!image) throw new CommandError('error: required flag(s) "image" not set');
-  if (!name) throw new CommandError('error: NAME is required for run');
-  if (namespace !== 'default') throw new CommandError('This cluster only has the namespace default.');
-  return { name, image, labels: labels ? parseLabels(labels) : { run: name } };
-}
-
-function parseLabels(text: string): Labels {
-  const pairs = text.split(',').map((pair) => pair.split('='));
-  if (pairs.some((pair) => pair.length !== 2 || !pair[0]))
-    throw new CommandError(`error: unexpected label spec: ${text}`);
-  return Object.fromEntries(pairs);
 }

@@ -11,6 +11,16 @@ export type WatchEvent = 'ADDED' | 'MODIFIED' | 'DELETED';
 
 /** The `api` that a chapter's file gets. */
 export class Client extends HttpClient {
+  /** Also takes a whole path, such as `/apis/apps/v1/…`. */
+  override send(
+    method: string,
+    path: string,
+    object?: object,
+  ): Promise<Response> {
+    const up = /^\/apis?\//.test(path) ? '/../..' : '';
+    return super.send(method, up + path, object);
+  }
+
   /** @param path `/pods` or `/nodes` */
   override list(path: string): Promise<Pod[]> {
     return super.list(path) as Promise<Pod[]>;

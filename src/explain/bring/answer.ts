@@ -1,19 +1,26 @@
 /** Answers chapter 5's question: do the reader's files still get their way on the full cluster? */
 import { groupBy } from '../group-by.ts';
+import type { ExplainingStep } from '../why/steps.ts';
 import { capitalized, code, formatList } from '../words.ts';
 import type { ClusterComparison } from './compare-clusters.ts';
 import {
   compareAdmission,
   compareNodes,
-  type Difference,
   describeMutation,
   findFailure,
-  listDifferences,
+  groupDifferences,
+  type PodDifference,
 } from './difference.ts';
 import type { ComparedPod, FullOutcome } from './pod-outcome.ts';
 import { type BringableFile, PLUGIN_NAME } from './wrappers.ts';
 
-export interface AnswerSentence extends Difference {
+export interface AnswerSentence {
+  /** Backticks mark code. */
+  readonly text: string;
+  /** A message from the run. */
+  readonly quote?: string | undefined;
+  /** The step that explains the cause. */
+  readonly step?: ExplainingStep | undefined;
   /** The file whose chapter the sentence links to. */
   readonly file?: BringableFile;
 }
@@ -70,6 +77,16 @@ export function buildAnswer(comparison: ClusterComparison, book: ClusterComparis
   return { verdict, sentences: sentences.filter((each) => each !== false) };
 }
 
+const listDifferences = (
+  pods: readonly ComparedPod[],
+  compare: (pod: ComparedPod) => PodDifference | undefined,
+): AnswerSentence[] =>
+  groupDifferences(pods, compare).map(({ pod, fate, cause, others, quote, step }) => ({
+    text: [`On the full cluster, ${pod.name} ${fate}.`, cause, others].filter(Boolean).join(' '),
+    quote,
+    step,
+  }));
+
 function chooseVerdict({ used, broken }: ClusterComparison, differs: boolean): string {
   if (differs || broken.some(({ worksInChapters }) => worksInChapters)) return 'Not quite.';
   if (broken.length > 0) return UNDECIDED;
@@ -80,7 +97,7 @@ function chooseVerdict({ used, broken }: ClusterComparison, differs: boolean): s
 const formatNames = (pods: readonly ComparedPod[]): string => formatList(pods.map(({ name }) => name));
 
 /** Says how the Pods end up, as in "nginx runs on node-1, and redis is rejected." */
-export function describeFates(pods: readonly ComparedPod[]): string {
+function describeFates(pods: readonly ComparedPod[]): string {
   const describe = (
     { rejection, node, state, containers, isDeleted }: FullOutcome,
     isPlural = false,

@@ -1,26 +1,24 @@
-/** Says what happens on the full cluster to the Pods and commands of a chapter's card. */
+/** Repeats the run of a chapter's card on the full cluster, and says whether that disagrees. */
 import { isStandIn } from '@one-pod/simulator/internal/containerd/images/image-programs.ts';
+import type { TraceEvent } from '#engine';
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
-import { shortNameOf } from '../../compact/cluster/images.ts';
 import type { Program } from '../../runtime/protocol.ts';
 import type { ChapterFile } from '../chapters/chapters.ts';
 import type { ChapterFiles } from '../chapters/files.ts';
-import { ofKind, type Run } from '../questions/run.ts';
-import { code, formatNamed } from '../words.ts';
-import { type ClusterAnswer, describeFates } from './answer.ts';
-import { type RepeatedRun, type RunProgram, repeatRun } from './compare-clusters.ts';
-import {
-  compareAdmission,
-  compareNodes,
-  type Difference,
-  findFailure,
-  isTie,
-  listDifferences,
-} from './difference.ts';
+import type { Run } from '../questions/run.ts';
+import { code, formatList, formatNamed } from '../words.ts';
+import type { ClusterAnswer } from './answer.ts';
+import { type CardDifference, findCardDifference, lacksSentImage } from './card-difference.ts';
+import { findProblem, type RunProgram } from './compare-clusters.ts';
 import type { FullAnswer } from './full-answer.ts';
-import { labelGaps } from './gaps.ts';
-import { listWrites } from './log-writes.ts';
-import type { ComparedPod } from './pod-outcome.ts';
+import { buildFullClusterProgram } from './full-cluster.ts';
+import { buildFullLog } from './full-log.ts';
+import { nameGaps } from './gaps.ts';
+import { buildPlan, type PlanResult, type RunLimit, type Stage } from './plan.ts';
+import { type ComparedPod, readComparedPods } from './pod-outcome.ts';
+import { findReachedTask } from './reached-task.ts';
+import { REPEATING_MODULES } from './repeat-commands.ts';
+import { wrapFile } from './wrap-file.ts';
 
 export interface CardCluster {
   readonly files: ChapterFiles;
@@ -30,134 +28,157 @@ export interface CardCluster {
 }
 
 const NODE_SIZE = { cpu: '4', memory: '16Gi' };
-/** Enough for a probe with the usual delays to fail three times. */
-const SECONDS = 120;
-
-const RESULT_VERBS = { refused: 'is refused', warned: 'gets a warning', accepted: 'goes through' };
+const CHAPTER_STAGES: readonly Stage[] = ['stored', 'stored', 'bound', 'running', 'running'];
 
 export async function answerCard(
   card: CardCluster,
   book: ChapterFiles,
   runProgram: RunProgram,
 ): Promise<FullAnswer> {
-  let trace: Run = { events: [], untraced: [] };
-  const { answer, program } = await answerCarriedCard(card, book, async (each) => {
-    const run = await runProgram(each);
-    trace = run;
-    return run;
-  });
-  const [{ text, step }] = answer.sentences;
-  if (!program) return { kind: 'unknown', caption: text };
-  if (text.startsWith('We found nothing')) return { kind: 'agrees' };
-  const ends = ofKind(trace.events, 'command.finished');
-  const commands = card.log.commands.map((command) => {
-    const isRepeated = listWrites({ ...card.log, commands: [command] }).length > 0;
-    const end = isRepeated ? ends.shift()?.data : undefined;
-    const note = end ? undefined : { words: 'The full cluster didn’t repeat this command.' };
-    return { line: command.line, printed: end ? end.stdout + end.stderr : '', note, rows: [], more: 0 };
-  });
-  const log = { ...card.log, commands };
-  const leftOut = code(card.log.gaps?.[0]?.field ?? '');
-  const caption = text.replace('On the full cluster, ', '');
-  return { kind: 'differs', run: { caption, leftOut, ...(step && { step }), trace, log } };
+  return (await repeatCard(card, book, findLimit(card, book), runProgram)).answer;
 }
 
-/** There's no `program` if the files don't work on the full cluster. */
+/** Answers on Part 2's first page, where all parts run. There's no `program` if the files don't work there. */
 export async function answerCarriedCard(
   card: CardCluster,
   book: ChapterFiles,
   runProgram: RunProgram,
-): Promise<{ answer: ClusterAnswer; program?: Program }> {
+): Promise<{ answer: ClusterAnswer; program?: Program | undefined }> {
+  const { answer, program } = await repeatCard(card, book, { stage: 'running' }, runProgram);
+  const { caption, note, step } = {
+    caption: 'We found nothing that the full cluster treats differently.',
+    note: undefined,
+    step: undefined,
+    ...(answer.kind === 'differs' ? answer.run : answer),
+  };
+  const sentences = [{ text: [caption, note].filter(Boolean).join(' '), step }];
+  return { answer: { verdict: '', sentences }, program };
+}
+
+function findLimit({ files, edited, log }: CardCluster, book: ChapterFiles): RunLimit {
+  const stage = CHAPTER_STAGES[log.fileCount - 1] ?? 'stored';
+  const scheduler = files['scheduler.ts'];
+  const wrapped = scheduler && wrapFile('scheduler.ts', scheduler, book['scheduler.ts'] ?? '');
+  if (wrapped && 'leftOut' in wrapped && wrapped.leftOut.includes('schedule'))
+    return { stage: 'stored', obstacle: '`schedule`' };
+  const kubelet = edited.filter((file) => file === 'sync.ts' || file === 'report.ts');
+  if (kubelet.length === 0) return { stage };
+  return { stage: 'bound', obstacle: formatList(kubelet.map(code)) };
+}
+
+async function repeatCard(
+  { files, log }: CardCluster,
+  book: ChapterFiles,
+  limit: RunLimit,
+  runProgram: RunProgram,
+): Promise<{ answer: FullAnswer; program?: Program }> {
+  const [{ gaps = [] }, plan] = [log, buildPlan(log, limit.stage)];
+  const giveUp = (reason: string, unchecked = gaps): FullAnswer => ({
+    kind: 'unknown',
+    caption: `The compact cluster leaves out ${nameGaps(unchecked) || 'a lot'}, and the full one can’t run ${reason}, so Kubernetes may differ.`,
+  });
   // Copy the compact cluster's nodes, so that no difference comes from those.
-  const nodes = card.log.initialNodes.map(({ metadata: { name, labels = {} }, status }) => ({
+  const nodes = log.initialNodes.map(({ metadata: { name, labels = {} }, status }) => ({
     name,
     labels,
     pods: status?.allocatable?.pods ?? '110',
     ...NODE_SIZE,
   }));
-  const run = await repeatRun(card, book, { nodes, seconds: SECONDS }, runProgram);
-  const verdict = labelGaps(card);
-  if ('problem' in run)
-    return {
-      answer: {
-        verdict,
-        sentences: [{ text: 'Your files don’t run on the full cluster.', quote: run.problem }],
-      },
-    };
-  return {
-    answer: { verdict, sentences: [...describeRun(run), ...describeStandIns(run)] },
-    program: run.program,
-  };
-}
+  const built = buildFullClusterProgram(files, book, {
+    nodes,
+    lines: ["import { repeat } from './repeat.ts';", `await repeat(cluster, ${JSON.stringify(plan)});`],
+    modules: { ...REPEATING_MODULES, 'run.ts': files['run.ts'] ?? '' },
+  });
+  if ('obstacle' in built)
+    return { answer: giveUp(`your files (${built.obstacle.replace(/\. .*|\.$/, '')})`) };
+  const run = await runProgram(built.program);
+  const problem = findProblem(run);
+  const result = run.outputs.findLast((output) => output.kind === 'view')?.view as unknown as PlanResult;
+  // If the compact run has an error, too, the card already shows that.
+  if (problem && log.bug) return { answer: { kind: 'agrees' } };
+  if (problem || !result) return { answer: giveUp(`your files (${problem?.replace(/\.$/, '')})`) };
 
-/** Describes the difference that comes first on a Pod's way, or else how all Pods end up. */
-function describeRun({ pods, commands, leftOut }: RepeatedRun): Difference[] {
-  const moved = pods.find((pod) => compareNodes(pod, leftOut));
-  // The clusters break ties differently, which isn't the edit's doing, and changes the room for later Pods.
-  const placed = pods.filter((pod) => !moved || !isTie(moved) || !pod.full.node);
-  const failures = listDifferences(
-    pods.filter((pod) => !lacksSentImage(pod)),
-    findFailure,
-  );
-  const [difference] = [
-    ...listDifferences(pods, compareAdmission),
-    ...listDifferences(pods, explainInvalidValue),
-    ...commands.map(({ line, result, message }) => ({
-      text: `On the full cluster, ${code(`kubectl ${line}`)} ${RESULT_VERBS[result]}.`,
-      quote: message || undefined,
-    })),
-    ...failures,
-    ...listDifferences(placed, (pod) => withNodeSize(compareNodes(pod, leftOut))),
-  ];
+  const pods = readComparedPods(log, result.atEnd.results, run, result.logs);
+  const difference = findCardDifference({ log, pods, run, result, limit, leftOut: built.leftOut });
+  const { program } = built;
   if (!difference) {
-    const fates = pods.length > 0 ? describeFates(pods) : 'no Pod arrives.';
-    const caveat = leftOut.includes('schedule') ? ' Its scheduler doesn’t call your `schedule`.' : '';
-    return [{ text: `We found nothing that the full cluster treats differently. There, ${fates}${caveat}` }];
+    // These requests come from a part whose code the full cluster hasn't run.
+    const unchecked = gaps.filter(({ file, unsupported }) => unsupported && file && file !== 'run.ts');
+    const [{ file } = { file: '' }] = unchecked;
+    if (file)
+      return {
+        program,
+        answer: giveUp(`your ${code(file === 'scheduler.ts' ? 'schedule' : file)}`, unchecked),
+      };
+    return { program, answer: { kind: 'agrees', note: describeAgreement(pods, limit) } };
   }
-  const running = pods.filter(
-    (pod) => pod.full.state === 'ready' && !pod.full.isDeleted && !findFailure(pod),
-  );
-  return difference === failures[0] && running.length > 0
-    ? [difference, { text: describeFates(running) }]
-    : [difference];
+
+  const { caption, leftOut, step, pod, goesOn } = difference;
+  const moment = goesOn ? result.atEnd : result.atStage;
+  const trace: Run = {
+    events: run.events.slice(0, moment.end).map((event) => hideHolding(event, plan.held)),
+    untraced: run.untraced.filter(({ after }) => after < moment.end),
+  };
+  const note = listNotes(difference, pods, limit).join(' ');
+  const reached = !goesOn && findReachedTask(log, pods, trace);
+  const shown = { caption, leftOut, trace, log: buildFullLog(log, moment, trace, difference) };
+  const extras = {
+    ...(note && { note }),
+    ...(step && { step }),
+    ...(pod && { pod }),
+    ...(reached && { reached }),
+  };
+  return { program, answer: { kind: 'differs', run: { ...shown, ...extras } } };
 }
 
-/** Whether the registry lacks the image that a command has asked for, such as `miner`. That's no edit's fault. */
-function lacksSentImage({ sentImage, full: { diagnosis } }: ComparedPod): boolean {
-  const [, missing] = /image "(.+?)".*not found$/.exec(diagnosis?.quote ?? '') ?? [];
-  if (diagnosis?.stage !== 'not pulled' || !missing) return false;
-  // Only the compact cluster has `miner`, so the pull fails with any tag that an edit may add.
-  const [sent, pulled] = [sentImage, missing].map((image) =>
-    shortNameOf(image).replace(/^miner:.*/, 'miner'),
-  );
-  return sent === pulled;
+/** Turns a held part's stop or start into a part of the setup, because the map would draw an outage. */
+const hideHolding = (event: TraceEvent, held: readonly string[]): TraceEvent =>
+  (event.kind === 'fault.began' || event.kind === 'fault.ended') &&
+  held.includes(Object.values(event.data).join())
+    ? { ...event, kind: 'setup.ended', data: {} }
+    : event;
+
+/** Says what else a reader needs to know about the shown run: who else differs, where it stops, and what we've assumed. */
+function listNotes(
+  { caption, others, goesOn }: CardDifference,
+  pods: readonly ComparedPod[],
+  { stage, obstacle }: RunLimit,
+): string[] {
+  const hasKubelets = goesOn || stage === 'running';
+  const missing = hasKubelets ? pods.filter(lacksSentImage).map(({ sentImage }) => sentImage) : [];
+  const part = stage === 'stored' ? 'scheduler' : 'kubelets';
+  return [
+    others,
+    obstacle && `The run stops before the ${part}, because the full cluster can’t run your ${obstacle}.`,
+    /enough (CPU|memory|cpu)|OutOf(cpu|memory)/.test(caption) &&
+      `We gave each node ${NODE_SIZE.cpu} CPUs and ${NODE_SIZE.memory} of memory.`,
+    missing[0] && `Its registry doesn’t have ${formatNamed('image', [...new Set(missing)])}.`,
+    hasKubelets && describeStandIns(pods),
+  ].filter((note) => typeof note === 'string');
 }
 
-function describeStandIns({ pods }: RepeatedRun): Difference[] {
+function describeAgreement(pods: readonly ComparedPod[], { stage, obstacle }: RunLimit): string {
+  if (obstacle)
+    return `The full cluster agrees up to the ${stage === 'stored' ? 'scheduler' : 'kubelets'}, but can’t run your ${obstacle}.`;
+  for (const { name, hadScheduler, full } of pods) {
+    const lost = hadScheduler && full.preferences.find(({ nodes }) => !nodes.includes(full.node ?? ''));
+    if (lost)
+      return `On the full cluster, ${code(lost.plugin)} prefers ${formatList(lost.nodes)} for ${name}, but your \`score\` outvotes it.`;
+  }
+  return (
+    (stage === 'running' && describeStandIns(pods)) ||
+    'We tried this on the full cluster, too, and found no difference.'
+  );
+}
+
+function describeStandIns(pods: readonly ComparedPod[]): string | false {
   const images = pods
     .filter(({ full }) => full.node && full.diagnosis?.stage !== 'not pulled')
     .flatMap(({ full }) => full.fields.filter(({ path }) => /ontainers\[\d+]\.image$/.test(path)))
     .map(({ value }) => String(value));
   const unknown = [...new Set(images)].filter(isStandIn);
-  return unknown.length > 0
-    ? [{ text: `We don’t have ${formatNamed('image', unknown)}, so we used a placeholder.` }]
-    : [];
+  return (
+    unknown.length > 0 &&
+    `We don’t have ${formatNamed('image', unknown)}, so the full cluster ran a placeholder.`
+  );
 }
-
-function explainInvalidValue({ name, compact, full }: ComparedPod): Difference | undefined {
-  if (compact.rejection?.isByReader !== false || !full.rejection?.message.includes('Invalid value'))
-    return undefined;
-  return {
-    text: `The full cluster rejects ${name}, too, and says why.`,
-    quote: full.rejection.message,
-    step: 8,
-  };
-}
-
-const withNodeSize = (difference: Difference | undefined): Difference | undefined =>
-  difference?.text.includes('NodeResourcesFit')
-    ? {
-        ...difference,
-        text: `${difference.text} We gave each node ${NODE_SIZE.cpu} CPUs and ${NODE_SIZE.memory} of memory.`,
-      }
-    : difference;

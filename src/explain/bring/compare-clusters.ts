@@ -1,14 +1,14 @@
 /** Runs the reader's admission.ts and scheduler.ts on the compact cluster and on the detailed engine. */
+import type { NodeOptions } from '#engine';
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import { SandboxError } from '../../runtime/failure.ts';
 import type { Output, Program } from '../../runtime/protocol.ts';
 import { CHAPTER_FILES } from '../chapters/chapters.ts';
 import { type ChapterFiles, editedFiles } from '../chapters/files.ts';
 import { CHAPTERS_FOLDER } from '../chapters/program.ts';
-import type { Run } from '../questions/run.ts';
-import { type BringableFiles, buildFullClusterProgram, type ClusterSetup } from './full-cluster.ts';
-import { listWrites } from './log-writes.ts';
-import { type ComparedWrites, readComparedWrites } from './pod-outcome.ts';
+import { ofKind, type Run } from '../questions/run.ts';
+import { type BringableFiles, buildFullClusterProgram } from './full-cluster.ts';
+import { type ComparedPod, readComparedPods } from './pod-outcome.ts';
 import type { BringableFile } from './wrappers.ts';
 
 export interface ProgramRun extends Run {
@@ -18,7 +18,8 @@ export interface ProgramRun extends Run {
 export type RunProgram = (program: Program) => Promise<ProgramRun>;
 
 /** One of the compact cluster's runs, repeated on the full cluster. */
-export interface RepeatedRun extends ComparedWrites {
+interface RepeatedRun {
+  readonly pods: readonly ComparedPod[];
   readonly program: Program;
   /** The edited declarations of the two files that only the compact cluster runs, such as `schedule`. */
   readonly leftOut: readonly string[];
@@ -28,34 +29,45 @@ export interface RepeatedRun extends ComparedWrites {
  * Step 14's nodes, with as much room as in chapter 3, so that the reader's `score` returns the points that they
  * know. With the usual room for 110 Pods, even the book's file would send redis to node-2.
  */
-const PART_2: ClusterSetup = {
-  nodes: [
-    { name: 'node-1', pods: '5', cpu: '2', memory: '24Gi' },
-    { name: 'node-2', pods: '2', cpu: '1', labels: { disk: 'ssd' } },
-    {
-      name: 'node-3',
-      pods: '3',
-      cpu: '2',
-      labels: { disk: 'hdd' },
-      taints: [{ key: 'example.com/spot', effect: 'PreferNoSchedule' }],
-    },
-  ],
-  seconds: 10,
-};
+const NODES: readonly NodeOptions[] = [
+  { name: 'node-1', pods: '5', cpu: '2', memory: '24Gi' },
+  { name: 'node-2', pods: '2', cpu: '1', labels: { disk: 'ssd' } },
+  {
+    name: 'node-3',
+    pods: '3',
+    cpu: '2',
+    labels: { disk: 'hdd' },
+    taints: [{ key: 'example.com/spot', effect: 'PreferNoSchedule' }],
+  },
+];
 
-/** Sends a log's Pods and commands to the full cluster. Throws if the sandbox fails, which isn't the files' fault. */
-export async function repeatRun(
-  { files, log }: { readonly files: ChapterFiles; readonly log: ChapterLog },
+/** Sends a log's Pods to the full cluster. Throws if the sandbox fails, which isn't the files' fault. */
+async function repeatRun(
+  files: BringableFiles,
+  log: ChapterLog,
   book: ChapterFiles,
-  setup: ClusterSetup,
   runProgram: RunProgram,
 ): Promise<RepeatedRun | { problem: string }> {
-  const writes = listWrites(log);
-  const built = buildFullClusterProgram(files, book, setup, writes);
+  const sending = log.commands.filter(({ rows }) => rows.some(({ event }) => event?.type === 'sent'));
+  const lines = sending.flatMap(({ line }, at) => [
+    `await cluster.kubectl(${JSON.stringify(line.replace(/^kubectl /, ''))});`,
+    `await cluster.sleep('${at < sending.length - 1 ? 5 : 10}s');`,
+  ]);
+  const built = buildFullClusterProgram(files, book, { nodes: NODES, lines });
   if ('obstacle' in built) return { problem: built.obstacle };
   const run = await runProgram(built.program);
   const problem = findProblem(run);
-  return problem ? { problem } : { ...built, ...readComparedWrites(log, writes, run) };
+  if (problem) return { problem };
+  const [starts, ends] = [ofKind(run.events, 'command.started'), ofKind(run.events, 'command.finished')];
+  const ranges = starts.map(({ id }, at) => ({ from: id, to: ends[at]?.id ?? id }));
+  return {
+    ...built,
+    pods: readComparedPods(
+      log,
+      log.commands.map((command) => ranges[sending.indexOf(command)]),
+      run,
+    ),
+  };
 }
 
 interface Breakage {
@@ -97,7 +109,7 @@ export async function compareClusters(
     const mistake = findProblem(compact);
     if (mistake) return { problem: mistake, worksInChapters: false };
     const log = compact.outputs.findLast((output) => output.kind === 'view')?.view as unknown as ChapterLog;
-    const result = await repeatRun({ files, log }, book, PART_2, runProgram);
+    const result = await repeatRun(files, log, book, runProgram);
     return 'problem' in result ? { ...result, worksInChapters: true } : result;
   }
 
@@ -124,7 +136,8 @@ export async function compareClusters(
   return { ...run, files, used, broken, otherFiles };
 }
 
-function findProblem({ outputs }: ProgramRun): string | undefined {
+/** Describes a run's first error. Throws if the sandbox has failed. */
+export function findProblem({ outputs }: ProgramRun): string | undefined {
   const error = outputs.find((output) => output.kind === 'error')?.error;
   if (!error) return undefined;
   const { name, message, failure, longerMs, expected } = error;

@@ -1,7 +1,6 @@
 /** The program that runs the chapters' admission.ts and scheduler.ts on the detailed engine. */
 import type { NodeOptions } from '#engine';
 import type { Program } from '../../runtime/protocol.ts';
-import type { LogWrite } from './log-writes.ts';
 import { wrapFile } from './wrap-file.ts';
 import type { BringableFile } from './wrappers.ts';
 
@@ -9,8 +8,10 @@ export type BringableFiles = Readonly<Record<BringableFile, string>>;
 
 export interface ClusterSetup {
   readonly nodes: readonly NodeOptions[];
-  /** How long the cluster runs after the last command. */
-  readonly seconds: number;
+  /** The statements that use `cluster`. */
+  readonly lines: readonly string[];
+  /** The modules that those statements import, by their names. */
+  readonly modules?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -24,33 +25,27 @@ const THROW_AFTER_PANIC = `if (cluster.trace.ofKind('response.sent').some(({ dat
 export function buildFullClusterProgram(
   files: Partial<BringableFiles>,
   book: Partial<BringableFiles>,
-  { nodes, seconds }: ClusterSetup,
-  writes: readonly LogWrite[],
+  setup: ClusterSetup,
 ): { program: Program; leftOut: string[] } | { obstacle: string } {
   const [webhook, plugin] = (['admission.ts', 'scheduler.ts'] as const).map((file) =>
     files[file] === undefined ? undefined : wrapFile(file, files[file], book[file] ?? ''),
   );
   if (webhook && 'obstacle' in webhook) return webhook;
   if (plugin && 'obstacle' in plugin) return plugin;
-  const commands = writes.map(({ line, stdin }) => {
-    // A deletion waits forever if the Pod has a finalizer.
-    const options = stdin ? { stdin } : /\bdelete /.test(line) && { interruptAfter: '1m' };
-    return `await cluster.kubectl(${[line, options].flatMap((each) => (each ? JSON.stringify(each) : [])).join(', ')});`;
-  });
   const lines = [
     "import { Cluster } from '#engine';",
     plugin && "import { plugin, weight } from './plugin.ts';",
     webhook && "import { buildValidator, webhook } from './webhook.ts';",
     'const cluster = new Cluster({',
-    `  nodes: ${JSON.stringify(nodes)},`,
+    `  nodes: ${JSON.stringify(setup.nodes)},`,
     webhook && '  admission: { mutating: [webhook], validating: [buildValidator()] },',
     plugin && '  scheduler: { plugins: [{ plugin, weight }] },',
     '});',
-    commands.join("\nawait cluster.sleep('5s');\n"),
-    `await cluster.sleep('${seconds}s');`,
+    ...setup.lines,
     THROW_AFTER_PANIC,
   ];
   const modules = {
+    ...setup.modules,
     ...(webhook && { 'webhook.ts': webhook.code }),
     ...(plugin && { 'plugin.ts': plugin.code }),
   };

@@ -27,7 +27,7 @@ export function readRequests(run: Run): TracedRequest[] {
 }
 
 /** Whether the reader sent a request, as opposed to one of the cluster's components. */
-export const isFromReader = ({ client }: TracedRequest): boolean =>
+export const isFromReader = ({ client }: Pick<TracedRequest, 'client'>): boolean =>
   client === 'kubectl' || client === 'program';
 
 export const gateNames = ['authentication', 'authorization', 'mutation', 'validation', 'policy'] as const;

@@ -183,7 +183,7 @@ test.each<[string, ChapterFiles, string]>([
   [
     'the score is outvoted',
     scoring("10 * node.room + (node.labels.disk === 'hdd' ? 50 : 0)"),
-    'nginx and redis run on node-1. On the full cluster, nginx goes to node-1 instead of node-3. Other plugins outvote your `score`, because node-3 has a taint there',
+    'nginx and redis run on node-1. On the full cluster, nginx goes to node-1 instead of node-3. Your `score` is outvoted, because node-3 has a taint',
   ],
   [
     'a tie is broken differently',
@@ -203,12 +203,12 @@ test.each<[string, ChapterFiles, string]>([
   [
     'a built-in filter leaves no node',
     mutating("pod.spec.nodeSelector = { disk: 'tape' };"),
-    'nginx and redis stay Pending. On the full cluster, nginx stays Pending. Its scheduler has filters of its own, and `NodeAffinity` ruled out node-1, node-2 and node-3. The same goes for redis. [0/3 nodes are available',
+    'nginx and redis stay Pending. On the full cluster, nginx stays Pending. The nodes don’t match the Pod’s node selector or node affinity. The same goes for redis. [0/3 nodes are available',
   ],
   [
     'redis needs more CPU than node-1 has left',
     mutating(`${CONTAINER}.resources = { requests: { cpu: '1.5' } };`),
-    'redis runs on node-3. On the full cluster, redis goes to node-3 instead of node-1. Its scheduler has filters of its own, and `NodeResourcesFit`',
+    'redis runs on node-3. On the full cluster, redis goes to node-3 instead of node-1. node-1 doesn’t have enough CPU.',
   ],
   [
     'the Pods ask for another scheduler',
@@ -218,12 +218,12 @@ test.each<[string, ChapterFiles, string]>([
   [
     'only this API server refuses the Pods',
     mutating("pod.spec.priorityClassName = 'high';"),
-    'nginx is rejected. Its API server has other checks. The same goes for redis. [pods "nginx" is forbidden: no PriorityClass',
+    'nginx is rejected. The same goes for redis. [pods "nginx" is forbidden: no PriorityClass',
   ],
   [
     'a default value makes admission.ts reject the Pods',
     mutating("if (pod.spec.tolerations) throw new Status('Forbidden', 'no tolerations');"),
-    'nginx and redis are rejected. On the full cluster, nginx is rejected. There, your `admission.ts` sees Kubernetes’ default values in the Pod. The same goes for redis. [no tolerations]',
+    'nginx and redis are rejected. On the full cluster, nginx is rejected. Kubernetes fills in its defaults before your `admission.ts` sees the Pod. The same goes for redis. [no tolerations]',
   ],
   [
     'a default value makes admission.ts accept the Pods',
@@ -233,12 +233,12 @@ test.each<[string, ChapterFiles, string]>([
   [
     'a default value prevents a change',
     mutating(`${CONTAINER}.imagePullPolicy ??= 'IfNotPresent';`),
-    'gave nginx the field `imagePullPolicy: IfNotPresent` in the chapters, but not on the full cluster.',
+    'nginx is stored with `imagePullPolicy: Always`. Kubernetes fills in its defaults',
   ],
   [
     'a default value causes a change',
     mutating("if (pod.spec.dnsPolicy) pod.metadata.labels.dns = 'yes';"),
-    'gave nginx the label `dns=yes` on the full cluster, but not in the chapters.',
+    'nginx is stored with the label `dns=yes`. Kubernetes fills in its defaults',
   ],
   [
     'a file only works in the chapters',
@@ -252,7 +252,7 @@ test.each<[string, ChapterFiles, string]>([
 });
 
 test.each([
-  [`${CONTAINER}.image = 'ngnix';`, 'node-1', 'can’t start, because the kubelet can’t get the image.'],
+  [`${CONTAINER}.image = 'ngnix';`, 'node-1', 'can’t start, because the kubelet can’t get `ngnix`.'],
   ["pod.spec.nodeName = 'node-9';", 'node-9', 'can’t start, because there’s no node-9.'],
   [
     `${CONTAINER}.command = ['false'];`,
@@ -262,7 +262,7 @@ test.each([
   [
     `${CONTAINER}.readinessProbe = { httpGet: { port: 81 } };`,
     'node-1',
-    'starts, but doesn’t get ready during this run.',
+    'starts, but doesn’t get ready. Its readiness probe finds nothing on its port.',
   ],
 ])('a Pod that doesn’t get ready has a sentence of its own: %s', async (line, node, problem) => {
   const answer = await answerTo(mutating(line));

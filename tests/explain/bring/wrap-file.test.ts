@@ -64,9 +64,12 @@ test('on the full cluster, an edit goes through both gates, and a finalizer can 
     [patch({ finalizers: null })]: '',
     'delete pod nginx': '',
   };
-  const writes = Object.keys(answers).map((line) => ({ line }));
-  const setup = { nodes: [{ name: 'node-1' }], seconds: 1 };
-  const built = buildFullClusterProgram({ 'admission.ts': code }, {}, setup, writes);
+  const lines = Object.keys(answers).map(
+    (line) =>
+      `await cluster.kubectl(${JSON.stringify(line)}, { interruptAfter: '1m' }); await cluster.sleep('5s');`,
+  );
+  const setup = { nodes: [{ name: 'node-1' }], lines };
+  const built = buildFullClusterProgram({ 'admission.ts': code }, {}, setup);
   const { trace } = await runAtBuild('cluster.ts', { program: Object(built).program });
   expect(
     ofKind(trace, 'command.finished').map(({ data }) => data.stderr.replace(/.*request: /, '').trim()),

@@ -1,9 +1,40 @@
-/** Notes about the paths that the reader's code requests. */
+/** Notes and gaps for the requests that the reader's code and commands send. */
 import type { KubeObject } from '../../objects.ts';
 import type { Store } from '../../store.ts';
+import type { Journal } from '../journal.ts';
 
 /** The query parameters that our API server acts on, or refuses with a message. */
 const USED_PARAMETERS = /^(watch|(label|field)Selector|resourceVersion|dryRun|sendInitialEvents)$/;
+
+/** Matches the refusals that come from what we leave out, as opposed to those that Kubernetes has, too. */
+const UNSUPPORTED =
+  /control plane doesn't support|only has the namespace|have a resource type|no matches for kind|(activeDeadlineSeconds|schedulingGates|resources).*may only change images/s;
+
+/** Records a refused request or command as a gap, if `message` says that we don't support it. */
+export function recordUnsupported(
+  field: string,
+  file: string | undefined,
+  message: string,
+  journal: Journal,
+): void {
+  const command = journal.terminal.typed.length - 1;
+  if (UNSUPPORTED.test(`${field} ${message}`))
+    journal.addGap({ field, file, unsupported: { command, message } });
+}
+
+/** Records a request from run.ts that we accept, and that Kubernetes may treat differently. */
+export function recordUnusualRequest(
+  field: string,
+  body: unknown,
+  note: string | undefined,
+  journal: Journal,
+): void {
+  const message = Array.isArray(body) ? 'no JSON patches' : note;
+  const unsupported = { command: journal.terminal.typed.length - 1, message: message ?? '' };
+  // An option that we ignore may make no difference.
+  if (message)
+    journal.addGap({ field, file: 'run.ts', ...(!message.includes(' ignores ') && { unsupported }) });
+}
 
 /** Notes a request from the reader's code that Kubernetes would answer differently. */
 export function noteOnRequest(method: string, path: string): string | undefined {

@@ -2,13 +2,16 @@
  * Finds the writes whose effect in Kubernetes the compact cluster can't tell. A write is safe if it only has
  * fields that the compact cluster uses, with values that are clearly valid.
  */
-import { isSame } from '../../cluster/objects.ts';
+import { programIn } from '../../cluster/images.ts';
+import { imageOf, isSame, type Pod } from '../../cluster/objects.ts';
 import type { Typed, Write } from '../../driver/entries.ts';
 import type { KubeObject } from '../../objects.ts';
 import { roomOn } from '../../scheduling.ts';
+import { readCommandLine } from '../command-line.ts';
 import { isRecord } from '../field-changes.ts';
 import { eventsOf, type Journal } from '../journal.ts';
 import { describeGap, withAdvice } from './left-out.ts';
+import { recordUnsupported } from './requests.ts';
 
 const matches = (pattern: RegExp) => (value: unknown) => typeof value === 'string' && pattern.test(value);
 const isName = matches(/^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/);
@@ -84,8 +87,18 @@ function isOnUnfitNode(pod: KubeObject | undefined, { terminal }: Journal): bool
   return !node || !!node.spec?.unschedulable || roomOn(node, terminal.objects('Pod')) < 0;
 }
 
-/** Records a command's unusual fields as gaps, if the full cluster can repeat their write, or else in a note. */
-export function recordUnusualFields(typed: Typed, journal: Journal): void {
+/** Whether a write deletes a Node that has Pods, which a controller would then delete, too. */
+const deletesBusyNode = ({ before, after }: Write, { terminal }: Journal): boolean =>
+  !after &&
+  before?.kind === 'Node' &&
+  terminal.objects('Pod').some(({ spec }) => spec?.nodeName === before.metadata.name);
+
+/** Whether a write changes the image of a Pod that a kubelet has taken. A real one would replace the container. */
+const changesImage = ({ before, after }: Write): boolean =>
+  !!after && !!before && !!(before as Pod).status?.podIP && imageOf(before) !== imageOf(after);
+
+/** Records a command's gaps. An unusual field whose write the full cluster can't repeat only gets a note. */
+export function recordGaps(typed: Typed, journal: Journal): void {
   const mutated = eventsOf(typed, 'mutated').flatMap(({ changes }) => changes.map(({ path }) => path));
   const addGap = (field: string, file: string | undefined): void => {
     const isMutated = mutated.some((path) => path.startsWith(field) || field.startsWith(path));
@@ -96,11 +109,26 @@ export function recordUnusualFields(typed: Typed, journal: Journal): void {
     const fields = listUnusualFields(entry);
     if (!entry.before?.spec?.nodeName && isOnUnfitNode(entry.after, journal))
       addGap('spec.nodeName', entry.file);
-    // The full cluster gets kubectl's new Pods and the typed commands, but has its own scheduler and kubelets.
-    if (entry.sender === 'kubectl' && !(entry.before && entry.file))
-      for (const field of fields) addGap(field, entry.file);
+    if (deletesBusyNode(entry, journal)) addGap(typed.line, entry.file);
+    if (changesImage(entry)) addGap('spec.containers[0].image', entry.file);
+    if (entry.sender === 'kubectl' && entry.after?.kind === 'ReplicaSet') {
+      const unsupported = { command: journal.terminal.typed.length - 1, message: 'no controllers' };
+      journal.addGap({ field: typed.line, file: entry.file, unsupported });
+    }
+    // The full cluster gets kubectl's requests, but has its own scheduler and kubelets.
+    if (entry.sender === 'kubectl') for (const field of fields) addGap(field, entry.file);
     else if (fields.length > 0) journal.note(withAdvice(describeGap(fields), fields));
   }
+  // Our registry only has three images.
+  for (const { action, refusal, pod } of eventsOf(typed, 'runtime')) {
+    const stored = action === 'pull' && refusal && journal.terminal.store.get(`pods/${pod}`);
+    if (stored && !programIn(imageOf(stored))) addGap('spec.containers[0].image', undefined);
+  }
+  const isRecorded = journal.gaps.some(
+    (gap) => gap.unsupported?.command === journal.terminal.typed.length - 1,
+  );
+  if (typed.failed && readCommandLine(typed.line).isWrite && !isRecorded && !eventsOf(typed, 'sent').length)
+    recordUnsupported(typed.line, undefined, typed.printed.join('\n'), journal);
   // Our API server names an invalid value, but only Kubernetes says what's wrong with it.
   for (const { at, message, request } of eventsOf(typed, 'rejected')) {
     const [, field] = /is invalid: (?!metadata\.name)(\S+): Invalid value/.exec(message) ?? [];
