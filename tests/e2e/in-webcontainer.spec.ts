@@ -280,8 +280,10 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
     await page.reload();
     const announced = await recordAnnouncements(page);
     const aboutContainer = async () => (await announced()).filter((text) => text.includes('WebContainer'));
-    const failure = expect.stringContaining('may be blocking StackBlitz');
+    const failure = expect.stringContaining('The WebContainer didn’t work');
     await run(card);
+    await expect(status).toHaveText('Ran in a Web Worker. Why?');
+    await press('Why?');
     await expect(status).toContainText('may be blocking StackBlitz');
     await expect.poll(aboutContainer).toEqual([failure]);
     await press('Try again');

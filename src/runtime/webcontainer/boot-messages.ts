@@ -36,10 +36,13 @@ export function describeLikelyCause({
   if (warning) return `StackBlitz says: ${quoted(warning)}`;
   if (browser === 'iOS')
     return 'iPhones and iPads often don’t have enough memory for it. Close other tabs, or open this page on a computer.';
-  const blocked =
+  const cookieAdvice =
     browser === 'Brave'
-      ? 'Brave’s Shields may be blocking it. Click the Shields icon in the address bar, and allow third-party cookies. Then reload the page.'
-      : `Your browser${connected ? '' : ' or your network'} may be blocking StackBlitz. Allow third-party cookies for this page. Then reload the page.`;
+      ? 'Brave’s Shields may be blocking it. Click the Shields icon in the address bar, and allow third-party cookies.'
+      : 'Your browser may be blocking StackBlitz. Allow third-party cookies for this page.';
+  // If StackBlitz hasn't answered at all, the cause is more likely the network than cookies.
+  const networkAdvice = `Your browser or your network may be blocking StackBlitz. Check your internet connection and ${browser === 'Brave' ? 'Brave’s Shields' : 'any ad blocker'}.`;
+  const blocked = `${connected ? cookieAdvice : networkAdvice} Then reload the page.`;
   const keyIsFine = connected || (isLocal(origin) && !hasKey);
   return keyIsFine ? blocked : `${blocked} ${keyAdvice(origin, hasKey)}`;
 }

@@ -20,8 +20,8 @@ test.each<[string, Partial<BootFacts>, string]>([
   ['no network', { online: false }, 'You’re offline'],
   ['a warning of StackBlitz’s', { warning: 'No cookies' }, 'StackBlitz says: “No cookies.”'],
   ['an iPhone', { browser: 'iOS' }, 'don’t have enough memory'],
-  ['Brave', { browser: 'Brave' }, 'Brave’s Shields may be blocking it.'],
-  ['any other browser', {}, 'Allow third-party cookies for this page'],
+  ['Brave', { browser: 'Brave', connected: true }, 'Brave’s Shields may be blocking it.'],
+  ['any other browser', { connected: true }, 'Allow third-party cookies for this page'],
   ['a key that may be missing', {}, key],
   [
     'a key that may be refused',
@@ -31,6 +31,15 @@ test.each<[string, Partial<BootFacts>, string]>([
 ])('the message for a slow boot names the likely cause: %s', (_case, change, expected) => {
   expect(describeLikelyCause({ ...facts, ...change })).toContain(expected);
 });
+
+test.each(['Brave', 'other'] as const)(
+  'cookies aren’t blamed if StackBlitz never answered (browser: %s)',
+  (browser) => {
+    const message = describeLikelyCause({ ...facts, browser });
+    expect(message).toContain('Check your internet connection');
+    expect(message).not.toContain('cookies');
+  },
+);
 
 test('the API key isn’t blamed if it isn’t needed, or once StackBlitz has connected', () => {
   const local = { ...facts, origin: 'http://localhost:4321' };

@@ -44,11 +44,11 @@ test('a slow boot reports progress and times out after 60 s, but the container i
   await vi.advanceTimersByTimeAsync(45_000);
   expect(states.at(-1)).toMatchObject({
     kind: 'starting',
-    words: expect.stringMatching(/taking longer than usual.* third-party cookies/),
+    words: expect.stringMatching(/taking longer than usual.* internet connection/),
   });
   await vi.advanceTimersByTimeAsync(1_000);
   expect(states.at(-1)?.kind).toBe('late');
-  expect(await errorMessage).toMatch(/didn’t start within 60 s\..* third-party cookies/);
+  expect(await errorMessage).toMatch(/didn’t start within 60 s\..* internet connection/);
   await client.finishBoot();
   expect(states.at(-1)).toEqual({ kind: 'running' });
   expect(await page.pageContainer()).toBe(client.booted[0]);
