@@ -102,10 +102,16 @@ export async function enlarge(page: Page): Promise<void> {
   if (await button.isVisible()) await button.press('Enter');
 }
 
-/** Returns the row of controls, which a phone has in the card. */
+/** Returns the row of controls, which a phone has in the card. Shows those that the text hasn't used yet. */
 async function controlsOf(closeUp: Locator): Promise<Locator> {
   const row = closeUp.locator('.close-up-controls');
-  return (await row.isVisible()) ? row : closeUp.page().locator('.card-controls');
+  if (!(await row.isVisible())) return closeUp.page().locator('.card-controls');
+  await row.evaluate((element) =>
+    element
+      .querySelector<HTMLElement>('button[data-upcoming], [data-upcoming] :is(button, input)')
+      ?.focus({ preventScroll: true }),
+  );
+  return row;
 }
 
 /** Changes the first of a step's controls, and expects that to edit the card's code, and to run it. */

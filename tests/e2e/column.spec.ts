@@ -21,6 +21,7 @@ test('on a laptop, a step’s picture controls, header, output and terminal all 
     const closeUp = await liveCloseUp(page);
     for (const key of ['Tab', 'Tab', 'Enter', 'Tab', 'Enter']) await page.keyboard.press(key);
     await expect(closeUp.locator('[data-setting] :focus, [data-setting]:focus')).toHaveCount(1);
+    await expect(closeUp.locator('[data-upcoming]')).toHaveCount(0);
   });
 
   await test.step('the header shows the current step, and links to its neighbors and the table of contents', async () => {

@@ -148,7 +148,7 @@ async function expectAnswerInView(page: Page, { name }: BookStep, controls: numb
   const card = cell(page, `steps/${name}.ts`);
   await run(card);
   await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
-  await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
+  await expect(closeUp.locator('[data-setting]:not([data-upcoming]):visible')).toHaveCount(controls);
   await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
   await expect(card.getByRole('button', { name: 'Make this change' })).toBeHidden();
   await expect(answerOf(page)).toContainText('With your change');

@@ -1,7 +1,9 @@
 import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
+import { bookSteps } from '../../src/generator/content/steps.ts';
 import { cell, codeOf, editorOf, pageOf, rewrite, run } from './cell-card.ts';
 import {
+  clickPictureMenuItem,
   closeUpOf,
   expectDone,
   goalOf,
@@ -17,6 +19,7 @@ import { expect, findAxeViolations, holdBack, test } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
 const FILTER = 'steps/filter.ts';
+const SHOWN_CONTROLS = '[data-setting]:not([data-upcoming])';
 const TRANSPARENT = 'rgba(0, 0, 0, 0)';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -74,18 +77,66 @@ test('picture controls used while reading only change the program once the reade
   });
 });
 
+test('no step opens with a control that its first screen doesn’t use', async ({ page, request }) => {
+  for (const { path } of bookSteps()) {
+    const html = await (await request.get(path)).text();
+    const picture = /<figure id="picture".*?<\/figure>/s.exec(html)?.[0] ?? '';
+    expect(picture, path).toContain('data-setting');
+    // Loading a page takes long, so only measure those that open with a control.
+    if (!/data-setting="\w+"(?! data-upcoming)/.test(picture)) continue;
+    await page.goto(path);
+    for (const control of await (await liveCloseUp(page)).locator(SHOWN_CONTROLS).all()) {
+      const invitation = page.locator(`[data-control~="${await control.getAttribute('data-setting')}"]`);
+      await expect(invitation.first(), path).toBeInViewport();
+    }
+  }
+});
+
+test('an ending is pale next to an experiment, and takes over the picture in the middle of the window', async ({
+  page,
+}) => {
+  await page.goto(pageOf('steps/created.ts'));
+  const [name, ending] = [(await liveCloseUp(page)).locator('.close-up-name'), page.locator('.step-ending')];
+  const colorOf = (text: Locator): Promise<string> => text.evaluate((each) => getComputedStyle(each).color);
+  const dark = await colorOf(page.locator('.lesson'));
+  await scrollToMiddle(page.locator('.told').first());
+  await expect(name).toHaveAttribute('data-run', 'what-if');
+  await expect(page.locator('.told').first()).toHaveCSS('color', dark);
+  await expect(ending).not.toHaveCSS('color', dark);
+  // An experiment keeps the picture until the reader has had a moment to see it, so scroll until it lets go.
+  await expect(async () => {
+    await ending.evaluate((box) =>
+      scrollBy({
+        top: Math.max(1, box.getBoundingClientRect().top - innerHeight / 2 + 1),
+        behavior: 'instant',
+      }),
+    );
+    await expect(name).toHaveAttribute('data-run', 'book', { timeout: 500 });
+  }).toPass({ timeout: 10_000 });
+  await expect(ending).toHaveCSS('color', dark);
+  await expect(page.locator('.told').first()).not.toHaveCSS('color', dark);
+});
+
 test('the picture beside the text responds to reading, clicks and zooming', async ({ page }) => {
   await page.goto(pageOf(FILTER));
   const closeUp = await liveCloseUp(page);
 
-  await test.step('the controls are there from the start, and keep their places if a value can’t be found', async () => {
-    const controls = closeUp.locator('[data-setting]:visible');
+  await test.step('the controls arrive with their text, and keep their places, even if a value can’t be found', async () => {
+    const [controls, shown] = [closeUp.locator('[data-setting]'), closeUp.locator(SHOWN_CONTROLS)];
     const listPlaces = (): Promise<unknown[]> =>
       controls.evaluateAll((all: HTMLElement[]) =>
         all.map((each) => [each.offsetLeft, each.offsetTop, each.offsetWidth]),
       );
-    await expect(controls).toHaveCount(await closeUp.locator('[data-setting]').count());
+    await expect(shown).toHaveCount(0);
+    await expect(closeUp.getByRole('slider', { name: 'CPUs' }), 'for screen readers').toBeAttached();
+    await expect(controls.first()).toHaveCSS('opacity', '0');
     const places = await listPlaces();
+    await scrollToMiddle(page.locator('.told').first());
+    await expect(shown).toHaveText(['Cordon node-1 first']);
+    await scrollToMiddle(page.locator('h1'));
+    await expect(shown).toHaveCount(1);
+    await clickPictureMenuItem(closeUp, 'Show all controls');
+    await expect(shown).toHaveCount(await controls.count());
     const card = cell(page, FILTER);
     await rewrite(card, (text) =>
       text.replace('apply -f', 'create -f').replace('spec:\n', 'spec:\n  nodeSelector: { disk: nvme }\n'),

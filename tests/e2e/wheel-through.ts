@@ -2,7 +2,7 @@
 
 /**
  * Scrolls through a step one wheel notch at a time, and reports each paragraph whose stop the picture skips.
- * It also reports if the last what-if loses its picture while its whole answer is visible.
+ * It also reports if the last what-if loses its picture before the text after it has reached the middle.
  * Run it in the page, with reduced motion. It dispatches scroll events itself, because waiting for frames
  * would take seconds.
  */
@@ -35,8 +35,9 @@ export async function wheelThrough(): Promise<string[]> {
     if (cue && cue.dataset['cue'] === clock()?.ariaValueText) missed.delete(cue);
     const name = document.querySelector('.close-up-name p')?.textContent;
     const answerTop = whatIf?.querySelector('.told')?.getBoundingClientRect().top ?? 0;
+    const answerBottom = whatIf?.getBoundingClientRect().bottom ?? 0;
     if (name === whatIf?.ariaLabel) hasShownWhatIf = true;
-    else if (hasShownWhatIf && answerTop >= headerBottom)
+    else if (hasShownWhatIf && answerTop >= headerBottom && answerBottom > innerHeight / 2)
       faults.push(`The last answer is next to “${name}”.`);
   }
   if (whatIf && !hasShownWhatIf) faults.push('It misses the last what-if.');

@@ -19,6 +19,10 @@ export function whatIfsIn(text: string): WhatIf[] {
   return visit(mdxToMdast(text));
 }
 
+/** Returns the settings that a step's text invites the reader to, with `<span data-control="…">`. */
+export const invitedSettingsIn = (text: string): string[] =>
+  [...text.matchAll(/ data-control="(.*?)"/g)].flatMap(([, names = '']) => names.split(' '));
+
 /** Returns a step's program with the settings of this button applied. `program` is `steps/NAME.ts`. */
 export function programOfWhatIf(program: string, button: string): string {
   const step = basename(program, '.ts');

@@ -18,7 +18,7 @@ import { StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import type { Run } from '../../explain/questions/run.ts';
 import { type BookStep, bookSteps } from '../content/steps.ts';
-import { whatIfsIn } from '../content/what-ifs.ts';
+import { invitedSettingsIn, whatIfsIn } from '../content/what-ifs.ts';
 import { readCardText } from '../programs/card-files.ts';
 import { loadEmbedContent } from '../programs/embedded.ts';
 import { runAtBuild } from '../programs/prerender.ts';
@@ -60,7 +60,7 @@ async function renderCloseUp(step: string, target: 'page' | 'embed' = 'page'): P
   if (scene.facts === undefined) throw new Error(`${file} doesn't reach its step. ${scene.stopped}`);
   const clock = createClock(stopsOf(closeUp, scene));
   const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
-  const { openingStop } = (!isEmbed && bookSteps().find(({ name }) => name === step)) || {};
+  const { openingStop, text } = (!isEmbed && bookSteps().find(({ name }) => name === step)) || {};
   const opening = clock.stops.value.findIndex(({ name }) => name === (openingStop ?? name));
   if (opening < 0) throw new Error(`content/steps/${step}.mdx: the picture has no stop ${openingStop}`);
   clock.load(clock.stops.value, opening);
@@ -68,7 +68,12 @@ async function renderCloseUp(step: string, target: 'page' | 'embed' = 'page'): P
   const top = isEmbed
     ? undefined
     : h(StepTop, { name: { text: runName, of: 'book' }, scene, program: closeUp.program });
-  const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: program, program }));
+  // A step opens with only the controls that its introduction invites the reader to.
+  const invited = invitedSettingsIn(text?.split(/^(?:<Cue |<WhatIf |## )/m)[0] ?? '');
+  const upcoming = isEmbed ? [] : Object.keys(closeUp.settings).filter((name) => !invited.includes(name));
+  const start = renderToString(
+    h(Frame, { closeUp, scene, clock, top, original: program, program, upcoming }),
+  );
   return {
     start,
     opening,

@@ -79,7 +79,7 @@ export type FactTable = readonly (readonly (string | number)[])[];
 
 /** A keyframe of the animation, with its caption. A `<Cue>` in the step's text refers to it by name. */
 export interface Stop extends ClockStop {
-  /** What happens on the way to this stop. The last one answers the step's title. */
+  /** What happens on the way to this stop, as the stop's paragraph describes it. */
   readonly caption: ComponentChildren;
   /** The facts that first appear at this stop. A new run replays from the first stop where they differ. */
   readonly shows?: unknown;

@@ -3,6 +3,7 @@
  * which is a paragraph that advances the picture.
  */
 import { type PagePart, whatIfPart } from '../../pictures/close-ups/shown-run.ts';
+import { middleOfText } from './middle-of-text.ts';
 
 /**
  * A what-if's section ends at the next what-if, heading, outside cue or ending. It starts at its answer, or at
@@ -32,18 +33,34 @@ const sectionStarts = (): HTMLElement[] =>
     (start, index, all) => !start.matches('h2') || !all[index + 1]?.closest('.what-if'),
   );
 
+/** Returns the what-if whose section contains a line, in px from the top of the screen. */
+export const whatIfAt = (line: number): HTMLElement | undefined =>
+  sectionStarts()
+    .findLast((element) => topOf(element) <= line)
+    ?.closest<HTMLElement>('.what-if') ?? undefined;
+
 export function partAt(line: number, card: Element): PagePart {
   if (topOf(document.getElementById('try-it')) <= line) return bottomOf(card) > line ? 'card' : '#ending';
-  const whatIf = sectionStarts()
-    .findLast((element) => topOf(element) <= line)
-    ?.closest<HTMLElement>('.what-if');
+  const whatIf = whatIfAt(line);
   return whatIf ? whatIfPart(queryAll('.what-if').indexOf(whatIf)) : '#opening';
+}
+
+/**
+ * Returns the top of the text that ends a what-if's section, and the height at which it takes over the picture,
+ * both in px from the top of the screen. Returns undefined if another what-if follows.
+ */
+export function findTextAfter(whatIf: Element): { top: number; takeover: number } | undefined {
+  const starts = sectionStarts();
+  const next = starts[starts.findLastIndex((start) => whatIf.contains(start)) + 1];
+  if (!next || next.closest('.what-if')) return undefined;
+  // Other text waits a little longer than the ending, because a short answer would hardly get its turn.
+  const delay = next.matches('.step-ending') ? 0 : (innerHeight - middleOfText()) / 5;
+  return { top: topOf(next), takeover: middleOfText() - delay };
 }
 
 export interface VisibleAnswer {
   /** Where the what-if's section ends, in px from the top of the screen. */
   readonly end: number;
-  readonly isWhole: boolean;
   /** Whether a cue, another what-if or the ending follows. */
   readonly isBeforeCue: boolean;
 }
@@ -59,13 +76,12 @@ export function findVisibleAnswers(line: number, covered: number): VisibleAnswer
     const later = passed.slice(index + 1);
     if (!answer || later.length === 0) return [];
     const [top, bottom] = [topOf(answer), bottomOf(answer)];
-    const isWhole = top > covered - LINE_HEIGHT;
     const isBeforeCue = later.some((each) => !each.matches('h2'));
     // Anything but a heading needs its own picture while it's on the screen, so it can't wait as long.
     const isVisible = isBeforeCue
-      ? isWhole
+      ? top > covered - LINE_HEIGHT
       : bottom - covered > Math.min((bottom - top) / 3, 3 * LINE_HEIGHT);
-    return isVisible ? { end: topOf(later[0]), isWhole, isBeforeCue } : [];
+    return isVisible ? { end: topOf(later[0]), isBeforeCue } : [];
   });
 }
 

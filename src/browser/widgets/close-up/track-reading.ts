@@ -5,7 +5,7 @@
 
 import { middleOfText } from './middle-of-text.ts';
 import { ReadingLine } from './reading-line.ts';
-import { findVisibleAnswers, queryVisible, topOf } from './reading-position.ts';
+import { findTextAfter, findVisibleAnswers, queryVisible, topOf, whatIfAt } from './reading-position.ts';
 
 export interface ReadingTracker {
   /** The line's distance from the top of the screen, in px. */
@@ -19,6 +19,9 @@ const INSIDE = 12;
 /** How far a brisk turn of the mouse wheel scrolls, in px. */
 const WHEEL_TURN = 400;
 
+/** How long the picture has to show an experiment before it counts as seen. One turn of the wheel takes less. */
+const SEEN_MS = 300;
+
 /** The parts of the text that move the picture. At the top of the page, the line is above the first of them. */
 const MOVES_PICTURE = '.lesson :is([data-cue] + *, .what-if.open .told, .what-if.asked)';
 
@@ -26,6 +29,8 @@ const MOVES_PICTURE = '.lesson :is([data-cue] + *, .what-if.open .told, .what-if
 export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
   const readingLine = new ReadingLine();
   let last = { line: middleOfText(), scrolled: scrollY };
+  /** The what-if that the line is in, and when the line got there. */
+  let entered: { whatIf?: Element | undefined; at: number } = { at: 0 };
   let isPaging = false;
   addEventListener('keydown', ({ key }) => (isPaging = key === 'PageDown' || key === ' '));
   for (const type of ['wheel', 'pointerdown', 'click', 'input'])
@@ -33,15 +38,28 @@ export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
 
   /** Keeps the line in a what-if while its answer is on the screen, so that the picture doesn't contradict it. */
   const holdInAnswer = (line: number, moved: number): number => {
-    const answer = findVisibleAnswers(line, coveredHeight()).find(({ end, isWhole, isBeforeCue }) => {
-      const wasInside = last.line - moved < end;
-      return wasInside || (moved < 0 && isWhole && !isBeforeCue);
-    });
+    const answer = findVisibleAnswers(line, coveredHeight()).find(({ end }) => last.line - moved < end);
     // A leap of over a screen, such as to the card, isn't reading.
     if (!answer || mayLeaveAnswer() || Math.abs(moved) > innerHeight) return line;
     // Drift back from here afterward, because a leap to the middle would skip the next cue.
     if (answer.isBeforeCue) readingLine.startAt(answer.end - INSIDE, scrollY);
     return answer.end - INSIDE;
+  };
+
+  /**
+   * Moves the line out of its what-if, once the text after it is high enough to take over the picture. An
+   * experiment that the reader hasn't had time to see keeps the picture until they scroll again.
+   */
+  const leaveAnswer = (line: number, moved: number): number => {
+    const isSeen = performance.now() - entered.at > SEEN_MS;
+    const next = moved > 0 && isSeen && entered.whatIf && findTextAfter(entered.whatIf);
+    if (!next || next.top > next.takeover) return line;
+    // A button or Page Down can start the line at an answer near the top, which the reader still has to read.
+    if (line < next.top && (isPaging || next.top + moved <= next.takeover)) return line;
+    // Count the line as already outside, so that `holdInAnswer` lets it go.
+    last.line = next.top + moved + 1;
+    if (line < next.top) readingLine.startAt(next.top + 1, scrollY);
+    return Math.max(line, next.top + 1);
   };
 
   return {
@@ -56,7 +74,9 @@ export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
       else if (isJump(moved) || (isPaging && moved > 0)) readingLine.reset();
       const firstCue = topOf(queryVisible(MOVES_PICTURE)[0]);
       const line = readingLine.update({ scrolled: scrollY, middle, firstCue });
-      last = { line: holdInAnswer(reachAnswer(line), moved), scrolled: scrollY };
+      last = { line: holdInAnswer(reachAnswer(leaveAnswer(line, moved)), moved), scrolled: scrollY };
+      const whatIf = whatIfAt(last.line);
+      if (whatIf !== entered.whatIf) entered = { whatIf, at: performance.now() };
       return last.line;
     },
     startAt(paragraph) {

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { createClock } from '../../../../src/browser/pictures/clock/clock.ts';
 import { Frame } from '../../../../src/browser/pictures/close-ups/frame.tsx';
 import { bookSteps } from '../../../../src/generator/content/steps.ts';
+import { invitedSettingsIn } from '../../../../src/generator/content/what-ifs.ts';
 import { closeUpOf } from '../../../../src/generator/stills/still-close-up.ts';
 import { programOf } from './play.ts';
 
@@ -32,6 +33,11 @@ test.each(bookSteps())(
     expect(listControls(await drawFrame(name, undefined, 'another picture'))).toEqual(controls);
   },
 );
+
+test.each(bookSteps())('$name only invites the reader to controls that it has', async ({ name, text }) => {
+  const controls = listControls(await drawFrame(name));
+  for (const setting of invitedSettingsIn(text)) expect(controls).toContain(`data-setting="${setting}"`);
+});
 
 test('a control whose value can’t be found is gray, and says why', async () => {
   const html = await drawFrame('score', (text) => text.replace("const favorite = 'none';", ''));
