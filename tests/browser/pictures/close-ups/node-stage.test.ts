@@ -99,10 +99,11 @@ test('the CNI picture shows the Pod getting an address from the node’s range b
   expect(text).toContain('Later kubectl: 1/1 Running');
 });
 
-test('the PLEG picture only shows a Service if there’s a probe, and says that the probe restarts a hung nginx', async () => {
+test('the PLEG picture shows a failing liveness probe instead of the lists or a Service, and says that the probe restarts a hung nginx', async () => {
   expect((await play(pleg)).text).not.toContain('Service');
   const { at, caption } = await play(pleg, { script: hanging, probe: true });
-  expect(at('Probes').text).toContain('with a Service requests would fail');
+  expect(at('Probes').text).toContain('probe: Does it work?');
+  expect(at('Probes').text).not.toMatch(/Service|no difference/);
   expect(caption).toBe('Each time nginx hangs, the liveness probe gets it restarted.');
 });
 

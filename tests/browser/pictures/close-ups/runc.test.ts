@@ -31,7 +31,7 @@ test('a misspelled command makes runc create fail at the $PATH search', async ()
   expect(stops.slice(-2)).toEqual(['Search', 'Error']);
   expect(caption).toBe('runc create searches $PATH for your program, and finds no ngnix to run.');
   expect([at('Files').text, at('Privileges').text]).toEqual([
-    expect.stringContaining('all 41 of root’s'),
+    expect.stringContaining('all of root’s'),
     expect.stringContaining('14 of root’s 41'),
   ]);
   expect(at('Error').text).not.toContain('PID 1');

@@ -54,7 +54,7 @@ test('a 404 from nginx counts as an answered request', async () => {
 test('the Pod’s status timeline is the same for kubectl apply and kubectl run', async () => {
   const applied = await play(closeUp);
   const ran = await play(closeUp, (text) => text.replace('apply -f pod.yaml', 'run nginx --image nginx'));
-  expect(applied.text).toContain('+6 ms');
+  expect(applied.text).toContain('at 6 ms');
   expect(applied.text.match(/\d+ ms/g)).toEqual(ran.text.match(/\d+ ms/g));
 });
 

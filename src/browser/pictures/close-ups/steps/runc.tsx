@@ -11,7 +11,7 @@ import { stops } from './runc/stops.tsx';
 
 const commands: readonly ControlOption[] = [
   [[], 'unset'],
-  [['ngnix'], 'ngnix'],
+  [['ngnix'], 'ngnix (typo)'],
   [['tail', '/dev/zero'], 'tail /dev/zero'],
 ];
 const memoryLimits: readonly ControlOption[] = [

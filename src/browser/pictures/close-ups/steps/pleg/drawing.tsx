@@ -10,9 +10,9 @@ import { Fade } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { PassOrFail } from '../../kit/basic-shapes.tsx';
+import { PassOrFail, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { Part } from '../../kit/part.tsx';
-import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
+import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import {
   GEAR,
@@ -60,10 +60,16 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   const isWaiting = wait !== undefined && moment.waiting > 0;
   const isBetweenChecks = moment.found === 'unnoticed' && moment.noticed === 0 && !exit?.wasStopped;
   const isDenied = facts.deniedFolder !== undefined && (moment.life > 0 || moment.exited > 0);
+  const probes = beatsOfKind(played, 'probe').filter(({ life }) => life === moment.life);
+  // While a probe fails or the kubelet waits, PLEG's lists would only say "no difference".
+  const isProbeFailing = !outage && probes.at(-1)?.works === false && moment.exited === 0;
+  const hasLists = isListed && time > 0 && !isWaiting && !isProbeFailing;
+  const charted = between(time - progress('Check'), 0, 0.1);
   const describeActivity = (): string => {
     if (outage) return `${outage.component} is down`;
     if (isWaiting) return `kubelet waits ${wait.seconds} s`;
     if (exit?.wasStopped && moment.exited > 0 && now === exit.at) return 'StopContainer';
+    if (isProbeFailing) return 'probe: Does it work?';
     return isBetweenChecks ? 'PLEG: between checks' : 'PLEG: What’s running?';
   };
   return (
@@ -79,8 +85,9 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
       <Fade to={time > 0 ? 1 : 0}>
         <CallArrow
           camera={camera}
-          drawn={isWaiting || isBetweenChecks || outage ? 0 : between(time, 0, 0.3)}
+          drawn={isWaiting || isBetweenChecks || isProbeFailing || outage ? 0 : between(time, 0, 0.3)}
         />
+        {isProbeFailing && <ProbeArrow from={roof} to={[seat[0] - RADIUS, seat[1] - 1.4 * RADIUS]} />}
         <Label
           at={[roof[0] + (isWaiting ? 24 : -24), 70 + extraHeight / 5]}
           anchor="start"
@@ -91,7 +98,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
       <At
         spot={pointOnArc(toScreen(camera, GEAR), roof, eased(fetched, 0.3, 0.9))}
         scale={0.6}
-        opacity={clamp(3 * pulse(between(fetched, 0.2, 1)))}
+        opacity={isProbeFailing ? 0 : clamp(3 * pulse(between(fetched, 0.2, 1)))}
       >
         <Document bars={['runtime', 'runtime', 'runtime']} />
       </At>
@@ -117,7 +124,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
           name={facts.probe}
           x={width - EDGE - 56}
           target={[seat[0] + 25, seat[1] - 60]}
-          probes={beatsOfKind(played, 'probe').filter(({ life }) => life === moment.life)}
+          probes={probes}
         />
       )}
       {isAboutRequests(facts) && time > 1 && (
@@ -129,17 +136,25 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         />
       )}
       <OmittedContainers at={[width - EDGE, 132]} anchor="end" backdrop={backdrop} drawn={[container]} />
-      {isListed && (
+      {hasLists && (
         <At spot={[0, extraHeight / 2]}>
           <PlegLists container={container} found={moment.found} isWide={width === WIDE} />
         </At>
       )}
       <Columns width={width} ready={report?.ready} status={report?.status} restarts={report?.restarts} />
-      <At spot={[0, extraHeight]}>
+      <At spot={[width / 2, height - (HISTORY_HEIGHT + EDGE) / 2]} opacity={1 - charted}>
+        <UpcomingBox width={width - 2 * EDGE} height={HISTORY_HEIGHT - EDGE} radius={8} />
+      </At>
+      <At spot={[0, extraHeight]} opacity={charted}>
         <History facts={facts} now={now} width={width} />
       </At>
     </>
   );
+}
+
+function ProbeArrow({ from, to }: { from: Spot; to: Spot }): ComponentChildren {
+  const way = Array.from({ length: 9 }, (_, step) => pointOnArc(from, to, 0.1 + 0.11 * step, 20));
+  return <Wire way={way} tone="kubelet" width={3} hasArrow />;
 }
 
 function Container({
@@ -254,10 +269,11 @@ function ProbeResults({ name, x, target, probes }: ProbeResultsProps): Component
 }
 
 /**
- * Whether to show what a Service would do. That only matters if the container has a probe or starts slowly.
+ * Whether to show what a Service would do. That only matters if the container has a readiness probe or starts
+ * slowly.
  */
 const isAboutRequests = ({ probe, lives: [first] }: Facts): boolean =>
-  probe !== undefined || (first?.answers[0]?.works === false && first.answers.length > 1);
+  probe === 'readiness' || (first?.answers[0]?.works === false && first.answers.length > 1);
 
 /**
  * Draws a label that says what would happen to a Service's requests. A ready Pod gets them even if it can't

@@ -29,7 +29,7 @@ interface ChangesProps {
 export function listChanges(facts: Facts): [stage: Change, title: string, before: string, after: string][] {
   const { processes, image, isReadOnly, capabilities, uid } = facts;
   return [
-    ['cgroup', 'Limits', 'a shared cgroup', formatLimits(facts).join(', ') || 'own cgroup, no limit'],
+    ['cgroup', 'Limits', 'none of its own', formatLimits(facts).join(', ') || 'own cgroup, no limit'],
     ['namespaces', 'View', 'the whole node', `${processes} processes`],
     [
       'root',
@@ -40,7 +40,7 @@ export function listChanges(facts: Facts): [stage: Change, title: string, before
     [
       'privileges',
       'Privileges',
-      `all ${ALL_CAPABILITIES} of root’s`,
+      'all of root’s',
       uid === 0 ? `${capabilities} of root’s ${ALL_CAPABILITIES}` : `those of user ${uid}`,
     ],
   ];
@@ -72,7 +72,7 @@ export function Changes({
         )}
         <At spot={[left, top]}>
           <Part name={stage} padding={2}>
-            <Plate width={width} height={hasKeys ? 92 : 40} />
+            <Plate width={width} height={hasKeys && built(stage) > 0 ? 92 : 40} />
           </Part>
           <Text x={8} y={12} anchor="start" tone={tone} isBold>
             {title}
@@ -85,7 +85,7 @@ export function Changes({
             <PassOrFail isGood shown={between(built(stage), 0.7, 1)} />
           </At>
           {hasKeys && (
-            <At spot={[6, 42]}>
+            <At spot={[6, 42]} opacity={between(built(stage), 0, 0.15)}>
               <CapabilityGrid kept={kept} width={width - 12} />
             </At>
           )}

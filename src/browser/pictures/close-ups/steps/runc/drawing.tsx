@@ -120,7 +120,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           />
         </Part>
       </At>
-      <At spot={toScreen(camera, foot, 0, 4)}>
+      <At spot={toScreen(camera, foot, 0, 4)} opacity={between(built('privileges'), 0, 0.15)}>
         <CapabilityCount kept={kept} />
       </At>
       <At spot={toScreen(camera, foot, 0, -56)} opacity={between(built('cgroup'), 0.8, 1)}>
@@ -135,7 +135,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         opacity={between(rooted, 0.8, 1)}
       />
       <Label
-        at={toScreen(camera, seat, 4, 45)}
+        at={toScreen(camera, seat, width === WIDE ? 4 : 18, 45)}
         to={toScreen(camera, seat, -6, 31)}
         title="its own namespaces"
         opacity={unshared - error}
@@ -161,8 +161,8 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           built={built}
           targets={{
             cgroup: toScreen(camera, foot, GLASS_RADIUS - 2, -58),
-            namespaces: toScreen(camera, seat, 49, -14),
-            root: toScreen(camera, seat, 24, -2),
+            namespaces: toScreen(camera, seat, 44, -3),
+            root: toScreen(camera, seat, 18, 6),
           }}
         />
       </Fade>

@@ -43,7 +43,7 @@ export function stops(facts: Facts): Stop[] {
       limits,
     ],
     namespaces: [
-      `It joins ${shared} of the Pod’s namespaces, and gets ${formatCount(created.length, 'new one')}.`,
+      `It joins the Pod’s ${formatCount(shared, 'namespace')}, and gets others of its own.`,
       [joined, created],
     ],
     root: ['Now it sees the image’s files instead of the node’s.', image],

@@ -102,14 +102,14 @@ interface RequestsProps {
   readonly width: number;
 }
 
-const LABELS_WIDTH = 80;
+const LABELS_WIDTH = 92;
 
 /** Draws a column for each request, framed in red if the Pod was Ready but didn't answer. */
 export function Requests({ visits, count, width }: RequestsProps): ComponentChildren {
   const pitch = Math.min(40, (width - LABELS_WIDTH) / count);
   return (
     <At spot={[(width + LABELS_WIDTH - count * pitch) / 2, 0]}>
-      {['Ready?', 'Answers?'].map((label, row) => (
+      {['Pod is Ready', 'Pod answers'].map((label, row) => (
         <Text key={label} x={-6} y={13 + 23 * row} anchor="end" isBold>
           {label}
         </Text>

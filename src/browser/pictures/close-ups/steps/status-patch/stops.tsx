@@ -131,6 +131,15 @@ export function reportStops(facts: Facts): StopWithBeats<StatusBeat>[] {
       last: beatsOfKind(beats, 'read')[0],
       caption: 'kubectl gets the stored Pod from the API server, and prints READY and STATUS.',
     },
+    {
+      name: 'No answer',
+      last: beatsOfKind(beats, 'visit').findLast(({ works, wasReady }) => wasReady && !works),
+      caption: (
+        <>
+          The Pod is {ready}, but <Name tone="bad">{pod} doesn’t answer</Name>.
+        </>
+      ),
+    },
     { name: 'Requests', last: beats.at(-1), caption: describeOutcome(facts) },
   ]);
 }

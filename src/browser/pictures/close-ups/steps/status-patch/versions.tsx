@@ -206,5 +206,5 @@ function StoredVersion({ versions, version, width }: StoredVersionProps): Compon
  */
 function formatAge({ at }: PodStatusVersion, { versions }: Facts): string {
   const age = at - (versions[0]?.at ?? 0);
-  return age === 0 ? 'created' : `+${formatClusterTime(age * 1000)}`;
+  return age === 0 ? 'created' : `at ${formatClusterTime(age * 1000)}`;
 }
