@@ -61,5 +61,5 @@ waived:
     - In this book, you can write a controller
     - The reference lists
   said again:
-    - It wasn't the kubelet
+    - It won't be brought back by the kubelet
     - That function only knows what it counts

@@ -65,4 +65,4 @@ waived:
     - So you create a Service
     - In this step, it leads
     - If a Service's name resolves
-    - Now a client on node-1 sends
+    - The picture only outlines

@@ -70,8 +70,6 @@ claims:
     - { source: pkg/controller/daemon/util/daemonset_util.go, function: AddOrUpdateDaemonPodTolerations }
   recorded:
     - { recording: story/scenarios/kubelet-down-long.json, at: [e0119, e0130, e0139, e0294], holds: ['at: 53847.6', 'at: 353891.2'] }
-  checks:
-    - { claim: node-dies/unknown }
 waived:
   said again:
     - After six minutes, Kubernetes

@@ -162,5 +162,5 @@ test('a step’s result summary and output diff are in view while typing, and th
   await expect(answerOf(page)).toContainText('✓ Done.');
   await originalButton.click();
   await expect(answerOf(page)).toContainText('Without your change');
-  await expect(caption).toContainText('PID 1 has no SIGTERM handler');
+  await expect(caption).toContainText('PID 1 had no handler');
 });

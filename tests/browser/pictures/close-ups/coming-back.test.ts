@@ -28,10 +28,16 @@ test('the new Pod appears after the controller counts, and is counted in the nex
   expect(caption).toBe('The ReplicaSet controller wanted 2 Pods, counted 1, and created another.');
 });
 
+test('the old Pod is Terminating while its replacement is created, and the last caption is about the second count', async () => {
+  const { at, caption } = await play(closeUp);
+  expect(at('Write').text).toMatch(/9bbr2 Terminating.*n87hz created/);
+  expect(caption).toBe('Your ReplicaSet controller created another. With 2 Pods, it has nothing more to do.');
+});
+
 test('the picture shows each call of the reader’s reconcile function', async () => {
   const { at, stops } = await play(closeUp);
-  expect(at('Write').text).toContain('web-7887448d46 → create');
-  expect(at(stops.indexOf('Again') - 0.3).text).toContain('web-7887448d46 → no writes');
+  expect(at('Write').text).toContain('1 of 2 Pods → create');
+  expect(at(stops.indexOf('Again') - 0.3).text).toContain('2 of 2 Pods → no writes');
   expect(at('Again').text, 'next to a caption that says “created”').not.toContain('no writes');
 });
 
@@ -66,12 +72,12 @@ test.each([true, false])(
     expect(facts.items).toHaveLength(4);
     expect(at('Start').text.match(/debug/g)).toHaveLength(1);
     expect(at('Change').text.match(/debug/g)).toHaveLength(2);
-    expect((await play(closeUp)).at('Start').caption).toBe('The ReplicaSet asks for 2 Pods labeled web.');
+    expect((await play(closeUp)).at('Start').caption).toBe('The ReplicaSet asks for 2 Pods labeled app=web.');
   },
 );
 
 test.each([
-  [{ secondPod: 'relabel' }, 'It replaced Pod 1 before Pod 2 changed.'],
+  [{ secondPod: 'relabel' }, 'It replaced the first Pod before the second changed.'],
   [
     { secondPod: 'delete', isPaused: true },
     'It finds 0, but no old Pod still runs. What does the selector look for?',

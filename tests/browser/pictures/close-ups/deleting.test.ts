@@ -19,10 +19,12 @@ test('without a handler, Linux drops SIGTERM, and the kubelet removes the Pod af
   expect(at('Wait').caption).toBe('For 30\u00a0s, nothing happens.');
   expect(at('Wait').text).toMatch(/Terminating.*SIGTERM dropped/);
   expect(at('Wait').text).not.toContain('exit code');
+  expect(at('Wait').html).toContain('>deadline</text>');
+  expect(at('Kill').html).toContain('>SIGKILL</text>');
   expect(at('Kill').text).toMatch(/Terminating.*exit code 137/);
-  expect(at('Remove').text).toMatch(/gone 31 s.*no handler/);
+  expect(at('Remove').text).toMatch(/stopped gone 31 s/);
   expect(at('Remove').caption).toBe(
-    'PID 1 has no SIGTERM handler, so containerd waited 30\u00a0s, then killed it.',
+    'The kubelet confirms, and the Pod is gone. PID 1 had no handler, so that took 31\u00a0s.',
   );
 });
 
@@ -62,7 +64,7 @@ await cluster.kubectl('delete pod app');`);
 });
 
 test.each([
-  ['', 'containerd sends SIGTERM. Without a handler, Linux drops it.'],
+  ['', 'containerd sends SIGTERM. PID 1 has no handler, so Linux drops it.'],
   ['exit 0', 'containerd sends SIGTERM to the first process.'],
 ])('with the handler %j, the caption says what happens to SIGTERM', async (handler, caption) => {
   expect((await play(closeUp, { handler })).at('Signal').caption).toBe(caption);

@@ -24,7 +24,9 @@ test('the picture draws kube-proxy’s rules, and then rewrites the packet’s c
   const { at, facts, stops } = await play(closeUp);
   expect(stops).toEqual(['Service', 'List', 'Rules', 'DNS', 'Rewrite', 'Deliver', 'Repeat']);
   const count = (stop: string, address = ''): number => at(stop).text.split(address).length - 1;
-  expect([count('Rules', facts.clusterIP), count('DNS', facts.clusterIP)]).toEqual([1, 2]);
+  expect([count('Rules', facts.clusterIP), count('DNS', facts.clusterIP)]).toEqual([2, 3]);
+  expect(at('List').text).not.toContain('kube-proxy');
+  expect(at('Repeat').text.match(/×\d+/g)).toEqual(['×3', '×3', '×6']);
   expect(count('Rewrite', facts.requests[0]?.address)).toBe(count('Rules', facts.requests[0]?.address) + 1);
 });
 

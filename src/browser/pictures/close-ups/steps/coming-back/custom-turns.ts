@@ -34,10 +34,11 @@ export function readCustomTurns(run: Run): Turn[] {
         subject: () => objectsOf(run, kind, event.id).find((object) => keyOf(object) === key),
         finding() {
           const set = kind === 'ReplicaSet' ? (turn.subject() as ReplicaSet | undefined) : undefined;
+          const [labelKey = '', label] = set ? labelOf(set) : [];
           return {
             changes: [...(changes?.values() ?? [])],
             ...outcomeOf(ends.get(turn)),
-            ...(set && { count: countOf(run, set, event.id), label: labelOf(set)[1] }),
+            ...(set && { count: countOf(run, set, event.id), label, labelKey }),
           };
         },
         next() {

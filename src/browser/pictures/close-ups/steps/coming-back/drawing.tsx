@@ -1,6 +1,7 @@
 /** Draws a control loop (step 26) between the API server's objects, on top, and a controller below. */
 import type { ComponentChildren } from 'preact';
-import { between, eased, mix, pulse } from '../../../clock/motion.ts';
+import { formatCount } from '../../../../../explain/wording/format-count.ts';
+import { between, clamp, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Document, Slip } from '../../../shapes/document.tsx';
 import { Badge } from '../../../shapes/process.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -22,7 +23,7 @@ const SHELF_Y = 56;
 /** The width reserved for the API server's tower, at the shelf's left end. */
 const SERVER_ROOM = 48;
 
-export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const { subject, items, controller, isOwn, wasStopped, refused } = facts;
   const tone: Tone = isOwn ? 'reader' : 'scheduler';
   const bars = barsOf(tone);
@@ -50,6 +51,10 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
     const x = slot(index, Math.max(shown.length, 3), left, right);
     return { item, spot: [x, SHELF_Y] as Spot };
   });
+  /** Adds the label's key, as in `app=web`, if that fits. */
+  const formatLabel = (value: string): string =>
+    [`${facts.labelKey}=${value}`].find((whole) => widthOf(whole) < room - 20) ?? value;
+  const counted = (again > 0 ? facts.next : facts)?.count;
   const writes = placed.filter(({ item }) => item.write);
   /** Delays an item's progress by its index, so that items on the same path don't overlap. */
   const staggered = (share: number, index: number, end: number): number =>
@@ -58,12 +63,16 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   return (
     <>
       <Loop pipe={pipe} road={road} tone={tone} />
-      <Text x={pointAlong(pipe, 0.6)[0] + 14} y={296} tone="server" isBold>
-        watch
-      </Text>
-      <Text x={pointAlong(road, 0.4)[0] - 14} y={296} tone={tone} isBold>
-        write
-      </Text>
+      <At spot={[pointAlong(pipe, 0.6)[0] + 14, 296]} opacity={eased(watched, 0, 0.2)}>
+        <Text tone="server" isBold>
+          watch
+        </Text>
+      </At>
+      <At spot={[pointAlong(road, 0.4)[0] - 14, 296]} opacity={eased(written, 0, 0.2)}>
+        <Text tone={tone} isBold>
+          write
+        </Text>
+      </At>
       <At spot={[width / 2, 4 + SHELF_HEIGHT / 2]}>
         <Box
           tone="server"
@@ -98,6 +107,9 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
                   : oldBars
             }
             label={facts.label}
+            formatLabel={formatLabel}
+            replicas={index === 0 ? facts.count?.wanted : undefined}
+            isSettled={again > 0.5}
             room={index === 0 ? room + 16 : room}
             changed={changed}
             written={eased(written, 0.85, 1)}
@@ -111,13 +123,22 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
           awake={eased(watched, 0.7, 1) - eased(written, 0, 0.4) + pulse(between(again, 0.4, 1))}
         />
       </At>
-      <Text x={roof[0]} y={328} tone={tone} width={200} isBold>
-        {isOwn && controller !== 'yours' ? controller : `${isOwn ? 'your' : 'ReplicaSet'} controller`}
-      </Text>
+      <At spot={[roof[0], 328]} opacity={eased(time, 0, 0.2)}>
+        <Text tone={tone} width={200} isBold>
+          {isOwn && controller !== 'yours' ? controller : `${isOwn ? 'your' : 'ReplicaSet'} controller`}
+        </Text>
+      </At>
       <Desk facts={facts} progress={progress} roof={roof} bars={oldBars} newBars={bars} />
       {/* Fade out the second reconcile call, because the last caption is about the first call's writes. */}
       <At spot={[roof[0], 240]} opacity={1 - between(again, 0.85, 1)}>
-        <CallPill call={call} width={250} />
+        <CallPill
+          call={
+            call && counted
+              ? { ...call, input: `${counted.found.length} of ${formatCount(counted.wanted, 'Pod')}` }
+              : call
+          }
+          width={250}
+        />
       </At>
 
       {placed
@@ -132,7 +153,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
             <Document bars={oldBars} isCopy />
           </Traveler>
         ))}
-      <At spot={[roof[0] + 64, 290]}>
+      <At spot={[roof[0] + 64, 290]} opacity={eased(watched, 0, 0.2)}>
         <Box tone={tone} width={60} height={26} radius={6} fill="var(--card)" stroke="var(--solid)" />
         <Text tone={tone} isBold>
           queue
@@ -195,8 +216,8 @@ const Traveler = ({ way, share, scale, children }: TravelerProps): ComponentChil
 /** Draws a label across the bottom of a document whose base is at the origin. */
 const Label = ({ tone, children }: { tone: Tone; children: string }): ComponentChildren => (
   <At spot={[0, -9]}>
-    <Box tone={tone} width={54} height={19} radius={4} fill="var(--pen)" />
-    <Text color={tone === 'reader' ? '#000' : '#fff'} width={50} isBold>
+    <Box tone={tone} width={clamp(widthOf(children) + 10, 54, 76)} height={19} radius={4} fill="var(--pen)" />
+    <Text color={tone === 'reader' ? '#000' : '#fff'} width={70} isBold>
       {children}
     </Text>
   </At>
@@ -208,6 +229,11 @@ interface StoredProps {
   readonly bars: readonly Tone[];
   /** The label that the controller looks for. */
   readonly label: string | undefined;
+  formatLabel(value: string): string;
+  /** How many Pods the object asks for, if it's a ReplicaSet. */
+  readonly replicas: number | undefined;
+  /** Whether the controller's next turn has begun, by when a deleted Pod may be gone. */
+  readonly isSettled: boolean;
   readonly room: number;
   /**
    * The animation's progress, from 0 to 1, for the change that woke the controller. `written` is for the
@@ -217,7 +243,17 @@ interface StoredProps {
   readonly written: number;
 }
 
-function Stored({ item, title, bars, label, room, written, ...props }: StoredProps): ComponentChildren {
+function Stored({
+  item,
+  title,
+  bars,
+  label,
+  formatLabel,
+  replicas,
+  room,
+  written,
+  ...props
+}: StoredProps): ComponentChildren {
   const { earlier, change = earlier, write } = item;
   const changed = earlier ? 1 : props.changed;
   const appeared =
@@ -225,7 +261,10 @@ function Stored({ item, title, bars, label, room, written, ...props }: StoredPro
   const removed = isDeleted(item) ? eased(changed, 0.2, 0.9) : write === 'deleted' ? written : 0;
   const moved = change === 'relabeled' ? eased(changed, 0.2, 0.9) : 0;
   const isWritten = write !== undefined && written > 0 && change !== 'relabeled';
-  const woke = changed > 0.6 && change !== 'new' && (isDeleted(item) ? 'deleted' : change);
+  const isTerminating =
+    item.change === 'terminating' && !props.isSettled && widthOf('Terminating') < room - 6;
+  const deletion = isTerminating ? 'Terminating' : 'deleted';
+  const woke = changed > 0.6 && change !== 'new' && (isDeleted(item) ? deletion : change);
   const note = isWritten ? write : woke || (item.isReplacement && 'created');
   return (
     <At opacity={appeared}>
@@ -236,17 +275,18 @@ function Stored({ item, title, bars, label, room, written, ...props }: StoredPro
         scale={change ? 1 + 0.15 * pulse(changed) : 1}
       >
         <Document bars={bars} />
-        {label && moved < 1 && <Label tone="kubectl">{label}</Label>}
+        {label && moved < 1 && <Label tone="kubectl">{formatLabel(label)}</Label>}
       </At>
       <At spot={[0, -8]} scale={removed}>
         <Badge tone="bad" mark="cross" />
       </At>
       <At spot={[0, 26]} turn={-9} scale={2 - moved} opacity={moved}>
-        <Label tone="reader">{item.label ?? 'none'}</Label>
+        <Label tone="reader">{item.label === undefined ? 'none' : formatLabel(item.label)}</Label>
       </At>
       <Text y={40} width={room} color="var(--ink)">
         {title}
       </Text>
+      {!note && replicas !== undefined && <Text y={56}>{`replicas: ${replicas}`}</Text>}
       {note && (
         <Text y={56} width={room} tone={removed > 0 ? 'bad' : isWritten || !woke ? 'good' : 'reader'}>
           {note}

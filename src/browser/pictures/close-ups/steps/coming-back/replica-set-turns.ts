@@ -96,7 +96,7 @@ function findingOf(run: Run, set: ReplicaSet | undefined, start: TraceEvent, fir
     if (object.metadata.uid === uid || (kind === 'Pod' && (ownerOf(object)?.uid ?? uid) === uid))
       changes.set(name, { kind, name, what: classifyChange(type, object, set), label: labels?.[key] });
   }
-  return { changes: [...changes.values()], count: countOf(run, set, firstWrite.id), label };
+  return { changes: [...changes.values()], count: countOf(run, set, firstWrite.id), label, labelKey: key };
 }
 
 /** Returns the event that stopped kube-controller-manager, if it was still stopped at the given event. */

@@ -65,7 +65,7 @@ export function stops(facts: Facts): Stop[] {
 const replacedIn = (items: readonly TurnObject[]): number =>
   items.filter(({ isReplacement }) => isReplacement).length;
 
-function describeStart({ subject, count, label, items }: Facts): string {
+function describeStart({ subject, count, label, labelKey, items }: Facts): string {
   if (!count) return `Your controller looks after a ${subject.kind}.`;
   const pods = formatCount(count.wanted, 'Pod');
   const lost = items.filter(({ earlier }) => earlier).length;
@@ -73,7 +73,7 @@ function describeStart({ subject, count, label, items }: Facts): string {
     return `The ReplicaSet asks for ${pods}. The controller has already replaced ${lost}.`;
   if (lost > 0)
     return `The ReplicaSet has lost ${formatCount(lost, 'Pod')} before. It still asks for ${count.wanted}.`;
-  return `The ReplicaSet asks for ${pods}${label ? ` labeled ${label}` : ''}.`;
+  return `The ReplicaSet asks for ${pods}${label ? ` labeled ${labelKey}=${label}` : ''}.`;
 }
 
 /**
@@ -105,7 +105,7 @@ function describeOutcome(facts: Facts, now: number): ComponentChildren {
     );
   return isOwn ? (
     <>
-      With {formatRemaining(count)}, <Name tone="reader">your ReplicaSet controller</Name> {did}.
+      <Name tone="reader">Your ReplicaSet controller</Name> {did}. With {wanted}, it has nothing more to do.
     </>
   ) : (
     <>
@@ -144,8 +144,8 @@ function describeFinding({ count, reads = [], failure, isOwn, items }: Facts): C
       </>
     );
   if (count && isOwn && replacedIn(items) > 0)
-    return `Your reconcile runs again. With what it created earlier, it has ${count.found.length} of ${formatCount(count.wanted, 'Pod')}.`;
-  if (count && isOwn) return `Your reconcile runs, with ${formatRemaining(count)}.`;
+    return `Your controller runs again. With what it created earlier, it has ${count.found.length} of ${formatCount(count.wanted, 'Pod')}.`;
+  if (count && isOwn) return `Your controller runs, with ${formatRemaining(count)}.`;
   if (count)
     return `The controller wants ${formatCount(count.wanted, 'Pod')}, and finds ${count.found.length}.`;
   const missing = reads.find(({ found }) => found === 0);

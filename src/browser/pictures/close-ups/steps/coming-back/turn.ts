@@ -18,8 +18,9 @@ export interface Change {
 export interface Finding {
   readonly changes: readonly Change[];
   readonly count?: { readonly wanted: number; readonly found: readonly string[] };
-  /** The value of the selector's first label. */
+  /** The value and the key of the selector's first label. */
   readonly label?: string | undefined;
+  readonly labelKey?: string;
   /** The ID of the event that ended this call to the reader's `reconcile`. */
   readonly call?: number;
   readonly reads?: EventData['reconcile.finished']['reads'];

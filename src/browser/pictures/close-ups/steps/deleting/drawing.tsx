@@ -62,8 +62,8 @@ interface RuntimeProps extends Pick<DrawingProps<Facts>, 'progress'> {
 function Runtime({ progress, spot, kubelet }: RuntimeProps): ComponentChildren {
   const called = eased(progress('Hook'), 0.6, 1);
   const way: Spot[] = [
-    [kubelet, 222],
-    [spot[0], 222],
+    [kubelet + 28, 256],
+    [spot[0], 256],
     [spot[0], spot[1] + 38],
   ];
   return (
@@ -94,19 +94,33 @@ function StoredPod({
   const { goneAt, isConfirmed, finalizers } = facts;
   const [marked, seen, removal] = [progress('Delete'), progress('Hook'), progress('Remove')];
   const pod: Spot = [x, 170];
-  const roof: Spot = [x, FLOOR - 62];
+  const roof: Spot = [x, FLOOR - 72];
   const gone = goneAt === undefined ? 0 : eased(removal, 0.55, 0.9);
   return (
     <>
       <Wire way={[pod, roof]} tone="kubelet" width={7} isPale />
-      <At spot={[x, FLOOR - 12]} scale={0.62}>
+      <At spot={[x, FLOOR - 22]} scale={0.62}>
         <Tower tone="kubelet" awake={eased(seen, 0.2, 0.4) - eased(removal, 0.3, 0.6)} />
       </At>
       <Text x={x} y={80} tone="server" isBold>
         Pod
       </Text>
-      <At spot={[x, 222]}>
-        <Tag tone="kubelet">kubelet</Tag>
+      <Text x={x} y={FLOOR + 5} tone="kubelet" isBold>
+        kubelet
+      </Text>
+      <At opacity={isConfirmed ? eased(removal, 0.3, 0.55) : 0}>
+        <Wire
+          way={[
+            [x, 236],
+            [x, pod[1] + 6],
+          ]}
+          tone="kubelet"
+          width={3}
+          hasArrow
+        />
+        <Text x={x + 9} y={216} anchor="start" tone="kubelet">
+          stopped
+        </Text>
       </At>
       <At spot={[x, pod[1] - 39]} opacity={gone}>
         <Box tone="server" width={57} height={78} radius={3} fill="none" stroke="var(--solid)" isDashed />

@@ -82,7 +82,6 @@ export function UpcomingFuse({ facts, end }: { facts: Facts; end: number }): Com
   return (
     <At spot={[(start + end) / 2, FUSE_Y]}>
       <UpcomingBox tone="server" width={end - start + 8} height={8} radius={4} />
-      <Text y={-20}>time to stop</Text>
     </At>
   );
 }

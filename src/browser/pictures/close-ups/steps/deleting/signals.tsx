@@ -27,12 +27,13 @@ const HIT = 0.4;
 /** The props of this file's components. `x` is the horizontal center of the first process. */
 type Props = Pick<DrawingProps<Facts>, 'facts' | 'progress'> & { readonly x: number };
 
-export function Processes({ facts: { stop, exit }, progress, x }: Props): ComponentChildren {
+export function Processes({ facts: { pod, stop, exit }, progress, x }: Props): ComponentChildren {
   const [first, ...others] = stop?.processes ?? [];
   const other = others.at(-1);
   const [signaled, killed, exited] = [progress('Signal'), progress('Kill'), eased(progress('Exit'), 0, 0.7)];
   const crushed = between(killed, 0.55, 0.7);
   const ended = Math.max(crushed, exited);
+  const hasExited = exit !== undefined && ended === 1;
   const tone = ended < 0.5 ? 'good' : 'quiet';
   const shield = stop?.effect === 'dropped' ? eased(signaled, HIT - 0.12, HIT) : 0;
   const struck = pulse(between(signaled, HIT, HIT + 0.15));
@@ -40,15 +41,17 @@ export function Processes({ facts: { stop, exit }, progress, x }: Props): Compon
     <>
       <At spot={[x + 22, FLOOR]}>
         <Tray width={176} height={52} />
-        {exit && ended === 1 && <Text y={-8} color="#fff" isBold>{`exit code ${exit.code}`}</Text>}
+        <Text y={-8} color="#fff" width={160} isBold={hasExited}>
+          {hasExited ? `exit code ${exit.code}` : `processes in ${pod}`}
+        </Text>
       </At>
       <At spot={[x + 77, BASE]} scale={other ? 1 - ended : 0}>
         <Ball tone="good" radius={23} name={other?.command ?? ''} />
       </At>
-      <At spot={[x, MIDDLE]} opacity={shield} scale={1 - 0.07 * struck}>
+      <At spot={[x, MIDDLE]} opacity={shield * (1 - crushed)} scale={1 - 0.07 * struck}>
         <Line d={`M${-SHIELD} 0a1 1 0 0 1 ${2 * SHIELD} 0`} color="var(--accent)" width={5 + 3 * struck} />
         <Text x={0.62 * SHIELD} y={-SHIELD - 4} anchor="start" tone="runtime">
-          no handler
+          protected
         </Text>
       </At>
       <At spot={[x, BASE]} scale={stop?.effect === 'handled' ? 1 + 0.1 * struck : 1} opacity={stop ? 1 : 0.4}>
@@ -65,7 +68,7 @@ export function Processes({ facts: { stop, exit }, progress, x }: Props): Compon
   );
 }
 
-/** Draws SIGKILL as a hanging weight, which falls on the process when the grace period is over. */
+/** Draws the deadline as a hanging weight, which falls on the process as SIGKILL. */
 export function Weight({ progress, x }: Props): ComponentChildren {
   const hung = eased(progress('Delete'), 0.3, 0.7);
   const fallen = between(progress('Kill'), 0.1, 0.7) ** 2;
@@ -95,7 +98,7 @@ export function Weight({ progress, x }: Props): ComponentChildren {
             stroke-linejoin="round"
           />
           <Text y={30} color="#fff" size={16} isBold>
-            SIGKILL
+            {progress('Kill') > 0 ? 'SIGKILL' : 'deadline'}
           </Text>
         </g>
       </At>

@@ -38,7 +38,7 @@ export function stops(facts: Facts): Stop[] {
       name: killedAt === undefined ? 'Exit' : 'Kill',
       caption:
         killedAt === undefined ? (
-          'The process ends, so SIGKILL isn’t needed.'
+          'The process ends, so it doesn’t have to be killed.'
         ) : (
           <>
             Time’s up, so containerd sends <Name tone="bad">SIGKILL</Name>.
@@ -79,7 +79,7 @@ function buildWaitStops({ at, effect }: Signal, facts: Facts): Stop[] {
 
 function describeSignal({ signal, effect }: Signal): ComponentChildren {
   const name = <Name tone="runtime">{signal}</Name>;
-  if (effect === 'dropped') return <>containerd sends {name}. Without a handler, Linux drops it.</>;
+  if (effect === 'dropped') return <>containerd sends {name}. PID 1 has no handler, so Linux drops it.</>;
   return <>containerd sends {name} to the first process.</>;
 }
 
@@ -121,6 +121,6 @@ function describeRemoval(facts: Facts): string {
   if (stop.effect === 'handled' && trap === 'returned')
     return `The handler ran, but the script went on, so containerd killed it after ${left}.`;
   return stop.effect === 'dropped'
-    ? `PID 1 has no ${stop.signal} handler, so containerd waited ${left}, then killed it.`
+    ? `The kubelet confirms, and the Pod is gone. PID 1 had no handler, so that took ${formatWholeSeconds(goneAt)}.`
     : `The handler wasn’t done after ${left}, so containerd killed it.`;
 }

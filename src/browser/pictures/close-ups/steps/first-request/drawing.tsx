@@ -5,7 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
-import { Box, PassOrFail, Sheet, Tag, Tower, UpcomingBox, UpcomingSheet } from '../../kit/basic-shapes.tsx';
+import { Box, PassOrFail, Sheet, Tag, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { KubeProxy } from '../../kit/components.tsx';
 import { Ball } from '../../kit/linux.tsx';
 import { At, pointAlong, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
@@ -23,6 +23,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const parts = { facts, progress, layout };
   const trips = requestProgressOf(facts, progress('Deliver'), progress('Repeat'));
   const arrived = eased(Math.max(progress('DNS'), progress('Rewrite')), 0, 0.15);
+  const listed = eased(progress('List'), 0, 0.2);
   const hidden = facts.backends.length - lanes.length;
   return (
     <>
@@ -48,9 +49,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Text x={8} y={38} anchor="start" tone="server" width={SLICE_WIDTH - 8}>
           {`${facts.clusterIP}:${facts.servicePort}`}
         </Text>
-        <Text x={8} y={60} anchor="start" width={SLICE_WIDTH - 16}>
-          {facts.selector}
-        </Text>
+        <At opacity={listed}>
+          <Text x={8} y={60} anchor="start" width={SLICE_WIDTH - 16}>
+            {facts.selector}
+          </Text>
+        </At>
       </At>
       <At opacity={arrived}>
         <DnsLookup {...parts} />
@@ -61,6 +64,15 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       {[...lanes, ...layout.unselected].map((lane) => (
         <Pod key={lane.name} facts={facts} lane={lane} trips={trips} />
       ))}
+      <At opacity={facts.selector ? listed - eased(progress('Rules'), 0, 0.2) : 0}>
+        {lanes.map(({ name, pod: [x, y] }) => (
+          <At key={name} spot={[x, y - 36]}>
+            <Tag tone="quiet" width={110}>
+              {facts.selector}
+            </Tag>
+          </At>
+        ))}
+      </At>
       {hidden > 0 && <Text x={width - 8} y={327} anchor="end">{`+${hidden}`}</Text>}
       <Requests facts={facts} layout={layout} trips={trips} />
       <At spot={[client[0], client[1] + 27]}>
@@ -73,31 +85,24 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
-/**
- * Draws placeholders for the EndpointSlice and the routes to the Pods, with a "?" where a route is picked.
- */
-function Upcoming({ progress, layout: { slice, client, desk, lanes } }: PartProps): ComponentChildren {
+/** Draws placeholders for the routes to the Pods, with a "?" where a route is picked. */
+function Upcoming({ progress, layout: { client, desk, lanes } }: PartProps): ComponentChildren {
   return (
-    <>
-      <At spot={slice} opacity={1 - eased(progress('List'), 0, 0.2)}>
-        <UpcomingSheet width={SLICE_WIDTH} height={76} />
+    <At opacity={1 - eased(progress('Rules'), 0.6, 1)}>
+      <g class="upcoming" data-tone="runtime">
+        <Wire way={[client, desk]} />
+        {lanes.map(({ name, way }) => (
+          <Wire key={name} way={way} />
+        ))}
+      </g>
+      <At spot={desk}>
+        <Box tone="kubelet" width={PACKET_WIDTH} height={56} fill="var(--wash)" />
+        <UpcomingBox tone="runtime" width={PACKET_WIDTH} height={56} />
+        <Text size={20} tone="runtime" isBold>
+          ?
+        </Text>
       </At>
-      <At opacity={1 - eased(progress('Rules'), 0.6, 1)}>
-        <g class="upcoming" data-tone="runtime">
-          <Wire way={[client, desk]} />
-          {lanes.map(({ name, way }) => (
-            <Wire key={name} way={way} />
-          ))}
-        </g>
-        <At spot={desk}>
-          <Box tone="kubelet" width={PACKET_WIDTH} height={56} fill="var(--wash)" />
-          <UpcomingBox tone="runtime" width={PACKET_WIDTH} height={56} />
-          <Text size={20} tone="runtime" isBold>
-            ?
-          </Text>
-        </At>
-      </At>
-    </>
+    </At>
   );
 }
 
@@ -181,6 +186,18 @@ const noRouteLabels = {
   forward: 'only to Pods that aren’t shown',
 };
 
+/** The arrows from the EndpointSlice to kube-proxy, and on to its rules, relative to kube-proxy's base. */
+const FROM_SLICE: readonly Spot[] = [
+  [-48, -76],
+  [-48, -34],
+  [-27, -34],
+];
+const TO_RULES: readonly Spot[] = [
+  [-27, -14],
+  [-48, -14],
+  [-48, 32],
+];
+
 /** Draws kube-proxy and its rules. Each rule is an address label on the route from the node to a Pod. */
 function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): ComponentChildren {
   const written = progress('Rules');
@@ -190,15 +207,22 @@ function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): 
   return (
     <>
       {usable.map(({ name, way }) => (
-        <Wire key={name} way={way} tone="runtime" width={5} isPale drawn={eased(written, 0.6, 1)} />
+        <Wire key={name} way={way.slice(1)} tone="runtime" width={5} isPale drawn={eased(written, 0.6, 1)} />
       ))}
-      <At spot={proxy} scale={0.54}>
-        <KubeProxy awake={pulse(written)} />
+      <At spot={proxy} opacity={eased(written, 0, 0.15)}>
+        <At scale={0.54}>
+          <KubeProxy awake={pulse(written)} />
+        </At>
+        <Text y={23} tone="runtime">
+          kube-proxy
+        </Text>
+        <Wire way={FROM_SLICE} tone="server" drawn={eased(written, 0, 0.4)} hasArrow />
+        <Wire way={TO_RULES} tone="runtime" drawn={facts.rules ? eased(written, 0.4, 0.8) : 0} hasArrow />
       </At>
-      <Text x={proxy[0]} y={proxy[1] + 23} tone="runtime">
-        kube-proxy
-      </Text>
       <At opacity={eased(written, 0.8, 1)}>
+        <At spot={[desk[0], 193]} opacity={usable.length > 0 ? 1 : 0}>
+          <Tag tone="server">{`${facts.clusterIP}:${facts.servicePort}`}</Tag>
+        </At>
         <Text x={16} y={213} anchor="start" tone="runtime">
           rules
         </Text>

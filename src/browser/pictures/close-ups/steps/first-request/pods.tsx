@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Envelope } from '../../../shapes/document.tsx';
-import { PassOrFail } from '../../kit/basic-shapes.tsx';
+import type { Tone } from '../../../shapes/tone.ts';
 import { Ball } from '../../kit/linux.tsx';
 import { At, pointAlong, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
@@ -11,8 +11,6 @@ import { type FirstRequestLayout, NODE_BOTTOM } from './layout.ts';
 
 /** The fraction of the last stop's animation that one request takes. */
 const TRIP_FRACTION = 0.3;
-/** How many pass or fail marks fit to the right of a Pod. The rest go to its left. */
-const MARKS_ON_A_SIDE = 6;
 
 /**
  * Returns each request's progress, from 0 to 1. `delivered` is the first request's progress. The others start
@@ -38,8 +36,8 @@ export function routeOf(
   if (lane) return lane.way;
   if (hasRule && rules?.action === 'drop') return [desk, [desk[0], 206]];
   // A request without a drawn Pod leaves the node through the gap between the first two rules.
-  const gap = (desk[0] * 2) / 3 + 2;
-  return hasRule && !address ? [desk, client] : [desk, [desk[0], 189], [gap, 189], [gap, NODE_BOTTOM + 12]];
+  const gap = (desk[0] * 2) / 3 - 3;
+  return hasRule && !address ? [desk, client] : [desk, [gap, desk[1]], [gap, NODE_BOTTOM + 12]];
 }
 
 interface Props {
@@ -74,12 +72,13 @@ export function Pod({
   trips,
 }: Omit<Props, 'layout'> & { lane: Backend & { pod: Spot; mismatch?: string } }): ComponentChildren {
   const { name, address, isReady, pod, mismatch } = lane;
-  const marks = facts.requests.flatMap((request, index) =>
-    request.address === address
-      ? { isGood: request.isAnswered, shown: between(trips[index] ?? 0, 0.85, 1) }
-      : [],
+  const requests = facts.requests.flatMap((request, index) =>
+    request.address === address ? { ...request, hasArrived: (trips[index] ?? 0) > 0.85 } : [],
   );
-  const isRefusing = !facts.areDropped && marks.length > 0 && marks.every(({ isGood }) => !isGood);
+  const isRefusing =
+    !facts.areDropped && requests.length > 0 && requests.every(({ isAnswered }) => !isAnswered);
+  const arrived = requests.filter(({ hasArrived }) => hasArrived);
+  const answered = arrived.filter(({ isAnswered }) => isAnswered).length;
   return (
     <At spot={pod}>
       <At spot={[0, 22]}>
@@ -92,18 +91,18 @@ export function Pod({
       <Text y={33} tone={mismatch ? 'bad' : 'runtime'} width={112}>
         {mismatch ?? address}
       </Text>
-      {marks.map(({ isGood, shown }, index) => (
-        <At
-          key={index}
-          spot={[
-            (index < MARKS_ON_A_SIDE ? 1 : -1) * (36 + 16 * (index % 2)),
-            13 - 16 * Math.floor((index % MARKS_ON_A_SIDE) / 2),
-          ]}
-          scale={0.7}
-        >
-          <PassOrFail isGood={isGood} shown={shown} />
-        </At>
-      ))}
+      <RequestCount x={42} tone="good" count={answered} />
+      <RequestCount x={-42} tone="bad" count={arrived.length - answered} />
     </At>
   );
 }
+
+/** Draws an envelope above a number of requests, or nothing for 0. */
+const RequestCount = ({ x, tone, count }: { x: number; tone: Tone; count: number }): ComponentChildren => (
+  <At spot={[x, -4]} opacity={count > 0 ? 1 : 0}>
+    <At scale={0.7}>
+      <Envelope tone={tone} />
+    </At>
+    <Text y={12} tone={tone} size={16} isBold>{`×${count}`}</Text>
+  </At>
+);

@@ -3,7 +3,7 @@
 import { combineSwitches } from '../../places/combine-switches.ts';
 import { between } from '../../places/command.ts';
 import { block } from '../../places/field.ts';
-import { mapPlace, type Place, type Places } from '../../places/place.ts';
+import { mapPlace, type Place, type Places, unmarked } from '../../places/place.ts';
 
 const sleeps = (name: string): Place =>
   block('pods.yaml', 'spec.containers.0.command', '[sleep, 1d]', { name });
@@ -17,6 +17,6 @@ export const settings: Places = {
   web1Sleeps: sleeps('web-1'),
   web2Sleeps: sleeps('web-2'),
   web3Sleeps: sleeps('web-3'),
-  hasProbe: combineSwitches(probe('web-1'), probe('web-2'), probe('web-3')),
+  hasProbe: unmarked(combineSwitches(probe('web-1'), probe('web-2'), probe('web-3'))),
   port: mapPlace(between(' web:'), (port) => Number(port) || undefined, String),
 };

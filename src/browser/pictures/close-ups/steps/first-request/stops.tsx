@@ -16,7 +16,7 @@ export function stops(facts: Facts): Stop[] {
       </>
     ) : (
       <>
-        The client looks up <Name tone="server">the Service’s address</Name>.
+        CoreDNS gives the client <Name tone="server">the Service’s address</Name>.
       </>
     ),
     shows: unknownName,
@@ -56,10 +56,11 @@ function describeList({ backends, unselected, selector, hasSelectedPods, ignores
   const ready = backends.filter(({ isReady }) => isReady).length;
   if (!selector) return 'The Service has no selector, so no controller looks for its Pods.';
   if (backends.length > 0 && ignoresReadiness)
-    return 'A controller lists its Pods as ready, whatever their probes say.';
+    return 'A controller lists the Service’s Pods as ready, whatever their probes say.';
   if (backends.length > 0 && ready === backends.length && unselected.length === 1)
     return `${unselected[0]?.name} is running, but doesn’t match ${selector}, so it isn’t on the list.`;
-  if (backends.length > 0) return `A controller lists its Pods: ${ready} of ${backends.length} are ready.`;
+  if (backends.length > 0)
+    return `A controller lists the Service’s Pods: ${ready} of ${backends.length} are ready.`;
   return hasSelectedPods
     ? `Pods match the selector ${selector}, but none of them is on the list.`
     : `No Pod matches the selector ${selector}.`;

@@ -11,11 +11,10 @@ import { Box, ErrorBox, errorBoxHeight, PassOrFail, Tag } from '../../kit/basic-
 import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, pointAlong, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { WatchPipe } from '../../kit/watch-pipe.tsx';
 import { Missing } from '../node/scenery.tsx';
 import { buildBeats, isLeadIn, logGrowthOf } from './beats.ts';
 import type { CommandFailure, Facts } from './facts.ts';
-import { computeLayout, type LogsAndExecLayout, NODE_TOP, SHEET_TOP, type WireSegment } from './layout.ts';
+import { computeLayout, type LogsAndExecLayout, NODE_TOP, type WireSegment } from './layout.ts';
 import { computeMove, type RequestMove } from './moves.ts';
 import { Container, LogFile, Machine, shortenLogLine } from './node.tsx';
 import type { Situation } from './situation.ts';
@@ -36,7 +35,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const [exec, write] = ['Exec', 'Write'].map((wanted) => visibleMoves.find(({ name }) => name === wanted));
   const arrived = visibleMoves.findLast((move) => move.out === 1 && move.situation.id === situation.id);
   const log = arrived?.log;
-  const callsForLogs = now?.name === 'Call' && facts.trips.some(({ files }) => files > 0);
+  const hasCalled = moves.some(({ segments }) => segments.includes('call'));
+  // The file's path would answer “Where's the log?”, so it waits until a command gets to the node.
+  const hasPath = moves.some(({ name, trip }) => name !== 'Get' && trip.failure !== 'timed out');
   const isNew = write !== undefined && logGrowthOf(write.trip) > 0 && log?.lines === write.log?.lines;
   return (
     <>
@@ -54,8 +55,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             started={between(progress('Exec'), 0.4, 0.55)}
             hasEnded={now?.trip !== exec?.trip && exec?.trip.exitCode !== undefined}
           />
-          <LogFile {...parts} log={log} isNew={isNew} />
-          <Port {...parts} />
+          <LogFile {...parts} log={log} isNew={isNew} hasPath={hasPath} />
+          {hasCalled && <Port {...parts} />}
         </>
       )}
       {visibleMoves.map((move) => (
@@ -66,14 +67,14 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           isOver={move.name === 'File' ? move !== now : move.trip !== now?.trip}
         />
       ))}
-      {callsForLogs && (
-        <At opacity={now.back}>
-          <Wire way={layout.segments.read} tone="kubelet" width={2.5} hasArrow />
-          <Text x={layout.kubelet + 10} y={SHEET_TOP - 14} anchor="start" tone="kubelet" isBold>
-            for logs
-          </Text>
-        </At>
-      )}
+      <At
+        spot={[layout.containerd - 26, 191]}
+        opacity={exec?.segments.includes('exec') ? between(exec.out, 0.7, 1) : 0}
+      >
+        <Text anchor="end" tone="runtime" isBold>
+          runc
+        </Text>
+      </At>
       <Terminal facts={facts} layout={layout} moves={moves} now={now} />
       {now && <Traveler layout={layout} move={now} />}
     </>
@@ -118,7 +119,7 @@ function ControlPlane({
   );
 }
 
-/** Draws the kubelet's port, 10250, and its watch connection to the API server. */
+/** Draws the kubelet's port, 10250, and an arrow for the kubelet's own calls to the API server. */
 function Port({
   layout: { server },
   situation: { hasKubelet, hasServer, node },
@@ -126,18 +127,20 @@ function Port({
   return (
     <>
       <At opacity={hasKubelet && hasServer && node === 'up' ? 1 : 0}>
-        <WatchPipe
+        <Wire
           way={[
-            [server + 20, 100],
-            [server + 20, 198],
+            [server + 18, 200],
+            [server + 18, 104],
           ]}
+          tone="kubelet"
+          hasArrow
         />
-        <Text x={server + 31} y={142} anchor="start" tone="kubelet" width={64} lines={2}>
-          kubelet’s watch
+        <Text x={server + 26} y={142} anchor="start" tone="kubelet" width={64} lines={2}>
+          kubelet’s calls
         </Text>
       </At>
-      <At spot={[server - 14, NODE_TOP]}>
-        <Tag tone={hasKubelet ? 'kubelet' : 'quiet'}>10250</Tag>
+      <At spot={[server - 34, NODE_TOP]}>
+        <Tag tone={hasKubelet ? 'kubelet' : 'quiet'}>port 10250</Tag>
       </At>
     </>
   );
@@ -240,6 +243,10 @@ const failureLabels: Readonly<Partial<Record<CommandFailure, string>>> = {
   broken: 'connection lost',
 };
 
+/** Shortens a line of nginx's access log to its request and client, as in `"HEAD / …"curl/8.14.1"`. */
+const shortenAccessLogLine = (line: string): string =>
+  line.replace(/ HTTP\/[\d.]+" 200 \d+ "-" ("[^"]+").*/, ' …$1');
+
 /** Draws kubectl's box, with a row for each command and its result. */
 function Terminal({
   facts: { trips },
@@ -266,7 +273,7 @@ function Terminal({
         const x = 24 + widthOf(verb.padEnd(4), { isCode: true });
         const resultText = failure
           ? (failureLabels[failure] ?? 'failed')
-          : shortenLogLine(printed) || 'no output';
+          : shortenAccessLogLine(shortenLogLine(printed)) || 'no output';
         return (
           <At key={verb} spot={[0, 39 + 22 * row]}>
             <At spot={[terminal / 2 + 2, 0]} opacity={now?.trip === trip && tripMoves.length > 0 ? 1 : 0}>

@@ -97,7 +97,7 @@ export function Container({
     <>
       <At spot={[(layout.main + layout.guest) / 2, GROUND + TRAY_FLOOR]}>
         {isRunning ? (
-          <Tray name="namespaces" width={width} height={32} />
+          <Tray name={guest === undefined ? undefined : 'Linux namespaces'} width={width} height={32} />
         ) : (
           <Text y={-6}>{process === 'replaced' ? 'old container' : 'not running'}</Text>
         )}
@@ -139,7 +139,8 @@ export function LogFile({
   situation,
   log,
   isNew,
-}: Props & { log: LogFileSummary | undefined; isNew: boolean }): ComponentChildren {
+  hasPath,
+}: Props & { log: LogFileSummary | undefined; isNew: boolean; hasPath: boolean }): ComponentChildren {
   const { file, fileName, container } = situation;
   const width = layout.width - 28;
   if (file !== 'there')
@@ -154,13 +155,15 @@ export function LogFile({
   return (
     <At spot={[14, SHEET_TOP]}>
       <Sheet width={width} height={SHEET_HEIGHT} />
-      <Text
-        x={9}
-        y={12}
-        anchor="start"
-        tone="runtime"
-        isBold
-      >{`/var/log/pods/…/${truncateToWidth(container, width - 240)}/${fileName}`}</Text>
+      {(hasPath || log) && (
+        <Text
+          x={9}
+          y={12}
+          anchor="start"
+          tone="runtime"
+          isBold
+        >{`/var/log/pods/…/${truncateToWidth(container, width - 240)}/${fileName}`}</Text>
+      )}
       {log ? (
         <>
           <Text x={width - 18} y={12} anchor="end">

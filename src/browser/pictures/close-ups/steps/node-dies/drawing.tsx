@@ -85,7 +85,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
               {...props}
               share={eased(move, ...parts.record)}
               hasSettled={move > 0.9}
-              tolerance={index === 0 ? tolerance : undefined}
+              tolerance={index === 0 && now > taintedAt ? tolerance : undefined}
             />
             <Machine
               {...props}

@@ -139,7 +139,7 @@ const CUT_Y = 186;
 
 /** Draws the real machine with its kubelet and processes. `beat` is the heartbeat's progress, from 0 to 1. */
 export function Machine({ from, to, share, width, beat }: NodeProps & { beat: number }): ComponentChildren {
-  const { failure, running } = share < 0.5 ? from : to;
+  const { name, failure, running } = share < 0.5 ? from : to;
   const x = 30 - width / 2;
   const roof = MACHINE_TOP - 52;
   const isAsleep = failure === 'power' || failure === 'kubelet';
@@ -206,8 +206,18 @@ export function Machine({ from, to, share, width, beat }: NodeProps & { beat: nu
       <At spot={[x, MACHINE_TOP - 9]} scale={0.56}>
         <Tower tone="kubelet" isStopped={isAsleep} />
       </At>
-      <Text x={x + 2} y={MACHINE_TOP + 17} tone={isAsleep ? 'quiet' : 'kubelet'}>
+      <Text x={x + 14} y={roof - 12} anchor="start" tone={isAsleep ? 'quiet' : 'kubelet'}>
         kubelet
+      </Text>
+      <Text
+        x={8 - width / 2}
+        y={MACHINE_TOP + 17}
+        anchor="start"
+        color="var(--ink)"
+        width={width - 70}
+        isBold
+      >
+        {name}
       </Text>
       {row.map(([number, shown], index) => (
         <At key={number} spot={[xInRow(row, index, x + 24, width / 2), MACHINE_TOP]} scale={pop(shown)}>

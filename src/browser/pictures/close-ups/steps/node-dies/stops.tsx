@@ -59,7 +59,7 @@ function describeSnapshot(facts: Facts, snapshot: OutageSnapshot): ComponentChil
     case 'Before':
       return isLast
         ? 'No node fails in this run, so the heartbeats go on.'
-        : 'Each kubelet sends a heartbeat every 10\u00a0seconds.';
+        : 'Before the failure, each kubelet keeps in touch.';
     case 'Failure':
       return isLast
         ? `The run ends before the control plane misses ${name}, so its last report stays.`
@@ -76,7 +76,7 @@ function describeSnapshot(facts: Facts, snapshot: OutageSnapshot): ComponentChil
         return `${name} is NotReady, but the run ends within its Pod’s toleration of ${formatMinutesAndSeconds(1000 * tolerationSeconds)}.`;
       return tolerationSeconds === undefined
         ? 'Its Pod tolerates the taint forever.'
-        : `Its Pod tolerates the taint for ${tolerationSeconds}\u00a0seconds (${formatMinutesAndSeconds(1000 * tolerationSeconds)}).`;
+        : `Its Pod tolerates the taint for ${tolerationSeconds}\u00a0seconds (${formatMinutesAndSeconds(1000 * tolerationSeconds)}). So far, ${formatMinutesAndSeconds(snapshot.at - (taintedAt ?? 0))} have passed.`;
     case 'Evict':
       return earlyCause
         ? `${earlyCause} evicts the Pod before its time is up.`
@@ -90,8 +90,8 @@ function describeSnapshot(facts: Facts, snapshot: OutageSnapshot): ComponentChil
         return `${earlyCause} gets the Pod replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
       if (!failure) return `A replacement starts after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
       return running.length > 0
-        ? `The Pod runs, but its kubelet can’t report. It’s replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`
-        : `${name}’s dead kubelet can’t update the Pod. It’s only replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
+        ? `The Pod on ${name} is replaced, but hasn’t stopped, so ${formatCount(snapshot.running, 'Pod')} really ${snapshot.running === 1 ? 'runs' : 'run'}.`
+        : `The Pod is replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}, but its dead kubelet can’t confirm the deletion.`;
     case 'Return':
       if (isLast && !snapshot.nodes[0].isReady && !snapshot.nodes[0].isDeleted)
         return `${name} is repaired, but the run ends before it’s Ready again.`;

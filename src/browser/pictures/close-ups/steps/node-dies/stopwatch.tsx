@@ -40,7 +40,7 @@ export function Stopwatch({ facts, now }: { facts: Facts; now: number }): Compon
     <>
       <Line d={`M0 ${-RADIUS}v-7m-7 0h14`} color="var(--ink-soft)" width={5} />
       <circle r={RADIUS} fill="var(--card)" stroke="var(--ink-soft)" stroke-width="3" />
-      {now >= taintedAt && (
+      {now > taintedAt && (
         <circle
           data-tone="scheduler"
           r={middle}

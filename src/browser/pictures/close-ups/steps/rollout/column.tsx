@@ -5,7 +5,6 @@
 import type { ComponentChildren } from 'preact';
 import { between, ease, mix } from '../../../clock/motion.ts';
 import { Envelope } from '../../../shapes/document.tsx';
-import { Badge } from '../../../shapes/process.tsx';
 import { Ball } from '../../kit/linux.tsx';
 import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
@@ -75,7 +74,7 @@ export function BackendColumn(props: Props): ComponentChildren {
       <At opacity={created}>
         <Wire
           way={[
-            [x, SLICE_Y],
+            [x, SLICE_Y + 17],
             [x, BELT_Y],
           ]}
           drawn={isStale || rule > 0 ? 1 : 0}
@@ -83,12 +82,9 @@ export function BackendColumn(props: Props): ComponentChildren {
           isDashed={isStale}
           isPale={!isStale}
         />
-        <At spot={[x, SLICE_Y]}>
-          <Badge
-            tone={isDuring(ready, now) ? 'good' : 'quiet'}
-            mark={isDuring(ready, now) ? 'tick' : 'cross'}
-          />
-        </At>
+        <Text x={x} y={SLICE_Y} tone={isDuring(ready, now) ? 'good' : undefined} isBold>
+          {isDuring(ready, now) ? 'ready' : 'not ready'}
+        </Text>
       </At>
       {requests
         .filter(([at]) => (at - now) * BELT_SPEED < x - client && now < at + DESCENT_MS)

@@ -3,7 +3,7 @@
  * kube-proxy's rules. During a rollout, the rules lag behind the Pods.
  */
 import type { ComponentChildren } from 'preact';
-import { between, track } from '../../../clock/motion.ts';
+import { between, eased, track } from '../../../clock/motion.ts';
 import { rounded } from '../../../shapes/projection.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { Sheet, Station } from '../../kit/basic-shapes.tsx';
@@ -11,14 +11,14 @@ import { KubeProxy } from '../../kit/components.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { BackendColumn, BELT_Y, SLICE_Y } from './column.tsx';
-import { type Facts, formatTenthsOfSeconds } from './facts.ts';
+import { type Facts, formatTenthsOfSeconds, isDuring } from './facts.ts';
 import { History } from './history.tsx';
 import { stops } from './stops.tsx';
 
 const CLIENT_X = 40;
 const PODS_LEFT = 92;
 
-export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { backends, requests, syncs, moreBackends } = facts;
   const instants = stops(facts).map(({ at }) => at);
   // `track` eases each move, so the cluster's time slows down around each stop.
@@ -50,13 +50,30 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
         kube-proxy
       </Text>
       {pending && (
-        <At spot={[CLIENT_X - 8, 140]}>
+        <At spot={[CLIENT_X - 16, 140]} opacity={eased(progress('Wait'), 0, 0.2)}>
           <Timer left={1 - between(now, pending.from, pending.to)} />
-          <Text x={18} anchor="start" tone="runtime" isBold>
-            {formatTenthsOfSeconds(pending.to - now)}
+          <Text x={18} y={-8} anchor="start" tone="runtime">
+            next sync
+          </Text>
+          <Text x={18} y={8} anchor="start" tone="runtime" isBold>
+            {`in ${formatTenthsOfSeconds(pending.to - now)}`}
           </Text>
         </At>
       )}
+      <At opacity={backends[0] && isDuring(backends[0].routed, now) ? 1 - eased(time, 0, 0.3) : 0}>
+        <Wire
+          way={[
+            [CLIENT_X, 160],
+            [CLIENT_X, 140],
+            [xOf(0) - 26, 140],
+          ]}
+          tone="runtime"
+          hasArrow
+        />
+        <Text x={CLIENT_X + 10} y={152} anchor="start" tone="runtime">
+          writes
+        </Text>
+      </At>
       {backends.map((backend, index) => (
         <BackendColumn
           key={backend.label}
@@ -73,7 +90,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
       <At spot={[CLIENT_X, BELT_Y - 12]}>
         <Station title="client" tone="kubectl" width={62} height={38} />
       </At>
-      <History facts={facts} now={now} width={width} />
+      <History facts={facts} now={now} width={width} shown={eased(time, 0, 0.2)} />
     </>
   );
 }

@@ -6,6 +6,7 @@ import { between, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
+import { At } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import type { Period } from '../pod-status/spans.ts';
 import { type Facts, gapsOf } from './facts.ts';
@@ -22,10 +23,13 @@ export function History({
   facts,
   now,
   width,
+  shown,
 }: {
   facts: Facts;
   now: number;
   width: number;
+  /** The opacity of everything but the chart's grid. */
+  shown: number;
 }): ComponentChildren {
   const { axis, backends, requests } = facts;
   // With more than two Pods, the bars are too thin for labels, so show a legend instead.
@@ -73,50 +77,52 @@ export function History({
     <>
       <rect x={-width} y={TOP - 4} width={3 * width} height={200} fill="var(--card)" />
       <Line d={ticks.map(({ x }) => `M${x} ${TOP - 3}V${BOTTOM}`).join('')} color="var(--rule)" width={1} />
-      {ticks.map(({ second, x }, index) => (
-        <Text key={second} x={x} y={BOTTOM + 7}>
-          {index === ticks.length - 1 ? `${second}\u00a0s` : `${second}`}
-        </Text>
-      ))}
-      {backends.map((backend, index) => {
-        const top = TOP + index * pitch;
-        const thick = 0.45 * pitch;
-        const lost = requests.filter(
-          ([at, target, isAnswered]) => target === index && !isAnswered && at <= now,
-        );
-        return (
-          <g key={backend.label}>
-            <Text x={LEFT - 8} y={top + thick + 1} anchor="end" color="var(--ink)">
-              {backend.label}
-            </Text>
-            {bars(backend.routed, 'runtime', top, thick)}
-            {bars(backend.listening, 'good', top + thick + 1, thick)}
-            {label(backend.routed, top + thick / 2, 'rule')}
-            {label(backend.listening, top + 1.5 * thick + 1, 'listens')}
-            <g data-tone="bad">
-              {bars(gapsOf(backend), 'bad', top + thick + 1, thick, 'var(--tint)')}
-              <Line
-                d={lost
-                  .map(([at]) => `M${xOf(at) - 3} ${rounded(top + 1.5 * thick - 2)}l6 6m0-6-6 6`)
-                  .join('')}
-                color="var(--solid)"
-                width={2}
-              />
+      <At opacity={shown}>
+        {ticks.map(({ second, x }, index) => (
+          <Text key={second} x={x} y={BOTTOM + 7}>
+            {index === ticks.length - 1 ? `${second}\u00a0s` : `${second}`}
+          </Text>
+        ))}
+        {backends.map((backend, index) => {
+          const top = TOP + index * pitch;
+          const thick = 0.45 * pitch;
+          const lost = requests.filter(
+            ([at, target, isAnswered]) => target === index && !isAnswered && at <= now,
+          );
+          return (
+            <g key={backend.label}>
+              <Text x={LEFT - 8} y={top + thick + 1} anchor="end" color="var(--ink)">
+                {backend.label}
+              </Text>
+              {bars(backend.routed, 'runtime', top, thick)}
+              {bars(backend.listening, 'good', top + thick + 1, thick)}
+              {label(backend.routed, top + thick / 2, 'rule')}
+              {label(backend.listening, top + 1.5 * thick + 1, 'listens')}
+              <g data-tone="bad">
+                {bars(gapsOf(backend), 'bad', top + thick + 1, thick, 'var(--tint)')}
+                <Line
+                  d={lost
+                    .map(([at]) => `M${xOf(at) - 3} ${rounded(top + 1.5 * thick - 2)}l6 6m0-6-6 6`)
+                    .join('')}
+                  color="var(--solid)"
+                  width={2}
+                />
+              </g>
             </g>
-          </g>
-        );
-      })}
-      <Line d={`M${xOf(now)} ${TOP - 4}V${BOTTOM}`} color="var(--ink)" width={1.5} />
-      {hasLegend && (
-        <>
-          <Text x={right + 10} y={TOP + 8} anchor="start" tone="runtime" isBold>
-            rule
-          </Text>
-          <Text x={right + 10} y={TOP + 24} anchor="start" tone="good" isBold>
-            listens
-          </Text>
-        </>
-      )}
+          );
+        })}
+        <Line d={`M${xOf(now)} ${TOP - 4}V${BOTTOM}`} color="var(--ink)" width={1.5} />
+        {hasLegend && (
+          <>
+            <Text x={right + 10} y={TOP + 8} anchor="start" tone="runtime" isBold>
+              rule
+            </Text>
+            <Text x={right + 10} y={TOP + 24} anchor="start" tone="good" isBold>
+              listens
+            </Text>
+          </>
+        )}
+      </At>
     </>
   );
 }
