@@ -38,6 +38,7 @@ export async function prerenderWorkbench(workbench: Workbench): Promise<StillWor
       key,
       original,
       filesInUse: parseCard(original).used,
+      hidesUnreadYaml: true,
       tab: tabs[workbench.name],
       starters: startersOf(key),
     },

@@ -17,8 +17,6 @@ export interface ResultFacts extends FeedbackFacts {
   readonly lines?: readonly MarkedLine[] | undefined;
   /** An exercise's checks. */
   readonly checks?: readonly CheckResult[] | undefined;
-  /** A label that the card's plugin reads, but that no Pod has. */
-  readonly missingLabel?: string | undefined;
   /** Mistakes in the YAML files that didn't stop the program. */
   readonly problems?: readonly YamlProblem[] | undefined;
 }
@@ -39,4 +37,3 @@ export interface RunOutput {
 }
 
 export type CardResultData = RunOutput & ResultFacts;
-

@@ -19,7 +19,6 @@ export { describeExerciseResult } from '../../../explain/change/written-sentence
 export { MarkedOutput } from '../../pictures/output/marked-output.tsx';
 export { dockResult } from './dock.ts';
 export { showFailedCall } from './failed-calls.ts';
-export { findMissingLabel } from './missing-label.ts';
 export { explainMistakes } from './mistakes.ts';
 export { PodTable } from './pod-table.tsx';
 export { saveSolved } from './save-solved.ts';

@@ -93,7 +93,6 @@ export function showResult(cell: Cell, run: PageRun): void {
   cell.state.addFacts(id, {
     ...mistakes,
     ...(!hasError && edited?.markOutput(cell, run)),
-    missingLabel: edited?.findMissingLabel(cell.source.key, code, run.events),
     authored: edited?.findAuthoredSentence(cell, run),
     comparison: isCompared ? 'pending' : undefined,
   });

@@ -1,5 +1,6 @@
 /** The line "Run with your ☐ webhook (step 7)" in a card's Tools, and the result's notes on those rules. */
 
+import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { otherRulesOf } from '../../../explain/step-rules.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
@@ -15,6 +16,9 @@ interface Props {
   readonly boxes: readonly RuleBox[];
 }
 
+/** A label that the card's plugin reads, but that no Pod has. */
+type MissingLabel = ReadonlySignal<string | undefined>;
+
 export interface OtherRules {
   readonly hint: VNode;
   drawBoxes(isToolsOpen: boolean): VNode;
@@ -23,7 +27,7 @@ export interface OtherRules {
   untick(): Promise<void>;
 }
 
-export async function openOtherRules(cell: Cell): Promise<OtherRules> {
+export async function openOtherRules(cell: Cell, missingLabel: MissingLabel): Promise<OtherRules> {
   const { source, tabs } = cell;
   await cell.whenOpen();
   const boxes = otherRulesOf(source.key).map(
@@ -36,7 +40,7 @@ export async function openOtherRules(cell: Cell): Promise<OtherRules> {
     if (picked && !(picked in tabsOf(source, text))) tabs.pick(source.tab);
   });
   return {
-    hint: <LabelHint cell={cell} boxes={boxes} />,
+    hint: <LabelHint cell={cell} boxes={boxes} missingLabel={missingLabel} />,
     drawBoxes: (isToolsOpen) => <RuleBoxes cell={cell} boxes={boxes} isToolsOpen={isToolsOpen} />,
     findOutdatedCopy: () => findOutdatedCopy({ cell, boxes }),
     withTicks: (text) => withTicksOf(source.key, cell.text.peek(), text),
@@ -58,8 +62,12 @@ function findOutdatedCopy({ cell, boxes }: Props): OutdatedCopy | undefined {
 }
 
 /** Says which label the plugin misses, and offers the webhook if that may add it. */
-function LabelHint({ cell, boxes }: Props): VNode | null {
-  const label = cell.state.result.value?.missingLabel;
+function LabelHint({
+  cell,
+  boxes,
+  missingLabel,
+}: Props & { readonly missingLabel: MissingLabel }): VNode | null {
+  const label = missingLabel.value;
   const box = boxes.find(({ rule }) => rule.kind === 'webhook');
   if (!label || !box || box.isOutdated || cell.origin.value.kind === 'submission') return null;
   const isOffered = !box.isTicked.value && !box.obstacle && box.mentions(label);

@@ -7,8 +7,8 @@ import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { FROM_LINK, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
-import { findMissingLabel } from '../../../../src/browser/widgets/cell/missing-label.ts';
 import { resetActionOf, undoActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
+import { findMissingLabel } from '../../../../src/browser/widgets/rules/missing-label.ts';
 import { RuleBox } from '../../../../src/browser/widgets/rules/rule-box.ts';
 import {
   isSameRule,
