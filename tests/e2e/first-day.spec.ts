@@ -162,6 +162,7 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     const before = await codeOf(card);
     await button(page, 'Apply the book’s earlier repairs').click();
     await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
+    await expect(lastAnswer(page), 'the terminal’s preview follows the card').toContainText('Pending');
     expect(await codeOf(card)).toContain('300Mi');
     await button(page, 'Undo repairs').click();
     await expect.poll(() => codeOf(card)).toBe(before);

@@ -151,7 +151,7 @@ export class PuzzleState {
   showPreview(log: TerminalLog): void {
     const { shown } = this.cell.state;
     computed(() => shown.value?.id).subscribe(() =>
-      log.showPreview(readOpeningCommands(shown.peek() ?? { events: [] })),
+      log.showPreview(readOpeningCommands(shown.peek() ?? { events: [], untraced: [] })),
     );
   }
 

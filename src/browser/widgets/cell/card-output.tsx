@@ -14,8 +14,8 @@ export function CardCalls({ cell }: { readonly cell: Cell }): VNode | undefined 
 }
 
 export function CardResult(props: ResultProps): VNode | undefined {
-  const { runs } = props.cell;
-  const result = cell.state.result.value;
+  const { runs, state } = props.cell;
+  const result = state.result.value;
   const results = useLazyModule('the output', loadResultView, !!(result ?? runs.running.value));
   return result && results && <results.ResultView {...props} result={result} />;
 }

@@ -74,7 +74,7 @@ async function puzzle(store: PageStore): Promise<Page> {
     async check() {
       const runAlone = async (text: string) => {
         const { trace, outputs } = await resultOf(buildCardProgram(cell.source, text));
-        return { events: trace, outputs };
+        return { events: trace, untraced: [], outputs };
       };
       const [judged, inTerminal] = [cell.state.tasks.value.code, store.run.value?.cell?.code];
       if (judged) progresses.set(judged, readProgress(await runAlone(judged)).passed);
