@@ -26,7 +26,6 @@
 command-line:
   pages:
     kubectl run: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_run/
-  note: There, “exposing” a port doesn’t publish it.
 kubeconfig:
   pages:
     Organizing Cluster Access Using kubeconfig Files: https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/

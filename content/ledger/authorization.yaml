@@ -20,7 +20,7 @@ claims:
     - { cell: steps/authorization.ts, holds: Running }
     - { recording: api/auth.json, at: forbidden-list, holds: cannot list resource }
   no-opinion:
-    - { cell: steps/authorization.ts, whatIf: Ask for the Secret, holds: [Forbidden, 'User "jane" cannot get resource "secrets"'] }
+    - { cell: steps/authorization.ts, whatIf: Ask for the Secret as Jane, holds: [Forbidden, 'User "jane" cannot get resource "secrets"'] }
   own-authorizer:
     - { source: staging/src/k8s.io/apiserver/plugin/pkg/authorizer/webhook/webhook.go, function: WebhookAuthorizer.Authorize }
   a-short-sentence:
@@ -45,7 +45,7 @@ claims:
     - { ledger: c11 }
     - { source: plugin/pkg/auth/authorizer/rbac/rbac.go, function: RBACAuthorizer.Authorize }
   one-namespace:
-    - { cell: steps/authorization.ts, whatIf: Look in the namespace shop, holds: cannot list resource }
+    - { cell: steps/authorization.ts, whatIf: Look in shop as Jane, holds: cannot list resource }
     - { source: pkg/registry/rbac/validation/rule.go, function: DefaultRuleResolver.VisitRulesFor }
     - { source: pkg/printers/internalversion/printers.go, function: printRoleBinding }
   can-i:

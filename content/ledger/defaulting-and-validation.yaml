@@ -19,7 +19,7 @@ claims:
   millicores:
     - { source: staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go, function: ParseQuantity }
   seven-defaults:
-    - { cell: steps/defaulting-and-validation.ts, holds: 30 }
+    - { cell: steps/defaulting-and-validation.ts, holds: [30, Always] }
     - { source: pkg/apis/core/v1/defaults.go, function: 'SetDefaults_PodSpec and SetDefaults_Container' }
     - { ledger: m05 }
   limit-to-request:
@@ -46,4 +46,6 @@ waived:
     - No, defaults only fill in blanks
     - Defaulting only looks at the Pod
   direction:
+    - Step 7 skipped over
+    - For a request that passes
     - Suppose that you write the test Pod's request

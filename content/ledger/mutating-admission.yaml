@@ -78,9 +78,9 @@ claims:
     - { ledger: c05 }
     - { cell: steps/mutating-admission.ts, whatIf: Turn automount off, holds: No mounts. }
   swapped:
-    - { cell: steps/mutating-admission.ts, whatIf: Swap the image, holds: [pod/nginx created, runs docker.io/library/redis] }
+    - { cell: steps/mutating-admission.ts, whatIf: Let the webhook swap the image, holds: [pod/nginx created, runs docker.io/library/redis] }
   two-containers:
-    - { cell: steps/mutating-admission.ts, whatIf: Add a container, holds: [runs docker.io/library/nginx, runs docker.io/library/redis] }
+    - { cell: steps/mutating-admission.ts, whatIf: Let the webhook add a container, holds: [runs docker.io/library/nginx, runs docker.io/library/redis] }
   moves-on:
     - { cell: steps/mutating-admission.ts, holds: [team, web, /var/run/secrets/kubernetes.io/serviceaccount] }
   no-notice:
@@ -88,5 +88,5 @@ claims:
     - { claim: mutating-admission/webhook-contract }
 waived:
   direction:
-    - Give it two more lines
+    - Give your webhook two more lines
     - To try that

@@ -11,7 +11,7 @@ notes:
   seventy-ms: The book’s times assume that kubectl’s cache is full. Then your Pod leaves 70 ms after you press Enter.
 claims:
   name-taken:
-    - { cell: steps/post.ts, whatIf: Run it twice, holds: [AlreadyExists, '409'] }
+    - { cell: steps/post.ts, whatIf: Run it twice, holds: [AlreadyExists, '201', '409'] }
   http-2:
     - { claim: tcp-and-tls/agree-on-http-2 }
   no-look:
@@ -54,8 +54,7 @@ claims:
 waived:
   said again:
     - kubectl connects now
-    - Yet you can apply
+    - apply doesn't fail like that
   direction:
     - You apply that file
-    - To see the difference
-    - Compare that with web.yaml
+    - Take web.yaml

@@ -10,6 +10,11 @@ upstream:
 notes:
   quota-last: In our recording, PodSecurity is the third check. ResourceQuota is the last one, so it doesn’t count a Pod that another check rejects.
 claims:
+  root-rejects:
+    - { cell: steps/validating-admission.ts, whatIf: Add a rule against root, holds: 'denied request: No root.' }
+    - { claim: validating-admission/security-context }
+  namespace-labels:
+    - { claim: denied/namespace }
   user-passes:
     - { cell: steps/validating-admission.ts, whatIf: Run nginx as user 999, holds: pod/nginx created }
   quota-last:

@@ -69,7 +69,13 @@ export const solutions: Readonly<Record<string, readonly Solution[]>> = {
     ]),
   ],
   'defaulting-and-validation': [{ cpuLimit: '2', cpuRequest: '500m' }, { image: 'nginx:1.29' }],
-  'validating-admission': [{ sendsRisky: true, readsInit: true }],
+  'validating-admission': [
+    { sendsRisky: true, readsInit: true },
+    codeSolution({}, [
+      '  matchConstraints:',
+      '  - expression: has(object.metadata.labels.run)\n  matchConstraints:',
+    ]),
+  ],
 
   // etcd, the answer, and watches
   'etcd-and-raft': [

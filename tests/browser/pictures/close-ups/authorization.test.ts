@@ -42,9 +42,9 @@ test('three authorizers have no opinion on jane’s request before RBAC checks h
   const { stops, at } = await play(closeUp);
   expect(stops).toEqual(['Start', 'Pod', 'Ask', 'Doors', 'Answer']);
   expect(at('Ask').text).not.toMatch(/not a kubelet|Role developer/);
-  expect(at('Doors').text).toMatch(
-    /not in group .* not a kubelet .* no opinion .* jane list pods Role developer/,
-  );
+  expect(at('Doors').text).toMatch(/not in group .* not a kubelet .* no opinion .* jane list pods/);
+  expect(at('Start').text).not.toMatch(/Masters|RBAC/);
+  expect(['Doors', 'Answer'].map((stop) => at(stop).text.includes('Role developer'))).toEqual([false, true]);
 });
 
 const secondRule = '- { apiGroups: [""], resources: [secrets], verbs: [list] }\n';

@@ -8,7 +8,9 @@ const name = ['metadata.name', 'metadata.labels.run', 'spec.containers.nginx.nam
 test('the name fills three fields of the Pod, and the image fills one', async () => {
   const { facts, caption, at } = await play(closeUp);
   expect(facts.words.map(({ paths }) => paths)).toEqual([name, ['spec.containers.nginx.image']]);
-  expect(caption).toBe('kubectl sends the Pod. The cluster gets these lines, and never sees your flags.');
+  expect(caption).toBe(
+    'The Pod is ready to send. The cluster will get these lines, and never see your flags.',
+  );
   const drawnNames = (stop: string) => at(stop).html.match(/>nginx<\/text>/g)?.length ?? 0;
   // The counts are doubled, because the HTML has both a wide and a narrow drawing.
   expect(['Template', 'Name', 'Image'].map(drawnNames)).toEqual([2, 8, 10]);

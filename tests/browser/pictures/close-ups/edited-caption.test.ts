@@ -47,7 +47,7 @@ test.each<[string, Edit, string]>([
   [
     'command-line',
     ['--image nginx', '--image nginx --port 80'],
-    'kubectl sends the Pod, with “containerPort: 80” from your flag.',
+    'kubectl will send the Pod, with “containerPort: 80” from your flag.',
   ],
   [
     'post',

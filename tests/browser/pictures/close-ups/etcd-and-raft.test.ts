@@ -20,11 +20,15 @@ test('no disk gets a check mark until a majority has the Pod, even if the error 
   expect(stops.filter((stop) => at(stop).html.includes('<g data-tone="good"'))).toEqual(['Majority']);
 });
 
-test('the third disk gets no check mark, because two are already a majority', async () => {
-  const [threeDisks, twoDisks] = [await play(closeUp), await play(closeUp, { stopped: ['etcd-3'] })];
-  const ticks = /<g data-tone="good"/g;
-  expect(threeDisks.at('Copy').caption).toContain('2 members save them');
-  expect(threeDisks.at('Majority').html.match(ticks)).toEqual(twoDisks.at('Majority').html.match(ticks));
+test('the leader, the count of disks and the timer each appear at the stop that explains them', async () => {
+  const { at, stops } = await play(closeUp);
+  const firstStopWith = (pattern: RegExp) => stops.find((stop) => pattern.test(at(stop).text));
+  expect([/, leader/, /needs \d|are enough/, /\d\sms/].map(firstStopWith)).toEqual([
+    'Leader',
+    'Majority',
+    'Answer',
+  ]);
+  expect(at('Copy').caption).toBe('The leader sends copies, and etcd-2 and etcd-3 save them.');
 });
 
 test('a leader without a majority steps down, and is elected again when a member is back', async () => {
@@ -45,7 +49,7 @@ test('a write times out with one of three members', async () => {
   const { facts, caption, text, at } = await play(closeUp, { stopped: two });
   expect(facts.members.map(({ savedAt }) => savedAt !== undefined)).toEqual([true, false, false]);
   expect(caption).toBe('One disk isn’t a majority, so etcd waits 7\u00a0s for another, and then gives up.');
-  expect(at('Start').text).toContain('needs 2 disks, has 0');
+  expect(at('Copy').text).not.toContain('needs 2 disks');
   expect(text).toContain('etcdserver: request timed out needs 2 disks, has 1 7 s');
 });
 

@@ -27,10 +27,10 @@ test('a context can lead to another file’s cluster, unless the names are uniqu
   expect(misled.stops.slice(1).map((stop) => misled.at(stop).caption)).toEqual([
     'Your flag picks test.',
     'The first cluster called kubernetes wins.',
-    'You picked test, but called prod: the first file’s entry wins.',
+    'You picked test, but kubectl called the prod cluster. The first file’s entry wins.',
   ]);
   expect((await play(closeUp, testFirst)).caption).toBe(
-    'You picked prod, but changed test: the first file’s entry wins.',
+    'You picked prod, but kubectl called the test cluster. The first file’s entry wins.',
   );
   expect((await play(closeUp, { ...testFirst, uniqueNames: true })).hint).toBe(
     'That’s prod, but you renamed it.',

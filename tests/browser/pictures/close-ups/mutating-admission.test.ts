@@ -186,6 +186,19 @@ test('the caption mentions a removed drop list, even if the hook also adds a cap
   expect(at('b.io').caption).toBe('b.io stopped dropping all capabilities, and added the capability KILL.');
 });
 
+test('a plugin gets its name when the Pod reaches it, and the sheet counts the new lines that don’t fit', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Defaults').text).not.toMatch(/ServiceAccount|your webhook/);
+  expect(at('Defaults').text).toMatch(/\d of \d+ new lines shown/);
+  expect(at('Token').text).toContain('ServiceAccount');
+});
+
+test('an added container is drawn below nginx', async () => {
+  const { text, caption } = await play(closeUp, { addsCache: true });
+  expect(text).toMatch(/- name: nginx .*- name: cache/);
+  expect(caption).toContain('added a container named cache');
+});
+
 test('the first stop marks each gap in the Pod’s lines with an ellipsis', async () => {
   expect((await play(closeUp)).at('Sent').text).toMatch(/metadata: name: nginx … spec: .* resources: \{\} …/);
 });

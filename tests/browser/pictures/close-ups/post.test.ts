@@ -12,9 +12,7 @@ test('kubectl run sends three requests with an empty discovery cache, and one wi
     [false, '/api', '/apis', pods],
     [true, pods],
   ]);
-  expect(caption).toBe(
-    'Unlike apply, this command sends its POST without looking. The name is new, so it works.',
-  );
+  expect(caption).toBe('Two requests filled the cache, so the second command needs only one.');
   expect(at('Again').text).toContain('pods → /api/v1');
   expect(at('Cache').text).toContain('GET /api 200 GET /apis 200');
   expect(at('Cache').text).not.toContain('POST');

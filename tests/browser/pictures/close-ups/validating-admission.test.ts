@@ -19,6 +19,9 @@ test('nginx passes, and the picture shows the field that the policy read', async
   expect(caption).toBe('No check rejects nginx, so it can be stored.');
   expect(stops, 'PodSecurity is off').toEqual(['Start', 'Policy', 'End']);
   expect(at('Policy').text).toContain('containers no securityContext');
+  expect(at('Start').text, 'only the control names PodSecurity').not.toMatch(
+    /PodSecurity.*PodSecurity|securityContext/,
+  );
 });
 
 test('the policy only reads the main containers, so a privileged init container gets in', async () => {
@@ -31,7 +34,7 @@ test('the policy only reads the main containers, so a privileged init container 
 test('a policy that checks containers and initContainers rejects only the privileged Pod', async () => {
   const { facts, caption, text } = await play(closeUp, { sendsRisky: true, readsInit: true });
   expect(facts.earlier).toEqual({ pod: 'nginx' });
-  expect(caption).toBe('no-privileged reads “initContainers”, and rejects risky.');
+  expect(caption).toBe('Your policy reads “initContainers”, and rejects risky.');
   expect(text).toContain('initContainers privileged: true');
 });
 
@@ -49,7 +52,7 @@ test('checks after a rejection aren’t reached, and the error isn’t shown ear
   const { facts, text, at } = await play(closeUp, { level: 'baseline', sendsRisky: true });
   expect(gatesOf(facts)).toEqual(['PodSecurity rejected', 'no-privileged not reached']);
   expect(facts.isStored).toBe(false);
-  expect([at('First').text, text].map((each) => each.includes('violates'))).toEqual([false, true]);
+  expect([at('First Pod').text, text].map((each) => each.includes('violates'))).toEqual([false, true]);
 });
 
 test('the restricted level also rejects the harmless nginx Pod', async () => {
@@ -215,6 +218,21 @@ test.each([
   'has(object.spec.initContainers) ? object.spec.initContainers.all(c, !has(c.securityContext)) : true',
 ])('the second rule %s meets the goal', async (expression) => {
   expect((await withRule(expression)).finding).toBe('Your policy rejects risky, and nginx still gets in.');
+});
+
+test.each([
+  ['has(object.metadata.labels.run)', true, undefined],
+  ["'run' in object.metadata.labels", true, undefined],
+  ["object.metadata.labels['run'] != ''", true, undefined],
+  ['!has(object.metadata.labels.run)', false, 'Your rule rejects Pod nginx'],
+  ['has(object.labels.run)', false, 'Pod nginx has no labels'],
+  ['has(object.metadata.name)', false, undefined],
+])('the first task, to require a label, judges the rule %s', async (expression, isMet, hint) => {
+  const rule = ['  matchConstraints:', `  - expression: "${expression}"\n  matchConstraints:`] as const;
+  expect(await play(closeUp, codeSolution({}, rule), 1)).toMatchObject({
+    isGoalMet: isMet,
+    hint: hint && expect.stringContaining(hint),
+  });
 });
 
 test('a rule that needs init containers gets a hint about nginx', async () => {

@@ -22,7 +22,8 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   findStopEvents,
   ground: 'kubectl',
-  description: 'Words fly from the command into the blanks of a template, which then goes to the API server.',
+  description:
+    'Words fly from the command into the blanks of a template, which becomes the Pod for the API server.',
   table: ({ words }) => [
     ['Argument', 'Fields that it fills'],
     ...words.map(({ text, paths, extra }) => [

@@ -1,6 +1,6 @@
 /**
- * Step 10: etcd's leader replicates the Pod to the other members' disks. The Pod gets a check mark once a
- * majority has it.
+ * Step 10: etcd's leader replicates the Pod to the other members' disks. A gauge gets a check mark once a
+ * majority has the Pod.
  */
 
 import type { CloseUp } from '../close-up.ts';
@@ -24,7 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   description:
     'The Pod lands on the leader’s disk, and crosses to the other members. A timer runs until a majority has it.',
   Controls: () => (
-    <Group label="Up at first">
+    <Group label="Running">
       {['etcd-1', 'etcd-2', 'etcd-3'].map((name) => (
         <Switch key={name} setting="stopped" item={name} label={name} inverted />
       ))}

@@ -34,11 +34,11 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice
         setting="KUBECONFIG"
-        label="Files"
+        label="KUBECONFIG"
         options={[
-          ['~/.kube/config', 'test'],
-          ['~/.kube/config:prod.yaml', 'test, prod'],
-          ['prod.yaml:~/.kube/config', 'prod, test'],
+          ['~/.kube/config', 'one file'],
+          ['~/.kube/config:prod.yaml', 'prod last'],
+          ['prod.yaml:~/.kube/config', 'prod first'],
         ]}
       />
       <Choice

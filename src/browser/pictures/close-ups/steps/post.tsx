@@ -34,7 +34,7 @@ export const closeUp: CloseUp<Facts> = {
         setting="first"
         label="First"
         options={[
-          ['run nginx --image nginx', 'run'],
+          ['run nginx --image nginx', 'run nginx'],
           ['apply -f web.yaml', 'apply'],
         ]}
       />
@@ -42,8 +42,8 @@ export const closeUp: CloseUp<Facts> = {
         setting="second"
         label="Then"
         options={[
-          ['run web --image nginx', 'run'],
-          ['run nginx --image nginx', 'repeat'],
+          ['run web --image nginx', 'run web'],
+          ['run nginx --image nginx', 'run nginx'],
           ['apply -f web.yaml', 'apply'],
         ]}
       />

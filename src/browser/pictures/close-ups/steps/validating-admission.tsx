@@ -52,12 +52,22 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     !facts.rejection?.includes('No privileged containers'),
   goals: [
     {
-      text: 'Make your policy reject risky, too, and still allow nginx.',
-      idea: 'To send that Pod, use the switch “send risky”.',
+      text: 'Make your policy reject the Pod risky, and still allow nginx.',
+      idea: 'It has a privileged container in `spec.initContainers`. To send it, switch on “send risky”.',
       needsCode: true,
       isMet: ({ judgments }) => judgments['twoPods']?.isMet === true,
       finding: 'Your policy rejects risky, and nginx still gets in.',
       hint: ({ judgments }) => judgments['twoPods']?.hint,
+    },
+    {
+      text: 'Add a rule that requires the label “run”, and lets nginx in.',
+      idea: 'That label is the field `object.metadata.labels.run`.',
+      // The workbench's goal has the number 2.
+      number: 3,
+      needsCode: true,
+      isMet: ({ judgments }) => judgments['label']?.isMet === true,
+      finding: 'Your rule found the label. Ask for another one, and see what happens to nginx.',
+      hint: ({ judgments }) => judgments['label']?.hint,
     },
   ],
 };

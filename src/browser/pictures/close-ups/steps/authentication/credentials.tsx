@@ -1,7 +1,7 @@
 /** Draws a request's certificate and token. Each has its top left corner at the origin. */
 import type { ComponentChildren } from 'preact';
 import { eased, pulse } from '../../../clock/motion.ts';
-import { Box, PassOrFail } from '../../kit/basic-shapes.tsx';
+import { Box, PassOrFail, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Parchment, Seal } from '../client/credentials.tsx';
@@ -19,7 +19,13 @@ interface Props {
   readonly checked: number;
 }
 
-export function CertificateCard({ facts: { certificate }, width, checked }: Props): ComponentChildren {
+/** Draws a certificate. Its name and groups are outlines until the API server has read them (`isRead`). */
+export function CertificateCard({
+  facts: { certificate },
+  width,
+  checked,
+  isRead,
+}: Props & { isRead: boolean }): ComponentChildren {
   const { height, nameRow, groupRow } = CERTIFICATE;
   if (!certificate)
     return (
@@ -46,17 +52,25 @@ export function CertificateCard({ facts: { certificate }, width, checked }: Prop
       <Text x={16} y={22} anchor="start" size={15} color="var(--ink)" isBold>
         Your certificate
       </Text>
-      <Text
-        x={16}
-        y={nameRow}
-        anchor="start"
-        tone="kubectl"
-        width={width - 90}
-        isCode
-      >{`CN=${commonName}`}</Text>
-      <Text x={16} y={groupRow} anchor="start" tone="kubectl" width={width - 112} isCode>
-        {organizations.map((name) => `O=${name}`).join(', ')}
-      </Text>
+      {!isRead &&
+        [nameRow, groupRow].map((y) => (
+          <At key={y} spot={[86, y]}>
+            <UpcomingBox width={140} height={8} radius={4} />
+          </At>
+        ))}
+      <At opacity={Number(isRead)}>
+        <Text
+          x={16}
+          y={nameRow}
+          anchor="start"
+          tone="kubectl"
+          width={width - 90}
+          isCode
+        >{`CN=${commonName}`}</Text>
+        <Text x={16} y={groupRow} anchor="start" tone="kubectl" width={width - 112} isCode>
+          {organizations.map((name) => `O=${name}`).join(', ')}
+        </Text>
+      </At>
       <At spot={[width - 52, 35]} scale={0.9 + 0.3 * pulse(eased(checked, 0.4, 0.9))}>
         <Seal isGenuine={verdict !== 'unknown authority'} />
         <At spot={[26, -10]}>

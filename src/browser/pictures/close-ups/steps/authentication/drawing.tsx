@@ -54,7 +54,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         hasArrow
       />
       <At spot={[left, top]}>
-        <CertificateCard facts={facts} width={cardWidth} checked={progress('Signature')} />
+        <CertificateCard
+          facts={facts}
+          width={cardWidth}
+          checked={progress('Signature')}
+          isRead={progress('Name') + progress('Answer') > 0}
+        />
         {token !== 'none' && (
           <At spot={[0, tokenTop]}>
             <TokenCard facts={facts} width={cardWidth} checked={progress('Token')} />

@@ -45,6 +45,8 @@ export function stops(facts: Facts): Stop[] {
 function nameCaption({ certificate, token, user }: Facts): ComponentChildren {
   if (!user && certificate?.verdict === 'expired')
     return 'Your certificate has expired, so you get no name, and the request ends here.';
+  if (!user && certificate && token === 'none')
+    return 'The cluster’s CA didn’t sign your certificate, so you get no name.';
   if (!user) return 'No check passed, so you get no name, and the request ends here.';
   if (certificate?.verdict === 'valid')
     return (

@@ -14,7 +14,7 @@ import { Part } from '../../kit/part.tsx';
 import { At, pointAlong, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { NEW_POD } from '../client/machines.tsx';
-import { type AccessCheck, consultedAuthorizers, type Facts } from './facts.ts';
+import { type AccessCheck, consultedAuthorizers, deciderOf, type Facts } from './facts.ts';
 import { Asker, Door, Secret } from './figures.tsx';
 import { Match } from './match.tsx';
 import { computeLayout, FLOOR, LANES, type Trip, WALL, YARD } from './plan.ts';
@@ -34,6 +34,9 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const current = trips.findLast(({ shares }) => shares[0] > 0);
   const isLost = isRejectedLater(create);
   const hasRoomForSheets = trips.every(({ senderX }) => senderX < sheets);
+  // The first door gets its name when a request sets out, and the others when a request moves on from there.
+  const isNamed = (door: number): boolean =>
+    progress('Answer') > 0 || trips.some(({ shares }) => shares[door === 0 ? 0 : 1] > 0);
 
   return (
     <>
@@ -68,7 +71,12 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       <Wall width={width} />
       {asked.answers.map(({ authorizer }, index) => (
         <At key={authorizer} spot={[doors[index] ?? 0, WALL.bottom]}>
-          <Door authorizer={authorizer} width={pitch} open={openFraction(current, index)} />
+          <Door
+            authorizer={authorizer}
+            width={pitch}
+            open={openFraction(current, index)}
+            isNamed={isNamed(index)}
+          />
           {current && <Reply trip={current} door={index} width={pitch} />}
         </At>
       ))}
@@ -109,10 +117,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         </At>
       )}
       {current && hasRoomForSheets && (
-        <At opacity={Math.min(1 - current.faded, arrivalAtLastDoor(current))}>
+        <At opacity={Math.min(1 - current.faded, 20 * current.judged)}>
           <Match trip={current} left={sheets} width={width} />
         </At>
       )}
+      {current && <Refusal trip={current} />}
       {fetch && progress('Secret') > 0 && (
         <At
           spot={pointAlong(
@@ -133,13 +142,6 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
     </>
   );
 }
-
-/** Returns the progress of a request's approach to the last door that it tries, from 0 to 1. */
-const arrivalAtLastDoor = ({ question, shares, passed }: Trip): number =>
-  Math.min(
-    shares[0],
-    between(passed + 1, consultedAuthorizers(question).length - 0.5, consultedAuthorizers(question).length),
-  );
 
 const Wall = ({ width }: { width: number }): ComponentChildren => (
   <g data-tone="server">
@@ -193,18 +195,21 @@ function Reply({ trip, door, width }: { trip: Trip; door: number; width: number 
           {describeNoOpinion(answer.authorizer, question)}
         </Text>
       </At>
-      {isLast && !question.isAllowed && (
-        <At spot={[0, -20]}>
-          <Part name="decision">
-            <Stamp tone="bad" shown={shown}>
-              {answer.decision === 'Error' ? '500' : '403'}
-            </Stamp>
-          </Part>
-        </At>
-      )}
     </At>
   );
 }
+
+/** Stamps a refused request's status above its sender. On a door, it would look like that authorizer's answer. */
+const Refusal = ({ trip: { question, senderX, judged, faded } }: { trip: Trip }): ComponentChildren =>
+  !question.isAllowed && (
+    <At spot={[senderX, LANES.outer + 2]} opacity={1 - faded}>
+      <Part name="decision">
+        <Stamp tone="bad" shown={between(judged, 0.85, 1)}>
+          {deciderOf(question)?.decision === 'Error' ? '500' : '403'}
+        </Stamp>
+      </Part>
+    </At>
+  );
 
 /** Draws a request's path so far, until the next request starts. It turns red on a refusal. */
 function Trail({ trip }: { trip: Trip }): ComponentChildren {

@@ -24,9 +24,15 @@ const signs: Readonly<Record<string, string>> = {
 
 const ARCH = 'M-26 0V-40a26 26 0 0 1 52 0V0Z';
 
+interface DoorProps {
+  readonly authorizer: string;
+  readonly open: number;
+  readonly width: number;
+  readonly isNamed: boolean;
+}
+
 /** Draws an authorizer as a door, which swings on its left edge as `open` goes from 0 to 1. */
-export function Door(props: { authorizer: string; open: number; width: number }): ComponentChildren {
-  const { authorizer, open, width } = props;
+export function Door({ authorizer, open, width, isNamed }: DoorProps): ComponentChildren {
   const emblem = emblems[authorizer];
   return (
     <g data-tone={emblem ? 'server' : 'reader'}>
@@ -37,12 +43,14 @@ export function Door(props: { authorizer: string; open: number; width: number })
         <Line transform="translate(0 -40)" d={emblem ?? 'M-9 0H9M0-9V9'} color="var(--deep)" width={2.5} />
         <circle cx="18" cy="-22" r="2.5" fill="var(--deep)" />
       </g>
-      <Text y={-94} color="#fff" width={width} isBold>
-        {authorizer === 'SystemMasters' ? 'Masters' : authorizer}
-      </Text>
-      <Text y={-78} color="#fff" width={width + 14}>
-        {signs[authorizer] ?? 'your code'}
-      </Text>
+      <At opacity={Number(isNamed)}>
+        <Text y={-94} color="#fff" width={width} isBold>
+          {authorizer === 'SystemMasters' ? 'Masters' : authorizer}
+        </Text>
+        <Text y={-78} color="#fff" width={width + 14}>
+          {signs[authorizer] ?? 'your code'}
+        </Text>
+      </At>
     </g>
   );
 }

@@ -53,23 +53,24 @@ export function Match({ trip, left, width }: Props): ComponentChildren {
       </>
     );
   if (!bound) return null;
-  const [who, verb, resource] = words;
+  const [who, verb, resource, place = resource] = words;
   const { namespace } = bound;
-  // The namespace takes the place of the role's title.
   const rows = [
-    ['binding', bound.subjects, 254, who],
+    ['binding', bound.subjects, namespace ? 244 : 254, who],
     ...(namespace
-      ? [['only in', namespace, 276, resource && { ...resource, word: question.namespace }] as const]
+      ? [['only in', namespace, 265, place && { ...place, word: question.namespace }] as const]
       : []),
-    ['verbs', bound.verbs, namespace ? 305 : 303, verb],
-    ['resources', bound.resources, 325, resource],
+    ['verbs', bound.verbs, namespace ? 308 : 303, verb],
+    ['resources', bound.resources, namespace ? 328 : 325, resource],
   ] as const;
   return (
     <g data-tone={toneOf(question)}>
-      {sheet(241, namespace ? 48 : 26)}
-      {namespace ? sheet(293, 45) : sheet(271, 67)}
-      {!namespace &&
-        title(283, `Role ${bound.role}${bound.rules > 1 ? `, closest of ${bound.rules} rules` : ''}`)}
+      {namespace ? sheet(233, 43) : sheet(241, 26)}
+      {namespace ? sheet(279, 60) : sheet(271, 67)}
+      {title(
+        namespace ? 289 : 283,
+        `Role ${bound.role}${bound.rules > 1 ? `, closest of ${bound.rules} rules` : ''}`,
+      )}
       {rows.map(([label, list, y, asked], index) => (
         <Row
           key={label}

@@ -17,14 +17,19 @@ export interface PlacedWord {
   readonly width: number;
 }
 
-/** Returns the current positions of the user, verb and resource labels, clamped to the drawing's width. */
+/**
+ * Returns the current positions of the user, verb and resource labels, clamped to the drawing's width. A
+ * namespace other than `default` gets a fourth label.
+ */
 export function layOutLabels({ question, toDoors, alongDoors, shares }: Trip, room: number): PlacedWord[] {
   const [x, y] = shares[1] > 0 ? pointAlong(alongDoors, shares[1]) : pointAlong(toDoors.slice(1), shares[0]);
   const who = question.user.startsWith('system:') ? shortName(question) : question.user;
-  const words = [who, question.verb, question.resource].map((word) => truncateToWidth(word, 0.31 * room));
+  const { verb, resource, namespace } = question;
+  const all = [who, verb, resource, ...(['', 'default'].includes(namespace) ? [] : [`in ${namespace}`])];
+  const words = all.map((word) => truncateToWidth(word, (0.93 * room) / all.length));
   const widths = words.map((word) => widthOf(word, { size: SIZE }) + PADDING);
   const sum = (count: number): number => widths.slice(0, count).reduce((a, b) => a + b + 2, ICON);
-  const left = clamp(x - sum(3) / 2, 6, room - 6 - sum(3));
+  const left = clamp(x - sum(all.length) / 2, 6, room - 6 - sum(all.length));
   return words.map((word, index) => {
     const width = widths[index] ?? 0;
     return { word, width, spot: [left + sum(index) + width / 2, y] };

@@ -5,13 +5,14 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
+import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { Box, PassOrFail, Sheet, UpcomingBox, UpcomingSheet } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
 import { At, pointAlong, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
-import type { Facts } from './facts.ts';
+import type { Facts, Word } from './facts.ts';
 import { layOutCommand, PROMPT, rowsOf } from './rows.ts';
 import { stopOf, toneOf } from './stops.tsx';
 
@@ -33,6 +34,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     margin + PADDING + column * LETTER,
     26 + row * TERMINAL_PITCH,
   ];
+  // The other flags have the name's color, so the name and the image turn gray when those flags arrive.
+  const toneNow = (word: Word): Tone =>
+    progress('Flags') > 0 === (stopOf(word) === 'Flags') ? toneOf(word) : 'quiet';
 
   const blanks = rows.flatMap(({ word, printed, filled }, index) => {
     const source = typed.find((each) => each.word === word);
@@ -52,7 +56,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       y + terminalHeight - source.row * TERMINAL_PITCH - 14 + 3 * Math.max(0, 2 - typed.indexOf(source));
     const way: Spot[] = [[x - 21, y], [x - 21, bend], [lane, bend], [lane, to[1]], to];
     const flown = eased(progress(stopOf(word)), 0.4 * order, 0.7 + 0.4 * order);
-    return [{ index, filled, to, way, flown, tone: toneOf(word) }];
+    return [{ index, filled, to, way, flown, tone: toneNow(word) }];
   });
 
   return (
@@ -109,8 +113,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <At key={word.role} spot={spotOf(column, row)}>
           <Text
             anchor="start"
-            tone={toneOf(word)}
-            color={toneOf(word) === 'reader' ? 'var(--amber)' : 'var(--body-top)'}
+            tone={toneNow(word)}
+            color={toneNow(word) === 'reader' ? 'var(--amber)' : 'var(--body-top)'}
             isCode
             isBold
           >
@@ -152,7 +156,7 @@ const UpcomingWords = ({ line }: { line: string }): ComponentChildren =>
     </At>
   ));
 
-/** Animates the finished Pod flying from the template to the API server. */
+/** Animates the finished Pod leaving the template. It stops short of the API server, because step 4 sends it. */
 function Delivery(props: { facts: Facts; sent: number; from: number; to: number }): ComponentChildren {
   const { facts, sent, from, to } = props;
   const flown = facts.isSent ? eased(sent, 0.2, 1) : 0;
@@ -161,17 +165,17 @@ function Delivery(props: { facts: Facts; sent: number; from: number; to: number 
     .map(({ path }) => (facts.words.some(({ paths }) => paths.includes(path)) ? 'reader' : 'kubectl'));
   return (
     <>
+      <g class="upcoming">
+        <Wire
+          way={[
+            [from + 6, 130],
+            [to, 130],
+            [to, 172],
+          ]}
+          hasArrow
+        />
+      </g>
       <At opacity={1 - 3 * sent}>
-        <g class="upcoming">
-          <Wire
-            way={[
-              [from + 6, 130],
-              [to, 130],
-              [to, 172],
-            ]}
-            hasArrow
-          />
-        </g>
         <Text x={(from + to) / 2 + 16} y={116} tone="kubectl">
           a whole Pod
         </Text>
@@ -190,8 +194,8 @@ function Delivery(props: { facts: Facts; sent: number; from: number; to: number 
         )}
       </At>
       <At
-        spot={pointOnArc([from - 60, 240], [to - 24, 283], flown, 110)}
-        scale={mix(2, 0.45, flown)}
+        spot={pointOnArc([from - 60, 240], [(from + to) / 2, 152], flown, 40)}
+        scale={mix(2, 0.9, flown)}
         opacity={5 * flown}
       >
         <Document bars={bars} />

@@ -61,16 +61,16 @@ const formatExtras = (words: readonly Word[]): string =>
 
 function sentCaption({ words, lines }: Facts): string {
   const extras = formatExtras(words);
-  if (extras) return `kubectl sends the Pod. Outside the Pod, it adds ${extras}.`;
+  if (extras) return `kubectl will send the Pod. Outside the Pod, it adds ${extras}.`;
   const flags = words.filter((word) => stopOf(word) === 'Flags' && word.paths.length > 0);
   if (flags.length === 0)
-    return 'kubectl sends the Pod. The cluster gets these lines, and never sees your flags.';
+    return 'The Pod is ready to send. The cluster will get these lines, and never see your flags.';
   const written = lines.filter(({ path }) => flags.some(({ paths }) => paths.includes(path)));
   const values = written.map(({ text }) => text.replace(/^[\s-]+/, '')).filter((text) => !text.endsWith(':'));
   const quoted = values.map((text) => `“${text}”`).join(' and ');
   if (flags.every(({ role }) => role === '--'))
-    return `kubectl sends the Pod, with ${formatCount(values.length, 'word')} for its container to run.`;
+    return `kubectl will send the Pod, with ${formatCount(values.length, 'word')} for its container to run.`;
   const what =
     values.length <= 2 && quoted.length <= QUOTED_MAX ? quoted : formatCount(written.length, 'line');
-  return `kubectl sends the Pod, with ${what} from your ${flags.length === 1 ? 'flag' : 'flags'}.`;
+  return `kubectl will send the Pod, with ${what} from your ${flags.length === 1 ? 'flag' : 'flags'}.`;
 }

@@ -16,7 +16,7 @@ import { LINE_HEIGHT, Text, wrapText } from '../../kit/text.tsx';
 import { GATE_ROAD, GateRoad } from '../gate/gate-road.tsx';
 import type { Facts, Resource, ResourceAmount } from './facts.ts';
 import { NodeWithSockets } from './hardware.tsx';
-import { SHEET_PADDING, SpecSheet, selectVisibleLines } from './spec-sheet.tsx';
+import { SHEET_PADDING, SpecSheet, selectVisibleLines, TITLE_HEIGHT } from './spec-sheet.tsx';
 
 const MARGIN = 8;
 /** The height reserved for the gate in the narrow drawing, where it's below the YAML. */
@@ -29,10 +29,10 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const isWide = width === WIDE;
   const error = errorOf(facts);
   const errorHeight = error ? wrapText(error, width - 28, 8).length * LINE_HEIGHT + 14 : 0;
-  const room = HEIGHT - 2 * (MARGIN + SHEET_PADDING) - errorHeight - (isWide ? 0 : GATE_ROOM);
+  const room = HEIGHT - 2 * (MARGIN + SHEET_PADDING) - TITLE_HEIGHT - errorHeight - (isWide ? 0 : GATE_ROOM);
   const lines = selectVisibleLines(facts, Math.floor(room / LINE_HEIGHT));
   const pitch = isWide ? Math.min(26, room / lines.length) : LINE_HEIGHT;
-  const below = MARGIN + 2 * SHEET_PADDING + lines.length * pitch + 6;
+  const below = MARGIN + 2 * SHEET_PADDING + TITLE_HEIGHT + lines.length * pitch + 6;
   const scale = isWide
     ? 0.68
     : Math.min(0.72, (HEIGHT - errorHeight - below) / (GATE_ROAD.above + GATE_ROAD.below));

@@ -16,12 +16,15 @@ export interface SpecLine {
 /** The defaults that the step's text explains, with the values that plain nginx gets. */
 const usualDefaults = ['imagePullPolicy: Always', 'terminationGracePeriodSeconds: 30'];
 
+const keyOf = (text: string): string | undefined => text.trim().split(':')[0];
+
+/** Whether a line has the field of one of the `usualDefaults`. */
+export const isExplained = ({ text }: SpecLine): boolean =>
+  usualDefaults.some((usual) => keyOf(text) === keyOf(usual));
+
 /** Whether a line has one of those fields, but with another value, or with one that the Pod brought along. */
-export const isUnusual = ({ text, origin }: SpecLine): boolean =>
-  usualDefaults.some(
-    (usual) =>
-      text.trim().split(':')[0] === usual.split(':')[0] && (origin === 'sent' || text.trim() !== usual),
-  );
+export const isUnusual = (line: SpecLine): boolean =>
+  isExplained(line) && (line.origin === 'sent' || !usualDefaults.includes(line.text.trim()));
 
 const specOf = (pod: unknown) =>
   linesOf([{ object: pod as PodVersion['object'], author: { name: 'kubectl', role: 'kubectl' } }]).filter(

@@ -11,9 +11,10 @@ import { Part } from '../../kit/part.tsx';
 import { At, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import type { Facts } from './facts.ts';
-import { isUnusual, type SpecLine } from './spec-lines.ts';
+import { isExplained, isUnusual, type SpecLine } from './spec-lines.ts';
 
 export const SHEET_PADDING = 6;
+export const TITLE_HEIGHT = 18;
 
 const tones = { sent: 'kubectl', default: 'server', copied: 'server', admission: 'reader' } as const;
 
@@ -55,7 +56,8 @@ interface Props extends Omit<DrawingProps<Facts>, 'time' | 'height'> {
 /** Draws the sheet, with its top left corner at the origin. */
 export function SpecSheet({ facts, lines, progress, width, pitch }: Props): ComponentChildren {
   const defaults = lines.filter(({ origin }) => origin === 'default');
-  const yOf = (row: number): number => SHEET_PADDING + (row + 0.5) * pitch;
+  const yOf = (row: number): number => SHEET_PADDING + TITLE_HEIGHT + (row + 0.5) * pitch;
+  const omitsPlugins = progress('Check') > 0 && !lines.some(({ isLate }) => isLate);
   const writtenOf = (line: SpecLine): number => {
     if (line.origin === 'sent') return 1;
     if (line.isLate) return between(2 * progress('Admission') - Number(line.origin === 'copied'), 0, 1);
@@ -66,7 +68,10 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
   };
   return (
     <>
-      <Sheet width={width} height={lines.length * pitch + 2 * SHEET_PADDING} />
+      <Sheet width={width} height={TITLE_HEIGHT + lines.length * pitch + 2 * SHEET_PADDING} />
+      <Text x={8} y={14} anchor="start" color="var(--ink)" width={width - 22} isBold>
+        {`Pod ${facts.pod}${omitsPlugins ? ', without the plugins’ lines' : ''}`}
+      </Text>
       {lines.map((line, row) => {
         const text = line.text.trimStart();
         const x = 20 + widthOf(line.text.slice(0, -text.length), { isCode: true });
@@ -76,7 +81,8 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
           writtenOf(line),
         ];
         const isMarked = isWrong(line, facts) && progress('Check') > 0.3;
-        const tone = isMarked ? 'bad' : isUnusual(line) ? 'reader' : tones[line.origin];
+        const isMinor = line.origin === 'default' && !isExplained(line);
+        const tone = isMarked ? 'bad' : isUnusual(line) ? 'reader' : isMinor ? 'quiet' : tones[line.origin];
         const limit =
           line.origin === 'copied' && !text.endsWith(':')
             ? lines.findIndex(({ field }) => field === line.field.replace('.requests.', '.limits.'))
@@ -95,7 +101,7 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
                 isDashed
               />
             </At>
-            <At spot={[width / 2, y]} opacity={tone === 'kubectl' ? 0 : written}>
+            <At spot={[width / 2, y]} opacity={tone === 'kubectl' || tone === 'quiet' ? 0 : written}>
               <Box
                 tone={tone}
                 width={width - 8}

@@ -39,7 +39,7 @@ export function stops(facts: Facts): Stop[] {
   };
   const sent: Stop = {
     name: 'Sent',
-    caption: 'Your Pod arrives with many blanks. No plugin has seen it yet.',
+    caption: 'Back before the plugins, your Pod still has many blanks.',
     shows: lines.filter(({ origin }) => origin === 'sent'),
   };
   if (facts.unreadable !== undefined)

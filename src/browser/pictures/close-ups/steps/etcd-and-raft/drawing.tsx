@@ -11,7 +11,7 @@ import { ErrorBox, PassOrFail, Tag } from '../../kit/basic-shapes.tsx';
 import { ApiServer, DISKS_ROOF, Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, pointAlong, pointOnArc, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf, wrapText } from '../../kit/text.tsx';
-import { type EtcdMemberFacts, type Facts, leaderAt, votersWithCopy } from './facts.ts';
+import { type EtcdMemberFacts, type Facts, leaderAt } from './facts.ts';
 import { savingStopOf } from './stops.tsx';
 import { elapsedAt, Tally, WAIT_FRACTION } from './tally.tsx';
 
@@ -62,7 +62,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
             ),
         )}
       <At spot={pointAlong([door, from], sent)} opacity={1 - 0.7 * progress('Lost')}>
-        <Entry holder={leader} facts={facts} progress={progress} isCopy={false} />
+        <Document bars={POD_BARS} />
       </At>
       {answer && (
         <At
@@ -88,7 +88,7 @@ function Machine({ member, size, facts, time, progress }: MemberProps & { size: 
   const isBack = backAt !== undefined && progress(savingStopOf(member, facts)) > WAIT_FRACTION;
   const later = progress('Later') > 0.5 ? facts.afterward : undefined;
   const isOff = (isStopped && !isBack) || later?.stopped.includes(name);
-  const isLeader = name === (later ? later.leader : leaderAt(facts, elapsedAt(facts, time)));
+  const isLeader = time > 0 && name === (later ? later.leader : leaderAt(facts, elapsedAt(facts, time)));
   const state = isOff ? 'down' : isLeader && 'leader';
   return (
     <>
@@ -102,27 +102,6 @@ function Machine({ member, size, facts, time, progress }: MemberProps & { size: 
       <Text y={22 * size + 12} tone={isOff ? undefined : 'server'} width={76 * size}>
         {state && size > 1.1 ? `${name}, ${state}` : name}
       </Text>
-    </>
-  );
-}
-
-interface EntryProps extends Pick<MemberProps, 'facts' | 'progress'> {
-  /** The name of the member whose log has the entry. */
-  readonly holder: string | undefined;
-  readonly isCopy: boolean;
-}
-
-/** Draws the Pod as an entry in a member's log. The first entries to make up a majority get a check mark. */
-function Entry({ holder, facts, progress, isCopy }: EntryProps): ComponentChildren {
-  const quorum = votersWithCopy(facts).slice(0, facts.majority);
-  return (
-    <>
-      <Document bars={POD_BARS} isCopy={isCopy} />
-      {quorum.some(({ name }) => name === holder) && (
-        <At spot={[18, -10]}>
-          <PassOrFail isGood shown={between(progress('Majority'), 0.3, 1)} />
-        </At>
-      )}
     </>
   );
 }
@@ -176,7 +155,7 @@ function FlyingCopy({
         scale={mix(1, 1.1, pulse(arrived))}
         opacity={arrived > 0 ? 1 - 0.7 * progress('Lost') : 0}
       >
-        <Entry holder={member.name} facts={facts} progress={progress} isCopy={arrived < 1} />
+        <Document bars={POD_BARS} isCopy={arrived < 1} />
       </At>
     </g>
   );

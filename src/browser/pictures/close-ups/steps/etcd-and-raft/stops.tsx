@@ -141,7 +141,11 @@ function describeAnswer(facts: Facts, { at, error }: NonNullable<Facts['answer']
 }
 
 function describeReplication(facts: Facts): ComponentChildren {
-  const [first, ...others] = votersWithCopy(facts).filter((member) => savingStopOf(member, facts) === 'Copy');
-  if (!first) return 'The leader sends copies, but none arrives.';
-  return `The leader sends copies, and ${others.length > 0 ? `${others.length + 1} members save them` : `${first.name} saves one`}.`;
+  const names = votersWithCopy(facts)
+    .filter((member) => savingStopOf(member, facts) === 'Copy')
+    .map(({ name }) => name)
+    .sort();
+  if (names.length === 0) return 'The leader sends copies, but none arrives.';
+  const savers = names.length > 2 ? `${names.length} other members` : names.join(' and ');
+  return `The leader sends copies, and ${savers} ${names.length > 1 ? 'save them' : 'saves one'}.`;
 }

@@ -39,9 +39,11 @@ export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): Co
   ).length;
   const pitch = Math.min(46, 120 / majority);
   const hasFailed = answer?.error !== undefined && progress('Answer') > WAIT_FRACTION;
+  // The timer appears with the first caption that gives a time, and the count when a majority first matters.
+  const timed = progress('Back') + progress('Answer');
   return (
     <>
-      <At spot={[-width / 4, 0]}>
+      <At spot={[-width / 4, 0]} opacity={8 * (timed + progress('Majority'))}>
         {Array.from({ length: majority }, (_, place) => (
           <At key={place} spot={[(place - (majority - 1) / 2) * pitch, -12]}>
             {place < saved ? (
@@ -60,7 +62,7 @@ export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): Co
             : `${formatCount(majority, 'disk')} ${majority === 1 ? 'is' : 'are'} enough`}
         </Text>
       </At>
-      <At spot={[width / 4 - 42, 0]}>
+      <At spot={[width / 4 - 42, 0]} opacity={8 * timed}>
         <g data-tone={hasFailed ? 'bad' : 'server'}>
           <Line d={`M0 ${-RADIUS}v-7m-6 0h12`} color="var(--solid)" width={4} />
           <circle r={RADIUS} fill="var(--card)" stroke="var(--solid)" stroke-width="4" />

@@ -5,12 +5,11 @@
 import type { ComponentChildren } from 'preact';
 import { eased } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
-import { Envelope } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { Box, PassOrFail, Sheet } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
-import { At, pointAlong, type Spot, slot, Wire } from '../../kit/place.tsx';
+import { At, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
 import {
@@ -72,12 +71,6 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     eased(progress('Call'), 0, 0.8),
   ];
   const tone = isMisled || facts.hasWrongCa ? 'bad' : 'kubectl';
-  const [headX, headY] =
-    called > 0
-      ? pointAlong(toServer, called)
-      : resolved > 0
-        ? pointAlong(toCluster, resolved)
-        : pointAlong(toContext, picked);
   const entryWidth = sheetWidth - 12;
 
   return (
@@ -124,9 +117,6 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <Wire way={toContext} drawn={picked} tone="kubectl" width={5} />
       <Wire way={toCluster} drawn={resolved} tone={tone} width={5} />
       <Wire way={toServer} drawn={called} tone={tone} width={5} />
-      <At spot={[headX - 42 * eased(called, 0.6, 1), headY + 12 + 14 * called]} opacity={8 * picked}>
-        <Envelope tone="kubectl" />
-      </At>
       {files.map((file) => (
         <At key={file.path} spot={[xOf(file), 0]}>
           <Row
@@ -174,7 +164,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
                 width={width / files.length / 2 - 27}
                 isBold
               >
-                {serverNameOf(file) ?? ''}
+                {files.length === 1 ? 'API server' : (serverNameOf(file) ?? '')}
               </Text>
             </At>
           )}
@@ -183,7 +173,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <At spot={[margin + 7, 6]}>
         <Terminal width={width - 2 * margin - 14} height={32} />
         <Text x={12} y={16} anchor="start" color={ON_SCREEN} width={width - 2 * margin - 30} isCode>
-          {`$ ${line.replace(/ --image[ =]\S+/, '').replace(/ +/g, ' ')}`}
+          {formatPrompt(line, width - 2 * margin - 30)}
         </Text>
       </At>
       {host === '' && (
@@ -203,13 +193,20 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           </Text>
         </At>
       )}
-      {(hasFailed ? !isUnsimulated(facts) : hasConnected && !isMisled) && (
+      {/* Step 3 checks who answers, so a call only gets a tick if the picture shows the CA that it used. */}
+      {(hasFailed ? !isUnsimulated(facts) : hasConnected && !isMisled && target?.cluster?.ca) && (
         <At spot={[clusterX - 56, ROWS.server - 10]}>
           <PassOrFail isGood={hasConnected && !facts.isRejected} shown={eased(progress('Call'), 0.8, 1)} />
         </At>
       )}
     </>
   );
+}
+
+/** Formats a command for the terminal. If it's too wide, `…` replaces the image, to leave room for `--context`. */
+function formatPrompt(line: string, width: number): string {
+  const prompt = `$ ${line.replace(/ +/g, ' ')}`;
+  return widthOf(prompt, { isCode: true }) > width ? prompt.replace(/--image[ =]\S+/, '…') : prompt;
 }
 
 interface RowProps {

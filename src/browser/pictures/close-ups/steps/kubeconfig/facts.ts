@@ -36,8 +36,6 @@ export interface Facts {
   readonly cluster: string;
   /** The host of the API server that kubectl calls. Empty if no file has the context. */
   readonly host: string;
-  /** Whether the command sent something other than a GET, and succeeded. */
-  readonly hasWritten: boolean;
   /** Whether an earlier file overrides the cluster in the context's file with a different address. */
   readonly isMisled: boolean;
   readonly lacksCredentials: boolean;
@@ -98,9 +96,6 @@ export function read(run: Run, subject: string): Facts | undefined {
     namespace: /\/namespaces\/([^/?]+)/.exec(requests.at(-1)?.data.path ?? '')?.[1],
     cluster: loaded.cluster,
     host,
-    hasWritten:
-      requests.some(({ data }) => data.method !== 'GET') &&
-      ofKind(command.events, 'command.finished')[0]?.data.exitCode === 0,
     isMisled:
       intendedCluster?.use === 'ignored' &&
       intendedCluster.name === loaded.cluster &&

@@ -57,14 +57,13 @@ export function stops(facts: Facts): Stop[] {
 }
 
 function describeCall(facts: Facts): ComponentChildren {
-  const { files, context, host, isMisled, hasWritten, hasConnected, hasFailed } = facts;
+  const { files, context, host, isMisled, hasConnected, hasFailed } = facts;
   const source = files.find(({ cluster }) => cluster?.use === 'used' && cluster.host === host);
   const server = <Name tone={isMisled ? 'bad' : 'server'}>{(source && serverNameOf(source)) ?? host}</Name>;
-  const verb = hasWritten ? 'changed' : 'called';
   if (isMisled)
     return (
       <>
-        You picked {context}, but {verb} {server}: the first file’s entry wins.
+        You picked {context}, but kubectl called the {server} cluster. The first file’s entry wins.
       </>
     );
   const ca = source?.cluster?.ca;
@@ -89,7 +88,8 @@ function describeCall(facts: Facts): ComponentChildren {
   if (hasConnected)
     return (
       <>
-        kubectl calls the {server} cluster, at {host}
+        kubectl calls {files.length > 1 && <>the {server} cluster, at </>}
+        {host}
         {facts.isRejected && ', which rejects the request'}.
       </>
     );

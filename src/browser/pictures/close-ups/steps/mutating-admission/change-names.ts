@@ -5,9 +5,15 @@ import { formatCount } from '../../../../../explain/wording/format-count.ts';
 import { truncateToWidth } from '../../kit/text.tsx';
 import type { Mutator } from './facts.ts';
 
+/** Like `describeChange`, but avoids "added the container cache", which reads as a cache of containers. */
+const describeInCaption = (change: PodChange): string =>
+  change.verb === 'added' && change.noun === 'container'
+    ? `added a container named ${change.name}`
+    : describeChange(change);
+
 /** Summarizes changes in a clause, such as "set image to redis, and added the label team=web". */
 export function summarizeChanges(changes: readonly PodChange[]): string | undefined {
-  const [change, ...others] = sortChanges(changes).map(describeChange);
+  const [change, ...others] = sortChanges(changes).map(describeInCaption);
   if (!change) return undefined;
   const shortened = truncateToWidth(change, 400);
   if (others.includes(change)) return `${shortened} twice`;

@@ -4,7 +4,15 @@ import type { ComponentChildren } from 'preact';
 import { arrival, clamp, eased, track } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { CallPill, ErrorBox, errorBoxHeight, PassOrFail, Stamp, Station } from '../../kit/basic-shapes.tsx';
+import {
+  CallPill,
+  ErrorBox,
+  errorBoxHeight,
+  PassOrFail,
+  Stamp,
+  Station,
+  UpcomingBox,
+} from '../../kit/basic-shapes.tsx';
 import { POD_BARS } from '../../kit/components.tsx';
 import { Part } from '../../kit/part.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
@@ -60,6 +68,13 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         const mutator = mutators[stop - FIRST_MUTATOR_STOP];
         const isRefusing = mutator && hasBlockedPod(mutator) && arrival(time, end) > ARRIVAL_FRACTION;
         const tone = isRefusing ? 'bad' : mutator ? toneOf(mutator) : 'quiet';
+        const size = { width: (right - left) / count - (width === WIDE ? 6 : 2), height: 52 };
+        if (arrival(time, stop) === 0)
+          return (
+            <At key={stop} spot={[xOf(stop), STATIONS]}>
+              <UpcomingBox tone={tone} {...size} />
+            </At>
+          );
         return (
           <g key={stop}>
             <At spot={[xOf(stop), STATIONS]}>
@@ -67,8 +82,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 <Station
                   title={mutator ? labelOf(mutator, facts) : 'defaults'}
                   tone={tone}
-                  width={(right - left) / count - (width === WIDE ? 6 : 2)}
-                  height={52}
+                  {...size}
                   isBusy={Math.abs(x - xOf(stop)) < 1 && progress('Done') === 0}
                   isOff={mutator?.outcome === 'off'}
                 />

@@ -15,6 +15,10 @@ export interface ExcerptLine {
  */
 const depthOf = ({ text }: TrackedLine): number => text.search(/[^ -]/) - (/^ *- /.test(text) ? 1 : 0);
 
+/** False for a parent line, and for the empty `resources` that comes with a container that the reader adds. */
+const hasValue = ({ text, tone }: TrackedLine): boolean =>
+  !text.endsWith(':') && !(tone === 'reader' && text.endsWith('resources: {}'));
+
 const wordsIn = (text: string): string[] => text.match(/\w+/g) ?? [];
 
 /** Returns the indexes of a line's parents, outermost first, followed by its own index. */
@@ -66,7 +70,7 @@ export function selectExcerpt(
   const spec = lines.findIndex(({ text }) => text === 'spec:');
   const rank = (line: TrackedLine): number => {
     const { tokenOf, text, tone } = line;
-    if (text.endsWith(':')) return 3;
+    if (!hasValue(line)) return 3;
     if (tone !== 'reader') return tokenOf || evidence.includes(line) ? 1 : 2;
     // Prefer lines in `spec` to those in `metadata`, because what the Pod runs matters more than a label.
     return (
@@ -74,7 +78,7 @@ export function selectExcerpt(
     );
   };
   const ranked = wanted.toSorted((a, b) => rank(a) - rank(b)).map((line) => lines.indexOf(line));
-  const readerLines = wanted.filter(({ tone, text }) => tone === 'reader' && !text.endsWith(':'));
+  const readerLines = wanted.filter((line) => line.tone === 'reader' && hasValue(line));
   // Drop up to three parents, if that makes all the reader's lines fit.
   const choices = [0, 1, 2, 3].map((skipped) => selectFittingLines(lines, ranked, room, skipped));
   const shown =

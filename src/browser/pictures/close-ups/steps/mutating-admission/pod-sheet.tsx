@@ -42,6 +42,8 @@ export function PodSheet(props: Props): ComponentChildren {
   const stop = Math.floor(time + 1 - ARRIVAL_FRACTION);
   const written = eased(arrival(time, stop), ARRIVAL_FRACTION, 0.8);
   const rows = selectExcerpt(lines, stop, Math.floor((height - covered - HEADER - 4) / PITCH), reason);
+  const newCount = lines.filter(({ added }) => added === stop).length;
+  const shownCount = rows.filter(({ line }) => line.added === stop).length;
   const left = hasBars ? BARS_WIDTH + 18 : 6;
   const authorAt = (row: ExcerptLine | undefined): string | undefined =>
     row?.isFocus ? (row.line.removed === stop ? 'deleted' : authorOf(row.line)) : undefined;
@@ -50,9 +52,14 @@ export function PodSheet(props: Props): ComponentChildren {
   return (
     <>
       <Sheet width={width} height={height} />
-      <Text x={10} y={15} anchor="start" color="var(--ink)" width={width - 30} isBold>
+      <Text x={10} y={15} anchor="start" color="var(--ink)" width={width - 180} isBold>
         {`Pod ${name}, ${formatCount(linesAt(lines, stop).length, 'line')}`}
       </Text>
+      {stop > 0 && shownCount < newCount && !reason && (
+        <Text x={width - 18} y={15} anchor="end">
+          {`${shownCount} of ${newCount} new lines shown`}
+        </Text>
+      )}
       {hasBars && (
         <At spot={[10, HEADER + 2]}>
           <Minimap lines={linesAt(lines, stop)} height={Math.max(0, height - covered - HEADER - 10)} />

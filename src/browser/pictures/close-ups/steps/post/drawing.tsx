@@ -61,6 +61,8 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       facts.calls[0]?.isCached ||
       trips.some(({ request, share }) => request.path === path && isSaved(request) && share >= 0.999),
   );
+  const hasCache = cards.length > 0 || trips.some(({ request, share }) => request.isDiscovery && share > 0);
+  const podTrip = trips.find(({ request }) => request.method === 'POST' && request.path.endsWith('/pods'));
   return (
     <>
       <Road from={laptop} to={server} y={ROAD} />
@@ -68,6 +70,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       <At spot={[laptop, BACK + 11]} scale={1.1}>
         <Laptop />
       </At>
+      {podTrip?.share === 0 && (
+        <At spot={[laptop + 62, ROAD + 22]} scale={0.85}>
+          <Document bars={NEW_POD} />
+        </At>
+      )}
       <At spot={[server, BACK + 24]}>
         <At spot={[0, -35]} scale={1.1}>
           <ApiServer />
@@ -76,7 +83,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
           API server
         </Text>
       </At>
-      <At spot={[laptop, CACHE]}>
+      <At spot={[laptop, CACHE]} opacity={Number(hasCache)}>
         <path data-tone="kubectl" d="M-44-30-38-42H38L44-30Z" fill="var(--body-left)" />
       </At>
       {cards.map((path) => (
@@ -91,7 +98,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
           to={isSaved(moving.request) ? cardOf(moving.request.path) : [laptop + 20, BACK]}
         />
       )}
-      <At spot={[laptop, CACHE]}>
+      <At spot={[laptop, CACHE]} opacity={Number(hasCache)}>
         <path data-tone="kubectl" d="M-44-30H44L41 0H-41Z" fill="var(--pen)" />
         <Text y={-15} color="#fff" isBold>
           cache
@@ -228,12 +235,12 @@ function List(props: {
 }): ComponentChildren {
   const { call, number, trips, width } = props;
   const hasStarted = number === 1 || trips.some(({ share }) => share > 0);
-  if (!hasStarted) return <rect class="upcoming" data-tone="kubectl" width={width} height={28} rx={8} />;
+  if (!hasStarted) return null;
   return (
     <>
       <Terminal width={width} height={28} />
       <Text x={10} y={14} anchor="start" color={ON_SCREEN} width={width - 14} isCode>
-        {`${number}: ${call.line.replace(/^kubectl | --.*/g, '').replace(/ -f .*/, '')}`}
+        {`${number}: ${call.line.replace(/^kubectl /, '').replace(/ (?:--|-f ).*/, ' …')}`}
       </Text>
       {call.outcome && number > 1 && trips.length <= ROWS_ABOVE_STAMP && (
         <At spot={[width - widthOf(call.outcome, { size: 17 }) / 2 - 18, 56 + 21 * trips.length]}>

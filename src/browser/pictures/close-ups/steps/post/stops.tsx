@@ -32,7 +32,7 @@ export function stops(facts: Facts): Stop[] {
   return [
     {
       name: 'Start',
-      caption: `kubectl is about to send its first request. Its cache is ${isCached ? 'full' : 'empty'}.`,
+      caption: `kubectl is about to send its first request.${isCached ? ' Its cache is full.' : ''}`,
       shows: isCached,
     },
     ...groupIntoRounds(facts).flatMap((round) => {
@@ -84,7 +84,7 @@ function describeReply({ call, requests, stops: [, name] }: RequestRound, { call
   if (name === 'Done' && first && second)
     return `kubectl sent ${formatCount(first.requestCount, 'request')}, and then ${second.requestCount}.`;
   if (status === undefined) return 'No reply comes back.';
-  if (name === 'Cache' && status < 400) return 'The replies fill the cache.';
+  if (name === 'Cache' && status < 400) return 'The replies to discovery fill the cache.';
   return `The API server replies ${status}${status === 201 ? ': created' : ''}.`;
 }
 
@@ -99,8 +99,6 @@ function describeCacheHit(first: KubectlCall, second: KubectlCall): string {
   const { requestCount } = second;
   if (requestCount === 1 && formatLastRequest(second) !== formatLastRequest(first))
     return `With the cache, one request is enough: ${formatLastRequest(second)}.`;
-  if (requestCount === 1 && first.outcome === 'created' && second.outcome === 'created')
-    return 'Unlike apply, this command sends its POST without looking. The name is new, so it works.';
   const cache = hasDiscovery(first) ? 'Two requests filled the cache' : 'The cache was already full';
   return requestCount === 1
     ? `${cache}, so the second command needs only one.`

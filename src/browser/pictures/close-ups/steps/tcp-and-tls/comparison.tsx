@@ -37,29 +37,22 @@ export function Comparison({ facts, progress, sender }: Props): ComponentChildre
     address: <Value>{`lists ${isListed ? host : `${countHostsLike(host)} others`}`}</Value>,
     signature: <Signer label="signer" isGenuine={peer !== 'forger' && failed !== 'signature'} />,
   };
+  const isReached = (check: CertificateCheck): boolean => progress(stopNames[check]) + progress('Skip') > 0;
   return (
     <>
       <At spot={[SIDE, 0]} opacity={1 - arrived}>
         <UpcomingBox {...CARD} radius={4} />
-        <Text y={ROWS.title} size={15} isBold>
-          Who are you?
-        </Text>
-        <g class="upcoming">
-          <rect x={-66} y={ROWS.dates - 4} width={132} height={8} rx={4} />
-          <rect x={-66} y={ROWS.address - 4} width={132} height={8} rx={4} />
-          <rect x={-42} y={ROWS.signature - 4} width={50} height={8} rx={4} />
-          <circle cx={36} cy={ROWS.signature} r={17} />
-        </g>
+        <Rows title="Who are you?" values={shown} isReached={() => false} />
       </At>
       <At spot={[-SIDE, 0]}>
         <At spot={[-CARD.width / 2, -CARD.height / 2]}>
           <Sheet {...CARD} />
         </At>
-        <Rows title="kubectl" values={known} />
+        <Rows title="kubectl" values={known} isReached={isReached} />
       </At>
       <At spot={pointOnArc(sender, [SIDE, 0], arrived)} scale={mix(0.15, 1, arrived)} opacity={8 * arrived}>
         <Parchment {...CARD} tone={peer === 'server' ? 'server' : 'bad'} />
-        <Rows title="Certificate" values={shown} />
+        <Rows title="Certificate" values={shown} isReached={isReached} />
       </At>
       {checks.map((check) => {
         const done = progress(stopNames[check]);
@@ -84,14 +77,21 @@ export function Comparison({ facts, progress, sender }: Props): ComponentChildre
   );
 }
 
-const Rows = ({ title, values }: { title: string; values: Values }): ComponentChildren => (
+interface RowsProps {
+  readonly title: string;
+  readonly values: Values;
+  /** Whether kubectl has come to a check. Until then, its row is an outline. */
+  isReached(check: CertificateCheck): boolean;
+}
+
+const Rows = ({ title, values, isReached }: RowsProps): ComponentChildren => (
   <>
     <Text y={ROWS.title} size={15} color="var(--ink)" isBold>
       {title}
     </Text>
     {checks.map((check) => (
       <At key={check} spot={[0, ROWS[check]]}>
-        {values[check]}
+        {isReached(check) ? values[check] : <UpcomingBox width={132} height={8} radius={4} />}
       </At>
     ))}
   </>

@@ -29,6 +29,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const relayed = eased(progress('Relay'), 0, 0.7);
   const unlocked = peer === 'server' ? 0 : eased(progress('Send'), 0.8, 1);
   const door = server - 50;
+  const isUnknown = peer === 'server' && !deadEnd && progress('Send') + hungUp === 0;
   // If there's no impostor, draw the encrypted connection but don't move the Pod. Step 4 shows it being sent.
   const isPrivate = peer === 'server' && !isPlain;
   const tube = isPrivate ? (server - laptop) * sent : 0;
@@ -66,7 +67,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <ApiServer />
         </At>
         <Text y={12} tone="server" isBold>
-          API server
+          {isUnknown ? 'unknown' : 'API server'}
         </Text>
       </At>
       {peer !== 'server' && (

@@ -37,7 +37,7 @@ export function stops({ peer, failed, deadEnd, isUnchecked, hasPod, status }: Fa
   const cargo = hasPod ? 'Pod' : 'request';
   const answer = isUnchecked
     ? 'It’s the real API server, but kubectl didn’t make sure.'
-    : `It’s your API server: your CA signed its certificate, and it has the matching key.`;
+    : 'It’s your API server. The handshake is done, and the connection is encrypted.';
   const last = checks.indexOf(failed ?? 'signature');
   const checked = checks.map((check, index) => ({
     name: stopNames[check],
@@ -59,7 +59,11 @@ export function stops({ peer, failed, deadEnd, isUnchecked, hasPod, status }: Fa
   };
   return [
     { name: 'Call', caption: 'kubectl connects, but it doesn’t know yet who has answered.', shows: peer },
-    { name: 'Certificate', caption: 'The other side sends its certificate.', seconds: 1.8 },
+    {
+      name: 'Certificate',
+      caption: 'The other side sends its certificate, with proof that it has the matching key.',
+      seconds: 1.8,
+    },
     ...(isUnchecked ? [{ name: 'Skip', caption: 'kubectl accepts it without any checks.' }] : checked),
     {
       name: 'Send',

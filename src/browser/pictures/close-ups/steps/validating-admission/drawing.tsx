@@ -19,7 +19,7 @@ import { Text } from '../../kit/text.tsx';
 import { type Facts, type Gate, isClosed, isOff } from './facts.ts';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
 import { PART_HEIGHT, PodParts, SHEET, topOf } from './pod-parts.tsx';
-import { stopOf, toneOf } from './stops.tsx';
+import { EARLIER_STOP, labelOf, stopOf, toneOf } from './stops.tsx';
 
 /** Positions along the road. In the isometric view, that axis is called `u`. */
 const [FIRST_GATE, LAST_GATE, ROAD_END, ETCD] = [112, 230, 342, 378];
@@ -56,7 +56,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   const sheet: Spot = [width - SHEET.width - (isWide ? 16 : 6), HEIGHT - SHEET.height - 8];
   // A long error gets wider instead of higher, so that it doesn't cover the Pods.
   const noteWidth = extractReason(facts.rejection ?? '').length > 80 ? 348 : isWide ? 280 : 176;
-  const gates = placeGates(facts.gates);
+  const gates = placeGates(facts.gates.filter((gate) => !isOff(gate) || facts.gates.length === 1));
   const active = gates.filter((gate) => !isOff(gate));
   const [first, main] = [earlierRider(facts, active, progress), mainRider(facts, active, progress)];
   const isIdle = (gate: Gate): boolean => gate.outcome === 'not asked' || isOff(gate);
@@ -129,7 +129,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         return (
           <g key={`${gate.kind} ${gate.name}`}>
             <Text x={x + 2} y={y - 15} anchor="end" tone={tone(gate)} width={x - 2} isBold>
-              {gate.name}
+              {labelOf(gate.name)}
             </Text>
             {gate.level && (
               <Text x={x - 10} y={y + 2} anchor="end" color="var(--ink)">
@@ -148,8 +148,10 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
       })}
       {riders.map(({ name, at }) => {
         const [x, y] = onScreen(at);
+        // Of two Pods, the one in front has its name below it, where the name can't cover the other Pod.
+        const isBelow = first && name === main.name;
         return (
-          <At key={name} spot={[x, y - 52 * scale - 15]}>
+          <At key={name} spot={[x, isBelow ? y + 15 : y - 52 * scale - 15]}>
             <Tag tone="kubectl" width={first ? 62 : 104}>
               {name}
             </Tag>
@@ -159,7 +161,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
       <Text x={onScreen([ETCD, 0, 0])[0]} y={onScreen([ETCD, 0, 0])[1] - 76 * scale} tone="server" isBold>
         etcd
       </Text>
-      <At spot={sheet}>
+      <At spot={sheet} opacity={between(progress(active[0] ? stopOf(active[0]) : 'End'), 0, ARRIVED)}>
         <PodParts facts={facts} gate={reach === 1 ? readingGate : undefined} />
       </At>
       <At spot={[84, isWide ? 22 : 42]}>
@@ -213,7 +215,7 @@ function earlierRider(
   progress: (stop: string) => number,
 ): Rider | undefined {
   if (!earlier) return undefined;
-  const share = progress('First');
+  const share = progress(EARLIER_STOP);
   const start = FIRST_GATE - GAP - 16;
   const stopper = gates.find(({ name }) => name === earlier.stoppedBy);
   const back = eased(progress(gates[0] ? stopOf(gates[0]) : 'End'), 0, ARRIVED);

@@ -67,7 +67,7 @@ export interface Facts {
 
 export const isClosed = ({ outcome }: Gate): boolean => outcome === 'rejected' || outcome === 'failed';
 
-/** Whether a gate is switched off. It's then drawn open, and no Pod stops at it. */
+/** Whether a gate is switched off. No Pod stops at it, and it's only drawn if it's the only gate. */
 export const isOff = (gate: Gate): boolean =>
   gate.level === 'off' && !isClosed(gate) && gate.outcome !== 'warned';
 
@@ -194,10 +194,12 @@ function readPod(run: Run, pod: string): Facts | undefined {
   };
 }
 
-const contentOf = (containers: readonly Container[] = []): string =>
-  containers.some(({ securityContext }) => securityContext?.privileged)
-    ? 'privileged: true'
+function contentOf(containers: readonly Container[] = []): string {
+  if (containers.some(({ securityContext }) => securityContext?.privileged)) return 'privileged: true';
+  return containers.length > 0 && containers.every(({ securityContext }) => !securityContext)
+    ? 'no securityContext'
     : containers.map(({ name }) => name).join(', ');
+}
 
 const isRejection = (result: Result): boolean =>
   result.kind === 'admission.failed' ? !result.data.ignored : !result.data.allowed;

@@ -1,4 +1,7 @@
-/** Checks step 9's goals: the policy must reject the sample objects in `UNWANTED`, and admit all others. */
+/**
+ * Checks step 9's goals. For `twoPods` and `day`, the policy must reject the sample objects in `UNWANTED`, and
+ * admit all others.
+ */
 import type { Admission } from '../../../../../explain/questions/admission.ts';
 import { isRefusal } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
@@ -18,7 +21,10 @@ export const day: BookObjects = {
 
 const UNWANTED = ['Pod risky', 'Pod two-containers', 'Pod init-container', 'Deployment agent'];
 
-export function judge(requests: AdmissionsByTitle, { events }: Run): Record<'twoPods' | 'day', Judgment> {
+export function judge(
+  requests: AdmissionsByTitle,
+  { events }: Run,
+): Record<'label' | 'twoPods' | 'day', Judgment> {
   const policyMentions = (pattern: RegExp): boolean =>
     ofKind(events, 'manifest.sent').some(
       ({ data }) => data.purpose === 'policy' && pattern.test(JSON.stringify(data.object)),
@@ -38,7 +44,21 @@ export function judge(requests: AdmissionsByTitle, { events }: Run): Record<'two
   };
   const isTryingDay =
     policyMentions(/\.\??privileged/) && ![...requests.values()].some(isDeniedForOtherFields);
-  return { twoPods: judgeTwoPods(), day: judgeGoal(requests, day, isTryingDay, describeMistake) };
+  return {
+    label: judgeLabelRule(requests.get('Pod nginx')),
+    twoPods: judgeTwoPods(),
+    day: judgeGoal(requests, day, isTryingDay, describeMistake),
+  };
+}
+
+/** Checks that a policy reads nginx's label `run`, and admits nginx. */
+function judgeLabelRule(nginx: Admission | undefined): Judgment {
+  if (!nginx) return { isMet: false };
+  const hint = describeMistake(nginx, 'Pod nginx');
+  const readsLabel = nginx.verdicts.some(({ reads = [] }) =>
+    reads.some(({ path }) => path.join('.') === 'object.metadata.labels.run'),
+  );
+  return { isMet: readsLabel && !hint, hint };
 }
 
 /** Whether the reader has a rule about something else, such as labels, and so has left the workbench's goal. */

@@ -20,7 +20,7 @@ export const PodParts = ({ facts: { pod, parts }, gate }: Props): ComponentChild
   <>
     <Sheet width={SHEET.width} height={topOf(parts.length) + 2} />
     <Text x={9} y={14} anchor="start" color="var(--ink)" width={SHEET.width - 24} isBold>
-      {pod}
+      {`Pod ${pod}`}
     </Text>
     {parts.map(({ name, content }, index) => {
       const readPart = gate?.reads?.find((part) => part.name === name);

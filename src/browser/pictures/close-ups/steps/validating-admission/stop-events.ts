@@ -2,7 +2,7 @@ import { podCreationEventsOf } from '../../../../../explain/questions/requests.t
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { endOfGate, type StopEvents } from '../../stop-events.ts';
 import { type Facts, isClosed } from './facts.ts';
-import { stopOf } from './stops.tsx';
+import { EARLIER_STOP, stopOf } from './stops.tsx';
 
 export function findStopEvents(run: Run, pod: string, { gates }: Facts): StopEvents {
   const request = podCreationEventsOf(run, pod);
@@ -16,7 +16,7 @@ export function findStopEvents(run: Run, pod: string, { gates }: Facts): StopEve
   const closed = gates.find(isClosed);
   return {
     Start: validated,
-    First: validated,
+    [EARLIER_STOP]: validated,
     ...Object.fromEntries(checks),
     ...(closed && { [stopOf(closed)]: decided }),
     End: decided,

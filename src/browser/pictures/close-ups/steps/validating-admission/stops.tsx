@@ -15,6 +15,14 @@ const stopNames: Readonly<Record<string, string>> = {
   'own plugin': 'Plugin',
 };
 
+/** The stop at which the Pod that was sent before the main one goes through the checks. */
+export const EARLIER_STOP = 'First Pod';
+
+/** The policy in step 9's program. Its name would mislead once it has a rule about something else. */
+const BOOK_POLICY = 'no-privileged';
+
+export const labelOf = (name: string): string => (name === BOOK_POLICY ? 'Your policy' : name);
+
 export const stopOf = ({ name, kind }: Gate): string =>
   (kind === 'plugin' && stopNames[name]) || stopNames[kind] || kind;
 export const toneOf = ({ kind }: Gate): Tone => (kind === 'plugin' ? 'server' : 'reader');
@@ -24,10 +32,10 @@ export function stops(facts: Facts): Stop[] {
   const first: Stop[] = earlier
     ? [
         {
-          name: 'First',
+          name: EARLIER_STOP,
           caption: earlier.stoppedBy ? (
             <>
-              <Name tone="bad">{earlier.stoppedBy}</Name> rejects {earlier.pod}, which goes first.
+              <Name tone="bad">{labelOf(earlier.stoppedBy)}</Name> rejects {earlier.pod}, which goes first.
             </>
           ) : (
             `${earlier.pod} goes first, and passes every check.`
@@ -84,9 +92,9 @@ function describeOutcome({ pod, gates, parts, isStored, warnedLine }: Facts): st
   if (lenient?.warnedLevel)
     return `PodSecurity allows ${pod}${lenient.level === 'off' ? '' : ` at “${lenient.level}”`}, but warns that it would fail “${lenient.warnedLevel}”.`;
   if (lenient)
-    return `${lenient.name} only ${lenient.outcome === 'warned' ? 'warns' : 'audits'}, so ${pod} is stored.`;
+    return `${labelOf(lenient.name)} only ${lenient.outcome === 'warned' ? 'warns' : 'audits'}, so ${pod} is stored.`;
   const ignored = gates.find(({ outcome }) => outcome === 'ignored');
-  if (ignored) return `${ignored.name} fails, but is ignored, so ${pod} is stored.`;
+  if (ignored) return `${labelOf(ignored.name)} fails, but is ignored, so ${pod} is stored.`;
   const policies = gates.filter(({ kind }) => kind === 'policy');
   if (policies.length > 0 && policies.every(({ outcome }) => outcome === 'not asked'))
     return `No policy matches ${pod}, so it’s stored.`;
@@ -101,10 +109,13 @@ function describeOutcome({ pod, gates, parts, isStored, warnedLine }: Facts): st
 function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
   const { name, kind, outcome, reads } = gate;
   if (isClosed(gate) && earlier?.stoppedBy) {
-    const other = earlier.stoppedBy === name ? ' and' : `, and ${earlier.stoppedBy} rejects`;
+    const other =
+      earlier.stoppedBy === name
+        ? ' and'
+        : `, and ${labelOf(earlier.stoppedBy).replace('Your ', 'your ')} rejects`;
     return (
       <>
-        <Name tone="bad">{name}</Name> rejects {pod}
+        <Name tone="bad">{labelOf(name)}</Name> rejects {pod}
         {other} {earlier.pod}, so neither is stored.
       </>
     );
@@ -129,7 +140,7 @@ function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
   }[outcome];
   return (
     <>
-      <Name tone={isClosed(gate) ? 'bad' : toneOf(gate)}>{name}</Name> {action}.
+      <Name tone={isClosed(gate) ? 'bad' : toneOf(gate)}>{labelOf(name)}</Name> {action}.
     </>
   );
 }
