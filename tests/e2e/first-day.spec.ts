@@ -274,6 +274,9 @@ test('/first-day/ lists the puzzles by their one name, and marks the solved ones
   await expect(page).toHaveTitle(`${name} · One Pod`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(name);
   await expect(page.locator('.contents-menu > summary')).toContainText(name);
+  await page.waitForFunction(() => localStorage.getItem('one-pod.kept')?.includes('openedPuzzles'));
+  await page.goto('1-client/post/');
+  await expect(page.locator('[data-after-puzzle="connect"]')).toBeVisible();
   await page.goto('your-work/');
   await page.getByRole('main').getByRole('link', { name }).click();
   await retype(page, 'config.yaml', 'name: company', '- name: old');

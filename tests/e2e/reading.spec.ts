@@ -150,6 +150,10 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
   await test.step('clicking a paragraph’s marker, but not its text, moves the picture to that stop without scrolling', async () => {
     await page.goto(pageOf('steps/score.ts'));
     const clock = timeSliderOf(await liveCloseUp(page));
+    await expect(
+      page.locator('[data-after-puzzle]'),
+      'without its puzzle, a step has no opener',
+    ).toBeHidden();
     await page.locator('[data-cue="Taint"] + p').click({ position: { x: 10, y: 10 } });
     await expect(clock).toHaveAttribute('aria-valuenow', '0');
     const scrolled = await page.evaluate(() => scrollY);
