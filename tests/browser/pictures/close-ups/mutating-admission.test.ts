@@ -188,9 +188,9 @@ test('the caption mentions a removed drop list, even if the hook also adds a cap
 
 test('a plugin gets its name when the Pod reaches it, and the sheet counts the new lines that don’t fit', async () => {
   const { at } = await play(closeUp);
-  expect(at('Defaults').text).not.toMatch(/ServiceAccount|your webhook/);
+  expect(at('Defaults').text).not.toMatch(/\bServiceAccount|your webhook/);
   expect(at('Defaults').text).toMatch(/\d of \d+ new lines shown/);
-  expect(at('Token').text).toContain('ServiceAccount');
+  expect(at('Token').text).toContain('blanks ServiceAccount');
 });
 
 test('an added container is drawn below nginx', async () => {
