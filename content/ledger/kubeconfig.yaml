@@ -95,3 +95,4 @@ waived:
   direction:
     - Before you change anything
     - To merge two files for good
+    - Choose “prod first”
