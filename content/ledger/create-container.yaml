@@ -45,7 +45,8 @@ waived:
     - For nginx, that's a script
     - The kubelet's next request
     - So if an image stops
+    - command sounds like CMD
   direction:
-    - To practice, use echo
+    - Suppose that you write
     - On the node itself
     - Say you just

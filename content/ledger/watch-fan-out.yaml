@@ -67,3 +67,5 @@ claims:
 waived:
   direction:
     - This program opens your watch
+  comparison:
+    - The bottom one is yours

@@ -32,7 +32,7 @@ test('redis doesn’t fit once the scheduler has reserved the node for nginx, al
     ['scheduler nginx', 'bad redis'],
     ['scheduler nginx', 'bad redis', 'server nginx'],
   ]);
-  expect(at('Refuse').caption).toBe('redis doesn’t fit, although etcd still shows room.');
+  expect(at('Refuse').caption).toBe('redis doesn’t fit on node-1, although etcd still shows room.');
   expect(caption).toBe('The scheduler’s list counted nginx 4\u00a0ms before etcd.');
 });
 
@@ -73,7 +73,7 @@ test.each<[string, [string, string], string, string]>([
     'the chosen node',
     ['name: node }', 'name: node, }'],
     'Node',
-    'node-1 gets nginx from the API server. The scheduler’s list had it first.',
+    'node-1 gets nginx from the API server, through its watch.',
   ],
   [
     'another node',

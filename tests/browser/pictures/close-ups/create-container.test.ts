@@ -30,11 +30,15 @@ test.each<[Settings, string]>([
   expect((await play(closeUp, settings)).caption).toContain(expected);
 });
 
-test('the image’s CMD is shown until the Pod’s args replace it, and then config.json is written', async () => {
+test('the image’s CMD is shown until the Pod’s args replace it, and then the description is written', async () => {
   const { at, text, hint } = await play(closeUp, { args: ['echo', 'hello'] });
   const copiesOfCmd = (stop: string): number => at(stop).text.split('daemon off;').length - 1;
   expect(['Image', 'Defaults', 'Pod'].map(copiesOfCmd)).toEqual([1, 2, 1]);
-  expect(at('Pod').text).not.toContain('config.json');
-  expect(text).toContain('config.json /docker-entrypoint.sh echo hello');
+  expect(at('Pod').text).not.toContain('description');
+  expect(text).toContain('description /docker-entrypoint.sh echo hello');
   expect(hint).toBe('The image’s script still comes first.');
+});
+
+test('the description quotes a word that has a space', async () => {
+  expect((await play(closeUp)).text).toContain('description /docker-entrypoint.sh nginx -g "daemon off;"');
 });

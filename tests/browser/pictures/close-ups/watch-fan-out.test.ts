@@ -30,6 +30,7 @@ test('a kubelet gets its first event for the Pod when it’s bound', async () =>
   const { stops, at } = await play(closeUp);
   expect(stops).toEqual(['Open', 'Stored', 'Bound', 'Status', 'Running']);
   expect(at('Stored').text).toContain('no node Pending');
+  expect(at('Stored').text).not.toContain('version');
   expect(at('Bound').caption).toBe('With a node, nginx is ADDED for one kubelet.');
 });
 
@@ -79,7 +80,7 @@ test.each([
 
 test('the picture marks the events that arrived late after a reconnect', async () => {
   const { text } = await play(closeUp, { breaks: true, reconnects: 'resume' });
-  expect(text).toContain('ADDED MODIFIED×2 MODIFIED×2 late');
+  expect(text).toContain('broke after version 28 you ADDED MODIFIED×2 +2 late');
   expect((await play(closeUp)).text).not.toContain('late');
 });
 

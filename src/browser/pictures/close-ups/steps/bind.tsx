@@ -15,7 +15,6 @@ import { describeSkippedScheduling } from './scheduling/skipped.ts';
 
 const requests: readonly ControlOption[] = [
   ['', 'none'],
-  ['800m', '0.8'],
   ['1200m', '1.2'],
 ];
 const delays: readonly ControlOption[] = [

@@ -27,7 +27,7 @@ export const closeUp: CloseUp<Facts> = {
   findStopEvents,
   ground: 'land',
   description:
-    'Each word of the command line is a chip. The image’s chips drop into two slots, the Pod’s chips knock them out, and containerd prints what’s left into config.json.',
+    'Each word of the command line is a chip. The image’s chips drop into two slots, the Pod’s chips knock them out, and containerd prints what’s left into the container’s description.',
   table: ({ entrypoint, cmd, command, args, result, configError }) =>
     configError
       ? undefined
@@ -38,7 +38,7 @@ export const closeUp: CloseUp<Facts> = {
             'The image’s CMD': cmd,
             'The Pod’s command': command,
             'The Pod’s args': args,
-            'config.json': result,
+            'The description': result,
           }).map(([field, words]) => [field, words.join(' ') || 'not set']),
         ],
   Controls: () => (

@@ -13,7 +13,7 @@ const selectors = ['', 'spec.nodeName=', 'spec.nodeName=node-2', 'status.phase=P
 );
 
 const reconnections: readonly ControlOption[] = [
-  ['no', 'quit'],
+  ['no', 'no'],
   ['restart', 'restart'],
   ['resume', 'resume'],
 ];
@@ -39,7 +39,7 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice setting="fieldSelector" label="Your filter" options={selectors} />
       <Switch setting="breaks" label="disconnect" />
-      <Choice setting="reconnects" label="then" options={reconnections} />
+      <Choice setting="reconnects" label="reconnect" options={reconnections} />
     </>
   ),
   Drawing,

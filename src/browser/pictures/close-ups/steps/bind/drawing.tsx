@@ -5,12 +5,12 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, track } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
-import { Box, PassOrFail, Tower } from '../../kit/basic-shapes.tsx';
+import { Box, PassOrFail, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, SERVER_ROOF } from '../../kit/components.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf, wrapText } from '../../kit/text.tsx';
 import { type Attempt, type Facts, milestonesOf } from './facts.ts';
-import { BOTTOM, type Layout, milestoneProgress, shortenPodName } from './layout.ts';
+import { BOTTOM, type Layout, milestoneProgress, shortenPodName, TOP } from './layout.ts';
 import { List } from './list.tsx';
 import { ChosenNode } from './node.tsx';
 import { formatMillis, sinceFirstDecision } from './stops.tsx';
@@ -38,14 +38,21 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
     [scheduler, 'scheduler', eased(furthest('Assume'), 0, 0.3)],
     [server, 'server', eased(furthest('Store'), 0.5, 0.7)],
   ] as const;
+  const listed = between(time, 0, 0.1);
+  const elapsed = track(time, [0, ...moments.map(({ at }) => sinceFirstDecision(at, facts))], 0, 0.7);
   return (
     <>
       <At spot={[0.75 * width, BOTTOM / 2 + 4]}>
         <Box tone="server" width={width / 2} height={BOTTOM + 8} radius={12} />
       </At>
-      <Text x={width / 4} y={15} tone="scheduler" size={15} isBold>
-        scheduler’s list
-      </Text>
+      <At spot={[width / 4, (TOP + BOTTOM) / 2]} opacity={1 - listed}>
+        <UpcomingBox tone="scheduler" width={part} height={BOTTOM - TOP} radius={4} />
+      </At>
+      <At opacity={listed}>
+        <Text x={width / 4} y={15} tone="scheduler" size={15} isBold>
+          scheduler’s list
+        </Text>
+      </At>
       <At spot={[0.75 * width - 22, 20]} scale={0.3}>
         <Disks />
       </At>
@@ -75,13 +82,15 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
       {writes.map(([roof, tone, drawn]) => (
         <Wire key={tone} way={[roof, [roof[0], BOTTOM + 5]]} tone={tone} width={3} drawn={drawn} hasArrow />
       ))}
-      <Text x={(side + middle) / 2 - 4} y={BOTTOM + 22} color="var(--ink)" size={17} isBold>
-        {formatMillis(track(time, [0, ...moments.map(({ at }) => sinceFirstDecision(at, facts))], 0, 0.7))}
-      </Text>
+      {elapsed >= 0.5 && (
+        <Text x={(side + middle) / 2 - 4} y={BOTTOM + 22}>{`after ${formatMillis(elapsed)}`}</Text>
+      )}
       {facts.attempts.map((attempt, index) => (
         <Binding key={index} layout={shared} attempt={attempt} road={[side + 28, middle - 36]} />
       ))}
-      <List {...shared} left={margin} width={part} roof={scheduler} />
+      <At opacity={listed}>
+        <List {...shared} left={margin} width={part} roof={scheduler} />
+      </At>
       <StoredPods {...shared} left={width / 2 + margin} width={part} roof={server} />
     </>
   );
@@ -113,11 +122,13 @@ function Binding({ layout, attempt, road }: BindingProps): ComponentChildren {
   const later = facts.attempts
     .slice(facts.attempts.indexOf(attempt) + 1)
     .map((next) => milestoneProgress(layout, next, forgotten === undefined ? 'Store' : 'Assume'));
+  // The Binding only appears after its Pod's Assume stop, which is about the list.
+  const assumeStop = 1 + moments.findIndex((each) => each.attempt === attempt && each.kind === 'Assume');
   const tone = failed > 0 ? 'bad' : 'scheduler';
   return (
     <At
       spot={[x, mix(GROUND, SERVER_GROUND, between(x, ...road)) - 22]}
-      scale={pop(between(milestoneProgress(layout, attempt, 'Assume'), 0.8, 1))}
+      scale={assumeStop && pop(between(time, assumeStop, assumeStop + 0.15))}
       opacity={1 - eased(Math.max(0, ...later), 0.2, 0.5)}
     >
       <Box tone={tone} width={width} height={height} radius={4} fill="var(--card)" stroke="var(--solid)" />

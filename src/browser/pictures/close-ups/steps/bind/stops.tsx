@@ -57,7 +57,7 @@ export const endsOnNode = ({ attempts }: Facts): boolean =>
 const describeArrival = ({ pod, node, storedNode }: Attempt): ComponentChildren => (
   <>
     <Name tone="kubelet">{storedNode}</Name> gets {pod} from the <Name tone="server">API server</Name>
-    {storedNode === node ? '. The scheduler’s list had it first.' : `, although the scheduler chose ${node}.`}
+    {storedNode === node ? ', through its watch.' : `, although the scheduler chose ${node}.`}
   </>
 );
 
@@ -113,7 +113,7 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
     const needed = [attempt, ...inEtcd].reduce((sum, each) => sum + each.cpuMillis, facts.takenMillis);
     return needed <= facts.cpuMillis ? (
       <>
-        {pod} doesn’t fit, although {etcd} still shows room.
+        {pod} doesn’t fit on {node}, although {etcd} still shows room.
       </>
     ) : (
       <>

@@ -1,6 +1,6 @@
 /**
  * Draws containerd as a funnel with two slots, one for each part of the command line. It prints their
- * contents on a sheet, config.json.
+ * contents on a sheet, the container's description.
  */
 
 import type { ComponentChildren } from 'preact';
@@ -27,6 +27,8 @@ interface HopperProps {
   readonly printed: number;
 }
 
+const quoteIfSpaced = (word: string): string => (/\s/.test(word) ? JSON.stringify(word) : word);
+
 export function Hopper({ slots, width, facts, printed }: HopperProps): ComponentChildren {
   const variables = [...facts.variables, ...(facts.serviceVariables ?? [])];
   const sheetWidth = Math.min(400, width - 2 * INSET - 16);
@@ -39,11 +41,11 @@ export function Hopper({ slots, width, facts, printed }: HopperProps): Component
       >
         <Sheet width={sheetWidth} height={SHEET_HEIGHT} />
         <Text x={10} y={13} anchor="start" tone="runtime" isBold>
-          config.json
+          description
         </Text>
         <Part name="command">
           <Text x={10} y={37} anchor="start" color="var(--ink)" width={sheetWidth - 24} lines={2} isCode>
-            {facts.result.join(' ')}
+            {facts.result.map(quoteIfSpaced).join(' ')}
           </Text>
         </Part>
         <Part name="extras">

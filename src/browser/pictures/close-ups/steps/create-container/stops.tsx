@@ -18,7 +18,7 @@ export function stops(facts: Facts): Stop[] {
       caption: `The image says what to run, in ${entrypoint.length > 0 ? 'two parts' : 'CMD alone'}.`,
       shows: [entrypoint, cmd],
     },
-    { name: 'Defaults', caption: 'By default, containerd uses the image’s command.', seconds: 1.6 },
+    { name: 'Defaults', caption: 'By default, containerd uses the image’s command line.', seconds: 1.6 },
     { name: 'Pod', caption: podCaption(facts), shows: [command, args], seconds: 2.8 },
     { name: 'Written', caption: resultCaption(facts), shows: [result, facts.variables] },
   ];

@@ -81,7 +81,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           >
             <Document bars={barsOf(writes, row)} />
           </At>
-          <Text y={-99}>{`version ${write.resourceVersion}`}</Text>
+          {row > 0 && <Text y={-99}>{`version ${write.resourceVersion}`}</Text>}
           <Text y={-82} tone={write.node ? 'scheduler' : undefined} width={2 * x - 6}>
             {write.node ?? 'no node'}
           </Text>
@@ -132,6 +132,10 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
       1,
       between(later, 0.15 + (0.2 * row) / writes.length, 0.8 + (0.2 * row) / writes.length),
     );
+  const lastSeen = role === 'reader' && shares[firstAway] ? writes[firstAway - 1] : undefined;
+  const breakNote = lastSeen
+    ? `, broke after ${width === WIDE ? 'version ' : ''}${lastSeen.resourceVersion}`
+    : '';
   const messages = deliveries.map(({ type, wasAway }, row) => ({
     type,
     row,
@@ -160,8 +164,14 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
         />
         <Line d="M-8-11v22M-2-8v16" color="var(--paper)" width={2} dashes="2 3.5" />
       </At>
-      <Text x={filter - 12} y={y + 27} anchor="start" tone={role} width={end - filter - 84}>
-        {filterLabelOf(watcher)}
+      <Text
+        x={filter - 12}
+        y={y + 27}
+        anchor="start"
+        tone={role}
+        width={end - filter - (role === 'reader' ? 42 : 84)}
+      >
+        {filterLabelOf(watcher) + breakNote}
       </Text>
       <At spot={[end, y + 15]} scale={0.58}>
         <Tower tone={role} awake={awake} />

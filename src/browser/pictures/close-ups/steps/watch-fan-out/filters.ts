@@ -8,5 +8,6 @@ export function formatSelector(selector: string): string {
 
 export function filterLabelOf({ role, node = '', selector = '' }: Watcher): string {
   if (role === 'scheduler') return 'unfinished Pods';
-  return role === 'kubelet' ? node : formatSelector(selector);
+  if (role === 'kubelet') return `Pods on ${node}`;
+  return selector ? formatSelector(selector) : 'all Pods';
 }

@@ -13,6 +13,8 @@ export interface InboxCard {
   readonly type: string;
   /** Whether the events arrived late, because the watch was closed. */
   readonly isLate: boolean;
+  /** Whether the previous card has the same type. If so, this one only says "+2 late", to fit next to it. */
+  readonly isContinued: boolean;
   /** The indexes in `Facts.writes` of the changes that the events report. */
   readonly rows: readonly number[];
   readonly spot: Spot;
@@ -23,8 +25,13 @@ const CARD_HEIGHT = 19;
 /** The fraction of an event's animation after which it turns into a card. */
 export const ARRIVED = 0.88;
 
-const formatCardLabel = (type: string, count: number, isLate: boolean): string =>
-  `${type}${count > 1 ? `×${count}` : ''}${isLate ? ' late' : ''}`;
+function formatCardLabel(
+  { type, isLate, isContinued }: Pick<InboxCard, 'type' | 'isLate' | 'isContinued'>,
+  count: number,
+): string {
+  if (isLate && isContinued) return `+${count} late`;
+  return `${type}${count > 1 ? `×${count}` : ''}${isLate ? ' late' : ''}`;
+}
 
 /** Groups events into cards, and lays those out from right to left, wrapping upward. */
 export function layOutCards(deliveries: readonly Delivery[], left: number, [right, y]: Spot): InboxCard[] {
@@ -35,12 +42,13 @@ export function layOutCards(deliveries: readonly Delivery[], left: number, [righ
     else if (type) groups.push({ type, isLate: wasAway, rows: [row] });
   }
   let [end, level] = [right, y];
-  return groups.map(({ type, isLate, rows }) => {
-    const width = widthOf(formatCardLabel(type, rows.length, isLate), { isCode: true }) + 8;
+  return groups.map((group, index) => {
+    const card = { ...group, isContinued: groups[index - 1]?.type === group.type };
+    const width = widthOf(formatCardLabel(card, card.rows.length), { isCode: true }) + 8;
     if (end - width < left) [end, level] = [right, level - CARD_HEIGHT - 2];
     const spot: Spot = [end - width / 2, level];
     end -= width + 3;
-    return { type, isLate, rows, spot, width };
+    return { ...card, spot, width };
   });
 }
 
@@ -52,12 +60,12 @@ export function Inbox({
   cards: readonly InboxCard[];
   shares: readonly number[];
 }): ComponentChildren {
-  return cards.map(({ type, isLate, rows, spot, width }) => (
+  return cards.map(({ rows, spot, width, ...card }) => (
     <At key={rows[0]} spot={spot} scale={pop(between(shares[rows[0] ?? 0] ?? 0, ARRIVED, 1))}>
-      <g data-tone={type === 'DELETED' ? 'bad' : undefined}>
+      <g data-tone={card.type === 'DELETED' ? 'bad' : undefined}>
         <Box width={width} height={CARD_HEIGHT} radius={4} fill="var(--card)" stroke="var(--solid)" />
         <Text color="var(--accent)" isCode>
-          {formatCardLabel(type, rows.filter((row) => (shares[row] ?? 0) > ARRIVED).length, isLate)}
+          {formatCardLabel(card, rows.filter((row) => (shares[row] ?? 0) > ARRIVED).length)}
         </Text>
       </g>
     </At>

@@ -54,7 +54,7 @@ export function stops(facts: Facts): Stop[] {
     seconds: 2,
   };
   return [
-    { name: 'Open', caption: 'Before you type, each watcher has a watch open, with its own filter.' },
+    { name: 'Open', caption: 'The watches are open. The scheduler’s is for every Pod that hasn’t ended.' },
     ...[...new Set(names)].map((name): Stop => {
       const rows = [...names.keys()].filter((row) => names[row] === name);
       return {
