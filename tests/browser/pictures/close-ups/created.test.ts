@@ -43,9 +43,15 @@ test('a dry run stores nothing', async () => {
 
 test('each stop shows the stored Pod as it was at that moment', async () => {
   const { at } = await play(closeUp);
-  expect(at('Answer').text).toContain('nginx no node Pending');
-  expect(at('Kubelet').text).toContain('nginx node-1 Pending');
-  expect(at('Status').text).toContain('nginx node-1 Running');
+  expect(at('Answer').text).toContain('image: nginx no node phase: Pending');
+  expect(at('Kubelet').text).toContain('image: nginx node-1 phase: Pending');
+  expect(at('Status').text).toContain('image: nginx node-1 phase: Running Ready: True');
+});
+
+test('a failed pull gets a row of its own, and the phase stays Pending', async () => {
+  expect((await play(closeUp, { image: 'ngnix' })).text).toContain(
+    'image: ngnix node-1 phase: Pending ErrImagePull',
+  );
 });
 
 test('stopping only the scheduler gets a hint for the second goal', async () => {
@@ -58,7 +64,7 @@ test('a Pod that’s deleted later is shown running, and then disappears', async
   const { at } = await play(closeUp, (card) =>
     card.replace(/.*wait pod.*/, "$& await cluster.kubectl('delete pod nginx');"),
   );
-  expect(at('Status').text).toContain('nginx node-1 Running');
+  expect(at('Status').text).toContain('nginx node-1 phase: Running');
   expect(at('Deleted').text).not.toContain('nginx node-1');
 });
 

@@ -11,7 +11,7 @@ import { stops } from './filter/stops.tsx';
 import { table } from './filter/table.ts';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 
-const disks = ['', 'ssd'].map((disk): ControlOption => [disk, disk || 'any']);
+const disks = ['', 'ssd'].map((disk): ControlOption => [disk, disk || 'any disk']);
 const requests: readonly ControlOption[] = [
   ['0', '0'],
   ['500m', '0.5'],
@@ -42,9 +42,9 @@ const onePod: CloseUp<Facts> = {
   table,
   Controls: () => (
     <>
-      <Switch setting="isCordoned" label="Cordon node-1 first" />
-      <Choice setting="disk" label="Disk" options={disks} />
-      <Slider setting="cpu" label="CPUs" options={requests} />
+      <Switch setting="isCordoned" label="Cordon node-1" />
+      <Choice setting="disk" label="Pod needs" options={disks} />
+      <Slider setting="cpu" label="Pod’s CPUs" options={requests} />
     </>
   ),
   Drawing,

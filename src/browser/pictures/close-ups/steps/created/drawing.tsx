@@ -1,7 +1,7 @@
 /** Step 11's drawing: a small map of the cluster, with an enlarged view of the Pod's record in etcd. */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, pulse } from '../../../clock/motion.ts';
-import { Block } from '../../../shapes/block.tsx';
+import { Block, Fade } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { Process } from '../../../shapes/process.tsx';
 import { facing, mixPoints, type Point, project, shifted } from '../../../shapes/projection.ts';
@@ -14,11 +14,12 @@ import { Box, Sheet, Tag, Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
 import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
 import { type Arm, buildCrossroads } from './crossroads.ts';
 import type { Facts } from './facts.ts';
 
 const RECORD = { width: 132, height: 64 };
+const RECORD_ROW = 19;
 const ROOF = 84;
 const layouts = { wide: buildCrossroads(250), narrow: buildCrossroads(180) };
 
@@ -57,6 +58,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         ? mixPoints(road.at(1), toEtcd.at(0), between(share, 0.45, 0.55))
         : shifted(toEtcd.at(between(share, 0.55, 0.9)), 0, 0, 50 * eased(share, 0.7, 0.9));
   const status = reported?.reason ?? reported?.phase;
+  const detail = reported?.reason ?? (reported?.isReady ? 'Ready: True' : undefined);
+  const isReported = report > 0.9;
+  const hasNewPhase = isReported && reported?.phase !== stored?.phase;
+  // The scheduler and the kubelet are pale and nameless until the text gets to them.
+  const introduced = between(deciding, 0, 0.15);
+  const watcherOpacity = mix(0.25, 1, introduced);
   const writes = [
     ['scheduler', scheduler, binding, node],
     ['kubelet', kubelet, report, status],
@@ -88,20 +95,28 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <g transform={facing(etcd)}>
           <Disks />
         </g>
-        <g transform={facing(scheduler.at)}>
-          <Tower tone="scheduler" awake={eased(toScheduler, 0.8, 1)} isStopped={isSchedulerStopped} />
-        </g>
-        <Pipe way={scheduler.pipe} tone="scheduler" lit={between(toScheduler, 0, 0.7)} />
+        <Fade to={watcherOpacity}>
+          <g transform={facing(scheduler.at)}>
+            <Tower tone="scheduler" awake={eased(toScheduler, 0.8, 1)} isStopped={isSchedulerStopped} />
+          </g>
+        </Fade>
+        <Fade to={introduced}>
+          <Pipe way={scheduler.pipe} tone="scheduler" lit={between(toScheduler, 0, 0.7)} />
+        </Fade>
         <Copy arm={scheduler} share={presence < 1 ? 0 : toScheduler} />
         {sent >= 0.45 && original}
         <ApiServer />
-        <Pipe way={kubelet.pipe} tone="kubelet" lit={between(toKubelet, 0, 0.7)} />
+        <Fade to={introduced}>
+          <Pipe way={kubelet.pipe} tone="kubelet" lit={between(toKubelet, 0, 0.7)} />
+        </Fade>
         <g transform={facing(ball, pop(started))}>
           <Process tone={ballTone} isPale={hasExited} radius={22} />
         </g>
-        <g transform={facing(kubelet.at)}>
-          <Tower tone="kubelet" awake={eased(toKubelet, 0.8, 1)} isStopped={isKubeletStopped} />
-        </g>
+        <Fade to={watcherOpacity}>
+          <g transform={facing(kubelet.at)}>
+            <Tower tone="kubelet" awake={eased(toKubelet, 0.8, 1)} isStopped={isKubeletStopped} />
+          </g>
+        </Fade>
         <Copy arm={kubelet} share={presence < 1 ? 0 : toKubelet} />
         <g
           transform={`${facing(shifted(laptop, -44, -24), 0.56)} ${facing(mixPoints([0, 0, 0], LAPTOP, -1))}`}
@@ -110,12 +125,21 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         </g>
         {sent < 0.45 && original}
       </At>
-      <Label spot={onScreen(scheduler.at, isWide ? -68 : -54, isWide ? -30 : 30)} tone="scheduler">
-        scheduler
-      </Label>
-      <Label spot={onScreen(kubelet.at, -62, 34)} tone="kubelet">
-        kubelet
-      </Label>
+      <Fade to={introduced}>
+        <Label spot={onScreen(scheduler.at, isWide ? -68 : -54, isWide ? -30 : 30)} tone="scheduler">
+          scheduler
+        </Label>
+        <Label spot={onScreen(kubelet.at, -62, 34)} tone="kubelet">
+          kubelet
+        </Label>
+      </Fade>
+      {node && !facts.isNodeUnknown && (
+        <Fade to={between(deciding, 0.9, 1)}>
+          <Label spot={onScreen(kubelet.at, 64, 34)} tone="quiet">
+            {node}
+          </Label>
+        </Fade>
+      )}
       <Label spot={onScreen([0, 0, 0], 12, -88)} tone="server">
         API server
       </Label>
@@ -155,9 +179,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           scale={mix(0.25, 1, grown)}
           opacity={8 * grown}
         >
-          <Sheet {...RECORD} />
+          <Sheet {...RECORD} height={RECORD.height + (isReported && detail ? RECORD_ROW : 0)} />
           <RecordLine row={0} tone="kubectl" fresh={0}>
-            {stored.image}
+            {labelImage(stored.image)}
           </RecordLine>
           <RecordLine
             row={1}
@@ -166,9 +190,14 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           >
             {stored.node ?? (binding > 0.9 ? node : undefined) ?? 'no node'}
           </RecordLine>
-          <RecordLine row={2} tone={report > 0.9 ? 'kubelet' : 'server'} fresh={between(report, 0.8, 1)}>
-            {report > 0.9 && status ? status : stored.phase}
+          <RecordLine row={2} tone={hasNewPhase ? 'kubelet' : 'server'} fresh={hasNewPhase ? 1 : 0}>
+            {`phase: ${hasNewPhase ? reported?.phase : stored.phase}`}
           </RecordLine>
+          {isReported && detail && (
+            <RecordLine row={3} tone="kubelet" fresh={1}>
+              {detail}
+            </RecordLine>
+          )}
         </At>
       )}
       {writes.map(([tone, { road }, share, label = '']) => (
@@ -185,6 +214,10 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     </>
   );
 }
+
+/** Puts "image:" in front of an image's name, unless that would cut off the name. */
+const labelImage = (image: string): string =>
+  widthOf(`image: ${image}`) <= RECORD.width - 14 ? `image: ${image}` : image;
 
 /** Draws a copy of the Pod that travels along a watch's pipe, and hops onto the watcher's roof. */
 function Copy({ arm: { pipe, at }, share }: { arm: Arm; share: number }): ComponentChildren {
@@ -222,7 +255,7 @@ interface LineProps {
 }
 
 const RecordLine = ({ row, tone, fresh, children }: LineProps): ComponentChildren => (
-  <At spot={[RECORD.width / 2, 13 + 19 * row]}>
+  <At spot={[RECORD.width / 2, 13 + RECORD_ROW * row]}>
     <At opacity={fresh}>
       <Box tone={tone} width={RECORD.width - 8} height={18} radius={4} />
     </At>

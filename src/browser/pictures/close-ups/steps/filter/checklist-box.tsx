@@ -33,7 +33,6 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
   const textProps: Partial<TextProps> = isOneLine
     ? { x: 25 - width / 2, anchor: 'start', width: room }
     : { y: 7, width: width + 2 };
-  const trait = pickFitting(describeTrait(plugin, lane, room), room);
   return (
     <g data-answer={answer}>
       <At opacity={1 - shown}>
@@ -41,7 +40,6 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
         <At spot={markAt}>
           <circle class="upcoming" r={isOneLine ? 8 : 6} />
         </At>
-        {trait && <Text {...textProps}>{trait}</Text>}
       </At>
       <At opacity={answer === 'unasked' ? 0 : 0.5 * shown}>
         <Box {...size} fill="var(--card)" />

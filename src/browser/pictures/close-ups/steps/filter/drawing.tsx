@@ -60,6 +60,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             {...{ plugin, facts }}
             width={left - 6}
             isBusy={row < countReachedPlugins(facts) && Math.ceil(time) === row + 1}
+            isReached={time > row || progress('Result') + progress('Error') > 0}
             failed={row === broken ? progress('Error') : 0}
           />
         </At>
@@ -199,22 +200,25 @@ interface QuestionProps {
   readonly facts: Facts;
   readonly width: number;
   readonly isBusy: boolean;
+  readonly isReached: boolean;
   readonly failed: number;
 }
 
-/** Draws a row's heading: the plugin's name, and what it checks on each node. */
-function Question({ plugin, facts, width, isBusy, failed }: QuestionProps): ComponentChildren {
+/** Draws a row's heading: what the plugin checks on each node, and its name once the row has been reached. */
+function Question({ plugin, facts, width, isBusy, isReached, failed }: QuestionProps): ComponentChildren {
   const height = rowHeightOf(facts) - 3;
   const question = height > 30 && questionsOf(plugin, facts)[width > 100 ? 0 : 1];
   const textProps = { color: isBusy ? 'var(--paper)' : 'var(--accent)', width: width - 2 };
   return (
     <g data-plugin={plugin.name} data-tone={failed > 0.3 ? 'bad' : toneOf(plugin)}>
       <Box width={width} height={height} radius={6} fill={isBusy ? 'var(--accent)' : undefined} />
-      <Text {...textProps} y={question ? -8 : 0} lines={question ? 1 : 2} isBold>
-        {shortNameOf(plugin)}
-      </Text>
+      {(isReached || !question) && (
+        <Text {...textProps} y={question ? -8 : 0} lines={question ? 1 : 2} isBold>
+          {shortNameOf(plugin)}
+        </Text>
+      )}
       {question && (
-        <Text {...textProps} y={7}>
+        <Text {...textProps} y={isReached ? 7 : 0}>
           {question}
         </Text>
       )}
@@ -235,5 +239,5 @@ function questionsOf(
     return selects ? [`${selects}?`, selects.replace(/^[^=]*=/, '')] : ['The right kind?'];
   if (name !== 'NodeResourcesFit') return [];
   const cpus = formatCpus(requestMillis);
-  return requestMillis > 0 ? [`${cpus} left?`, cpus] : ['Enough left?'];
+  return requestMillis > 0 ? [`${cpus} left?`, cpus] : ['Is there room?'];
 }

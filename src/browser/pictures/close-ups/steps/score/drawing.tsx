@@ -44,12 +44,6 @@ function formatBrickLabel(points: string, reason: string, width: number, height:
   return widthOf(height > 2 * LINE_HEIGHT ? reason : both) < width - 4 ? both : points;
 }
 
-/** Returns a node's name, followed by its disk if there's room: "node-2 (ssd)". */
-function formatNodeTitle({ name, disk }: ScoredNode, width: number): string {
-  const both = `${name} (${disk})`;
-  return disk && widthOf(both) < width - 20 ? both : name;
-}
-
 /** Returns a node's note: "soft taint" (PreferNoSchedule), or else its CPUs. */
 const formatNodeNote = ({ isTainted, cpu }: ScoredNode): string =>
   isTainted ? 'soft taint' : `${cpu} ${cpu === '1' ? 'CPU' : 'CPUs'}`;
@@ -113,7 +107,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             <At spot={[nodeX(index), FLOOR + 23]}>
               <Part name={node.name} padding={2}>
                 <Machine
-                  name={formatNodeTitle(node, brickWidth)}
+                  name={node.name}
                   width={brickWidth + 8}
                   tone={index === best && won > 0.9 ? 'good' : 'quiet'}
                 >
@@ -218,13 +212,11 @@ function UpcomingStack({
   width: number;
 }): ComponentChildren {
   const bricks = buildPlaceholderBricks(node, facts, OUTLINE_HEIGHT);
-  const names = facts.plugins.map(stopNameOf);
   return (
     <>
-      {bricks.map(({ plugin, bottom, height }) => (
+      {bricks.map(({ bottom, height }) => (
         <At key={bottom} spot={[0, -bottom - height / 2]}>
           <UpcomingBox width={width} height={height - 4} radius={4} />
-          <Text width={width}>{`${names[plugin]} +?`}</Text>
         </At>
       ))}
       <Text y={-sumOf(bricks.map(({ height }) => height)) - 14} color="var(--ink)" size={20} isBold>

@@ -34,8 +34,6 @@ export interface ScoredNode {
   readonly isTainted: boolean;
   /** Whether the node has any taint, including a hard one that didn't keep the Pod away. */
   readonly hasAnyTaint: boolean;
-  /** The value of the node's label `disk`, or '' if it has none. */
-  readonly disk: string;
 }
 
 export interface Facts {
@@ -124,7 +122,6 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
         cpu: node?.status.allocatable?.['cpu'] ?? '',
         free: freePercent('cpu', node, podsOnNode),
         freeMemory: freePercent('memory', node, podsOnNode),
-        disk: node?.metadata.labels?.disk ?? '',
         isTainted: node?.spec.taints?.some(({ effect }) => effect === 'PreferNoSchedule') ?? false,
         hasAnyTaint: Boolean(node?.spec.taints?.length),
       };
