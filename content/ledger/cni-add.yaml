@@ -68,5 +68,3 @@ waived:
   direction:
     - The plugin turns on IP forwarding
     - The last two lines undo that
-  comparison:
-    - Other Pods can call

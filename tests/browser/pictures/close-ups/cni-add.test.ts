@@ -21,8 +21,9 @@ test('the Pod has its address before any process starts', async () => {
 test('the CNI plugin appears before the veth pair, and exits before any process starts', async () => {
   const { at } = await play(closeUp);
   expect(at('Empty').text).not.toContain('CNI plugin');
-  expect(at('Plugin').text).toMatch(/veth pair not yet .* ADD CNI plugin/);
-  expect(at('Exit').text).toMatch(/nginx not yet .* plugin exited result: 10\.244\.1\.2/);
+  expect(at('Plugin').text).toContain('ADD CNI plugins');
+  expect(at('Plugin').text).not.toMatch(/veth pair|route|range|no address/);
+  expect(at('Exit').text).toMatch(/nginx not yet .* plugins exited result: 10\.244\.1\.2/);
   expect(at('Start').text).not.toContain('plugin');
 });
 

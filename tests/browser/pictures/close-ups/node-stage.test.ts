@@ -68,7 +68,7 @@ test('the SyncPod picture shows the Pod’s current status as the animation adva
 
 test('a missing ConfigMap keeps the Pod in ContainerCreating, even with a cached image', async () => {
   const { text, facts } = await play(syncPod, { volume: 'configMap', cached: ['nginx'] });
-  expect(text).toMatch(/STATUS: ContainerCreating .* Not asked for yet .* configmap "pages" not found/);
+  expect(text).toMatch(/STATUS: ContainerCreating .* everything else .* configmap "pages" not found/);
   expect(facts.backdrop.isCached).toBe(true);
 });
 

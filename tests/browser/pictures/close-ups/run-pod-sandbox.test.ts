@@ -33,7 +33,7 @@ test('the sandbox survives when nginx is killed, but is replaced when pause is k
   const { facts, isGoalMet, at } = await play(closeUp, { victim: 'pause' }, 1);
   expect(at('Exit').text).toContain('10.244.1.2');
   expect(at('Exit').text).not.toContain('10.244.1.3');
-  expect(at('Again').text).toContain('new sandbox a file holds network, 10.244.1.3');
+  expect(at('Again').text).toContain('new sandbox 10.244.1.3 a file holds the network open');
   expect([facts.previous?.address, facts.sandbox.address]).toEqual(['10.244.1.2', '10.244.1.3']);
   expect(isGoalMet).toBe(false);
 });
@@ -42,7 +42,7 @@ test('killing pause ends its namespaces, but the network namespace lasts until i
   const { at, text, stops } = await play(closeUp, { victim: 'pause', restartPolicy: 'Never' });
   expect(stops.slice(-2)).toEqual(['Exit', 'Remove']);
   expect(at('Exit').text).toContain(
-    'a file holds network, 10.244.1.2 pause held shared memory: gone hostname: gone',
+    '10.244.1.2 a file holds the network open pause held shared memory: gone hostname: gone',
   );
   expect(text).toContain('the file held network: gone');
 });
@@ -107,4 +107,10 @@ test('an edit that adds no container and no Pod gets no hint about redis', async
   const edit = codeSolution({}, ['spec:\n', 'spec:\n  shareProcessNamespace: true\n']);
   const drawn = await play(closeUp, edit, 2);
   expect([drawn.isGoalMet, drawn.hint]).toEqual([false, undefined]);
+});
+
+test('the first tray is labeled as the network, and only the whole stack as the sandbox', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Network').text).toContain('network 10.244.1.2');
+  expect(at('pause').text).toContain('sandbox 10.244.1.2');
 });

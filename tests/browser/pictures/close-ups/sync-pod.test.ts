@@ -26,10 +26,10 @@ test('the picture ends with only the volume done, and shows how long each CRI re
   expect(/<svg viewBox="0 0 540 .*?<\/svg>/s.exec(html)?.[0].match(/data-tone="good"/g)).toHaveLength(1);
 });
 
-test('the Volumes stop doesn’t show the times of later phases', async () => {
+test('the Volumes stop doesn’t show the names or the times of later phases', async () => {
   const { text, caption } = (await play(closeUp)).at('Volumes');
   expect(caption).toBe('The volume is ready at 247 ms, but the kubelet doesn’t check again until 341 ms.');
-  expect(text).not.toMatch(/229|313|992/);
+  expect(text).not.toMatch(/229|313|992|sandbox|PullImage|containerd/);
 });
 
 test.each([

@@ -1,11 +1,16 @@
 /** Step 18: a CNI plugin lays a cable from the node's network into the Pod's, and a packet travels along it. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, optionsOf } from '../kit/controls.tsx';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { Drawing } from './cni-add/drawing.tsx';
 import { type Facts, read } from './cni-add/facts.ts';
 import { settings } from './cni-add/settings.ts';
 import { findStopEvents } from './cni-add/stop-events.ts';
 import { stops } from './cni-add/stops.tsx';
+
+const linkStates: readonly ControlOption[] = [
+  ['up', 'plugged in'],
+  ['down', 'unplugged'],
+];
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/cni-add.ts',
@@ -17,14 +22,14 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'land',
   canBeTall: true,
   description:
-    'containerd starts a plugin, which lays a cable across the node to a tray, the Pod’s network. It gives the Pod’s end an address from the node’s range, and exits. Later, a packet travels through the cable.',
+    'containerd starts plugins, which lay a cable across the node to a tray, the Pod’s network. They give the Pod’s end an address from the node’s range, and exit. Later, a packet travels through the cable.',
   table: ({ range, cable, status }) => [
     ['Part', 'Value'],
     ['The node’s range', range ?? 'none'],
     ['The Pod’s end of the cable', cable ? `${cable.podEnd}, ${cable.address}` : 'none'],
     ['What kubectl shows', status],
   ],
-  Controls: () => <Choice setting="link" label="link" options={optionsOf('up', 'down')} />,
+  Controls: () => <Choice setting="link" label="cable" options={linkStates} />,
   Drawing,
   isWarmUpDone: ({ packet, running }) =>
     packet?.port === 80 && packet.outcome === 'refused' && running.length > 0,
@@ -55,7 +60,7 @@ export const closeUp: CloseUp<Facts> = {
       isMet: (facts) => facts.packet?.outcome === 'answered' && isWithoutContainer(facts),
       finding: 'The address works without any container.',
       hint({ packet }) {
-        if (packet?.outcome === 'lost') return 'With the link down, nothing gets there.';
+        if (packet?.outcome === 'lost') return 'With the cable unplugged, nothing gets there.';
         if (packet?.outcome === 'refused') return 'It got there, but curl needs a server.';
         return packet && packet.port === undefined
           ? 'The container is running. Did the answer need it?'

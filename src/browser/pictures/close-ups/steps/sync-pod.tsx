@@ -11,7 +11,7 @@ import { formatMillis, stopNames, stops } from './sync-pod/stops.tsx';
 const volumeKinds: readonly ControlOption[] = [
   ['', 'none'],
   ['emptyDir', 'emptyDir'],
-  ['configMap', 'ConfigMap'],
+  ['configMap', 'missing ConfigMap'],
 ];
 
 const GOAL_MILLIS = 700;

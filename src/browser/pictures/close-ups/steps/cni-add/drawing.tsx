@@ -58,7 +58,7 @@ const layouts: Readonly<Record<'tall' | 'wide' | 'narrow', Layout>> = {
     route: [74, 312],
   },
 };
-const NODE_NETWORK: TrayArea = { at: [2, 178, 0], width: 54, depth: 92 };
+const NODE_NETWORK: TrayArea = { at: [2, 192, 0], width: 42, depth: 78 };
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { facts, progress, width, height } = props;
@@ -77,7 +77,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         <Runtime turns={progress('Plugin')} />
         {hasNetwork && <Trays grown={[1]} />}
         <NodeNetwork area={hasNetwork ? NODE_NETWORK : trayAt(0)} />
-        {hasNetwork && (
+        {hasNetwork && laying > 0 && (
           <VethPair
             laid={packet?.missing === 'cable' ? laid - changed : laid}
             unplugged={packet?.isPluggedIn === false ? changed : 0}
@@ -172,11 +172,12 @@ function CableLabels({ facts, progress, layout, isChanged }: CableLabelsProps): 
   const isDown = isChanged && packet?.isPluggedIn === false;
   // Linux drops a route when its link goes down.
   const isCut = isDown || (isChanged && packet?.missing !== undefined);
-  const hasCable = progress('Cable') > 0.9 && !isGone;
+  const laid = between(progress('Cable'), 0.8, 1);
+  const hasCable = laid > 0 && !isGone;
   const hasAddress = addressing > 0.6 && !isGone;
   const [x, y] = layout.address;
-  const cableNote = hasCable ? 'a virtual cable' : isGone ? 'deleted' : 'not yet';
-  const route = addressing > 0.75 && !isCut ? `route: ${cable.address}` : 'no route';
+  const cableNote = isGone ? 'deleted' : isDown ? 'unplugged' : 'a virtual cable';
+  const route = isCut ? 'no route' : `route: ${cable.address}`;
   return (
     <>
       <Label
@@ -187,6 +188,7 @@ function CableLabels({ facts, progress, layout, isChanged }: CableLabelsProps): 
         note={hasCable ? `${cable.podEnd}, the Pod’s end` : undefined}
         tone={hasAddress ? 'runtime' : 'quiet'}
         isMain={hasAddress}
+        opacity={laid}
       />
       {range && (
         <>
@@ -199,21 +201,28 @@ function CableLabels({ facts, progress, layout, isChanged }: CableLabelsProps): 
             drawn={isGone ? 0 : between(addressing, 0, 0.6)}
             hasArrow
           />
-          <Label at={[x, y + 62]} title={range} note={`${truncateToWidth(node, 64)}’s range`} tone="quiet" />
+          <Label
+            at={[x, y + 62]}
+            title={range}
+            note={`${truncateToWidth(node, 64)}’s range`}
+            tone="quiet"
+            opacity={between(addressing, 0, 0.2)}
+          />
         </>
       )}
       <Label
         at={layout.cable}
         to={toScreen(camera, CABLE.at(0.6))}
         title="veth pair"
-        note={isDown && !isGone ? 'unplugged' : cableNote}
-        tone={isGone || isDown ? 'bad' : hasCable ? 'runtime' : 'quiet'}
+        note={cableNote}
+        tone={isGone || isDown ? 'bad' : 'runtime'}
+        opacity={laid}
       />
       <Label
         at={layout.route}
         to={toScreen(camera, [2, 236, 6])}
         title={`${truncateToWidth(node, 56)}’s network`}
-        note={route}
+        note={addressing > 0.75 ? route : undefined}
         tone={isCut ? 'bad' : 'quiet'}
       />
     </>

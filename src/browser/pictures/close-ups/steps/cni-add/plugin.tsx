@@ -54,7 +54,7 @@ export function Plugin({
         <path d={ballOutline(RADIUS)} fill="var(--card)" />
         <Missing d={ballOutline(RADIUS)} />
         <Text y={-RADIUS - 9} color="var(--ink)" isBold>
-          plugin
+          plugins
         </Text>
         <Text y={9 - RADIUS} color="var(--ink)">
           exited
@@ -65,7 +65,7 @@ export function Plugin({
           tone={failure && progress('Cable') > 0.9 ? 'bad' : 'runtime'}
           radius={RADIUS}
           name="CNI"
-          note="plugin"
+          note="plugins"
         />
       </At>
       {cable && (

@@ -14,7 +14,7 @@ export function stops(facts: Facts): Stop[] {
     name: 'Plugin',
     caption: (
       <>
-        <Name tone="runtime">containerd</Name> starts a small program, a CNI plugin, with the command ADD.
+        <Name tone="runtime">containerd</Name> starts small programs, CNI plugins, with the command ADD.
       </>
     ),
     seconds: 1.6,
@@ -47,18 +47,18 @@ export function stops(facts: Facts): Stop[] {
     plugin,
     {
       name: 'Cable',
-      caption: 'The plugin lays a veth pair, a virtual cable, from the node to the Pod.',
+      caption: 'A plugin lays a veth pair, a virtual cable, from the node to the Pod.',
       seconds: 2.2,
     },
     {
       name: 'Address',
-      caption: 'The plugin gives the Pod an address, and the node a route to it.',
+      caption: 'The plugins give the Pod an address, and the node a route to it.',
       shows: cable.address,
       seconds: 2,
     },
     {
       name: 'Exit',
-      caption: 'The plugin tells containerd the address, and exits. The cable stays.',
+      caption: 'The plugins tell containerd the address, and exit. The cable stays.',
       seconds: 1.8,
     },
     start,
@@ -75,7 +75,7 @@ function packetStops(
   const lost = {
     route: `The node has no route into the Pod’s cable, so the ${what} never reaches the Pod.`,
     cable: `The veth pair is gone, and its route with it, so the ${what} never reaches the Pod.`,
-    link: `The Pod keeps its address, but with its link down, the ${what} is lost.`,
+    link: `Linux drops the unplugged cable’s route, so the ${what} is lost. The address stays.`,
     answer: `The ${what} gets no answer.`,
   }[missing ?? (isPluggedIn ? 'answer' : 'link')];
   const answered =

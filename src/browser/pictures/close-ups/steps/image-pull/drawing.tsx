@@ -54,6 +54,8 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   const reasonWidth = registry[0] - 10 - (width === WIDE ? toScreen(camera, GEAR, 26)[0] : 102);
   const serverWidth = width === WIDE ? 220 : 116;
   const hasRoom = widthOf(server) < serverWidth - 26;
+  const serverKind = server === 'docker.io' ? 'Docker Hub' : 'a registry';
+  const isLoggedIn = facts.secret !== undefined && digest !== undefined && progress('Ask') > 0.5;
   const spotOf = (layer: ImageLayer, index: number): Spot | undefined => {
     if (isLayerCached(layer)) return store;
     const turn = downloads.indexOf(layer) / downloads.length;
@@ -125,10 +127,12 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         title={policy}
         note="pull policy"
         tone="kubelet"
-        opacity={eased(progress('Policy'), 0, 0.8)}
+        // Hide the policy when a request has failed, so that it doesn't look like the cause.
+        opacity={eased(progress('Policy'), 0, 0.8) - (error && asks ? ended : 0)}
       />
+      <Label at={[EDGE, height - 16]} anchor="start" title="kubelet" tone="kubelet" />
       <Label
-        at={toScreen(camera, GEAR, -10, 74 / camera.zoom)}
+        at={toScreen(camera, GEAR, 2, 74 / camera.zoom)}
         to={toScreen(camera, GEAR, -4, 44)}
         title="containerd"
       />
@@ -146,7 +150,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         anchor="end"
         to={[registry[0], registry[1] + 24 * camera.zoom]}
         title={named > 0 ? (hasRoom ? server : 'the server') : 'Which server?'}
-        note={named > 0 ? (server === 'docker.io' ? 'Docker Hub' : 'a registry') : undefined}
+        note={named > 0 ? (isLoggedIn ? 'login accepted' : serverKind) : undefined}
         tone={named > 0 ? 'runtime' : 'quiet'}
         maxWidth={serverWidth}
         isMain={named > 0 && asks}
@@ -158,15 +162,18 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
             (made up)
           </Text>
         )}
-        <LayerNames
-          facts={facts}
-          height={stackHeight}
-          zoom={camera.zoom}
-          store={store}
-          at={[gapMiddle, store[1] - (isTall ? 34 : 22)]}
-          width={gapRight - gapLeft + 16}
-          hasNotes={isTall}
-        />
+        {/* The names wait for Unpack, unless they have to say which layers weren't downloaded. */}
+        <Fade to={downloads.length < layers.length ? 1 : eased(progress('Unpack'), 0.6, 1)}>
+          <LayerNames
+            facts={facts}
+            height={stackHeight}
+            zoom={camera.zoom}
+            store={store}
+            at={[gapMiddle, store[1] - (isTall ? 34 : 22)]}
+            width={gapRight - gapLeft + 16}
+            hasNotes={isTall}
+          />
+        </Fade>
       </Fade>
       <OmittedContainers at={[EDGE, 92]} anchor="start" backdrop={backdrop} drawn={[facts.container]} />
       {error && (
@@ -224,7 +231,7 @@ const DigestRequest = memo<DigestRequestProps>(
         {!isFailed && (digest || !error) && (
           <Label
             at={[middle, ANSWER_Y]}
-            title={digest?.replace('sha256:', 'digest ') ?? 'known digest'}
+            title={digest ? `${digest.replace('sha256:', 'digest ')}…` : 'known digest'}
             opacity={between(asking, 0.6, 0.75)}
           />
         )}

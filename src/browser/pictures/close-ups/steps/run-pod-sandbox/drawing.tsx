@@ -21,10 +21,17 @@ import {
   seatAt,
   toScreen,
 } from '../node/floor-plan.ts';
-import { EDGE, Label, OmittedContainers } from '../node/labels.tsx';
+import { EDGE, Label, LeaderLine, OmittedContainers } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
 import { Kubelet, NodeStage, Runtime, Trays } from '../node/stage.tsx';
-import { type Facts, hasExited, hasNoProcesses, namespacesOwnedBy, type Sandbox } from './facts.ts';
+import {
+  type Facts,
+  hasExited,
+  hasNoProcesses,
+  hasOwnNetwork,
+  namespacesOwnedBy,
+  type Sandbox,
+} from './facts.ts';
 import { Holders } from './holders.tsx';
 import { PairDrawing } from './pair-drawing.tsx';
 
@@ -160,16 +167,16 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         part="namespaces"
         tone={trays === 0 ? 'quiet' : 'runtime'}
         to={toScreen(camera, onTray(0, 250))}
-        title={
-          trays === 0 && pause === 0
-            ? 'no sandbox yet'
-            : closed > 0.5
-              ? 'stopped sandbox'
-              : moment.isSecond
-                ? 'new sandbox'
-                : 'sandbox'
-        }
+        title={nameTrays(moment, closed > 0.5)}
+        note={hasOwnNetwork(sandbox) && network > 0.5 && removed < 0.5 ? sandbox.address : undefined}
       />
+      {/* Extend the label's line across all the trays, which together are the sandbox. */}
+      {trays > 1 && (
+        <LeaderLine
+          way={[0, trays - 1].map((level) => toScreen(camera, onTray(level, 250)))}
+          tone="runtime"
+        />
+      )}
       <Holders
         sandbox={sandbox}
         camera={camera}
@@ -189,6 +196,13 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       )}
     </>
   );
+}
+
+/** Names the trays. Until pause adds the others, the only tray is the network's. */
+function nameTrays({ sandbox, isSecond, network, pause }: SandboxMoment, isStopped: boolean): string {
+  if (pause === 0) return network > 0 && hasOwnNetwork(sandbox) ? 'network' : 'no sandbox yet';
+  if (isStopped) return 'stopped sandbox';
+  return isSecond ? 'new sandbox' : 'sandbox';
 }
 
 /** Picks the containers to draw next to the pause process, preferring those already in the sandbox. */

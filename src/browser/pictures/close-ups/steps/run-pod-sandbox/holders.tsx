@@ -65,7 +65,7 @@ export const Holders = memo<HoldersProps>((props) => {
           rows={[
             isFileRemoved
               ? { name: 'network: gone' }
-              : { name: `network, ${sandbox.address}`, to: toScreen(camera, FILE, -10, -5) },
+              : { name: 'the network open', to: toScreen(camera, FILE, -10, -5) },
           ]}
           tone={isFileRemoved ? 'bad' : 'runtime'}
         />

@@ -9,7 +9,7 @@ import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { At, slot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { EDGE, Plate } from '../node/labels.tsx';
-import { type Facts, mountMillisOf, needsOf } from './facts.ts';
+import { type Facts, needsOf } from './facts.ts';
 import type { Need } from './needs.ts';
 import { formatMillis } from './stops.tsx';
 
@@ -19,6 +19,8 @@ const BAR_MILLIS = 350;
 interface ChecklistProps {
   readonly facts: Facts;
   readonly needs: readonly Need[];
+  /** How far the rows below the volumes have replaced their placeholder, "everything else", from 0 to 1. */
+  readonly expanded: number;
   /** The drawing's size. The list is at the left of a wide, short drawing, and at the bottom of any other. */
   readonly width: number;
   readonly height: number;
@@ -28,7 +30,7 @@ interface ChecklistProps {
 export const LIST_WIDTH = 186;
 export const LIST_HEIGHT = 126;
 
-export function Checklist({ facts, needs, width, height }: ChecklistProps): ComponentChildren {
+export function Checklist({ facts, needs, expanded, width, height }: ChecklistProps): ComponentChildren {
   const isColumn = width === WIDE && height === HEIGHT;
   const indent = isColumn ? 0 : width - NARROW;
   const fullMillis = Math.max(BAR_MILLIS, ...facts.phases.map(({ millis }) => millis));
@@ -47,15 +49,23 @@ export function Checklist({ facts, needs, width, height }: ChecklistProps): Comp
       {width === WIDE && (
         <>
           <Text x={9} y={isColumn ? 16 : yOf(0)} anchor="start" tone="kubelet">
-            The kubelet itself makes
+            {expanded > 0 ? 'The kubelet itself makes' : 'The Pod needs'}
           </Text>
-          <Text x={9} y={isColumn ? 90 : yOf(1)} anchor="start" tone="runtime">
-            {needs[0]?.isFailed ? 'Not asked for yet' : 'It asks containerd for'}
-          </Text>
+          <At opacity={expanded}>
+            <Text x={9} y={isColumn ? 90 : yOf(1)} anchor="start" tone="runtime">
+              It asks containerd for
+            </Text>
+          </At>
         </>
       )}
+      <At spot={[indent, yOf(1)]} opacity={needs.length > 1 ? 1 - expanded : 0}>
+        <circle cx="16" r="7.5" class="upcoming" />
+        <Text x={30} anchor="start" isBold>
+          everything else
+        </Text>
+      </At>
       {needs.map((need, row) => (
-        <At key={need.name} spot={[indent, yOf(row)]}>
+        <At key={need.name} spot={[indent, yOf(row)]} opacity={need.name === 'volumes' ? 1 : expanded}>
           {need === current && (
             <rect
               data-tone={need.tone}
@@ -67,12 +77,7 @@ export function Checklist({ facts, needs, width, height }: ChecklistProps): Comp
               fill="var(--wash)"
             />
           )}
-          <Row
-            need={need}
-            isColumn={isColumn}
-            fullMillis={fullMillis}
-            busyMillis={(row === 0 && mountMillisOf(facts)) || fullMillis}
-          />
+          <Row need={need} isColumn={isColumn} fullMillis={fullMillis} />
         </At>
       ))}
     </At>
@@ -84,11 +89,9 @@ interface RowProps {
   readonly isColumn: boolean;
   /** The duration that a full-length bar represents. */
   readonly fullMillis: number;
-  /** The bar is hollow after this time, because the work is done and the kubelet only waits. */
-  readonly busyMillis: number;
 }
 
-const Row = memo<RowProps>(({ need, isColumn, fullMillis, busyMillis }) => {
+const Row = memo<RowProps>(({ need, isColumn, fullMillis }) => {
   const { title, call, tone, millis, millisToCome, isFailed } = need;
   const lengthOf = (span: number): number => rounded(((isColumn ? 140 : 48) * span) / fullMillis);
   return (
@@ -118,7 +121,7 @@ const Row = memo<RowProps>(({ need, isColumn, fullMillis, busyMillis }) => {
               fill="none"
               stroke="var(--solid)"
             />
-            <rect width={lengthOf(Math.min(millis, busyMillis))} height="5" rx="2" fill="var(--solid)" />
+            <rect width={lengthOf(millis)} height="5" rx="2" fill="var(--solid)" />
           </At>
         </>
       )}

@@ -85,6 +85,12 @@ const narrow: Layout = {
   },
 };
 
+/** Names the volumes in a note, such as "data, token". */
+function describeVolumes({ volumes }: Facts): string {
+  if (volumes.length === 1 && volumes.every(isToken)) return 'for the token';
+  return volumes.map((volume) => (isToken(volume) ? 'token' : volume.name)).join(', ');
+}
+
 export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const isWide = width === WIDE;
   const { camera, bounds, labels, error: errorSpot } = pickForSize({ width, height }, { tall, wide, narrow });
@@ -103,14 +109,15 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const status = isRejected ? facts.status : (current && report?.status) || 'Pending';
   const calling = current?.isIdle === false && current.name !== 'volumes' ? current.called : previewProgress;
   const trays = facts.backdrop.trays * (needs[1]?.made ?? 0);
-  // While the kubelet works, only the current item has a label.
-  const otherLabelsOpacity =
-    between(arrived, 0.6, 1) -
-    between(progress(stopNames.volumes), 0, 0.2) +
-    between(previewProgress, 0.3, 0.6);
+  // containerd's part of the work has no words until the kubelet gets to it.
+  const expanded = between(Math.max(previewProgress, needs[1]?.called ?? 0), 0, 0.3);
+  /** While the kubelet works, only the current item has a label. Before it starts, that's the volumes. */
+  const labelOpacity = (name: Need['name']): number => {
+    if (name === current?.name) return 1;
+    return name === 'volumes' && !current ? between(arrived, 0.6, 1) : between(previewProgress, 0.3, 0.6);
+  };
   const notes: Partial<Record<Need['name'], string | false | undefined>> = {
-    volumes:
-      !error && isWide && facts.volumes.length === 1 && facts.volumes.every(isToken) && 'for the token',
+    volumes: !error && isWide && current && describeVolumes(facts),
     process: differingImageNameOf(facts) && `named ${facts.containers[0]?.name}`,
   };
   const targets: Record<Need['name'], Spot | undefined> = {
@@ -119,7 +126,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
     init: toScreen(camera, seatAt(PAUSE_SEAT, trays), 18, -6),
     image: toScreen(camera, IMAGE, 20, -30),
     container: toScreen(camera, descriptionAt(trays), 6, 0),
-    process: toScreen(camera, seatAt(0, trays), 20, -48),
+    process: toScreen(camera, seatAt(0, trays), 8, -48),
   };
   return (
     <>
@@ -145,19 +152,24 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         </Text>
       </At>
       <Label at={labels.kubelet} to={toScreen(camera, KUBELET_ROOF, -28, 0)} title="kubelet" tone="kubelet" />
-      <Label at={labels.containerd} to={toScreen(camera, GEAR, -4, -18)} title="containerd" />
+      <Label
+        at={labels.containerd}
+        to={toScreen(camera, GEAR, -4, -18)}
+        title="containerd"
+        opacity={expanded}
+      />
       {needs.map(({ name, title, tone }) => (
         <Label
           key={name}
           part={name}
-          opacity={name === current?.name ? 1 : otherLabelsOpacity}
+          opacity={labelOpacity(name)}
           at={labels[name]}
           to={targets[name]}
           title={title}
           tone={tone}
           isMain={name === main && !isFailed}
           note={formatOverflowNote(facts, name) ?? (notes[name] || undefined)}
-          maxWidth={name === 'process' ? 104 : 240}
+          maxWidth={name === 'process' || name === 'volumes' ? 108 : 240}
         />
       ))}
       {isWide && (
@@ -183,10 +195,11 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
       <Checklist
         facts={facts}
         needs={error && !errorSpot ? needs.filter((need) => need.isFailed) : needs}
+        expanded={expanded}
         width={width}
         height={height}
       />
-      {current && (
+      {current && (expanded > 0 || isFailed) && (
         <At spot={labels.total}>
           <Text
             anchor="end"

@@ -94,7 +94,9 @@ const volumesLabel = ({ volumes }: Facts): string =>
 function volumesCaption(facts: Facts, time: string): string {
   const mountMillis = mountMillisOf(facts);
   if (mountMillis !== undefined)
-    return `${facts.volumes.length > 1 ? `${facts.pod}’s ${facts.volumes.length} volumes are` : 'The volume is'} ready at ${formatMillis(mountMillis)}, but the kubelet doesn’t check again until ${time}.`;
+    return facts.volumes.length > 1
+      ? `The kubelet mounts ${facts.pod}’s volumes, and everything else waits for them.`
+      : `The volume is ready at ${formatMillis(mountMillis)}, but the kubelet doesn’t check again until ${time}.`;
   return facts.volumes.some(({ state }) => state === 'there')
     ? `First, it waits ${time} for ${volumesLabel(facts)}.`
     : 'With no volume, there’s nothing to wait for.';
