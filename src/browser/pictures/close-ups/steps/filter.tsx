@@ -11,7 +11,7 @@ import { stops } from './filter/stops.tsx';
 import { table } from './filter/table.ts';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 
-const disks = ['', 'ssd'].map((disk): ControlOption => [disk, disk || 'any disk']);
+const disks = ['', 'ssd'].map((disk): ControlOption => [disk, disk || 'any']);
 const requests: readonly ControlOption[] = [
   ['0', '0'],
   ['500m', '0.5'],
@@ -43,7 +43,7 @@ const onePod: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Switch setting="isCordoned" label="Cordon node-1" />
-      <Choice setting="disk" label="Pod needs" options={disks} />
+      <Choice setting="disk" label="Pod’s disk" options={disks} />
       <Slider setting="cpu" label="Pod’s CPUs" options={requests} />
     </>
   ),

@@ -9,7 +9,7 @@ import { findStopEvents } from './sync-pod/stop-events.ts';
 import { formatMillis, stopNames, stops } from './sync-pod/stops.tsx';
 
 const volumeKinds: readonly ControlOption[] = [
-  ['', 'none'],
+  ['', 'nothing'],
   ['emptyDir', 'emptyDir'],
   ['configMap', 'missing ConfigMap'],
 ];
@@ -37,7 +37,7 @@ export const closeUp: CloseUp<Facts> = {
     ['Part', 'Time'],
     ...phases.map(({ name, millis }) => [stopNames[name], formatMillis(millis)]),
   ],
-  Controls: () => <Choice setting="volume" label="add volume" options={volumeKinds} />,
+  Controls: () => <Choice setting="volume" label="add" options={volumeKinds} />,
   Drawing,
   isWarmUpDone: hasLargeImage,
   goals: [

@@ -39,7 +39,7 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice setting="fieldSelector" label="Your filter" options={selectors} />
       <Switch setting="breaks" label="disconnect" />
-      <Choice setting="reconnects" label="reconnect" options={reconnections} />
+      <Choice setting="reconnects" label="reopen" options={reconnections} />
     </>
   ),
   Drawing,
