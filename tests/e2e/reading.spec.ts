@@ -132,7 +132,7 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
     await expect(controls.first()).toHaveCSS('opacity', '0');
     const places = await listPlaces();
     await scrollToMiddle(page.locator('.told').first());
-    await expect(shown).toHaveText(['Cordon node-1 first']);
+    await expect(shown).toHaveText(['Cordon node-1']);
     await scrollToMiddle(page.locator('h1'));
     await expect(shown).toHaveCount(1);
     await clickPictureMenuItem(closeUp, 'Show all controls');
