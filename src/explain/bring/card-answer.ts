@@ -10,7 +10,7 @@ import { code, formatList, formatNamed } from '../words.ts';
 import type { ClusterAnswer } from './answer.ts';
 import { type CardDifference, findCardDifference, lacksSentImage } from './card-difference.ts';
 import { findProblem, type RunProgram } from './compare-clusters.ts';
-import type { FullAnswer } from './full-answer.ts';
+import type { FullAnswer, FullRun } from './full-answer.ts';
 import { buildFullClusterProgram } from './full-cluster.ts';
 import { buildFullLog } from './full-log.ts';
 import { nameGaps } from './gaps.ts';
@@ -28,6 +28,7 @@ export interface CardCluster {
 }
 
 const NODE_SIZE = { cpu: '4', memory: '16Gi' };
+const NO_DIFFERENCE = 'We found no difference on the full cluster.';
 const CHAPTER_STAGES: readonly Stage[] = ['stored', 'stored', 'bound', 'running', 'running'];
 
 export async function answerCard(
@@ -45,13 +46,12 @@ export async function answerCarriedCard(
   runProgram: RunProgram,
 ): Promise<{ answer: ClusterAnswer; program?: Program | undefined }> {
   const { answer, program } = await repeatCard(card, book, { stage: 'running' }, runProgram);
-  const { caption, note, step } = {
-    caption: 'We found nothing that the full cluster treats differently.',
-    note: undefined,
-    step: undefined,
-    ...(answer.kind === 'differs' ? answer.run : answer),
-  };
-  const sentences = [{ text: [caption, note].filter(Boolean).join(' '), step }];
+  const {
+    caption = NO_DIFFERENCE,
+    note,
+    step,
+  }: Partial<FullRun> = answer.kind === 'differs' ? answer.run : answer;
+  const sentences = [{ text: [...new Set([caption, note])].filter(Boolean).join(' '), step }];
   return { answer: { verdict: '', sentences }, program };
 }
 
@@ -165,10 +165,7 @@ function describeAgreement(pods: readonly ComparedPod[], { stage, obstacle }: Ru
     if (lost)
       return `On the full cluster, ${code(lost.plugin)} prefers ${formatList(lost.nodes)} for ${name}, but your \`score\` outvotes it.`;
   }
-  return (
-    (stage === 'running' && describeStandIns(pods)) ||
-    'We tried this on the full cluster, too, and found no difference.'
-  );
+  return (stage === 'running' && describeStandIns(pods)) || NO_DIFFERENCE;
 }
 
 function describeStandIns(pods: readonly ComparedPod[]): string | false {
