@@ -3,7 +3,7 @@
  * agree at the frame where the picture rests.
  */
 
-import { fewThenSlow, scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
+import { fewThenSlow, fewUnlessSoak, scaleForSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type PageState, recordedPodOf } from '../../../src/browser/pages/chapter/page-state.ts';
@@ -130,7 +130,7 @@ function checkRestingFrame(state: PageState): ClusterState {
   return cluster;
 }
 
-for (const [group, options] of fewThenSlow(cases, 20))
+for (const [group, options] of fewThenSlow(fewUnlessSoak(cases, 120), 20))
   test.for(group)(
     'the caption, the record and the verdict agree after a change: $title',
     options,

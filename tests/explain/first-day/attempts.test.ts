@@ -1,10 +1,12 @@
 /** Tests how each attempt at a puzzle is judged, and whether the book's repairs get on from there. */
 // @module-tag slow
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { describe, expect, test } from 'vitest';
 import { puzzles } from '../../../src/explain/first-day/puzzles.ts';
-import { withBookRepairs } from '../../../src/explain/first-day/repairs.ts';
+import { bookTextAfter, withBookRepairs } from '../../../src/explain/first-day/repairs.ts';
 import { fileIn } from '../../../src/runtime/card-text.ts';
 import {
+  type Attempt,
   attempts,
   configMap,
   folders,
@@ -20,7 +22,15 @@ import { card, cardAt, judge, replace } from './card.ts';
 
 const { original } = card;
 
-describe.each(attempts)('$puzzle: $title', ({ puzzle, edits, expected }) => {
+/** An attempt's puzzle, and whether it's a repair, a near miss, a mistake or a dead end. */
+const kindOf = ({ puzzle, isHonest, expected }: Attempt): string =>
+  [puzzle, isHonest, 'nearMiss' in expected, 'mistake' in expected].join();
+
+const isFirstOfKind = (attempt: Attempt): boolean =>
+  attempts.find((each) => kindOf(each) === kindOf(attempt)) === attempt;
+
+describe.each(attempts)('$puzzle: $title', (attempt) => {
+  const { puzzle, edits, expected } = attempt;
   const { passed, symptom = '', nearMiss, mistake } = expected;
 
   test('is judged by its run', async () => {
@@ -34,8 +44,15 @@ describe.each(attempts)('$puzzle: $title', ({ puzzle, edits, expected }) => {
     expect(welcome?.body.includes('Welcome')).toBe(passed === 7 || undefined);
   });
 
-  test('reaches each later puzzle with the book’s repairs', { timeout: 120_000 }, async () => {
-    for (let count = passed + 1; count <= puzzles.length; count++) {
+  test('can be edited by all of the book’s repairs', () => {
+    expect(() => bookTextAfter(cardAt(puzzle, ...edits), puzzles.length)).not.toThrow();
+  });
+
+  // Each later puzzle costs more runs, so only a soak run takes every attempt through all of them.
+  const goesToEnd = isSoak || isFirstOfKind(attempt);
+  const lastCount = goesToEnd ? puzzles.length : Math.min(passed + 1, puzzles.length);
+  test(`reaches ${goesToEnd ? 'each later' : 'the next'} puzzle with the book’s repairs`, async () => {
+    for (let count = passed + 1; count <= lastCount; count++) {
       const text = await withBookRepairs(cardAt(puzzle, ...edits), { original, count, judge });
       expect((await judge(text)).passed).toBeGreaterThanOrEqual(count);
     }
