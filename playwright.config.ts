@@ -11,6 +11,7 @@ import { findChromium } from './scripts/chromium.ts';
 import { watchWorker } from './scripts/testing/playwright-watchdog.ts';
 import { JOURNEYS } from './scripts/testing/suites.ts';
 import { countFileChange } from './src/generator/file-changes.ts';
+import { chromiumArgs } from './tests/e2e/chromium-args.ts';
 
 // Playwright reads this file again in every worker, which inherits the environment: the choices are made once.
 process.env.CHROMIUM_PATH ??= findChromium() ?? '';
@@ -63,7 +64,7 @@ export default defineConfig({
         // The tests' own servers are at localhost, and a page reaches no other.
         '--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE localhost , EXCLUDE localhost. , EXCLUDE 127.0.0.1',
         '--no-first-run',
-        ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+        ...chromiumArgs,
       ],
     },
   },

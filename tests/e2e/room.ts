@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { findOrInstallChromium } from '../../scripts/chromium.ts';
+import { chromiumArgs } from './chromium-args.ts';
 import { openPage, type PageOptions } from './own-pages.ts';
 import { stabilizeBrowser } from './ready-pages.ts';
 
@@ -114,7 +115,7 @@ export class Room {
       executablePath: wrapper,
       args: [
         `--host-resolver-rules=MAP ${ROOM_HOST} ${target}, MAP * ~NOTFOUND, EXCLUDE localhost`,
-        ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+        ...chromiumArgs,
       ],
     });
     this.#cleanups.push(() => browser.close());
