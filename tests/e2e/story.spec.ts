@@ -1,6 +1,6 @@
 /** Tests how readers interact with the story on the title page. tests/explain/story tests its content. */
 import { readFileSync } from 'node:fs';
-import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
+import { oneThenSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { recordedStory } from '../released/recordings.ts';
 import { cell } from './cell-card.ts';
@@ -365,8 +365,9 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
   await expect(page.locator('one-pod-story .picture')).toHaveCSS('width', '820px');
 });
 
-for (const javaScriptEnabled of [true, false])
-  test.describe(javaScriptEnabled ? 'with JavaScript' : 'with JavaScript turned off', () => {
+// The links are the same with JavaScript. chapters.spec.ts and first-day.spec.ts follow some of them with it.
+for (const [javaScriptEnabled, details] of oneThenSoak([false, true]))
+  test.describe(javaScriptEnabled ? 'with JavaScript' : 'with JavaScript turned off', details, () => {
     test.use({ javaScriptEnabled });
 
     test('each page’s main button leads from the title page through five chapters, 23 steps and seven puzzles to Part 3', async ({
