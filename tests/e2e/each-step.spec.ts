@@ -32,7 +32,7 @@ test.use(firstVisit);
 
 /**
  * The steps whose programs are also run and edited, chosen for their varied cards and pictures. `npm run soak`
- * does all. In Node.js, every-close-up.test.ts runs and draws each step's what-ifs and suggested change.
+ * does all. In Node.js, every-close-up.test.ts runs and draws each step's what-ifs, goals and suggested change.
  */
 const EDITED = ['mutating-admission', 'score', 'rollout'];
 /** The step that gets every check outside a soak run. */
@@ -65,11 +65,11 @@ for (const step of bookSteps()) {
     });
     await test.step('turning the wheel by 400 px shows each experiment while its answer is in view', async () => {
       await page.setViewportSize({ width: 1366, height: 768 });
-      expect.soft(await page.evaluate(wheelBriskly)).toEqual([]);
+      expect.soft(await page.evaluate(wheelBriskly, isEdited ? 25 : 100)).toEqual([]);
     });
     const expectOneScreen = (): Promise<void> =>
-      test.step('at 1366 × 768, the task, its lines, Run and the verdict share a screen, before and after solving it', () =>
-        expectTaskOnOneScreen(page, step));
+      test.step('at 1366 × 768, the task, its lines, Run and the verdict share a screen', () =>
+        expectTaskOnOneScreen(page, step, { solves: isEdited }));
     if (!isEdited) return expectOneScreen();
     await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
 

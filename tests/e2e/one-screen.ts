@@ -31,11 +31,15 @@ const findUnseen = (
     [selectors, lines] as const,
   );
 
-/** Solves the goal that the card opens with, by its hint's Answer, and resets the card. */
-async function expectGoalOnOneScreen(page: Page, card: Locator): Promise<void> {
+/** Opens the hint of the goal that the card opens with. */
+async function expectHintOnOneScreen(card: Locator): Promise<void> {
   await card.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
   await card.getByRole('button', { name: 'Hint' }).click();
   await expect.poll(() => findUnseen(card, ['.tasks', '.run'], [])).toEqual([]);
+}
+
+/** Solves the goal that the card opens with, by its hint's Answer, and resets the card. */
+async function expectAnswerOnOneScreen(page: Page, card: Locator): Promise<void> {
   await runBy(card, () => card.getByRole('button', { name: 'Answer' }).click());
   await expectDone(page);
   await expect.poll(() => findUnseen(card, ['.tasks', '.run', '.result .sentence'], [])).toEqual([]);
@@ -43,14 +47,22 @@ async function expectGoalOnOneScreen(page: Page, card: Locator): Promise<void> {
   await card.getByRole('button', { name: 'Reset', exact: true }).click();
   await page.reload();
   await closeUpOf(page);
-  await openWarmUp(page);
 }
 
-export async function expectTaskOnOneScreen(page: Page, { name, text }: BookStep): Promise<void> {
+/** Checks the screen before each task is solved, and with `solves`, also afterward. */
+export async function expectTaskOnOneScreen(
+  page: Page,
+  { name, text }: BookStep,
+  { solves }: { solves: boolean },
+): Promise<void> {
   await page.setViewportSize({ width: 1366, height: 768 });
   const [key, closeUp] = [`steps/${name}.ts`, await closeUpOf(page)];
   const card = cell(page, key);
-  if (/ goal=\{\d\}/.test(text)) await expectGoalOnOneScreen(page, card);
+  if (/ goal=\{\d\}/.test(text)) {
+    await expectHintOnOneScreen(card);
+    if (solves) await expectAnswerOnOneScreen(page, card);
+    await openWarmUp(page);
+  }
   const { edits = [] } = cellsIn(text).find(({ file }) => file === key) ?? {};
   const original = await codeOf(card);
   const [before, after] = [original.split('\n'), withEdits(key, original, edits).split('\n')];
@@ -63,6 +75,7 @@ export async function expectTaskOnOneScreen(page: Page, { name, text }: BookStep
   await card.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
   await expect.poll(() => findUnseen(card, ['.tasks', '.run'], place)).toEqual([]);
   await expect(closeUp.locator('.close-up-caption')).toBeInViewport({ ratio: 0.99 });
+  if (!solves) return;
 
   await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
   await expectDone(page);

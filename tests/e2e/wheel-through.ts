@@ -47,16 +47,17 @@ export async function wheelThrough(): Promise<string[]> {
 }
 
 /**
- * Scrolls through a step in turns of 400 px, from several starting points. Reports each answer that's revealed
- * without its experiment in the picture, or whose experiment only shows after its first line has left the screen.
+ * Scrolls through a step in turns of 400 px, from starting points that are `spacing` px apart. Reports each answer
+ * that's revealed without its experiment in the picture, or whose experiment only shows after its first line has
+ * left the screen.
  */
-export async function wheelBriskly(): Promise<string[]> {
+export async function wheelBriskly(spacing: number): Promise<string[]> {
   const TURN = 400;
   const faults = new Set<string>();
   const whatIfs = [...document.querySelectorAll('.lesson > .what-if')];
   const headerBottom = document.querySelector('.bar')?.getBoundingClientRect().bottom ?? 0;
   const end = scrollY + (document.getElementById('try-it')?.getBoundingClientRect().top ?? 0);
-  for (let start = 0; start < TURN; start += 25) {
+  for (let start = 0; start < TURN; start += spacing) {
     for (const whatIf of whatIfs) whatIf.classList.remove('revealed');
     const unseen = new Set(whatIfs);
     for (let top = start - TURN; top < end + TURN; top += TURN) {
