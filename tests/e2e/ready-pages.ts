@@ -1,7 +1,6 @@
 /** Makes a browser's pages independent of the machine's speed: navigations wait until the page is ready, and runs get more time. */
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
-import { skipAriaSnapshots } from './skip-aria-snapshots.ts';
 
 declare global {
   interface Window {
@@ -44,7 +43,7 @@ export function stabilizeBrowser(browser: Browser): Browser {
 async function prepare(context: BrowserContext): Promise<BrowserContext> {
   await context.addInitScript(assignRunLimit, BOOK_RUN_TIMEOUT_MS);
   await context.addInitScript(noteNavigations);
-  return context.on('page', skipAriaSnapshots).on('page', waitAfterNavigations);
+  return context.on('page', waitAfterNavigations);
 }
 
 function noteNavigations(): void {
