@@ -38,4 +38,6 @@ claims:
 waived:
   direction:
     - After four chapters
+    - reason and restarts
+    - Part 2 follows
     - That's all of

@@ -31,4 +31,4 @@ claims:
     - { claim: score/totals }
 waived:
   direction:
-    - To try it on your own
+    - To try it yourself

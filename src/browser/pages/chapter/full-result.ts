@@ -8,6 +8,12 @@ import type { PicturedRun } from './pictured-run.ts';
 /** The engine takes longer than a keystroke, so it waits to see whether another one follows. */
 const PAUSE_MS = 100;
 
+/** Fails as a run's download does, so that the run service tries again, and the caption can say so. */
+const downloadFullCluster = () =>
+  import('./ask-full-cluster.ts').catch(() => {
+    throw new SandboxError({ reason: 'download', path: 'the full cluster' });
+  });
+
 /** The result is undefined if the run has no gaps, and always belongs to the current value of `own`. */
 export function watchFullResult(
   { cell, bookFiles }: ChapterCard,
@@ -25,9 +31,7 @@ export function watchFullResult(
       key: asked,
       pauseMs: PAUSE_MS,
       async run(ticket) {
-        const { askFullCluster } = await import('./ask-full-cluster.ts').catch(() => {
-          throw new SandboxError({ reason: 'download', path: 'the full cluster' });
-        });
+        const { askFullCluster } = await downloadFullCluster();
         const result = await askFullCluster({ files, edited, log }, bookFiles, (program) => {
           ticket.throwIfStale();
           return cell.store.runner.run({ program, purpose: 'outlook', origin, signal: ticket.signal });
