@@ -15,7 +15,7 @@ export const pathsOf = (download: Download): string[] =>
   [...download.keys()].filter((key) => key.startsWith('/'));
 
 /** The chunks that a card imports to start a run and to show its output. */
-const RUN_CHUNK = /^(?:result|output|scanner)\..*\.js$/;
+const RUN_CHUNK = /^(?:result|output|scanner|start-run)\..*\.js$/;
 
 /** Calculates a step's first download from the built book in `folder`. */
 export function readFirstDownload(folder: string, { path, name }: BookStep): Download {
