@@ -17,17 +17,16 @@ import { connectSides } from './sides.ts';
 import { Starters } from './starters.tsx';
 import { connectTyping } from './typing.ts';
 
-export const WORKBENCH_CARD: CardKind = {
-  isPictured: true,
-  comparison: 'by the page',
-  amendRun: adaptRunForLargeCluster,
-  takeText: takePastedExport,
-  takeFiles: takeDroppedExport,
-};
+export const WORKBENCH_CARD: CardKind = { isPictured: true, comparison: 'by the page' };
 
 export function connectWorkbench(): Cell {
   const element = document.querySelector('one-pod-cell') as CellElement;
-  const cell = createCell(element, WORKBENCH_CARD);
+  const cell: Cell = createCell(element, {
+    ...WORKBENCH_CARD,
+    amendRun: (request) => adaptRunForLargeCluster(cell, request),
+    takeText: (text) => takePastedExport(cell, text),
+    takeFiles: (files) => takeDroppedExport(cell, files),
+  });
   showCard(element, ({ colors }) => (
     <>
       <CardText cell={cell} colors={colors} folded={foldedFilesOfCell(cell)}>

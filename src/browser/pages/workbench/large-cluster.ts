@@ -11,7 +11,7 @@ import { CLUSTER_FILE } from './files/cluster-file.ts';
 
 const LARGE_CHARS = 30_000;
 
-export async function adaptRunForLargeCluster(request: RunRequest, cell: Cell): Promise<RunRequest> {
+export async function adaptRunForLargeCluster(cell: Cell, request: RunRequest): Promise<RunRequest> {
   const { program, timeoutMs = BOOK_RUN_TIMEOUT_MS } = request;
   if ((program.files[CLUSTER_FILE]?.length ?? 0) <= LARGE_CHARS) return request;
   const days = await load('the busy day', () => import('./known-days.ts'));

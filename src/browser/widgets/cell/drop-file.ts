@@ -34,7 +34,7 @@ export async function dropFiles(cell: Cell, tab: string, files: readonly File[])
       if (dropped) return await showDropped(cell, dropped.text, dropped.tab);
       return warn('Drop one file at a time, or give each file the name of its tab.');
     }
-    if (await cell.kind.takeFiles?.(cell, files)) return;
+    if (await cell.kind.takeFiles?.(files)) return;
     const [content] = await Promise.all([readManifestFiles(files), cell.whenOpen()]);
     if (!isYaml(tab)) return warn(`${tab} is a program, so only a TypeScript file can replace it.`);
     const text = cell.text.peek();

@@ -19,7 +19,7 @@ export const fileHandlers = (cell: Cell): HTMLAttributes<HTMLDivElement> => ({
 });
 
 function handleText(cell: Cell, event: Event, data: DataTransfer | null): void {
-  if (!cell.kind.takeText?.(cell, data?.getData('text/plain') ?? '')) return;
+  if (!cell.kind.takeText?.(data?.getData('text/plain') ?? '')) return;
   event.preventDefault();
   event.stopPropagation();
 }

@@ -2,12 +2,15 @@
  * Describes how a kind of card differs from a plain program's. A card gets its kind when it's made, and keeps it.
  * What a card looks like isn't described here: its page arranges the parts from card.tsx.
  */
+
+import type { ReadonlySignal } from '@preact/signals';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import type { Definition, EditorProblem } from '../editor/editor.ts';
-import type { Cell } from './cell.ts';
+import type { CellSource } from './source.ts';
+import type { Tabs } from './tabs.ts';
 
 export interface CardKind {
   /** Whether the page's picture draws the card's runs, and has controls that edit its code. */
@@ -24,19 +27,19 @@ export interface CardKind {
   /** The timing of automatic runs. By default, it depends on how long the last run took. */
   readonly reruns?: Partial<RerunTiming>;
   /** Transforms the request before each run. */
-  readonly amendRun?: (request: RunRequest, cell: Cell) => Promise<RunRequest>;
+  readonly amendRun?: (request: RunRequest) => Promise<RunRequest>;
   /** Returns the errors to mark in the open file, instead of those in the card's result. */
   readonly findErrors?: () => readonly EditorProblem[];
   /** Returns the file from an earlier chapter that breaks this one, which a class's handout then repairs. */
   readonly findBrokenFile?: () => ChapterFile | undefined;
 
   /** What Reset restores instead of the book's text, and whether it only changes the open tab. */
-  readonly reset?: { readonly isOfTab?: boolean; readonly findText: (cell: Cell) => string | undefined };
+  readonly reset?: { readonly isOfTab?: boolean; readonly findText: (card: CardFiles) => string | undefined };
   /** Loads more saved work once the draft is open. Code from a link or a handout is only applied afterward. */
   readonly readWork?: (work: PageWork) => Promise<void>;
   /** Handle pasted text and dropped files. If one returns true, the card ignores that input. */
-  readonly takeText?: (cell: Cell, text: string) => boolean;
-  readonly takeFiles?: (cell: Cell, files: readonly File[]) => Promise<boolean>;
+  readonly takeText?: (text: string) => boolean;
+  readonly takeFiles?: (files: readonly File[]) => Promise<boolean>;
   /** Whether a dropped file waits for Run. By default, it runs at once, as pasted code does. */
   readonly dropsWaitForRun?: boolean;
   /** Downloads the program in another layout, or only the `'file'` that the reader edits. */
@@ -48,6 +51,12 @@ export interface CardKind {
   readonly scrollsCode?: boolean;
   /** The selector of the picture that a call's panel covers. The panel then only opens when the reader asks. */
   readonly callCovers?: string;
+}
+
+interface CardFiles {
+  readonly source: CellSource;
+  readonly text: ReadonlySignal<string>;
+  readonly tabs: Tabs;
 }
 
 interface RerunTiming {

@@ -52,7 +52,7 @@ export async function startRun(
   const tabs = (cell.source.tabs ?? []).map((name) => [name, `${fileIn(cell.text.peek(), name) ?? ''}\n`]);
   store.cardFiles.value = { ...Object.fromEntries(tabs), ...yamlFilesOf(request.program.files) };
   void store.runtimes.warmParts(cell.source.key);
-  const amended = cell.kind.amendRun ? await cell.kind.amendRun(request, cell) : request;
+  const amended = cell.kind.amendRun ? await cell.kind.amendRun(request) : request;
   if (signal.aborted) return undefined;
   // Read the origin again, because the reader may have allowed the network in the meantime.
   const run = await store.start({
@@ -94,7 +94,7 @@ function showProgress(cell: Cell): (now: number) => void {
 async function startSubmission(cell: Cell, signal: AbortSignal): Promise<PageRun> {
   const { store } = cell;
   const request = buildRunRequest(cell, {});
-  const { timeoutMs } = (await cell.kind.amendRun?.(request, cell)) ?? request;
+  const { timeoutMs } = (await cell.kind.amendRun?.(request)) ?? request;
   return store.start({ ...request, timeoutMs, signal, isTemporary: true });
 }
 
