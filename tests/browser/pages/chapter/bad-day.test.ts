@@ -10,7 +10,7 @@ import { cutToPicture } from '../../../../src/browser/pages/chapter/chapter-term
 import { PageModel } from '../../../../src/browser/pages/chapter/page-model.ts';
 import { TextCommands } from '../../../../src/browser/pages/chapter/text-commands.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
-import { runCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
+import { runCell, warmCell } from '../../../../src/browser/widgets/cell/run-cell.ts';
 import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
 import { readLogOrError } from '../../../../src/browser/widgets/cluster/log-or-error.ts';
 import type { StoreLog } from '../../../../src/compact/driver/store-log.ts';
@@ -152,7 +152,7 @@ async function openChapter(number: number) {
     sections: Object.values(SECTIONS),
   });
   card.cell.tasks.judgeWith(createChapterJudge(model, card, startRuns(model, card).cardRun));
-  await card.cell.whenOpen();
+  await Promise.all([card.cell.whenOpen(), warmCell(card.cell)]);
   const wait = (ms = 2_000): Promise<void> => day.pass(ms, () => {});
   const type = (line: string): Promise<void> => {
     model.dispatch({ type: 'typed' });
