@@ -143,7 +143,8 @@ test('the text leads the picture, which shows the reader’s own code or says th
   const firstBox = await drawing.boundingBox();
 
   await test.step('a command that only reads answers at the picture’s moment', async () => {
-    await press(page, 'get pods');
+    await page.getByLabel('kubectl command').fill('kubectl get pods');
+    await page.keyboard.press('Enter');
     await expect(log.locator('.command').last()).toContainText(/NAME.*nginx/s);
     await expect(log.locator('.command').last()).toBeInViewport({ ratio: 1 });
     await expect(log).not.toContainText('helper');
@@ -270,10 +271,10 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
   await card.getByRole('tab', { name: 'admission.ts' }).click();
   await typeAfter(page, 'function mutate', " pod.metadata.labels.team ??= 'data';");
   await expect(card.locator('.outcome')).toContainText('nginx gets the SSD, too!');
-  await test.step('an edit’s note is on the card, and not in the log', async () => {
+  await test.step('an edit that only Kubernetes refuses gets the full cluster’s result', async () => {
     await page.keyboard.insertText(" pod.spec.restartPolicy = 'No';");
-    await expect(card.getByText('On the full cluster, nginx is rejected')).toBeInViewport();
-    await expect(log).not.toContainText('full cluster');
+    await expect(caption).toContainText('nginx is rejected');
+    await expect(log).toContainText('Unsupported value: "No"');
   });
   await page.reload();
   await expect(page.locator('.chapter-task[data-done]')).toHaveCount(2);
