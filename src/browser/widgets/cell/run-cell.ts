@@ -84,6 +84,6 @@ export async function warmCell(cell: Cell): Promise<void> {
       const { checksOf, loadEditedResult } = await loadExplain();
       await Promise.all([loadEditedResult(), source.check && checksOf(source.check)]);
     },
-    () => loadStarter().then(({ needsNode, loadNodeRuntime }) => needsNode(cell) && loadNodeRuntime()),
+    () => loadStarter().then(async ({ needsNode, loadNodeRuntime }) => needsNode(cell) && loadNodeRuntime()),
   );
 }
