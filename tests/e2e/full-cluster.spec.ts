@@ -26,6 +26,7 @@ test('the full cluster’s run is the result if it differs', async ({ page, cons
   await test.step('without the download, the caption says what’s left out', async () => {
     await card.getByRole('tab', { name: 'admission.ts' }).click();
     await rewrite(card, (code) => code.replace(/function mutate.*/, `$& ${SELECT_DISK}`));
+    await card.locator('[data-action="run"]').click();
     await expect(caption).toContainText(/leaves out .*nodeSelector, so Kubernetes may differ.*Couldn’t load/);
     await page.unroute(engine);
   });

@@ -183,7 +183,8 @@ test('in a chapter, a screen reader gets each press’s result once, and no answ
   await expect(guess.locator('[data-right]')).toHaveAccessibleName('Right: They get nodes');
   await expectSpeech(press('Add scheduler.ts'), /^The scheduler gets a copy of nginx through its watch\.$/);
   await expectSpeech(press('Show “The binding” in the picture'), /^The scheduler binds nginx to node-1\.$/);
-  await expectSpeech(press('get pods'), /^NAME.*\nnginx.*node-1$/);
+  await page.getByLabel('kubectl command').fill('kubectl get pods');
+  await expectSpeech(() => page.keyboard.press('Enter'), /^NAME.*\nnginx.*node-1$/);
   await expectSpeech(
     press('Make this change'),
     /^In scheduler\.ts, added [\s\S]*50;\nnode-2 now gets 70 points.*\nredis gets the SSD.*$/,

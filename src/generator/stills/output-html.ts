@@ -2,7 +2,8 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describeEvent } from '../../browser/base/words/describe-event.ts';
 import { Output } from '../../browser/pictures/output/output.tsx';
-import { drawStoreLog, RowsCanOpen } from '../../browser/pictures/output/store-log.tsx';
+import { RowsCanOpen } from '../../browser/pictures/output/store-log.tsx';
+import { drawStoreLog } from '../../browser/pictures/output/store-log-figure.tsx';
 import { EventDescriberContext } from '../../browser/pictures/output/trace-list.tsx';
 import type { Output as ProgramOutput } from '../../runtime/protocol.ts';
 

@@ -1,37 +1,13 @@
-/**
- * Draws a run of the small control plane on the course's pages: a log of the writes to its object
- * store, with a column for each component that writes, and the nodes below.
- */
+/** Draws a log of commands and their writes to the object store, with a column for each component that writes. */
 import { type ComponentChildren, createContext, type VNode } from 'preact';
 import { useContext, useState } from 'preact/hooks';
-import { storeLogIn } from '../../../compact/driver/check.ts';
 import type { Column, Command, Note, Row, StoreLog } from '../../../compact/driver/store-log.ts';
 import { toYaml } from '../../../explain/object-text.ts';
 import { formatCount } from '../../../explain/wording/format-count.ts';
-import type { Output } from '../../../runtime/protocol.ts';
 import type { ErrorActions } from './program-error.tsx';
-import { Trays } from './trays.tsx';
 
 /** Whether rows expand to show their object. False on the whole-book page, where all would be expanded. */
 export const RowsCanOpen = createContext(true);
-
-export function drawStoreLog(output: Output): VNode | undefined {
-  const log = storeLogIn(output);
-  return log && <StoreLogFigure log={log} />;
-}
-
-function StoreLogFigure({ log }: { readonly log: StoreLog }): VNode {
-  return (
-    <figure class="store-log">
-      <LogSheet log={log} />
-      <Trays log={log} />
-      <figcaption class="caption">
-        Each numbered row is one write to the store.
-        {useContext(RowsCanOpen) && ' Select it to see the object.'}
-      </figcaption>
-    </figure>
-  );
-}
 
 interface SheetProps extends Pick<ErrorActions, 'onLine'> {
   readonly log: StoreLog;

@@ -27,7 +27,7 @@ export { announceChange } from './announce-change.ts';
 export { TypeProblem } from './type-problem.tsx';
 
 const loadPicture = async () => (await import('./result-picture.tsx')).loadResultPicture();
-const loadLog = () => import('../../pictures/output/store-log.tsx');
+const loadLog = () => import('../../pictures/output/store-log-figure.tsx');
 
 export interface ResultProps {
   readonly cell: Cell;
