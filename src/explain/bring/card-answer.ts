@@ -152,7 +152,7 @@ function listNotes(
     obstacle && `The run stops before the ${part}, because the full cluster can’t run your ${obstacle}.`,
     /enough (CPU|memory|cpu)|OutOf(cpu|memory)/.test(caption) &&
       `We gave each node ${NODE_SIZE.cpu} CPUs and ${NODE_SIZE.memory} of memory.`,
-    missing[0] && `Its registry doesn’t have ${formatNamed('image', [...new Set(missing)])}.`,
+    missing[0] && `The registry doesn’t have ${formatNamed('image', [...new Set(missing)])}.`,
     hasKubelets && describeStandIns(pods),
   ].filter((note) => typeof note === 'string');
 }

@@ -1,8 +1,8 @@
 /** The program that runs the chapters' admission.ts and scheduler.ts on the detailed engine. */
 import type { NodeOptions } from '#engine';
 import type { Program } from '../../runtime/protocol.ts';
-import { wrapFile } from './wrap-file.ts';
-import type { BringableFile } from './wrappers.ts';
+import { type WrapResult, wrapFile } from './wrap-file.ts';
+import { type BringableFile, TWO_WEBHOOKS, type Wrapper } from './wrappers.ts';
 
 export type BringableFiles = Readonly<Record<BringableFile, string>>;
 
@@ -27,18 +27,18 @@ export function buildFullClusterProgram(
   book: Partial<BringableFiles>,
   setup: ClusterSetup,
 ): { program: Program; leftOut: string[] } | { obstacle: string } {
-  const [webhook, plugin] = (['admission.ts', 'scheduler.ts'] as const).map((file) =>
-    files[file] === undefined ? undefined : wrapFile(file, files[file], book[file] ?? ''),
-  );
+  const wrap = (file: BringableFile, wrapper?: Wrapper): WrapResult | undefined =>
+    files[file] === undefined ? undefined : wrapFile(file, files[file], book[file] ?? '', false, wrapper);
+  const [webhook, plugin] = [wrap('admission.ts', TWO_WEBHOOKS), wrap('scheduler.ts')];
   if (webhook && 'obstacle' in webhook) return webhook;
   if (plugin && 'obstacle' in plugin) return plugin;
   const lines = [
     "import { Cluster } from '#engine';",
     plugin && "import { plugin, weight } from './plugin.ts';",
-    webhook && "import { buildValidator, webhook } from './webhook.ts';",
+    webhook && "import { buildValidator, gates } from './webhook.ts';",
     'const cluster = new Cluster({',
     `  nodes: ${JSON.stringify(setup.nodes)},`,
-    webhook && '  admission: { mutating: [webhook], validating: [buildValidator()] },',
+    webhook && '  admission: { mutating: [gates[0]], validating: [gates[1], buildValidator()] },',
     plugin && '  scheduler: { plugins: [{ plugin, weight }] },',
     '});',
     ...setup.lines,

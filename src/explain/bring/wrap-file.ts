@@ -32,8 +32,8 @@ export function wrapFile(
   code: string,
   original: string,
   keepsLines = false,
+  wrapper: Wrapper = wrappers[file],
 ): WrapResult {
-  const wrapper: Wrapper = wrappers[file];
   const source = normalizeLineEndings(code.replace(/^\uFEFF/, ''));
   // An unclosed string hides the rest of its line, so it's the likelier cause of what seems to be missing.
   const refuse = (obstacle: string): WrapResult => ({ obstacle: describeUnclosedString(source) ?? obstacle });

@@ -95,6 +95,7 @@ function $removesFinalizer({
 function $review(
   object: unknown,
   change: (pod: $Pod) => void,
+  check: (pod: $Pod) => void = $validate,
 ): $engine.ReviewResponse {
   let rejection: $Status | undefined;
   // Kubernetes sends \`resources: {}\`, where a chapter's Pod
@@ -112,7 +113,7 @@ function $review(
     metadata.labels = { ...metadata.labels };
     try {
       change(pod as $Pod);
-      $validate(structuredClone(pod) as $Pod);
+      check(structuredClone(pod) as $Pod);
     } catch (error) {
       if (!(error instanceof $Status)) throw error;
       rejection = error;
@@ -212,3 +213,21 @@ type $Pod = {
 } & $engine.Pod;
 type $Container = $engine.Container & { image: string };
 type $Labels = Record<string, string>;`;
+
+/**
+ * Also exports `gates`, with a webhook for each function. Then `validate` comes after the API server's own
+ * checks, as in the chapters, and the map shows its refusal at the right gate. Readers don't see this code.
+ */
+export const TWO_WEBHOOKS: Wrapper = {
+  ...wrappers['admission.ts'],
+  code: `${WEBHOOK}
+export const $gates = [[$mutate, () => {}], [() => {}, $validate]].map(([change, check], at) => ({
+  name: $webhook.name,
+  rules: $webhook.rules,
+  review(request) {
+    if ($removesFinalizer(request)) return { allowed: true };
+    const { patch, ...verdict } = $review(request.object, change, check);
+    return at === 0 && patch ? { ...verdict, patch } : verdict;
+  },
+}));`,
+};

@@ -422,3 +422,12 @@ test('on Part 2’s first page, a carried card’s Pods go all the way', async (
   const { stops } = buildFilm(await runProgram(program as Program));
   expect(stops.at(-1)?.census.pods.map(({ state }) => state)).toEqual(['ready', 'ready']);
 });
+
+test('`validate` comes after the API server’s own checks, and the map shows it at its own gate', async () => {
+  const MINER = 'kubectl run miner --image miner --labels team=nobody';
+  const invalid = await readRun(2, mutating("metadata.labels.owner = 'a@b'"));
+  expect(printedBy(invalid, MINER)).toContain('Invalid value: "a@b"');
+  const { trace } = await readRun(2, mutating(NON_ROOT));
+  const changes = buildFilm(trace).stops.flatMap((stop) => stop.changes);
+  expect(changes.find(({ podName }) => podName === 'miner')?.gate).toBe(4);
+});

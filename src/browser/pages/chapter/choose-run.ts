@@ -84,7 +84,7 @@ export function chooseCardRun(state: PageInputs, previous?: PicturedRun): Pictur
   if (full.kind === 'differs' && showsEdited) {
     const { run } = full;
     const log = { ...run.log, fileCount: own.log.fileCount, initialNodes: [] };
-    const note = `${gap}. ${run.note ?? ''}`.trim();
+    const note = `${run.note ?? ''} ${gap}.`.trim();
     return { ...own, log, error: undefined, full: run, summary: run.caption, note };
   }
   const compact = chooseCompactRun({ ...state, showsEdited: showsEdited || full.kind === 'differs' });
