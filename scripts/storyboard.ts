@@ -54,7 +54,7 @@ async function waitForPicture(page: Page): Promise<void> {
   let before = '';
   for (let tries = 0; tries < 50; tries++) {
     const now = await page.locator('#picture').evaluate((picture) => picture.outerHTML);
-    if (now === before && !now.includes('aria-busy="true"')) return;
+    if (now === before && !/aria-busy="true"|data-pending=/.test(now)) return;
     before = now;
     await page.waitForTimeout(400);
   }

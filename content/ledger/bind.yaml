@@ -48,4 +48,4 @@ claims:
 waived:
   direction:
     - At this moment, kubectl get pods
-    - Suppose that nginx
+    - Go back a moment

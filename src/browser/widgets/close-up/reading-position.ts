@@ -39,6 +39,20 @@ export const whatIfAt = (line: number): HTMLElement | undefined =>
     .findLast((element) => topOf(element) <= line)
     ?.closest<HTMLElement>('.what-if') ?? undefined;
 
+/** Returns where the text that leads up to a what-if begins: at its heading, or after the what-if before it. */
+function findSetup(whatIf: Element): Element | null {
+  let before = whatIf.previousElementSibling;
+  while (before && !before.matches('h2, .what-if, [data-cue]')) before = before.previousElementSibling;
+  if (!before || before.matches('[data-cue]')) return null;
+  return before.matches('h2') ? before : before.nextElementSibling;
+}
+
+/** Returns the what-if whose setup contains a line, in px from the top of the screen. */
+export const whatIfAhead = (line: number): HTMLElement | undefined =>
+  queryAll('.lesson > .what-if').find(
+    (each) => topOf(findSetup(each)) <= line && line < topOf(answerOf(each)),
+  );
+
 export function partAt(line: number, card: Element): PagePart {
   if (topOf(document.getElementById('try-it')) <= line) return bottomOf(card) > line ? 'card' : '#ending';
   const whatIf = whatIfAt(line);
