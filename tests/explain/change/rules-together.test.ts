@@ -87,7 +87,7 @@ test('the policy rejects a container that the webhook made privileged', async ()
   });
   expect(verdict).toMatch(/^nginx is rejected by no-privileged/);
   expect(row).toEqual(['7: Your webhook sets privileged']);
-  expect(picture.caption).toMatch(/^no-privileged .* rejects nginx/);
+  expect(picture.caption).toMatch(/^Your policy .* rejects nginx/);
 });
 
 test('harmless rules are called under their own names, and only listed if they change something', async () => {

@@ -22,7 +22,10 @@ export async function openCard(step: number, ...edits: readonly TextEdit[]) {
   const cell = new Cell({ key: closeUp.program, original: editCard(step) }, store, async () => {}, {
     kind: STEP_CARD,
   });
-  await store.start({ ...buildBookRunRequest(cell.source, editCard(step, ...edits)), purpose: 'button' });
+  await cell.whenOpen();
+  cell.write(editCard(step, ...edits));
+  cell.runs.cancelRerun();
+  await store.start({ ...buildBookRunRequest(cell.source, cell.text.value), purpose: 'button' });
   const runs = new StepRuns(closeUp, cell, { subjects: [] }, []);
   store.setClusterSource(runs);
   const scrollTo = (to: PagePart): void =>
