@@ -166,9 +166,12 @@ test('the full cluster’s run is the result, unless the next key has come befor
   const { day, card, model, wait, type } = await openChapter(3);
   const edit = (files: ChapterFiles): void => card.cell.write(withFiles(card.cell.text.value, files));
   model.dispatch(scrollTo(SECTIONS.card));
-  day.isOffline = false;
+  const waitUntilAsked = async (): Promise<void> => {
+    for (let tries = 0; tries < 200 && model.state.value.runs.card.full?.kind !== 'running'; tries++)
+      await wait(10);
+  };
   edit(selectDisk('ssd'));
-  await wait(50);
+  await waitUntilAsked();
   expect(model.shown.value).toMatchObject({ isOld: true, isStarting: true });
   day.isOffline = true;
   await wait();
@@ -184,7 +187,7 @@ test('the full cluster’s run is the result, unless the next key has come befor
   model.dispatch({ type: 'chose a side', showsEdited: true });
 
   edit(selectDisk('hdd'));
-  await wait(100);
+  await waitUntilAsked();
   expect(model.shown.value, 'the last map stays, and is pale').toMatchObject({ isOld: true, full: {} });
   edit({ 'admission.ts': book['admission.ts'] ?? '' });
   await day.pass(2_000, () => expect(describeRun(model.shown.value)).not.toContain('node-3'));

@@ -88,6 +88,14 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
     0,
     codeSolution({ sendsRisky: true }, [/!object.spec[\s\S]*?\)$/m, "object.metadata.name != 'risky'"]),
   ],
+  [
+    'validating-admission',
+    1,
+    codeSolution({}, [
+      '  matchConstraints:',
+      '  - expression: has(object.metadata.name)\n  matchConstraints:',
+    ]),
+  ],
   ['workbench/validate', 0, codeSolution({}, [/privileged: true/g, ''])],
   ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }],
   ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 3 }, 'slow command'],

@@ -231,7 +231,7 @@ const DigestRequest = memo<DigestRequestProps>(
         {!isFailed && (digest || !error) && (
           <Label
             at={[middle, ANSWER_Y]}
-            title={digest ? `${digest.replace('sha256:', 'digest ')}…` : 'known digest'}
+            title={digest?.replace('sha256:', 'digest ') ?? 'known digest'}
             opacity={between(asking, 0.6, 0.75)}
           />
         )}
