@@ -16,19 +16,16 @@ test('the full cluster’s run is the result if it differs', async ({ page, cons
   const [picture, log] = [page.locator('#picture'), page.locator('#log')];
   const card = page.locator('one-pod-cell[data-chapter]');
   const caption = picture.locator('.close-up-caption');
-  const engine = /engine-sent-empty-|\/on-demand\.js/;
-  await page.route(engine, (route) => route.abort());
+  const download = /_astro\/ask-full-cluster\./;
+  await page.route(download, (route) => route.abort());
   await page.goto('3-handoff/#try-it');
-  await type(page, 'kubectl run web --image nginx');
-  await expect(log).toContainText('pod/web created');
-  await expect(caption).not.toContainText('cluster');
 
   await test.step('without the download, the caption says what’s left out', async () => {
     await card.getByRole('tab', { name: 'admission.ts' }).click();
     await rewrite(card, (code) => code.replace(/function mutate.*/, `$& ${SELECT_DISK}`));
     await card.locator('[data-action="run"]').click();
     await expect(caption).toContainText(/leaves out .*nodeSelector, so Kubernetes may differ.*Couldn’t load/);
-    await page.unroute(engine);
+    await page.unroute(download);
   });
 
   await expect(caption).toContainText(/redis.*node-3/);
@@ -44,6 +41,8 @@ test('the full cluster’s run is the result if it differs', async ({ page, cons
   await expect(picture.locator('.world')).toBeHidden();
 
   await test.step('a command that the compact cluster lacks goes along', async () => {
+    await type(page, 'kubectl run web --image nginx');
+    await expect(log).toContainText('pod/web created');
     await type(page, 'kubectl logs web');
     await page.getByRole('button', { name: 'Try it on the full cluster' }).click();
     await expect(page.locator('#terminal textarea')).toHaveValue('kubectl logs web');
