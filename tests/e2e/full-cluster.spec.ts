@@ -31,6 +31,7 @@ test('the full cluster’s run is the result if it differs', async ({ page, cons
   await expect(caption).toContainText(/redis.*node-3/);
   consoleErrors.length = 0;
   await expect(picture.locator('[data-node="node-3"] [data-pod="default/redis"]')).toBeVisible();
+  await expect(log.getByText('binds redis to node-3')).toBeInViewport();
   await type(page, 'kubectl get pod redis -o wide');
   await expect(log.locator('.command').last()).toContainText(/redis .* node-3/);
   await expect(picture.getByRole('button', { name: 'On the full cluster', pressed: true })).toBeVisible();
