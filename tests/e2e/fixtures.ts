@@ -97,7 +97,7 @@ export const smallest = { width: 320, height: 640 };
 export interface SiteFixtures {
   /** The reader's editor preference. `device` means no preference, so a device with a mouse gets Monaco. */
   editor: EditorKind | 'device';
-  /** Whether the sandbox's spare workers load the engine and warm up before a run needs them. */
+  /** Whether the sandbox's spare workers warm up. */
   warmsUp: boolean;
   /** Whether the test gets a new browser profile. Otherwise, it gets a warm page that has been reset. */
   isFirstVisit: boolean;
