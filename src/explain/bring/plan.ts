@@ -28,7 +28,7 @@ type PlanStep = { readonly isWrite: boolean } & (
 export interface Plan {
   /** One for each command. It's undefined for a command that isn't repeated. */
   readonly steps: readonly (PlanStep | undefined)[];
-  /** The parts after the stage. They only start once all commands have run. */
+  /** The components that the chapter hasn't reached, such as kubelets. They start after the last command. */
   readonly held: readonly string[];
   /** How long the cluster runs after each write, in milliseconds. */
   readonly pause: number;
@@ -57,7 +57,7 @@ export interface PlanResult {
 
 /** Enough for a probe with the usual delays to fail three times. */
 const SECONDS = 120;
-/** A node is NotReady after 50 seconds without its kubelet, so all pauses together have to be shorter. */
+/** The limit on the sum of the pauses between commands. A held kubelet's node turns NotReady after 50 s. */
 const HELD_MS = 20_000;
 
 /** Whether the prompt has answered a command by itself, as with `help`, so that no cluster was involved. */

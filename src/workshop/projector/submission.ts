@@ -52,7 +52,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   cell.showStatusText('Not run yet', 'done');
   // Dim the picture until this code has run, because it still shows an earlier program's run.
   const picture = document.querySelector('one-pod-close-up');
-  // A chapter's run has no trace, so the store never shows it.
+  // `shown` is only set for a run with an engine's trace, which a chapter's run lacks.
   const shownRun = chapterOfCard(key) ? cell.state.started : cell.state.shown;
   const unsubscribe = shownRun.subscribe((run) =>
     picture?.toggleAttribute('inert', cell.origin.peek().waitsForRun || !run),

@@ -55,7 +55,7 @@ export class TerminalLog {
     return entry;
   }
 
-  /** Shows the commands of a card's run in place of those of its last run, until the reader uses the terminal. */
+  /** Replaces the log with the commands that a card's program ran, unless the reader has used the terminal. */
   showPreview(commands: readonly { line: string; output: string; exitCode: number }[]): void {
     if (this.#isUsed) return;
     this.entries.value = commands.map(({ line, output, exitCode }) => {

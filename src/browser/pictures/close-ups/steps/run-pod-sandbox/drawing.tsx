@@ -198,7 +198,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   );
 }
 
-/** Names the trays. Until pause adds the others, the only tray is the network's. */
+/** Labels the sandbox's namespaces, drawn as trays. Before pause starts, only the network's exists. */
 function nameTrays({ sandbox, isSecond, network, pause }: SandboxMoment, isStopped: boolean): string {
   if (pause === 0) return network > 0 && hasOwnNetwork(sandbox) ? 'network' : 'no sandbox yet';
   if (isStopped) return 'stopped sandbox';
