@@ -162,6 +162,23 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
     expect(await page.evaluate(() => scrollY)).toBe(scrolled);
   });
 
+  await test.step('an open what-if takes over the picture at its heading, before its answer is read', async () => {
+    await page.goto(pageOf('steps/defaulting-and-validation.ts'));
+    const name = (await liveCloseUp(page)).locator('.close-up-name');
+    await scrollToMiddle(page.locator('#what-if-you-only-set-a-limit + p'));
+    await expect(name).toHaveAttribute('data-run', 'what-if');
+  });
+
+  await test.step('a what-if with a preview waits at its first stop until its answer', async () => {
+    const clock = timeSliderOf(closeUp);
+    await scrollToMiddle(page.locator('#what-if-you-fill-in-a-blank-badly'));
+    await page.evaluate(() => scrollBy(0, 30));
+    await expect(closeUp).toContainText('What if you request 3 CPUs?');
+    await expect(clock).toHaveAttribute('aria-valuetext', 'Sent');
+    await scrollToMiddle(page.locator('.told').nth(1));
+    await expect(clock).toHaveAttribute('aria-valuetext', 'Check');
+  });
+
   await test.step('zooming in to 150% or 200% doesn’t make the picture smaller', async () => {
     await page.goto(pageOf(FILTER));
     const drawing = (await closeUpOf(page)).locator('.close-up-stage > svg');

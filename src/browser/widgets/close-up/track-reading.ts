@@ -5,7 +5,15 @@
 
 import { middleOfText } from './middle-of-text.ts';
 import { ReadingLine } from './reading-line.ts';
-import { findTextAfter, findVisibleAnswers, queryVisible, topOf, whatIfAt } from './reading-position.ts';
+import {
+  findTextAfter,
+  findVisibleAnswers,
+  isInPreview,
+  queryVisible,
+  topOf,
+  topOfFirstMove,
+  whatIfAt,
+} from './reading-position.ts';
 
 export interface ReadingTracker {
   /** The line's distance from the top of the screen, in px. */
@@ -21,9 +29,6 @@ const WHEEL_TURN = 400;
 
 /** How long the picture has to show an experiment before it counts as seen. One turn of the wheel takes less. */
 const SEEN_MS = 300;
-
-/** The parts of the text that move the picture. At the top of the page, the line is above the first of them. */
-const MOVES_PICTURE = '.lesson :is([data-cue] + *, .what-if.open .told, .what-if.asked)';
 
 /** @param mayLeaveAnswer whether the line may move on while a what-if's answer is still on the screen */
 export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
@@ -72,10 +77,11 @@ export function trackReading(mayLeaveAnswer: () => boolean): ReadingTracker {
       if (isPaging && moved > 0 && isInText)
         readingLine.startAt(Math.max(Math.min(topParagraph() + INSIDE, middle), last.line - moved), scrollY);
       else if (isJump(moved) || (isPaging && moved > 0)) readingLine.reset();
-      const firstCue = topOf(queryVisible(MOVES_PICTURE)[0]);
-      const line = readingLine.update({ scrolled: scrollY, middle, firstCue });
+      const line = readingLine.update({ scrolled: scrollY, middle, firstCue: topOfFirstMove() });
       last = { line: holdInAnswer(reachAnswer(leaveAnswer(line, moved)), moved), scrolled: scrollY };
-      const whatIf = whatIfAt(last.line);
+      const current = whatIfAt(last.line);
+      // Seeing an experiment's preview doesn't count as seeing the experiment.
+      const whatIf = isInPreview(current, last.line) ? undefined : current;
       if (whatIf !== entered.whatIf) entered = { whatIf, at: performance.now() };
       return last.line;
     },
