@@ -82,14 +82,19 @@ test('every step’s first download is within the limits', () => {
   for (const step of bookSteps()) expectWithinLimits('step', step.path, readFirstDownload('dist', step));
 });
 
+// The chapters share their scripts, so two of them are enough outside a soak run.
 for (const path of pagesToVisit)
-  test(`/${path}: the first download is within the limits`, async ({ page }) => {
-    expectWithinLimits(
-      path === 'playground/' ? 'playground' : 'chapter',
-      path,
-      await measureFirstDownload(page, path),
-    );
-  });
+  test(
+    `/${path}: the first download is within the limits`,
+    soakUnless(!/^[124]-/.test(path)),
+    async ({ page }) => {
+      expectWithinLimits(
+        path === 'playground/' ? 'playground' : 'chapter',
+        path,
+        await measureFirstDownload(page, path),
+      );
+    },
+  );
 
 for (const step of bookSteps().filter(({ number }) => [7, 14, 27].includes(number)))
   test(

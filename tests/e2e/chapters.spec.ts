@@ -1,4 +1,5 @@
 /** Tests the five chapters that build one cluster. */
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { clusterChapters } from '../../src/explain/chapters/chapters.ts';
@@ -344,18 +345,19 @@ test.describe('in Monaco', () => {
   });
 });
 
-test('on a phone, a reader does each chapter’s warm-up, and they’re saved as one program', async ({
+test('on a phone, a reader does the chapters’ warm-ups, and they’re saved as one program', async ({
   page,
 }) => {
   await page.setViewportSize(phone);
   await page.emulateMedia({ colorScheme: 'dark' });
-  for (const { slug, number } of clusterChapters) {
+  // card-view.test.ts runs each chapter's warm-up in Node.js.
+  for (const [index, { slug, number }] of clusterChapters.slice(isSoak ? 0 : 3).entries()) {
     await page.goto(`${slug}/`);
     await press(page, 'Make this change');
     await expect(cardOf(page).locator('.outcome')).toBeInViewport();
     await expect(captionOf(page)).toBeInViewport();
     await expect(cardOf(page).locator('.line.own').last()).toBeInViewport();
-    await expect(cardOf(page).locator('[title="Changed"]')).toHaveCount(number === 1 ? 0 : number);
+    await expect(cardOf(page).locator('[title="Changed"]')).toHaveCount(number === 1 ? 0 : index + 1);
     expect(await overflow(page), slug).toBeLessThanOrEqual(0);
   }
   await expect(page.locator('#log .command').last()).toContainText('Welcome to nginx!');

@@ -1,6 +1,5 @@
 /** Tests the steps' pictures in a browser. tests/browser/pictures/close-ups tests what each one draws. */
 
-import { isSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { bookSteps } from '../../src/generator/content/steps.ts';
 import { solutions } from '../../src/generator/content/workshop/goal-solutions.ts';
 import { cell, codeOf, outputOf, run } from './cell-card.ts';
@@ -20,37 +19,34 @@ import { terminalOf } from './terminal.ts';
 
 const score = '3-handoff/score/';
 
-// Most of these only run in `npm run soak`, because unit tests already solve every step's goals.
+// every-close-up.test.ts solves each goal in Node.js, and reading.spec.ts solves one in a browser.
 for (const { name, path } of bookSteps().filter(({ name }) => name in solutions))
-  test(
-    `${name}: a control edits the program, and each goal is reached by writing code`,
-    soakUnless(name === 'authorization'),
-    async ({ page }) => {
-      // Some steps' programs take seconds, and this runs them up to ten times.
-      test.slow();
-      await page.goto(path);
-      const closeUp = await closeUpOf(page);
-      const reset = async (): Promise<void> => {
-        await cell(page, `steps/${name}.ts`).getByRole('button', { name: 'Reset', exact: true }).click();
-        await expect(closeUp.locator('.close-up-name p')).toHaveText(runNameOf(name));
-        await expect(verdictOf(page)).not.toContainText('Done');
-      };
-      const hasControls = (await closeUp.locator('[data-setting]').count()) > 0;
-      // each-step.spec.ts uses a control by mouse.
-      if (hasControls && isSoak) {
-        await changeAnyControl(closeUp, 'mouse');
-        await reset();
-      }
-      await page.setViewportSize({ width: 390, height: 800 });
-      await scrollToMiddle(page.locator('.tasks'));
-      if (hasControls) await changeAnyControl(closeUp, 'keyboard');
-      for (const index of solutions[name]?.keys() ?? []) {
-        await solveGoal(page, name, index);
-        await expect.poll(() => overflow(page)).toBe(0);
-      }
+  test(`${name}: a control edits the program, and each goal is reached by writing code`, {
+    tag: '@soak',
+  }, async ({ page }) => {
+    // Some steps' programs take seconds, and this runs them up to ten times.
+    test.slow();
+    await page.goto(path);
+    const closeUp = await closeUpOf(page);
+    const reset = async (): Promise<void> => {
+      await cell(page, `steps/${name}.ts`).getByRole('button', { name: 'Reset', exact: true }).click();
+      await expect(closeUp.locator('.close-up-name p')).toHaveText(runNameOf(name));
+      await expect(verdictOf(page)).not.toContainText('Done');
+    };
+    const hasControls = (await closeUp.locator('[data-setting]').count()) > 0;
+    if (hasControls) {
+      await changeAnyControl(closeUp, 'mouse');
       await reset();
-    },
-  );
+    }
+    await page.setViewportSize({ width: 390, height: 800 });
+    await scrollToMiddle(page.locator('.tasks'));
+    if (hasControls) await changeAnyControl(closeUp, 'keyboard');
+    for (const index of solutions[name]?.keys() ?? []) {
+      await solveGoal(page, name, index);
+      await expect.poll(() => overflow(page)).toBe(0);
+    }
+    await reset();
+  });
 
 test('a control updates the program, its output and its picture, without shifting the layout', async ({
   page,

@@ -33,14 +33,13 @@ test.describe('opened from a file', () => {
   });
   test.afterAll(() => copy.page.context().close());
 
+  // from-file.spec.ts runs a step's cards from a file, and small.spec.ts the course.
   const checks = createCopyTests(
     () => copy,
     [
-      'an exercise',
       'a workbench',
       'a policy',
       'a chapter’s cell',
-      'the course',
       'a mystery',
       'the rehearsal',
       'the projector alone',
@@ -63,7 +62,7 @@ test.describe('at a subpath', () => {
   });
 
   // saved-book.spec.ts runs more of the checks at a subpath.
-  const checks = createCopyTests(() => copy, ['the projector alone', 'an edited agenda']);
+  const checks = createCopyTests(() => copy, ['an edited agenda']);
   for (const check of checks) test(...check);
   test('the CLI’s package can be downloaded', expectCliDownload);
 });

@@ -3,7 +3,7 @@
  * they share one visit. Each is a `test.step`, so that a failure names its check.
  */
 
-import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
+import { isSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { type BookStep, bookSteps } from '../../src/generator/content/steps.ts';
@@ -34,16 +34,17 @@ test.use(firstVisit);
  * The steps whose programs are also run and edited, chosen for their varied cards and pictures. `npm run soak`
  * does all. In Node.js, every-close-up.test.ts runs and draws each step's what-ifs, goals and suggested change.
  */
-const EDITED = ['mutating-admission', 'score', 'rollout'];
+const EDITED = ['mutating-admission', 'rollout'];
+/** The other steps that are read outside a soak run: some from each phase, with varied layouts. */
+const READ = ['tcp-and-tls', 'validating-admission', 'filter', 'score', 'image-pull', 'runc'];
 /** The step that gets every check outside a soak run. */
 const THOROUGH = 'mutating-admission';
 
 for (const step of bookSteps()) {
   const isEdited = isSoak || EDITED.includes(step.name);
   const isThorough = isSoak || step.name === THOROUGH;
-  test(`step ${step.number} (${step.name}) can be read${isEdited ? ', run and edited' : ''}`, async ({
-    page,
-  }) => {
+  const title = `step ${step.number} (${step.name}) can be read${isEdited ? ', run and edited' : ''}`;
+  test(title, soakUnless(isEdited || READ.includes(step.name)), async ({ page }) => {
     await page.addInitScript(countRounds);
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await test.step('the page loads without overflow, layout shifts or requests to other hosts', () =>

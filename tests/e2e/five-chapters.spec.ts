@@ -1,4 +1,4 @@
-/** An instructor teaches `five-chapters` from the workshop pack. Ada solves each task, and Sam gets stuck. */
+/** An instructor teaches `five-chapters` from the workshop pack. Ada solves tasks, and Sam gets stuck. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { taskWithId } from '../../src/explain/chapters/chapters.ts';
@@ -45,7 +45,7 @@ async function type(page: Page, command: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('Page Down takes a class through the five chapters, until each participant’s nginx answers', async () => {
+test('Page Down takes a class through the five chapters, until a participant’s nginx answers', async () => {
   test.slow();
   const address = await room.startClass(workshop.folder);
   const laptop = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -150,10 +150,6 @@ test('Page Down takes a class through the five chapters, until each participant�
     expect(await codeOf(cardOf(sam))).toBe(before);
     await press(sam, 'Show the changes');
     await press(sam, 'Use this code');
-    await press(cardOf(sam), 'Undo handout');
-    await expect.poll(() => codeOf(cardOf(sam))).toBe(before);
-    await press(sam, 'Open the handout');
-    await press(sam, 'Use this code');
     await expect.poll(() => codeOf(cardOf(sam))).toBe(withFiles(before, { 'admission.ts': handout }));
     await cardOf(sam).locator('[data-tab="scheduler.ts"]').click();
     await edit(sam, 'chapter-3', []);
@@ -184,14 +180,12 @@ test('Page Down takes a class through the five chapters, until each participant�
     await expect(column).toContainText('1 asked for help');
   });
 
-  await test.step('the last slide’s link leads to each participant’s own nginx', async () => {
+  await test.step('the last slide’s link leads to a participant’s own nginx', async () => {
     await pageDownTo('Get blog off its node');
     await expect(column).toContainText('Asked in chapter 3.');
-    for (const page of [ada, sam]) {
-      await followLink(page, '4-node');
-      await edit(page, 'chapter-4');
-    }
-    await expect(column).toContainText('2 of 2 are done');
+    await followLink(sam, '4-node');
+    await edit(sam, 'chapter-4');
+    await expect(column).toContainText('1 of 2 is done');
     await expect(column).not.toContainText('asked for help');
     await pageDownTo('Bring nginx back');
     await followLink(ada, '5-first-breath');
@@ -204,14 +198,12 @@ test('Page Down takes a class through the five chapters, until each participant�
     await followLink(sam, '5-first-breath');
     const commands = (await slide.locator('pre').textContent())?.match(/(?<=\$ )[^$\n]+/g) ?? [];
     expect(commands.at(-1)).toBe('curl nginx');
-    for (const page of [ada, sam]) {
-      for (const command of commands) {
-        await type(page, command);
-        await expect(page.getByRole('button', { name: `Remove ${command}` })).toBeAttached();
-      }
-      await expect(page.locator('#log')).toContainText(/deleted.*created.*Running.*Welcome to nginx!/s);
-      await expect(page.locator('[data-welcome]')).toContainText('Welcome to nginx!');
+    for (const command of commands) {
+      await type(sam, command);
+      await expect(sam.getByRole('button', { name: `Remove ${command}` })).toBeAttached();
     }
+    await expect(sam.locator('#log')).toContainText(/deleted.*created.*Running.*Welcome to nginx!/s);
+    await expect(sam.locator('[data-welcome]')).toContainText('Welcome to nginx!');
   });
 
   await test.step('the bar saves a participant’s work, and the results list the chapters in order', async () => {

@@ -81,7 +81,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.expectText('.slide svg text');
     });
 
-    test('double-clicking a word in a step’s code selects it, and typing replaces it', async () => {
+    test('double-clicking a word in a step’s code selects it, and typing replaces it', inSoak, async () => {
       // WebKit's driver waits for the page between the clicks, so on a busy machine it may send two single ones.
       await expect(async () => {
         await open('4-node/image-pull/');

@@ -247,7 +247,7 @@ test('a late part doesn’t interrupt a reader who has moved on', async ({ page,
 });
 
 for (const name of ['Firefox', 'WebKitGTK'] as const)
-  plainTest.describe(name, () => {
+  plainTest.describe(name, soakUnless(name === 'WebKitGTK'), () => {
     const browser = useBrowser(name);
 
     plainTest('a step gets its picture and Monaco after each of their files has failed', async () => {

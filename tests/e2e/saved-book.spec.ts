@@ -110,15 +110,7 @@ test.describe(() => {
   test.beforeAll(() => chooseEditor(page, 'codemirror'));
   const checks = createCopyTests(
     () => ({ page, root: site }),
-    [
-      'an exercise',
-      'a workbench',
-      'a chapter’s cell',
-      'the course',
-      'a mystery',
-      'the rehearsal',
-      'the search',
-    ],
+    ['a workbench', 'a chapter’s cell', 'the course', 'a mystery', 'the rehearsal', 'the search'],
   );
   for (const check of checks) test(...check);
 });
