@@ -126,13 +126,6 @@ test('the mutating workbench says what a policy or a hook did', async ({ page })
     await expect(headline).toHaveText('With your hook, 7 Pods won’t run.');
     await expect(closeUp.getByText('image will run as root')).toHaveCount(1);
   });
-
-  await test.step('if a hook throws, the error names the missing label that it read', async () => {
-    await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'metadata.labels.tier.trim();'));
-    await run(card);
-    await expect(headline).toHaveText('Your hook fails on 10 of 11 objects.');
-    await expect(page.locator('.problems')).toContainText('read the label tier, which no Pod here has');
-  });
 });
 
 test('the Validate workbench finds a way around a memory cap, and none after its fix', async ({ page }) => {

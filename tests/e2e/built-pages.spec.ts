@@ -6,7 +6,15 @@ import { bookParts } from '../../src/explain/book-parts.ts';
 import { stepTitles } from '../../src/explain/step-titles.ts';
 import { guidePath, guides } from '../../src/generator/content/guides.ts';
 import { PACK_BYTES_MAX, readPackInfo } from '../../src/generator/pack/pack.ts';
-import { chapterPages, pages, puzzlePages, readingOrder, referencePages, stepPages } from './fixtures.ts';
+import {
+  chapterPages,
+  pages,
+  puzzlePages,
+  readingOrder,
+  referencePages,
+  routePages,
+  stepPages,
+} from './fixtures.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
 /** The base URL for resolving links. Any URL works, because the links are relative. */
@@ -30,6 +38,12 @@ test('the next and previous links connect the pages in reading order', () => {
   const order = [...chapterPages, ...readingOrder];
   expect(order.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(order.slice(1));
   expect(order.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(order.slice(0, -1));
+});
+
+test('Part 2 has the first 23 steps and seven puzzles', () => {
+  const isPuzzle = (path: string): boolean => path.startsWith('first-day/');
+  expect(routePages.filter((path) => !isPuzzle(path))).toEqual(stepPages.slice(0, 23));
+  expect(routePages.filter(isPuzzle)).toHaveLength(7);
 });
 
 test('the pages call the parts by their names', () => {

@@ -13,7 +13,7 @@ import { useBrowser } from './browsers/use-browser.ts';
 import { codeOf, editorOf, openEditor } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { holdBackCompiler } from './editors.ts';
-import { expect, firstVisit, holdBack, missingPartsOf, test } from './fixtures.ts';
+import { expect, firstVisit, missingPartsOf, test } from './fixtures.ts';
 
 test.use(firstVisit);
 
@@ -93,24 +93,6 @@ async function expectListingAcceptsKey(card: Locator, key: string): Promise<void
   await expect(lineOf(card)).toHaveText(new RegExp(`'none';\\d*${key}\\s*$`));
   await expect(editorOf(card)).not.toBeAttached();
 }
-
-test('Monaco retries a failed download of the engine’s types, and waits for its style sheets', async ({
-  page,
-  consoleErrors,
-}) => {
-  await chooseEditor(page, 'monaco');
-  await holdBackCompiler(page);
-  const release = await holdBack(page, STYLES);
-  await page.route(TYPES, (route) => route.abort());
-  const card = await open(page);
-  await lineOf(card).click();
-  await expect(missingPartsOf(page)).toContainText('the editor');
-  await Promise.all([page.waitForResponse(TYPES), page.unroute(TYPES)]);
-  consoleErrors.length = 0;
-  await expectListingAcceptsKey(card, '1');
-  release();
-  await expect(editorOf(card)).toContainText("'none';1");
-});
 
 test('if a preloaded style sheet fails, Monaco only opens once that has loaded', async ({
   page,

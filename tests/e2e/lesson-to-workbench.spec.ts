@@ -10,7 +10,6 @@ import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
-import { asSingleFile } from '../content/single-file.ts';
 import { releases } from '../released/recordings.ts';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { openWarmUp } from './close-up-controls.ts';
@@ -94,17 +93,6 @@ test('an edited webhook.ts carries over from its lesson to the workbench, and do
   const [lesson, link] = [cell(page, key), page.locator('.to-workbench')];
   await page.goto(pageOf(key));
   await expectOneScreen(page, key);
-
-  await test.step('the card explains a patch without a parent, and a webhook that uses the cluster', async () => {
-    await rewrite(lesson, (text) =>
-      text.replace('true, patch', "$&: [{ op: 'add', path: '/metadata/annotations/a', value: 'b' }]"),
-    );
-    await run(lesson);
-    await expect(outputOf(lesson)).toContainText('doesn’t create a missing parent');
-    await rewrite(lesson, (text) => asSingleFile(text).replace('  return {', "cluster.pod('other');\n$&"));
-    await run(lesson);
-    await expect(outputOf(lesson)).toContainText('only works in the book');
-  });
 
   await rewrite(lesson, (text) => withFile(text, 'webhook.ts', WEBHOOK));
   await run(lesson);

@@ -53,7 +53,9 @@ test('a permalink restores the code, seed and map position in another browser', 
 
   await test.step('without a clipboard, “Copy link” selects the link, which has no map position yet', async () => {
     const link = await linkOf(page);
-    await expect(card.locator('.panel')).toContainText('Copy the selected link');
+    await expect(card.locator('.panel')).toContainText(
+      'Copy the selected link. It holds everything that you added',
+    );
     await expect.poll(() => page.evaluate(() => String(getSelection()))).toBe(link);
     expect((await decodeLink(new URL(link).hash)).place).toBeUndefined();
   });

@@ -1,6 +1,6 @@
 /** Tests how readers interact with the story on the title page. tests/explain/story tests its content. */
 import { readFileSync } from 'node:fs';
-import { oneThenSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
+import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { recordedStory } from '../released/recordings.ts';
 import { cell } from './cell-card.ts';
@@ -11,7 +11,6 @@ import {
   holdBack,
   overflow,
   phone,
-  routePages,
   stepPages,
   test,
 } from './fixtures.ts';
@@ -365,38 +364,21 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
   await expect(page.locator('one-pod-story .picture')).toHaveCSS('width', '820px');
 });
 
-// The links are the same with JavaScript. chapters.spec.ts and first-day.spec.ts follow some of them with it.
-for (const [javaScriptEnabled, details] of oneThenSoak([false, true]))
-  test.describe(javaScriptEnabled ? 'with JavaScript' : 'with JavaScript turned off', details, () => {
-    test.use({ javaScriptEnabled });
-
-    test('each page’s main button leads from the title page through five chapters, 23 steps and seven puzzles to Part 3', async ({
-      page,
-    }) => {
-      test.slow();
-      await page.goto('');
-      if (javaScriptEnabled) {
-        await button(page, 'Follow it').click();
-        await expectAtScene(page, 'send');
-      }
-      await scene(page, 'onward').locator('.main-button').click();
-      for (const path of [...chapterPages, '0-prologue/']) {
-        await page.waitForURL(path);
-        await page.locator('main a.main-button').first().click();
-      }
-      const isPuzzle = (path: string): boolean => path.startsWith('first-day/');
-      expect(routePages.filter((path) => !isPuzzle(path))).toEqual(stepPages.slice(0, 23));
-      expect(routePages.filter(isPuzzle)).toHaveLength(7);
-      for (const path of routePages) {
-        await page.waitForURL(path);
-        await page.locator('main a[rel="next"]').first().click();
-      }
-      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Part 3: The rest of its life');
-    });
-  });
-
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
+
+  // built-pages.spec.ts and journey-reader.spec.ts check the Next links from there on.
+  test('each page’s main button leads from the title page through the five chapters to step 1', async ({
+    page,
+  }) => {
+    await page.goto('');
+    await scene(page, 'onward').locator('.main-button').click();
+    for (const path of [...chapterPages, '0-prologue/']) {
+      await page.waitForURL(path);
+      await page.locator('main a.main-button').first().click();
+    }
+    await expect(page).toHaveURL(stepPages[0] ?? '');
+  });
 
   test('the story is an article with a picture for each scene, and a link opens a chapter’s card', async ({
     page,

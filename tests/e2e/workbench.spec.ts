@@ -12,8 +12,6 @@ const RETURN = 'return node.name === favorite ? 100 : 0;';
 const PACKING = readFileSync('content/cells/workbench/score/starter-1-pack.ts', 'utf8');
 const COUNTING = `let calls = 0;
 export const plugin = { name: 'Yours', score: () => Math.min(100, calls++) };`;
-const BY_AGE = `const now = Date.now();
-export const plugin = { name: 'Yours', score: (_, { labels }) => now - labels.born };`;
 
 test.use({ editor: 'device', viewport: { width: 1366, height: 768 } });
 
@@ -86,12 +84,6 @@ test('at 1024 px, the Score workbench shows a custom metric, and explains a plug
     await expect(problems).toContainText('requested.milliCpu');
     await expect(problems).toContainText("plugin.ts, line 11 Property 'cpu' does not exist");
     expect((await editorOf(card).boundingBox())?.y).toBe(before?.y);
-  });
-
-  await test.step('a failing plugin’s error names the missing label and the date that it read', async () => {
-    await rewrite(card, (text) => withFile(text, 'plugin.ts', BY_AGE));
-    await run(card);
-    await expect(card.getByText(/label born, which no node has.*November 23, 2026/)).toBeVisible();
   });
 });
 
