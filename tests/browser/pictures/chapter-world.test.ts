@@ -1,3 +1,4 @@
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
@@ -221,20 +222,18 @@ test.each([1, 2, 3, 4, 5])(
   },
 );
 
-test.each([1, 2, 3, 4, 5])(
-  'chapter %i’s callouts are whole in every shot, moment and size',
-  async (chapter) => {
-    const shots: Shot[] = ['kubectl', 'admission', 'scheduler', 'whole', 'node of nginx', 'node of blog'];
-    const problems: string[] = [];
-    for (const warmUps of [[], CHAPTER_FILES]) {
-      const log = await runChapter(chapter, { warmUps });
-      for (let time = 0; time <= rowsOf(log).length; time++)
-        for (const size of SIZES)
-          problems.push(...shots.flatMap((shot) => findProblems(log, size, time, shot)));
-    }
-    expect(problems).toEqual([]);
-  },
-);
+test.each([1, 2, 3, 4, 5])('chapter %i’s callouts are whole in every shot and moment', async (chapter) => {
+  const shots: Shot[] = ['kubectl', 'admission', 'scheduler', 'whole', 'node of nginx', 'node of blog'];
+  const problems: string[] = [];
+  for (const warmUps of [[], CHAPTER_FILES]) {
+    const log = await runChapter(chapter, { warmUps });
+    for (let time = 0; time <= rowsOf(log).length; time++)
+      // Outside a soak run, the sizes take turns.
+      for (const size of SIZES.filter((_, index) => isSoak || index % 3 === time % 3))
+        problems.push(...shots.flatMap((shot) => findProblems(log, size, time, shot)));
+  }
+  expect(problems).toEqual([]);
+});
 
 test.each(['node-1', 'node-2', 'node-3'])('each step of nginx’s trip to %s has its label', async (node) => {
   const log = await runChapter(5, {

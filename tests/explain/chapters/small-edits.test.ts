@@ -130,7 +130,7 @@ function checkRestingFrame(state: PageState): ClusterState {
   return cluster;
 }
 
-for (const [group, options] of fewThenSlow(fewUnlessSoak(cases, 120), 20))
+for (const [group, options] of fewThenSlow(fewUnlessSoak(cases, 50), 20))
   test.for(group)(
     'the caption, the record and the verdict agree after a change: $title',
     options,

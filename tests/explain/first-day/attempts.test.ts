@@ -48,8 +48,10 @@ describe.each(attempts)('$puzzle: $title', (attempt) => {
     expect(() => bookTextAfter(cardAt(puzzle, ...edits), puzzles.length)).not.toThrow();
   });
 
-  // Each later puzzle costs more runs, so only a soak run takes every attempt through all of them.
-  const goesToEnd = isSoak || isFirstOfKind(attempt);
+  // Each later puzzle costs more runs. Outside a soak run, the first attempt of each kind goes on to the next
+  // puzzle, and the first honest repair of each puzzle to the last one.
+  if (!isSoak && !isFirstOfKind(attempt)) return;
+  const goesToEnd = isSoak || attempt.isHonest;
   const lastCount = goesToEnd ? puzzles.length : Math.min(passed + 1, puzzles.length);
   test(`reaches ${goesToEnd ? 'each later' : 'the next'} puzzle with the book’s repairs`, async () => {
     for (let count = passed + 1; count <= lastCount; count++) {

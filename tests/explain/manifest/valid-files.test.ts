@@ -55,13 +55,19 @@ const templated = [
   .replaceAll('web', 'THE_NAME')
   .replaceAll('8080', 'THE_PORT');
 
-test.for('${X} $X $(X) ${{X}} "{{X}}" __X__ <X> <%=X%> %X% %%X%% @X@ #{X}# ((X)) {X} X'.split(' '))(
-  'placeholders like %s work in every type of field',
-  (style) =>
-    expectToRun(
-      templated.replace(/THE_\w+/g, (name) => style.replace('X', name)),
-      'placeholders',
-    ),
+const inStyle = (style: string): string => templated.replace(/THE_\w+/g, (name) => style.replace('X', name));
+
+test.for(['${X}', 'X'])('placeholders like %s work in every type of field', (style) =>
+  expectToRun(inStyle(style), 'placeholders'),
+);
+
+test.for('$X $(X) ${{X}} "{{X}}" __X__ <X> <%=X%> %X% %%X%% @X@ #{X}# ((X)) {X}'.split(' '))(
+  'placeholders like %s get the same values as those like ${X}',
+  (style) => {
+    const [adapted, usual] = [style, '${X}'].map((each) => adaptManifest(readManifest(inStyle(each))));
+    expect(adapted?.objects).toEqual(usual?.objects);
+    expect(adapted?.assumptions.map(({ id }) => id)).toContain('placeholders');
+  },
 );
 
 test('adaptManifest uses a placeholder’s default, and leaves shell variables and plain files alone', () => {

@@ -3,6 +3,7 @@
  * Checks that three features give the same cause for a stuck Pod: the story, the rehearsal (which tests a
  * manifest against disruptions) and `why` (which reads a cluster export).
  */
+import { fewUnlessSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { expect, test } from 'vitest';
 import { tellStory } from '../../../src/explain/story/tell.ts';
 import type { Cause } from '../../../src/explain/why/causes/cause.ts';
@@ -49,13 +50,15 @@ const hasWorkload = (text: string, scene: string): boolean =>
   !['send', 'check'].includes(scene) &&
   !/replicas: 0|restartPolicy: Never, containers: ..name: box/.test(text);
 
+const stuckManifests = Object.entries(stuckCases).flatMap(([name, [{ manifest = '' }, scene]]) =>
+  hasWorkload(manifest, scene) ? [[name, manifest] as const] : [],
+);
+
 const manifests: (readonly [name: string, text: string])[] = [
   ...Object.entries(byKind),
   ['a Deployment on an unknown node', app({ pod: { nodeName: 'worker-9' } })],
   ...rehearsalExamples.map(({ manifest }, index) => [`example ${index + 1}`, manifest] as const),
-  ...Object.entries(stuckCases).flatMap(([name, [{ manifest = '' }, scene]]) =>
-    hasWorkload(manifest, scene) ? [[name, manifest] as const] : [],
-  ),
+  ...fewUnlessSoak(stuckManifests, 8),
 ];
 
 test.for(manifests)('the story, the rehearsal and `why` agree on the cause: %s', async ([name, manifest]) => {

@@ -1,9 +1,13 @@
-import { fewUnlessSoak, slowUnless } from '@one-pod/simulator/internal/tests/soak.ts';
+import { fewUnlessSoak, isSoak, slowUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { describe, expect, test, vi } from 'vitest';
 import { host } from '#engine';
 import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.ts';
 import { difficulties, topics } from '../../../../src/extras/mysteries/core/topics.ts';
-import { buildVariant, seedsToCover } from '../../../../src/extras/mysteries/core/variant.ts';
+import {
+  buildVariant,
+  type MysteryVariant,
+  seedsToCover,
+} from '../../../../src/extras/mysteries/core/variant.ts';
 import { bookMystery, mysteryIds } from './book-mysteries.ts';
 import { drawCause } from './picture.ts';
 
@@ -41,6 +45,11 @@ const expectedFaultText: Readonly<Record<string, RegExp>> = {
   'timed-out': /the connection is dropped/,
 };
 
+const withoutWrongFixes = (variant: MysteryVariant): MysteryVariant => ({
+  ...variant,
+  causes: variant.causes.map((cause) => ({ ...cause, wrongFix: [], cheats: [] })),
+});
+
 describe.each(mysteryIds)('the mystery %s', (id) => {
   const mystery = bookMystery(id);
 
@@ -61,7 +70,9 @@ describe.each(mysteryIds)('the mystery %s', (id) => {
       async () => {
         const variant = buildVariant(mystery, seed);
         const note = vi.spyOn(host, 'note').mockClear();
-        const { flaws, untilSymptom } = await playtestMystery(variant);
+        // Each wrong fix needs a cluster of its own, so only a soak run tries those of the later seeds.
+        const tried = isSoak || seed === 1 ? variant : withoutWrongFixes(variant);
+        const { flaws, untilSymptom } = await playtestMystery(tried);
         expect(flaws).toEqual([]);
         expect(note).not.toHaveBeenCalled();
 

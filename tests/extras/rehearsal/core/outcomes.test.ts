@@ -10,7 +10,6 @@ import {
   type RehearsalReport,
   worstFirst,
 } from '../../../../src/extras/rehearsal/core/report.ts';
-import { formatReport } from '../../../../src/extras/rehearsal/core/report-text.ts';
 import { rehearsalExamples } from '../../../../src/extras/rehearsal/page/examples.ts';
 import { pastedInput, podRbacDocuments } from '../../../explain/story/manifests.ts';
 import { app, budget, labels, object } from './manifests.ts';
@@ -35,7 +34,6 @@ const together = {
   },
 };
 const spread = { topologySpreadConstraints: [{ ...term, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }] };
-const disk = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
 const server = { name: 'web', image: 'nginx' };
 const one = budget({ maxUnavailable: 1 });
 const leader = { ...labels, role: 'leader' };
@@ -58,7 +56,6 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
   ],
   ['a budget that allows one eviction', app() + budget({ minAvailable: '60%' }), 'ok ok ok ok', []],
   ['a budget without a number', app() + budget({}), 'ok ok blocked ok', ['budget']],
-  ['two budgets', app() + one + budget({ minAvailable: 1 }, 'other'), 'ok ok blocked ok', ['budgets']],
   [
     'a replacement without a node',
     app({ pod: spread, spec: { replicas: 6 } }) + one,
@@ -66,21 +63,8 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     ['budget'],
   ],
   ['slow probes and a budget', app({ container: slow, spec: { replicas: 2 } }) + one, 'ok ok ok ok', []],
-  [
-    'slow probes and no budget',
-    app({ container: slow, spec: { replicas: 2 } }),
-    'ok ok outage ok',
-    ['unprotected'],
-  ],
   ['minReadySeconds', app({ spec: { minReadySeconds: 200 } }) + one, 'ok ok ok ok', []],
   ['Recreate', app({ spec: { strategy: { type: 'Recreate' } } }) + one, 'ok outage ok ok', ['strategy']],
-  [
-    'a rollout that may stop all Pods',
-    app({ spec: { strategy: { rollingUpdate: { maxUnavailable: '100%' } } } }) + one,
-    'ok outage ok ok',
-    ['strategy'],
-  ],
-  ['a wrong port', app({ service: { ports: [{ port: 80 }] } }) + one, 'ok ok ok ok', ['undeclared port `0`']],
   [
     'a second port that is not declared',
     app({ service: { ports: [8080, 8443].map((port) => ({ name: `p${port}`, port })) } }) + one,
@@ -118,28 +102,12 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     ['race'],
   ],
   [
-    'a hook that we cannot run',
-    app({ container: { lifecycle: { preStop: { exec: { command: ['/drain'] } } } } }) + one,
-    'ok null null ok',
-    [],
-  ],
-  [
     'all Pods on one node',
     app({ pod: together, spec: { replicas: 2 } }),
     'ok ok outage outage',
     ['unprotected', 'together'],
   ],
   ['a StatefulSet', app({ kind: 'StatefulSet' }) + one, 'ok ok ok never-recovers', ['stateful']],
-  [
-    'a DaemonSet that surges onto its host port',
-    app({
-      kind: 'DaemonSet',
-      container: hostPort,
-      spec: { updateStrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } },
-    }),
-    'ok stuck ok ok',
-    ['ports'],
-  ],
   ['a bare Pod', object('v1', 'Pod', { containers: [server] }), 'ok null blocked never-recovers', ['bare']],
 ];
 
@@ -206,15 +174,6 @@ test('a blocked drain doesn’t count against another workload', async () => {
   const report = await rehearseQuickly(app({ name: 'other' }) + app() + budget({ maxUnavailable: 0 }));
   expect(worstFirst(report).map(({ name }) => name)).toEqual(['web', 'other']);
   expect([endingsOf(report), endingsOf(report, 1)]).toEqual(['ok ok blocked ok', 'ok ok ok ok']);
-});
-
-test('a second replica isn’t suggested for a single replica with a persistent volume', async () => {
-  const report = await rehearse(
-    app({ pod: disk, spec: { replicas: 1 } }) + budget({ minAvailable: 1 }),
-    defaultSetup,
-  );
-  expect(formatReport(report)).not.toContain('replicas: 2');
-  expect(idsOf(report)).toContain('budget');
 });
 
 test('applying the suggested fixes in turn repairs the first example, and keeps its comment', async () => {

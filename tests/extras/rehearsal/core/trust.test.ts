@@ -244,6 +244,7 @@ describe('a fix', () => {
     ['an app that we know nothing about', app({ spec: single }), 0],
     ['an autoscaler that may run two', app({ spec: single }) + autoscaler(2), 1],
     ['an autoscaler that may not', app({ spec: single }) + autoscaler(1), 0],
+    ['a claim', mounting(disk) + autoscaler(2), 0],
     ['a hostPath', mounting(folder) + autoscaler(2), 0],
     ['an NFS share', mounting({ nfs: { server: 'nas', path: '/' } }) + autoscaler(2), 0],
     ['an emptyDir', mounting({ emptyDir: {} }) + autoscaler(2), 1],
