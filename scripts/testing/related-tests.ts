@@ -125,7 +125,10 @@ function findContentTests(path: string, testFiles: readonly string[]): RelatedTe
     testFiles.filter((file) => starts.some((start) => file.startsWith(start)));
   const mystery = /^content\/mysteries\/([\w-]+)/.exec(path)?.[1];
   if (mystery)
-    return { sweeps: below('tests/extras/mysteries/core/'), cases: [`^${wholeNamePattern(mystery)}`] };
+    return {
+      sweeps: below('tests/extras/mysteries/core/'),
+      cases: [`(?:mystery|solve) ${wholeNamePattern(mystery)}`],
+    };
   const named = Object.entries(testsOfContent).find(([start]) => path.startsWith(start))?.[1];
   if (named) return { own: below(...named) };
   const program = /^content\/cells\/([\w-]+(?:\/[\w-]+|$))/.exec(path)?.[1];

@@ -38,7 +38,7 @@ test.each([
   ['content/steps/score.mdx', 'a program runs > steps/score.ts', 'a program runs > steps/bind.ts'],
   ['content/steps/score.mdx', 'content/steps/score.mdx: claims', 'content/steps/bind.mdx: claims'],
   ['content/cells/handoff/gather/hints.md', 'handoff/gather > solves', 'handoff/gather-more > solves'],
-  ['content/mysteries/refused.yaml', 'refused > starts unsolved', 'a long file is refused'],
+  ['content/mysteries/refused.yaml', 'the mystery refused > passes its playtest', 'a long file is refused'],
 ])('%s selects the test "%s", but not "%s"', (path, selected, other) => {
   const cases = new RegExp(findRelatedTests(path, files)?.cases?.join('|') ?? '');
   expect([cases.test(selected), cases.test(other)]).toEqual([true, false]);
