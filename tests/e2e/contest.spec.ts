@@ -20,7 +20,7 @@ import {
 } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
-import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
+import { shrinkContestClusters, type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 import { openWorkbench } from './workbench.ts';
 
 /**
@@ -32,7 +32,7 @@ const expect = quickExpect.configure({ timeout: 150_000 });
 // Each test continues where the previous one ended.
 test.describe.configure({ mode: 'serial' });
 
-const startersBills = ['$77.25', '$23.58', '$26.03', '$27.63'];
+const startersBills = ['$41.22', '$23.58', '$8.63', '$9.00'];
 const endlessLoop = withScoreBody('while (true) {}');
 const needsNode = "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());";
 const ranked = [/^1<b>Ada<\/b>/, /^The default scheduler/, /^Sam.*the book’s solution/];
@@ -51,6 +51,7 @@ const codeSenders: string[] = [];
 test.beforeAll(async () => {
   room = await Room.open();
   workshop = unpackForServer();
+  shrinkContestClusters(workshop);
   address = await room.startClass(workshop.folder);
   view = await room.page({ baseURL: address.origin, viewport: { width: 1280, height: 720 } });
   await openResults(view, address.href);
@@ -112,7 +113,7 @@ test('a participant’s workbench starts by showing the default scheduler’s no
   await expect(view.getByText('No one has joined yet')).toBeVisible();
   ada = await join('<b>Ada</b>', 'mysteries/', phone);
   sam = await join('Sam', 'workbench/score/');
-  await expect(billsOf(sam)).toHaveText(['$124.80', '$42.40', '$41.40', '$41.00']);
+  await expect(billsOf(sam)).toHaveText(['$85.23', '$42.40', '$18.53', '$24.30']);
   await expect(sam.getByRole('region', { name: 'Your bills' })).toContainText('solution, which pays $45.08');
 });
 
@@ -192,7 +193,7 @@ test('the practice round ranks the plugins, and the projector doesn’t name the
   await press(view, 'Run');
   await expect(view.getByText('Ran 2 of 2 in practice')).toBeVisible();
   await setRunLimit(view);
-  await expect(rows()).toHaveText([/^1<b>Ada<\/b>\$77\.25/, /default/, /^SamIt took too long/]);
+  await expect(rows()).toHaveText([/^1<b>Ada<\/b>\$41\.22/, /default/, /^SamIt took too long/]);
   await expect(projector.getByRole('main')).toContainText('Ada');
   await expect(projector.getByRole('main')).not.toContainText('Sam');
 });
@@ -217,8 +218,8 @@ test('the final round ranks the plugins on different workloads than practice, an
   await expect(rows()).toHaveText(ranked);
   await expect(projector.locator('tbody tr')).toHaveText(ranked);
   await expect(projector.locator('thead')).toContainText('To beat: $43.98');
-  await expect(projector.getByRole('row', { name: 'Ada' })).toContainText('$22.65$27.07$24.32$74.03');
-  await expect(view.locator('[data-part="results"] tbody tr')).toHaveText([/\$74\.03$/, /\$43\.98 S$/]);
+  await expect(projector.getByRole('row', { name: 'Ada' })).toContainText('$22.65$8.07$9.00$39.72');
+  await expect(view.locator('[data-part="results"] tbody tr')).toHaveText([/\$39\.72$/, /\$25\.15 S$/]);
 });
 
 test('the rankings have no axe violations, and the instructor’s page fits a phone', async () => {
@@ -230,7 +231,7 @@ test('the rankings have no axe violations, and the instructor’s page fits a ph
 
 test('the finale’s ranking survives a newer submission and a server crash', async () => {
   const finale = await exportCsv();
-  expect(finale).toMatch(/,<b>Ada<\/b>,.*,finale,1,74\.03,/);
+  expect(finale).toMatch(/,<b>Ada<\/b>,.*,finale,1,39\.72,/);
   await submitUnchecked(sam, needsNode);
   await expect(view.getByText('The room has sent 1 newer plugin')).toBeVisible();
   await room.crash();

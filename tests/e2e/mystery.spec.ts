@@ -93,6 +93,7 @@ for (const [[name, size], details] of oneThenSoak([
 test('a file from a mystery’s setup can be edited, and starting over brings it back', async ({ page }) => {
   const [, file] = buildVariant(bookMystery('locked-out'), 1).story.split('`');
   const editor = fileOf(page);
+  await shrinkMystery(page, 'locked-out');
   await page.goto('mysteries/play/#locked-out/1');
   await button(page, 'Start').click();
   await expect(logOf(page)).toContainText(':6433');

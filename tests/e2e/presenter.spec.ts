@@ -3,8 +3,7 @@
  * copies.spec.ts tests the projector without a class.
  */
 
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page, Request } from '@playwright/test';
 import { SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
@@ -14,7 +13,7 @@ import { cell, rewrite, run } from './cell-card.ts';
 import { collectErrors, expect, findAxeViolations, phone, whenReady } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
-import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
+import { shrinkContestClusters, type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 
 const LIMITS = `for (const c of [...(spec.initContainers ?? []), ...spec.containers])
   c.resources = { ...c.resources, limits: { memory: '128Mi', ...c.resources?.limits } };`;
@@ -36,21 +35,10 @@ function noteMove(request: Request): void {
     sentMoves.set(request.frame().page(), request.postDataJSON().source.movedAt);
 }
 
-/**
- * Leaves one Pod of each app in the contest's second and third clusters, which the pages carry as JSON.
- * Scheduling all Pods would take most of this test's time.
- */
-function shrinkContestClusters(): void {
-  for (const path of ['workbench/score', 'projector', 'class']) {
-    const file = join(workshop.folder, 'book', path, 'index.html');
-    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/(?<=replicas: )\d+(?=\\n)/g, '1'));
-  }
-}
-
 test.beforeAll(async () => {
   room = await Room.open();
   workshop = unpackForServer();
-  if (!isSoak) shrinkContestClusters();
+  if (!isSoak) shrinkContestClusters(workshop);
   address = await room.startClass(workshop.folder);
   presenter = await room.page({ viewport: { width: 1280, height: 720 } });
   presenter.context().on('response', (response) => noteMove(response.request()));
