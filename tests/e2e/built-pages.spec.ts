@@ -91,8 +91,13 @@ test('the epilogue names the statuses of a stuck Pod', () => {
     expect(textOf('6-epilogue/')).toMatch(new RegExp(`If stuck: <code[^>]*>${status}`));
 });
 
-test('the last questions page leads to the epilogue, which leads to the control plane course', () => {
-  expect(textOf('7-life/questions/')).toMatch(/6-epilogue\/"[^>]*>Next: All the answers/);
+test('step 29 links to Part 3’s questions, and those lead to the book’s last page', () => {
+  expect(textOf('7-life/logs-and-exec/')).toMatch(/Test yourself: <a href="[^"]*questions\/"/);
+  expect(textOf('7-life/questions/')).toMatch(/night\/"[^>]*>Next: Will intranet survive the night/);
+});
+
+test('the epilogue leads to the sequel, and the sequel to the mysteries', () => {
+  expect(textOf('8-small/your-machine/')).toMatch(/mysteries\/"[^>]*>Next: find the fault/);
   expect(textOf('6-epilogue/')).toMatch(/8-small\/"[^>]*>Next: From the API server to a real nginx/);
 });
 
@@ -150,11 +155,12 @@ test('no link within the book is broken', () => {
       isTerminal(pathname, hash) ||
       forScripts.includes(pathname + hash) ||
       textOf(pathname).includes(`id="${decodeURI(hash.slice(1))}"`));
-  const links = [...new Set([...pages, ...stepPages, ...readingOrder, ...referencePages, ...others])].flatMap(
-    (from) =>
-      [...textOf(from).matchAll(/<a\b[^>]*?\shref="([^"]+)"/g)]
-        .map(([, href = '']) => ({ from, to: new URL(href.replaceAll(/&(amp|#38);/g, '&'), baseUrl + from) }))
-        .filter(({ to }) => to.href.startsWith(baseUrl)),
+  const links = [
+    ...new Set([...pages, ...stepPages, ...readingOrder, '7-life/questions/', ...referencePages, ...others]),
+  ].flatMap((from) =>
+    [...textOf(from).matchAll(/<a\b[^>]*?\shref="([^"]+)"/g)]
+      .map(([, href = '']) => ({ from, to: new URL(href.replaceAll(/&(amp|#38);/g, '&'), baseUrl + from) }))
+      .filter(({ to }) => to.href.startsWith(baseUrl)),
   );
   expect(links.length).toBeGreaterThan(1_000);
   const broken = links.filter(({ to }) => !targetExists(to));

@@ -41,6 +41,7 @@ test.describe('opened from a file', () => {
       'a policy',
       'a chapter’s cell',
       'a mystery',
+      'the night',
       'the rehearsal',
       'the projector alone',
       'the search',

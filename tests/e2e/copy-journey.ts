@@ -56,6 +56,10 @@ const checks = {
     });
     await expect(page.locator('#terminal pre')).toContainText(`${root}one-pod.tgz`);
   },
+  async 'the night'({ page, root }) {
+    await page.goto(addressIn(root, '7-life/night/'));
+    await expect(page.locator('.verdict')).toContainText('Nothing would replace', { timeout: 90_000 });
+  },
   async 'the projector alone'({ page, root }) {
     await page.goto(`${addressIn(root, 'projector/')}#90-minutes`);
     for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);

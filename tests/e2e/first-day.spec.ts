@@ -147,6 +147,10 @@ test('a reader repairs all seven faults by typing, watches the replay, and finds
   });
   await page.goto('your-work/');
   await expect(page.locator('[data-part="list"] a[href*="first-day/"]')).toHaveCount(puzzles.length + 1);
+  await test.step('the night starts with a copy of the reader’s pod.yaml', async () => {
+    await page.goto('7-life/night/');
+    await expect(page.locator('one-pod-cell .code')).toContainText(/pool: shared.*Service.*namespace: web/s);
+  });
 });
 
 test('a puzzle’s page catches up, resets, makes a link wait, and reads without JavaScript', async ({

@@ -3,6 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
 import type { EditorKind } from '../../src/browser/widgets/editor/load-editor.ts';
 import { puzzlePath, puzzles } from '../../src/explain/first-day/puzzles.ts';
+import { NIGHT } from '../../src/explain/night.ts';
 import { bookSteps } from '../../src/generator/content/steps.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { stabilizeBrowser } from './ready-pages.ts';
@@ -51,8 +52,7 @@ export const readingOrder: readonly string[] = [
   ...routePages,
   '7-life/',
   ...stepPages.filter((path) => path.startsWith('7-life/')),
-  '7-life/questions/',
-  ...pages.filter((path) => /^[68]-/.test(path)),
+  NIGHT.path,
 ];
 
 /** One page of each kind. Some checks use this sample, and only cover every page in a soak run. */

@@ -18,7 +18,7 @@ test('the footer leads to Part 2, and every page’s Next leads to the page afte
   await page.goto('');
   await page.getByRole('contentinfo').getByRole('link', { name: 'Part 2' }).click();
   await page.waitForURL('0-prologue/');
-  const addresses = [...readingOrder, 'mysteries/'].map((path) => new URL(path, baseURL).href);
+  const addresses = readingOrder.map((path) => new URL(path, baseURL).href);
   const nextOfEach = await page.evaluate(
     ([all, selector]) =>
       Promise.all(
@@ -45,7 +45,7 @@ const setups = [
 
 // Outside a soak run, the test above checks the links, and journeys/step.spec.ts solves an exercise.
 for (const [index, [name, viewport, press]] of setups.entries())
-  test(`${name}: a reader gets from the title page to the mysteries, solving exercises`, {
+  test(`${name}: a reader gets from the title page to the last page, solving exercises`, {
     tag: '@soak',
   }, async ({ page }) => {
     // Each test does a different sample of exercises. tests/content/exercises.test.ts checks all of them.
@@ -64,8 +64,6 @@ for (const [index, [name, viewport, press]] of setups.entries())
         await test.step(exercise.cell, () => doExercise(cell(page, exercise.cell), press));
       expect(await overflow(page), path).toBe(0);
     }
-    await press(next);
-    await page.waitForURL('mysteries/');
     await page.goto('your-work/');
     await expect(page.locator('one-pod-work li', { hasText: '; solved' })).toHaveCount(exercises.length);
   });

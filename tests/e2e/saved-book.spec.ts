@@ -110,7 +110,15 @@ test.describe(() => {
   test.beforeAll(() => chooseEditor(page, 'codemirror'));
   const checks = createCopyTests(
     () => ({ page, root: site }),
-    ['a workbench', 'a chapter’s cell', 'the course', 'a mystery', 'the rehearsal', 'the search'],
+    [
+      'a workbench',
+      'a chapter’s cell',
+      'the course',
+      'a mystery',
+      'the rehearsal',
+      'the night',
+      'the search',
+    ],
   );
   for (const check of checks) test(...check);
 });

@@ -119,7 +119,8 @@ const puzzleRepairs: readonly { readonly repairs: readonly Repair[]; readonly fi
     },
   ];
 
-const applyRepairs = (text: string, from: number, to: number): string =>
+/** Applies the book's repairs for the puzzles from the index `from` up to, but not including, `to`. */
+export const applyRepairs = (text: string, from: number, to: number): string =>
   puzzleRepairs
     .slice(from, to)
     .flatMap(({ repairs }) => repairs)

@@ -3,6 +3,7 @@ import { lastChapter } from '../../explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../explain/chapters/key.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { FIRST_DAY_KEY, puzzlePath } from '../../explain/first-day/puzzles.ts';
+import { NIGHT } from '../../explain/night.ts';
 import { PLAYGROUND } from '../../explain/playground.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';
 import { builtIns } from '../programs/built-ins.ts';
@@ -30,6 +31,7 @@ export function listCardPlaces(): CardPlace[] {
     })),
     { key: CHAPTERS_KEY, title: 'The five chapters', path: `${lastChapter.slug}/` },
     { key: FIRST_DAY_KEY, title: 'Your first day', path: puzzlePath({ id: 'connect' }) },
+    { key: NIGHT.cell, title: NIGHT.title, path: NIGHT.path },
     YOUR_CLUSTER,
     PLAYGROUND,
   ];

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { laterPagesOf } from '../../explain/course.ts';
 import { puzzleName, puzzlePath, puzzles } from '../../explain/first-day/puzzles.ts';
+import { NIGHT } from '../../explain/night.ts';
 import { workbenches, workbenchPath } from '../../explain/workbenches.ts';
 import { chapterFile } from './chapters.ts';
 import { sectionOf } from './mdx/claim-paragraphs.ts';
@@ -41,11 +42,11 @@ export const workbenchSections = (): BookSection[] =>
       return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file) };
     });
 
+/** Returns the texts about intranet: the puzzles, and the night. */
 export const puzzleSections = (): BookSection[] =>
-  puzzles.map((puzzle) => {
-    const file = `content/first-day/${puzzle.id}.mdx`;
-    return { name: puzzle.id, title: puzzleName(puzzle), path: puzzlePath(puzzle), text: readText(file) };
-  });
+  [...puzzles.map((each) => ({ id: each.id, title: puzzleName(each), path: puzzlePath(each) })), NIGHT].map(
+    ({ id, title, path }) => ({ name: id, title, path, text: readText(`content/first-day/${id}.mdx`) }),
+  );
 
 /** Returns a chapter's opening text, followed by the texts of its other pages, its steps and its recap. */
 export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): BookSection[] {

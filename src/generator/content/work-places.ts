@@ -12,17 +12,20 @@ import { CHAPTERS_KEY } from '../../explain/chapters/key.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { puzzleKey, puzzleName, puzzlePath, puzzles } from '../../explain/first-day/puzzles.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
+import { NIGHT } from '../../explain/night.ts';
 import { readCard } from '../programs/card-files.ts';
 import { readChapterCard } from '../programs/chapter-card.ts';
 import { type CardPlace, listCardPlaces } from './card-places.ts';
 import { page } from './links.ts';
 import { bookMysteries } from './mysteries.ts';
+import { readNightCard } from './night.ts';
 import { AGENDA_IDS } from './workshop/catalog.ts';
 
 export function listWorkPlaces(): CellPlaces {
   const places: CardPlace[] = [
     ...listCardPlaces().map((card) => ({ ...card, path: `${card.path}#${card.key}` })),
     ...puzzles.map((each) => ({ key: puzzleKey(each), title: puzzleName(each), path: puzzlePath(each) })),
+    NIGHT,
     ...switchNames.map((name) => ({ key: storyKey(name), title: `The title page’s ${name}`, path: '' })),
     ...bookMysteries().map(({ id, mystery }) => ({
       key: progressKey(id),
@@ -45,5 +48,6 @@ function hashBookFiles(key: string): string[] | undefined {
 function readOriginal(key: string): string | undefined {
   if (key === CHAPTERS_KEY) return readChapterCard(lastChapter).original;
   if (key === YOUR_CLUSTER.key) return bookCluster;
+  if (key === NIGHT.cell) return readNightCard().original;
   return existsSync(`content/cells/${key}`) ? readCard(key).original : undefined;
 }

@@ -1,4 +1,5 @@
 /** The book's steps, tasks and cards, for the server of a class. */
+import { NIGHT } from '../../explain/night.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';
 import { exercisesOf } from '../../generator/content/exercises.ts';
 import { cellsIn } from '../../generator/content/mdx/mdx-cells.ts';
@@ -30,6 +31,7 @@ export async function GET(): Promise<Response> {
       ...cluster.goals,
       ...goals.map(({ key, text, step }) => ({ cell: key, title: text.replaceAll('`', ''), step })),
       ...puzzles.goals,
+      { cell: NIGHT.key, title: NIGHT.title, step: 0, group: 'Your first day' },
       ...course.goals,
     ],
     questions: [
@@ -66,6 +68,7 @@ export async function GET(): Promise<Response> {
           })),
       ),
       ...puzzles.cards,
+      { cell: NIGHT.cell, title: NIGHT.title, path: NIGHT.path, task: NIGHT.key },
       ...course.cards,
     ],
     mysteries: bookMysteries().map(({ id, mystery: { title, difficulty } }) => ({ id, title, difficulty })),

@@ -41,7 +41,7 @@ export function createChoiceApplier(): (choice: ContentChoice) => void {
       page !== undefined && page.steps.length > 0 && page.steps.every((step) => hiddenSteps.includes(step));
     /**
      * Returns a link to the nearest visible page before or after `hidden`. Part 2's first page,
-     * the puzzles and the epilogue are never hidden.
+     * the puzzles and the night are never hidden.
      */
     const findDetour = (hidden: BookPage, isBack: boolean): { href: string; label: string } => {
       const ordered = isBack ? pages.toReversed() : pages;

@@ -27,12 +27,13 @@ test('Next and Back visit every step in order, with each puzzle in its place', (
     ['5-first-breath/', '0-prologue/'],
     [1, 2, 3, 'connect', 4, 5, 6, 'forbidden', 7, 8, 9, 'denied', 10, 11, 12, 13, 'pending'],
     [14, 15, 16, 'waiting', 17, 18, 19, 'image', 20, 21, 22, 23, 'crash'],
-    ['7-life/', 24, 25, 26, 27, 28, 29, '7-life/questions/'],
+    ['7-life/', 24, 25, 26, 27, 28, 29, '7-life/night/'],
   ]
     .flat()
     .map(pathOf);
   expect(route.slice(0, -1).map((path) => neighbors(chapters, path).after?.path)).toEqual(route.slice(1));
   expect(route.slice(1).map((path) => neighbors(chapters, path).before?.path)).toEqual(route.slice(0, -1));
+  expect(neighbors(chapters, '7-life/night/').after).toBeUndefined();
 });
 
 test.each([
@@ -41,6 +42,7 @@ test.each([
   ['3-handoff/questions/', 15, 16],
   ['4-node/questions/', 20, 21],
   ['5-first-breath/questions/', 23, 'crash'],
+  ['7-life/questions/', 29, '7-life/night/'],
 ])('from %s, Back leads to %s, and Next to %s', (page, before, after) => {
   const around = neighbors(chapters, pathOf(page));
   expect([around.before?.path, around.after?.path]).toEqual([before, after].map(pathOf));

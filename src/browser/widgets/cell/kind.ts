@@ -17,6 +17,8 @@ export interface CardKind {
   readonly isPictured?: boolean;
   /** Whether the program runs on the compact control plane, whose files have no tabs, and prints its log. */
   readonly isCompact?: boolean;
+  /** Whether the card only holds a manifest, which a part of the book plays in the sandbox, with a fixed seed. */
+  readonly isManifestOnly?: boolean;
   /** Whether a run may use the WebContainer that the page starts in the background. */
   readonly prefersContainer?: boolean;
   /**

@@ -30,7 +30,7 @@ export async function startRun(
   if (cell.origin.peek().kind === 'submission') return startSubmission(cell, signal);
   const request = buildRunRequest(cell, options);
   const { runtimes } = store;
-  const choice = options.from ? 'sandbox' : runtimeChoiceFor(cell);
+  const choice = options.from || cell.kind.isManifestOnly ? 'sandbox' : runtimeChoiceFor(cell);
   const isPressed = request.purpose === 'button';
   const isNode = needsNode(cell);
   // Once Run has used the chosen WebContainer, typing uses it too, because the program may rely on its

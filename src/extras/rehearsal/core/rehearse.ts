@@ -46,6 +46,8 @@ const REMEDIES_MAX = 20;
 export interface RehearsalOptions {
   /** Whether to skip steps 3 and 4: the run with a different app, and the search for fixes. */
   readonly isQuick?: boolean | undefined;
+  /** Whether to skip only step 3. */
+  readonly skipsOtherApp?: boolean;
   onProgress?(report: RehearsalReport): void;
   /** Called many times a second, with a status such as "Trying a fix: a rollout". */
   onStatus?(status: string): void;
@@ -71,7 +73,7 @@ export async function rehearse(
 async function run(
   plan: RehearsalPlan,
   gaps: ReadonlySet<string>,
-  { isQuick, onProgress, onStatus }: RehearsalOptions,
+  { isQuick, skipsOtherApp, onProgress, onStatus }: RehearsalOptions,
 ): Promise<RehearsalReport> {
   const { groups, assumptions, amend } = await checkWholeManifest(plan, () =>
     onStatus?.('Applying the manifest'),
@@ -102,7 +104,7 @@ async function run(
     });
   if (!isQuick) {
     onProgress?.(report('other app'));
-    for (const group of runs)
+    for (const group of skipsOtherApp ? [] : runs)
       group.other = await playDay(
         { ...group.plan, setup: otherAppSetup(plan.setup) },
         listener('Trying another app', group),

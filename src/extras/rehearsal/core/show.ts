@@ -7,6 +7,8 @@ import type { Disk } from './sources/disk.ts';
 import { SeveralOverlaysError } from './sources/kustomize.ts';
 import { filesOfFolder, readSources } from './sources/sources.ts';
 
+export { showNight } from '../night/play.ts';
+
 export type RehearsalMessage = { readonly report: RehearsalReport } | { readonly problem: InputProblem };
 
 /**

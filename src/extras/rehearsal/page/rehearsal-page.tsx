@@ -14,9 +14,10 @@ import {
 } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
 import { worstFirst } from '../core/report.ts';
 import { formatReport } from '../core/report-text.ts';
-import { EventRows, Findings } from './answer.tsx';
 import { CopyButton } from './copy-button.tsx';
+import { EventRows } from './event-rows.tsx';
 import { rehearsalExamples } from './examples.ts';
+import { Findings } from './findings.tsx';
 import { Assumptions, ManifestChoice } from './inputs.tsx';
 import { INTRODUCTION } from './introduction.ts';
 import { decodeRehearsalLink, shareRehearsal } from './link.ts';
@@ -60,7 +61,7 @@ function RehearsalPage({ store, root }: StoreProps & { readonly root: string }):
   }, [store.manifest.value, store.setup.value, store.pickedEvent.value]);
   return (
     <div
-      class="bad-day"
+      class="bad-day rehearsed"
       data-stage={store.isRunning.value ? (store.report.value?.stage ?? 'events') : 'done'}
     >
       <div class="top">
@@ -77,7 +78,13 @@ function RehearsalPage({ store, root }: StoreProps & { readonly root: string }):
           </div>
         )}
         <Workloads store={store} />
-        <EventRows store={store} />
+        <EventRows
+          workload={workload}
+          before={store.undoStack.value.at(-1)?.workload}
+          picked={event}
+          isRunning={store.isRunning.value}
+          pick={(picked) => (store.pickedEvent.value = picked)}
+        />
       </div>
       <section class="screen" aria-label="The event, played">
         <EventAnimation

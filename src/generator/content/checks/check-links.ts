@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import { coursePages } from '../../../explain/course.ts';
 import { puzzlePath, puzzles } from '../../../explain/first-day/puzzles.ts';
+import { NIGHT } from '../../../explain/night.ts';
 import { workbenches, workbenchPath } from '../../../explain/workbenches.ts';
 import { guides } from '../guides.ts';
 
@@ -44,7 +45,7 @@ function checkLink(link: string, exists: (path: string) => boolean): string | un
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
   if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;
   if (puzzles.some((each) => puzzlePath(each) === `${chapter}/${step}/`)) return undefined;
-  if (coursePages.some(({ path }) => path === `${chapter}/${step}/`)) return undefined;
+  if ([...coursePages, NIGHT].some(({ path }) => path === `${chapter}/${step}/`)) return undefined;
   if (chapter === 'guides' && step)
     return guides.some(({ name }) => name === step) ? undefined : `there's no page ${link}`;
   const file =

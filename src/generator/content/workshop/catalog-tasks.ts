@@ -18,6 +18,7 @@ import { readCard, readCardText } from '../../programs/card-files.ts';
 import { challengeSolution } from '../../stills/still-cluster.ts';
 import { contentIndex } from '../content-index.ts';
 import { bookMysteries } from '../mysteries.ts';
+import { buildNightTask } from '../night.ts';
 import { type BookStep, bookSteps } from '../steps.ts';
 import { readTaskHints, readWorkshopHints } from '../task-hints.ts';
 import { buildAnswerFile } from './answer-file.ts';
@@ -40,6 +41,7 @@ export async function buildCatalogTasks(): Promise<CatalogTask[]> {
     ...clusterChapters.flatMap(buildChapterTasks),
     ...goals.flat(),
     ...(await Promise.all(puzzles.map(buildPuzzleTask))),
+    buildNightTask(),
     contestTask(),
     ...exerciseTasks(),
     ...clusterTasks(),

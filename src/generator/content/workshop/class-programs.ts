@@ -3,12 +3,14 @@ import { bookCluster } from '../../../browser/pages/small/book-cluster.ts';
 import { type ClusterChapter, chapterOfFile, taskWithId } from '../../../explain/chapters/chapters.ts';
 import { applyEdits, filesIn, withFiles } from '../../../explain/chapters/files.ts';
 import { YOUR_CLUSTER } from '../../../explain/course.ts';
+import { NIGHT } from '../../../explain/night.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import type { CatalogTask } from '../../../workshop/agenda/catalog.ts';
 import { chapterOfCard } from '../../../workshop/protocol/chapter-cards.ts';
 import type { ClassPrograms } from '../../../workshop/protocol/shared-code.ts';
 import { readCard } from '../../programs/card-files.ts';
 import { readChapterCard } from '../../programs/chapter-card.ts';
+import { readNightCard } from '../night.ts';
 import { bookSteps } from '../steps.ts';
 import { bookCatalog } from './catalog.ts';
 import { readPuzzleTexts } from './puzzles-in-class.ts';
@@ -35,6 +37,7 @@ export async function buildClassPrograms(): Promise<ClassPrograms> {
 function readOriginal(cell: string): string {
   const chapter = chapterOfCard(cell);
   if (chapter) return readChapterCard(chapter).original;
+  if (cell === NIGHT.cell) return readNightCard().original;
   return cell === YOUR_CLUSTER.key ? bookCluster : (readPuzzleTexts(cell)?.start ?? readCard(cell).original);
 }
 
