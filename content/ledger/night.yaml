@@ -5,3 +5,5 @@ claims:
     - { claim: coming-back/missed }
     - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
     - { claim: coming-back/counts }
+waived:
+  direction: [It's five o'clock, Here's your pod.yaml, Change the file until, That's why you can go home]
