@@ -169,7 +169,7 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
     await expect(name).toHaveAttribute('data-run', 'what-if');
   });
 
-  await test.step('a what-if with a preview waits at its first stop until its answer', async () => {
+  await test.step('a what-if with a preview waits at that stop until its answer', async () => {
     const clock = timeSliderOf(closeUp);
     await scrollToMiddle(page.locator('#what-if-you-fill-in-a-blank-badly'));
     await page.evaluate(() => scrollBy(0, 30));

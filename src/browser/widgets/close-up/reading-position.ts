@@ -46,7 +46,7 @@ const listSections = (): Section[] =>
  * changes there. It does for a preview, and for an open answer, which can be read as soon as it's on the screen.
  */
 function findLeadIn(whatIf: Element | undefined): Element | undefined {
-  if (!whatIf?.matches('.lesson > :is(.open, .preview)')) return undefined;
+  if (!whatIf?.matches('.lesson > :is(.open, [data-preview])')) return undefined;
   let paragraph = whatIf.previousElementSibling;
   while (paragraph && !paragraph.matches('p, h2, .what-if')) paragraph = paragraph.previousElementSibling;
   // A cue's paragraph has its own picture.
@@ -58,7 +58,7 @@ function findLeadIn(whatIf: Element | undefined): Element | undefined {
 export const topOfFirstMove = (): number =>
   Math.min(
     topOf(queryVisible('.lesson :is([data-cue] + *, .what-if.open .told, .what-if.asked)')[0]),
-    topOf(findLeadIn(queryAll('.what-if:is(.open, .preview)')[0])),
+    topOf(findLeadIn(queryAll('.what-if:is(.open, [data-preview])')[0])),
   );
 
 /** Returns the what-if whose section contains a line, in px from the top of the screen. */
@@ -131,19 +131,19 @@ export const answerOf = (whatIf: Element | undefined): Element | null | undefine
 
 /** Whether a line, in px from the top of the screen, is above the answer of a what-if that has a preview. */
 export const isInPreview = (whatIf: Element | undefined, line: number): boolean =>
-  !!whatIf?.matches('.preview:not(.asked)') && line < topOf(whatIf.querySelector('.told'));
+  !!whatIf?.matches('[data-preview]:not(.asked)') && line < topOf(whatIf.querySelector('.told'));
 
-export const whatIfOf = (part: PagePart | undefined): Element | undefined =>
+export const whatIfOf = (part: PagePart | undefined): HTMLElement | undefined =>
   queryAll('.what-if').find((_, index) => whatIfPart(index) === part);
 
 /**
- * Returns the active `<Cue>` for a reading position, `line` px from the top of the screen. If there's none,
- * returns whether the picture should be at its start or its end.
+ * Returns the active `<Cue>` for a reading position, `line` px from the top of the screen, or the what-if whose
+ * preview it's in. If there's neither, returns whether the picture should be at its start or its end.
  */
 export function cueAt(line: number, part: PagePart): HTMLElement | 'start' | 'end' {
   if (part === 'card' || part === '#ending') return 'end';
   const whatIf = whatIfOf(part);
-  if (isInPreview(whatIf, line)) return 'start';
+  if (whatIf && isInPreview(whatIf, line)) return whatIf;
   const cues = whatIf ? queryAll('[data-cue]', whatIf) : queryAll('.lesson > [data-cue]');
   const reached = cues.findLast((cue) => topOf(cue.nextElementSibling) <= line);
   return reached ?? (whatIf ? (cues[0] ?? 'end') : 'start');

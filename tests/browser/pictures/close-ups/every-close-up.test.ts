@@ -165,7 +165,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     const mainText = text.replace(answers, '').replace(/<Cue .*\s+<Ending /, '');
     const parts = [mainText, ...(text.match(answers) ?? [])];
     for (const [index, part] of parts.entries()) {
-      const cues = [...part.matchAll(/<Cue stop="([^"]+)"/g)].map(([, stop]) => stop);
+      const cues = [...part.matchAll(/(?:<Cue stop| preview)="([^"]+)"/g)].map(([, stop]) => stop);
       const { stops } = await play(closeUp, whatIfsIn(text)[index - 1]?.set);
       if (index === 0) expect(cues.length).toBeGreaterThan(1);
       // Ignore repeats, because the text may return to the same stop after a what-if.
