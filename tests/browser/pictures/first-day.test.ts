@@ -111,7 +111,7 @@ function expectedCaptions(run: Run): RegExp[] {
     readPodLife(run, INTRANET).last?.spec ?? ({} as Partial<Pod['spec']>);
   const user = app?.securityContext?.runAsUser ?? securityContext?.runAsUser;
   return [
-    /and connects\.$|^kubectl calls the \S+ cluster, at 172\.18\.0\.2\.$/,
+    /and connects\.$|^kubectl’s requests go to the \S+ cluster, at 172\.18\.0\.2\.$/,
     /lets you create intranet in web\.$/,
     /^No check rejects intranet/,
     /^[12] of 4 nodes pass(es)? every filter, and could run intranet/,

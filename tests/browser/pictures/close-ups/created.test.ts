@@ -73,3 +73,11 @@ test('no caption dates the record without a node, and the last one says when a s
   expect(at('Answer').caption).toBe('kubectl is done as soon as the Pod is stored.');
   expect(caption).toBe('The kubelet reports that nginx is Ready. Now a script can go ahead.');
 });
+
+test('the picture shows 201 Created with the answer, and each watcher from its own stop', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Record').text).not.toContain('201');
+  expect(at('Answer').text).toContain('201 Created');
+  expect(at('Answer').text).not.toMatch(/scheduler|kubelet/);
+  expect(at('Scheduler').text).not.toContain('kubelet');
+});

@@ -88,3 +88,8 @@ test('the caption names the namespace of a rejected request', async () => {
     'The test cluster rejects kubectl’s request for the namespace shop.',
   );
 });
+
+test('with --context, no file’s current-context is crossed out', async () => {
+  const { facts } = await play(closeUp, testFirst);
+  expect(facts.files.map(({ current }) => current?.use)).toEqual(['unused', 'unused']);
+});

@@ -261,3 +261,9 @@ test.each([
 ])('before risky is sent, the hint for %s is about nginx’s rejection', async (expression, hint) => {
   expect((await withRule(expression, false)).hint).toContain(hint);
 });
+
+test('a single gate lists its policy’s rules, and the error says that the request was denied', async () => {
+  const { at, text } = await play(closeUp, { forbidsRoot: true });
+  expect(at('Start').text).toContain('Your policy No privileged containers. No root.');
+  expect(text).toContain('denied request: No root.');
+});

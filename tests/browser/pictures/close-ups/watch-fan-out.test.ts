@@ -81,6 +81,8 @@ test.each([
 test('the picture marks the events that arrived late after a reconnect', async () => {
   const { text } = await play(closeUp, { breaks: true, reconnects: 'resume' });
   expect(text).toContain('broke after version 28 you ADDED MODIFIED×2 +2 late');
+  expect(text, 'the version that the step quotes').toContain('version 34');
+  expect(text.match(/ADDED/g), 'the other watches have no cards').toHaveLength(1);
   expect((await play(closeUp)).text).not.toContain('late');
 });
 

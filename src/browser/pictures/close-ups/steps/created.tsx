@@ -20,7 +20,7 @@ export const closeUp: CloseUp<Facts> = {
   findStopEvents,
   ground: 'quiet',
   description:
-    'The API server stands between a laptop, etcd, the scheduler and a kubelet. Pipes carry copies of the Pod out, and roads carry writes back.',
+    'The API server stands between a laptop, etcd, the scheduler and a kubelet. Copies of the Pod go out, and roads carry writes back.',
   Controls: () => <Choice setting="image" label="Image" options={optionsOf('nginx', 'ngnix')} />,
   Drawing,
   isWarmUpDone: ({ stored, isKubeletStopped, startedAt }) =>

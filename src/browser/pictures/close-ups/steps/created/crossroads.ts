@@ -1,18 +1,17 @@
 /**
- * The layout of step 11's cluster map. The API server is in the middle, and all roads (writes) and pipes
- * (watches) connect to it.
+ * The layout of step 11's cluster map. The API server is in the middle, and all roads (writes) connect to
+ * it.
  */
 import type { Point } from '../../../shapes/projection.ts';
 import { type Way, wayThrough } from '../../../world/way.ts';
 
-const PIPE_HEIGHT = 40;
-/** The offset, in map units, of a component's pipe and road from the center line between them. */
-const LANE = 24;
+const COPY_HEIGHT = 40;
 const WALL = 36;
 
 export interface Arm {
   readonly at: Point;
-  readonly pipe: Way;
+  /** The path on which a copy of the Pod flies to the component. */
+  readonly flight: Way;
   readonly road: Way;
 }
 
@@ -29,13 +28,13 @@ function armTo(v: number): Arm {
   const side = Math.sign(v);
   return {
     at: [0, v, 0],
-    pipe: wayThrough([
-      [LANE - 4, side * WALL, PIPE_HEIGHT],
-      [LANE - 4, v - side * 26, PIPE_HEIGHT],
+    flight: wayThrough([
+      [0, side * WALL, COPY_HEIGHT],
+      [0, v - side * 26, COPY_HEIGHT],
     ]),
     road: wayThrough([
-      [-LANE, v - side * 20, 0],
-      [-LANE, side * WALL, 0],
+      [0, v - side * 20, 0],
+      [0, side * WALL, 0],
     ]),
   };
 }

@@ -7,7 +7,7 @@ import { Process } from '../../../shapes/process.tsx';
 import { facing, mixPoints, type Point, project, shifted } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { LAPTOP } from '../../../world/layout.ts';
-import { LitRoad, Pipe, Roads } from '../../../world/scenery/lanes.tsx';
+import { LitRoad, Roads } from '../../../world/scenery/lanes.tsx';
 import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Box, Sheet, Tag, Tower } from '../../kit/basic-shapes.tsx';
@@ -16,7 +16,7 @@ import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { type Arm, buildCrossroads } from './crossroads.ts';
-import type { Facts } from './facts.ts';
+import { type Facts, STATUS } from './facts.ts';
 
 const RECORD = { width: 132, height: 64 };
 const RECORD_ROW = 19;
@@ -61,9 +61,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const detail = reported?.reason ?? (reported?.isReady ? 'Ready: True' : undefined);
   const isReported = report > 0.9;
   const hasNewPhase = isReported && reported?.phase !== stored?.phase;
-  // The scheduler and the kubelet are pale and nameless until the text gets to them.
-  const introduced = between(deciding, 0, 0.15);
-  const watcherOpacity = mix(0.25, 1, introduced);
+  // The scheduler and the kubelet are left out until the text gets to them.
+  const [schedulerShown, kubeletShown] = [between(deciding, 0, 0.15), between(progress('Kubelet'), 0, 0.15)];
   const writes = [
     ['scheduler', scheduler, binding, node],
     ['kubelet', kubelet, report, status],
@@ -77,15 +76,19 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   return (
     <>
       <At spot={middle} scale={scale}>
-        <g data-tone="quiet">
-          <Block material="base" at={shifted(kubelet.at, -44, -38, -14)} size={[148, 80, 14]} radius={8} />
-        </g>
+        <Fade to={kubeletShown}>
+          <g data-tone="quiet">
+            <Block material="base" at={shifted(kubelet.at, -44, -38, -14)} size={[148, 80, 14]} radius={8} />
+          </g>
+          <Roads of={[{ id: 'kubelet', tone: 'kubelet', road: kubelet.road, write: kubelet.road }]} />
+        </Fade>
+        <Fade to={schedulerShown}>
+          <Roads of={[{ id: 'scheduler', tone: 'scheduler', road: scheduler.road, write: scheduler.road }]} />
+        </Fade>
         <Roads
           of={[
             { id: 'kubectl', tone: 'kubectl', road: fromLaptop, write: fromLaptop },
             { id: 'etcd', tone: 'server', road: toEtcd, write: toEtcd },
-            { id: 'scheduler', tone: 'scheduler', road: scheduler.road, write: scheduler.road },
-            { id: 'kubelet', tone: 'kubelet', road: kubelet.road, write: kubelet.road },
           ]}
         />
         {sent > 0 && <LitRoad way={fromLaptop} tone="kubectl" share={between(sent, 0, 0.45)} />}
@@ -95,24 +98,18 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <g transform={facing(etcd)}>
           <Disks />
         </g>
-        <Fade to={watcherOpacity}>
+        <Fade to={schedulerShown}>
           <g transform={facing(scheduler.at)}>
             <Tower tone="scheduler" awake={eased(toScheduler, 0.8, 1)} isStopped={isSchedulerStopped} />
           </g>
         </Fade>
-        <Fade to={introduced}>
-          <Pipe way={scheduler.pipe} tone="scheduler" lit={between(toScheduler, 0, 0.7)} />
-        </Fade>
         <Copy arm={scheduler} share={presence < 1 ? 0 : toScheduler} />
         {sent >= 0.45 && original}
         <ApiServer />
-        <Fade to={introduced}>
-          <Pipe way={kubelet.pipe} tone="kubelet" lit={between(toKubelet, 0, 0.7)} />
-        </Fade>
         <g transform={facing(ball, pop(started))}>
           <Process tone={ballTone} isPale={hasExited} radius={22} />
         </g>
-        <Fade to={watcherOpacity}>
+        <Fade to={kubeletShown}>
           <g transform={facing(kubelet.at)}>
             <Tower tone="kubelet" awake={eased(toKubelet, 0.8, 1)} isStopped={isKubeletStopped} />
           </g>
@@ -125,21 +122,29 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         </g>
         {sent < 0.45 && original}
       </At>
-      <Fade to={introduced}>
+      <Fade to={schedulerShown}>
         <Label spot={onScreen(scheduler.at, isWide ? -68 : -54, isWide ? -30 : 30)} tone="scheduler">
           scheduler
         </Label>
+      </Fade>
+      <Fade to={kubeletShown}>
         <Label spot={onScreen(kubelet.at, -62, 34)} tone="kubelet">
           kubelet
         </Label>
-      </Fade>
-      {node && !facts.isNodeUnknown && (
-        <Fade to={between(deciding, 0.9, 1)}>
+        {node && !facts.isNodeUnknown && (
           <Label spot={onScreen(kubelet.at, 64, 34)} tone="quiet">
             {node}
           </Label>
-        </Fade>
-      )}
+        )}
+      </Fade>
+      {/* The status goes away when the picture runs ahead. If the client printed it, it's already in the tag. */}
+      <Fade to={done.words === STATUS ? 0 : answered * (1 - schedulerShown)}>
+        <At spot={onScreen(fromLaptop.at(0.5), 6, 24)}>
+          <Text anchor="start" tone="server" isBold>
+            {STATUS}
+          </Text>
+        </At>
+      </Fade>
       <Label spot={onScreen([0, 0, 0], 12, -88)} tone="server">
         API server
       </Label>
@@ -219,10 +224,15 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 const labelImage = (image: string): string =>
   widthOf(`image: ${image}`) <= RECORD.width - 14 ? `image: ${image}` : image;
 
-/** Draws a copy of the Pod that travels along a watch's pipe, and hops onto the watcher's roof. */
-function Copy({ arm: { pipe, at }, share }: { arm: Arm; share: number }): ComponentChildren {
+/** Draws a copy of the Pod that flies to a watcher, and hops onto its roof. */
+function Copy({ arm: { flight, at }, share }: { arm: Arm; share: number }): ComponentChildren {
   const hop = eased(share, 0.65, 1);
-  const place = shifted(mixPoints(pipe.at(share / 0.7), shifted(at, 0, 0, ROOF), hop), 0, 0, 24 * pulse(hop));
+  const place = shifted(
+    mixPoints(flight.at(share / 0.7), shifted(at, 0, 0, ROOF), hop),
+    0,
+    0,
+    24 * pulse(hop),
+  );
   return (
     share > 0 && (
       <g transform={facing(place, 0.8 * eased(share, 0, 0.15))}>

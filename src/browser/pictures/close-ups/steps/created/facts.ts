@@ -59,6 +59,8 @@ export interface Facts {
   readonly isKubeletStopped: boolean;
 }
 
+export const STATUS = '201 Created';
+
 /** The time after which a running scheduler would certainly have picked a node. */
 const SCHEDULING_US = 500_000;
 
@@ -94,7 +96,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   return {
     pod: nameOf(pod),
     client,
-    done: { at: (printed && finished ? finished : response).at - start, words: printed ?? '201 Created' },
+    done: { at: (printed && finished ? finished : response).at - start, words: printed ?? STATUS },
     ...(ofKind(request ?? [], 'response.sent').some(({ data }) => data.warnings?.length) && {
       hasWarning: true,
     }),

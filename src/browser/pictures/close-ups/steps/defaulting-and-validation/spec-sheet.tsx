@@ -58,6 +58,8 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
   const defaults = lines.filter(({ origin }) => origin === 'default');
   const yOf = (row: number): number => SHEET_PADDING + TITLE_HEIGHT + (row + 0.5) * pitch;
   const omitsPlugins = progress('Check') > 0 && !lines.some(({ isLate }) => isLate);
+  // The text's two examples only stand out while it's about them.
+  const isPastDefaults = ['Copy', 'Admission', 'Check'].some((stop) => progress(stop) > 0);
   const writtenOf = (line: SpecLine): number => {
     if (line.origin === 'sent') return 1;
     if (line.isLate) return between(2 * progress('Admission') - Number(line.origin === 'copied'), 0, 1);
@@ -81,7 +83,7 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
           writtenOf(line),
         ];
         const isMarked = isWrong(line, facts) && progress('Check') > 0.3;
-        const isMinor = line.origin === 'default' && !isExplained(line);
+        const isMinor = line.origin === 'default' && (isPastDefaults || !isExplained(line));
         const tone = isMarked ? 'bad' : isUnusual(line) ? 'reader' : isMinor ? 'quiet' : tones[line.origin];
         const limit =
           line.origin === 'copied' && !text.endsWith(':')

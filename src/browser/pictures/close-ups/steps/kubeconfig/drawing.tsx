@@ -157,11 +157,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
                 <ApiServer />
               </At>
               <Text
-                x={27}
+                x={33}
                 y={-28}
                 anchor="start"
                 color="var(--ink)"
-                width={width / files.length / 2 - 27}
+                width={width / files.length / 2 - 30}
                 isBold
               >
                 {files.length === 1 ? 'API server' : (serverNameOf(file) ?? '')}

@@ -148,7 +148,7 @@ function summarizeFile(
     path,
     position: earlier.length + 1,
     current: currentContext
-      ? { name: currentContext, use: usage(hasEarlierCurrent, !hasContextFlag) }
+      ? { name: currentContext, use: hasContextFlag ? 'unused' : usage(hasEarlierCurrent, true) }
       : undefined,
     context: context && {
       ...context,

@@ -88,9 +88,9 @@ function describeCall(facts: Facts): ComponentChildren {
   if (hasConnected)
     return (
       <>
-        kubectl calls {files.length > 1 && <>the {server} cluster, at </>}
+        kubectl’s requests go to {files.length > 1 && <>the {server} cluster, at </>}
         {host}
-        {facts.isRejected && ', which rejects the request'}.
+        {facts.isRejected && ', which rejects the last one'}.
       </>
     );
   return hasFailed ? (

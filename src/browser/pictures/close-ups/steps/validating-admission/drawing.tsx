@@ -15,7 +15,7 @@ import { CallPill, ErrorBox, PassOrFail, Tag } from '../../kit/basic-shapes.tsx'
 import { Disks, POD_BARS } from '../../kit/components.tsx';
 import { Part } from '../../kit/part.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
+import { LINE_HEIGHT, Text } from '../../kit/text.tsx';
 import { type Facts, type Gate, isClosed, isOff } from './facts.ts';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
 import { PART_HEIGHT, PodParts, SHEET, topOf } from './pod-parts.tsx';
@@ -23,9 +23,10 @@ import { EARLIER_STOP, labelOf, stopOf, toneOf } from './stops.tsx';
 
 /** Positions along the road. In the isometric view, that axis is called `u`. */
 const [FIRST_GATE, LAST_GATE, ROAD_END, ETCD] = [112, 230, 342, 378];
-/** A Pod waits this far in front of a gate. */
-const GAP = 34;
+/** How far in front of a gate a Pod waits. A single gate leaves room to wait clear of its far post. */
+const [GAP, SINGLE_GAP] = [34, 72];
 const MAX_GATES = 5;
+const MAX_RULES = 3;
 const arrows = arrowsAlong(
   wayThrough([
     [-20, 0, 0],
@@ -37,7 +38,7 @@ const arrows = arrowsAlong(
 /** The fractions of a gate's animation at which the Pod has arrived, and at which the gate has read it. */
 const [ARRIVED, READ] = [0.4, 0.7];
 
-type PlacedGate = Gate & { readonly u: number };
+type PlacedGate = Gate & { readonly u: number; readonly waitsAt: number };
 
 interface Rider {
   readonly name: string;
@@ -136,6 +137,15 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
                 {gate.level}
               </Text>
             )}
+            {gates.length === 1 && (
+              <At spot={[x - 10, y + 3]}>
+                <Rules
+                  rules={gate.rules ?? []}
+                  rejection={shareOf(gate) > READ ? facts.rejection : undefined}
+                  width={x - 12}
+                />
+              </At>
+            )}
             <At spot={lamp(gate)}>
               {!isIdle(gate) && (
                 <Part name={gate.name}>
@@ -176,6 +186,31 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   );
 }
 
+interface RulesProps {
+  readonly rules: readonly string[];
+  readonly rejection: string | undefined;
+  readonly width: number;
+}
+
+/** Lists a policy's rules below the origin, and marks the one that has rejected the Pod. */
+function Rules({ rules, rejection, width }: RulesProps): ComponentChildren {
+  const rows =
+    rules.length > MAX_RULES
+      ? [...rules.slice(0, MAX_RULES - 1), `and ${rules.length - MAX_RULES + 1} more rules`]
+      : rules;
+  return rows.map((rule, row) => (
+    <Text
+      key={row}
+      y={row * LINE_HEIGHT}
+      anchor="end"
+      tone={rejection?.endsWith(`: ${rule}`) ? 'bad' : undefined}
+      width={width}
+    >
+      {rule}
+    </Text>
+  ));
+}
+
 /** Draws a tick or a cross, or else a warning sign for a check that objects but lets the Pod through. */
 const GateResult = ({ gate, shown }: { gate: Gate; shown: number }): ComponentChildren =>
   ['warned', 'audited', 'ignored'].includes(gate.outcome) ? (
@@ -190,10 +225,11 @@ const GateResult = ({ gate, shown }: { gate: Gate; shown: number }): ComponentCh
 function placeGates(all: readonly Gate[]): PlacedGate[] {
   const visible = all.toSorted((a, b) => Number(isClosed(b)) - Number(isClosed(a))).slice(0, MAX_GATES);
   const gates = all.filter((gate) => visible.includes(gate));
-  return gates.map((gate, index) => ({
-    ...gate,
-    u: mix(FIRST_GATE, LAST_GATE, gates.length > 1 ? index / (gates.length - 1) : 0.5),
-  }));
+  return gates.map((gate, index) => {
+    const [share, gap] = gates.length > 1 ? [index / (gates.length - 1), GAP] : [0.5, SINGLE_GAP];
+    const u = mix(FIRST_GATE, LAST_GATE, share);
+    return { ...gate, u, waitsAt: u - gap };
+  });
 }
 
 /**
@@ -220,7 +256,7 @@ function earlierRider(
   const stopper = gates.find(({ name }) => name === earlier.stoppedBy);
   const back = eased(progress(gates[0] ? stopOf(gates[0]) : 'End'), 0, ARRIVED);
   const at: Point = stopper
-    ? [mix(mix(start, stopper.u - GAP, eased(share, 0, 0.5)), 20, back), -32 * back, 0]
+    ? [mix(mix(start, stopper.waitsAt, eased(share, 0, 0.5)), 20, back), -32 * back, 0]
     : toEnd(start, share, -1);
   return {
     name: earlier.pod,
@@ -237,10 +273,10 @@ function mainRider(
   let u = 0;
   for (const stop of new Set(gates.map(stopOf))) {
     const gatesAtStop = gates.filter((gate) => stopOf(gate) === stop);
-    u = mix(u, (gatesAtStop[0] as PlacedGate).u - GAP, eased(progress(stop), 0, ARRIVED));
+    u = mix(u, (gatesAtStop[0] as PlacedGate).waitsAt, eased(progress(stop), 0, ARRIVED));
     u = mix(
       u,
-      (gatesAtStop.find(isClosed) ?? (gatesAtStop[0] as PlacedGate)).u - GAP,
+      (gatesAtStop.find(isClosed) ?? (gatesAtStop[0] as PlacedGate)).waitsAt,
       eased(progress(stop), 0.85, 1),
     );
   }
@@ -274,8 +310,8 @@ function cablePath([x, y]: Spot, [left, top]: Spot, part: number): Spot[] {
   return [[x, y], ...detour, [side, row], [left - 3, row]];
 }
 
-/** Extracts the reason from a rejection message. For PodSecurity, also drops the advice in parentheses. */
+/** Extracts the reason from a rejection message, with its "denied request:". For PodSecurity, also drops the advice in parentheses. */
 function extractReason(message: string): string {
-  const reason = message.replace(/^.*(?:denied (?:the )?request|is forbidden): /s, '');
+  const reason = message.replace(/^.*(?:(?=denied (?:the )?request: )|is forbidden: )/s, '');
   return reason.startsWith('violates PodSecurity') ? reason.replace(/:latest(?=")| \([^)]*\)/g, '') : reason;
 }

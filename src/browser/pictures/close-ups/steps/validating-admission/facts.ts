@@ -44,6 +44,8 @@ export interface Gate {
     | 'not reached';
   /** The fields that the check read, most recent first. Unknown for a webhook. */
   readonly reads?: readonly PodField[];
+  /** The message of each of a policy's rules, or its expression if it has no message. */
+  readonly rules?: readonly string[];
   /** The names of the fields to highlight if the check rejects the Pod. */
   readonly blames: readonly string[];
   /** The enforced level, `baseline`, `restricted` or `off`. Only set for the PodSecurity plugin. */
@@ -79,6 +81,7 @@ interface Check {
   readonly hook?: string | undefined;
 }
 type Result = TraceEvent<'admission.validated' | 'admission.failed'>;
+type Policy = KubeObject & { spec?: { validations?: { message?: string; expression: string }[] } };
 type Configuration = KubeObject & { webhooks?: { name: string }[] };
 
 export function read(run: Run, pod: string): Facts | undefined {
@@ -103,7 +106,7 @@ function readPod(run: Run, pod: string): Facts | undefined {
     ({ id }) => id > validated.id,
   );
   const { ownChecks = [] } = validated.data;
-  const policies = objectsOf(run, 'ValidatingAdmissionPolicy', validated.id);
+  const policies = objectsOf<Policy>(run, 'ValidatingAdmissionPolicy', validated.id);
   const stopper = results.find(isRejection);
   const stoppedAt = stopper ? rankOf(stopper.data.plugin) : Number.POSITIVE_INFINITY;
   const isReaderPlugin = (plugin: string): boolean =>
@@ -164,9 +167,13 @@ function readPod(run: Run, pod: string): Facts | undefined {
       const hasWarned =
         Boolean(warnedLevel) ||
         ofKind(request, 'hook.remarked').some(({ data }) => data.isWarning && data.hook === name);
+      const rules = policies
+        .find(({ metadata }) => kind === 'policy' && metadata.name === name)
+        ?.spec?.validations?.map(({ message, expression }) => message || expression.replace(/\s+/g, ' '));
       return {
         name,
         kind,
+        ...(rules && { rules }),
         ...(warnedLevel && { warnedLevel }),
         blames: blamed.map((part) => part.name),
         ...(check.plugin === 'PodSecurity' && { level: level ?? 'off' }),

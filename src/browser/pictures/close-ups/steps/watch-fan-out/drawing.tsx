@@ -5,7 +5,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, pulse } from '../../../clock/motion.ts';
-import { Line } from '../../../shapes/block.tsx';
+import { Fade, Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { type Point, RISE, TILT, TURN } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -17,7 +17,7 @@ import { Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer, POD_BARS, SERVER_ROOF } from '../../kit/components.tsx';
 import { At, pointAlong, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import type { Facts, PodWrite, Watcher } from './facts.ts';
+import { type Facts, type PodWrite, readerWatchOf, type Watcher } from './facts.ts';
 import { filterLabelOf } from './filters.ts';
 import { ARRIVED, Inbox, layOutCards } from './inbox.tsx';
 import { stopNames } from './stops.tsx';
@@ -48,11 +48,15 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const write = writes[row];
   const [x, size] = width === WIDE ? [62, 1] : [42, 0.76];
   const roof = SERVER_Y - SERVER_ROOF * size;
+  // When the reader's watch reconnects, the watches that never broke step back.
+  const isResumed = readerWatchOf(facts)?.deliveries.some(({ wasAway }) => wasAway);
+  const othersShown = isResumed ? 1 - between(progress('Later'), 0, 0.15) : 1;
   return (
     <>
       {watchers.map((watcher, index) => (
         <Watch
           key={index}
+          shown={watcher.deliveries.some(({ wasAway }) => wasAway) ? 1 : othersShown}
           watcher={watcher}
           writes={writes}
           shares={shares}
@@ -109,13 +113,16 @@ interface WatchProps {
   /** The progress of each write's message, from 0 to 1. `later` is the progress of the delayed messages. */
   readonly shares: readonly number[];
   readonly later: number;
+  /** At 0, the watch is pale, and has no cards. */
+  readonly shown: number;
   readonly start: Spot;
   readonly bend: number;
   readonly y: number;
   readonly width: number;
 }
 
-function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchProps): ComponentChildren {
+function Watch(props: WatchProps): ComponentChildren {
+  const { watcher, writes, shares, later, shown, start, bend, y, width } = props;
   const { role, deliveries, endsOpen } = watcher;
   const [filter, end] = width === WIDE ? [186, width - 52] : [134, width - 34];
   const cards = layOutCards(deliveries, filter + 8, [end - 28, y - 16]);
@@ -144,7 +151,7 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
   const lit = Math.max(0, ...messages.map(({ type, share }) => (type ? between(share, AT_FILTER, 1) : 0)));
   const awake = Math.max(0, ...messages.map(({ type, share }) => (type ? pulse(between(share, 0.6, 1)) : 0)));
   return (
-    <g data-tone={role}>
+    <g data-tone={role} opacity={shown < 1 ? mix(0.4, 1, shown) : undefined}>
       <Wire way={inside} tone="server" width={11} isPale />
       <Pipe
         way={wayThrough([
@@ -179,7 +186,9 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
       <Text x={end - 26} y={y + 27} anchor="end" tone={role} isBold>
         {role === 'reader' ? 'you' : role}
       </Text>
-      <Inbox cards={cards} shares={messages.map(({ share }) => share)} />
+      <Fade to={shown}>
+        <Inbox cards={cards} shares={messages.map(({ share }) => share)} />
+      </Fade>
       {messages.map(({ type, row, share }) => {
         const cardX = cards.find(({ rows }) => rows.includes(row))?.spot[0] ?? filter;
         const beyond = eased(share, AT_FILTER, 1);
