@@ -63,7 +63,10 @@ test.each([
   ['run a --image nginx --as jane', 1],
   [`run a --image nginx --overrides '{"spec": {"priorityClassName": "none"}}'`, 2],
   ['run a --image nginx --port 70000', 3],
-  ['delete namespace default', undefined],
+  ['delete namespace default', 2],
+  [`run a --image nginx --overrides '{"metadata": {"namespace": "prod"}}'`, undefined],
+  [`run a --image nginx --overrides '{"metadata": {"resourceVersion": "1"}}'`, undefined],
+  [`patch node node-1 -p '{"metadata": {"name": "other"}}'`, undefined],
 ])('`kubectl %s` is refused at the gate %s', async (line, gate) => {
   const cluster = new Cluster();
   await cluster.kubectl(line);
