@@ -14,7 +14,7 @@ import { watchBrokenFile } from './broken-file.tsx';
 import type { ChapterCard } from './chapter-card.ts';
 import { watchFullResult } from './full-result.ts';
 import type { PageModel } from './page-model.ts';
-import type { CardResult } from './page-state.ts';
+import { type CardResult, hasNewEvents } from './page-state.ts';
 import type { PicturedRun } from './pictured-run.ts';
 
 export const loadExplainer = () => import('./explain-edits.ts');
@@ -86,7 +86,7 @@ export class CardRun {
       const causes = changedFile.value ? [] : differences.map(({ cause }) => cause.entry.row.file);
       return this.own.value.edited.find((each) => causes.includes(each)) ?? file;
     });
-    const followsCommand = model.select((state) => state.followsCommand);
+    const followsCommand = model.select(hasNewEvents);
     const probe = want(
       'extra',
       () => {

@@ -28,6 +28,7 @@ import { withPendingCommands } from '../../widgets/cluster/shown-log.ts';
 import {
   type BookChapter,
   commandTargetOf,
+  hasNewEvents,
   type PageInputs,
   sectionOf,
   type TaskVerdict,
@@ -58,9 +59,12 @@ export function chooseRun(state: PageInputs, atCard: PicturedRun): PicturedRun {
 }
 
 /** Returns the frame for the reader's last command or edit, or before those, for the warm-up's problem. */
-export function chooseCardView({ book, runs, followsCommand }: PageInputs): CardView {
+export function chooseCardView(state: PageInputs): CardView {
+  const { book, runs, followsCommand } = state;
   const { own, changedFile, commandView, editView } = runs.card;
-  if (commandView && (followsCommand || !changedFile)) return commandView;
+  if (commandView && (hasNewEvents(state) || !changedFile)) return commandView;
+  // After a command that only reads, the edit keeps its caption, but the log has to end on the answer.
+  if (editView && followsCommand) return { ...editView, moment: undefined, cause: undefined };
   return editView ?? viewProblem(book.chapter.warmUp, own.log);
 }
 

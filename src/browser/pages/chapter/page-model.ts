@@ -46,6 +46,7 @@ export function createPageState(book: BookChapter): PageState {
     showsEdited: true,
     isGuessed: false,
     followsCommand: false,
+    firstNewCommand: 0,
     lastChange: undefined,
     taskId: undefined,
     experiment: { position: 0, typed: [], isInUse: false },
@@ -72,6 +73,7 @@ const RUN_INPUTS = [
   'showsEdited',
   'isGuessed',
   'followsCommand',
+  'firstNewCommand',
   'taskId',
   'experiment',
   'shownTest',
@@ -106,6 +108,10 @@ function applyAction(state: PageState, action: PageAction): Partial<PageInputs> 
         used: atCard,
         showsEdited: true,
         followsCommand: true,
+        firstNewCommand: Math.min(
+          action.type === 'typed' ? runs.card.own.log.commands.length : 0,
+          state.followsCommand ? state.firstNewCommand : Infinity,
+        ),
         picked: {},
       };
     case 'typed in the experiment':
@@ -155,7 +161,8 @@ const hasSameCard = (a: PageInputs, b: PageInputs): boolean =>
   a.runs.draft === b.runs.draft &&
   a.runs.failure === b.runs.failure &&
   a.showsEdited === b.showsEdited &&
-  a.followsCommand === b.followsCommand;
+  a.followsCommand === b.followsCommand &&
+  a.firstNewCommand === b.firstNewCommand;
 
 function derive(inputs: PageInputs, previous?: PageState): PageState {
   // Keep the same object if only other runs have changed, so that the picture and the log aren't drawn again.

@@ -148,6 +148,8 @@ export interface PageInputs {
   readonly isGuessed: boolean;
   /** Whether the last change to the card's run was a command, and not an edit. */
   readonly followsCommand: boolean;
+  /** The index of the first command since the last edit. */
+  readonly firstNewCommand: number;
   readonly lastChange: Change | undefined;
   /** The task that the reader has chosen with a button. */
   readonly taskId: string | undefined;
@@ -183,6 +185,10 @@ export function commandTargetOf(state: PageInputs): 'card' | 'experiment' {
 /** Returns the card's task: the one that the reader has chosen, or whose commands they've typed, or the warm-up. */
 export const taskOf = ({ book: { chapter }, taskId, runs }: PageInputs): ChapterTask =>
   chapter.tasks.find(({ id }) => id === taskId) ?? findOpenTask(chapter, runs.card.own.log) ?? chapter.warmUp;
+
+/** Whether a command since the last edit has had an event. One that only reads, such as `kubectl get`, has none. */
+export const hasNewEvents = ({ followsCommand, firstNewCommand, runs }: PageInputs): boolean =>
+  followsCommand && runs.card.own.log.commands.slice(firstNewCommand).some(({ rows }) => rows.length > 0);
 
 /** Returns the test that the card offers to show. */
 export const offeredTestOf = ({ shownTest, verdict, runs }: PageState): TestRun | undefined =>

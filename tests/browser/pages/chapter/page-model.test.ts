@@ -135,6 +135,20 @@ test('the record makes room for a typed command’s table, until the next edit',
   expect(recordedPodOf(after(listed, { type: 'edited', isTyped: true }), undefined)).toBe('nginx');
 });
 
+test('an edit’s caption stays after a command that only reads, and gives way to one that writes', async () => {
+  const { edits } = chapterNumbered(3).warmUp;
+  const typeLast = async (state: PageState, ...commands: string[]): Promise<PageState> =>
+    after(state, { type: 'typed' }, finish(runsOfEdit(await runEdit(3, edits, { commands }))));
+  const [GET, SHOP] = ['kubectl get pods', 'kubectl run shop --image nginx'];
+  const listed = await typeLast(edited, GET);
+  expect(listed.shown).toMatchObject({ summary: edited.shown.summary, range: undefined });
+  const created = await typeLast(listed, GET, SHOP);
+  expect(created.shown.summary).toMatch(/^shop /);
+  expect((await typeLast(created, GET, SHOP, GET)).shown.summary).toBe(created.shown.summary);
+  const editedAgain = after(created, { type: 'edited', isTyped: true });
+  expect((await typeLast(editedAgain, GET, SHOP, GET)).shown.summary).toBe(edited.shown.summary);
+});
+
 test('an experiment gets the commands, has no record, and follows the reader to the card once they’ve used it', () => {
   const reading = after(page, scrollTo(experiment));
   expect([commandTargetOf(reading), recordedPodOf(reading, undefined)]).toEqual(['experiment', undefined]);
