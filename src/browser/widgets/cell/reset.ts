@@ -27,10 +27,13 @@ export function undoActionOf(cell: Cell): CardAction | undefined {
 }
 
 /** Says which of the reader's files the last replacement has replaced, until they edit one of them. */
-export function describeReplacement({ draft, source }: Cell): string | undefined {
+export function describeReplacement({ draft, source, tabs }: Cell): string | undefined {
   const { replacement } = draft;
   if (!replacement || replacement.isEditedSince) return undefined;
-  const { name, files, before } = replacement;
+  const { name, at, files, before } = replacement;
+  // Several pages share such a draft. A later page only mentions the replacement next to a file that it replaced.
+  if (source.unusedFiles && at < performance.timeOrigin && !files.includes(tabs.open.value ?? ''))
+    return undefined;
   const filesOf = (text = ''): Files => filesByName(source.key, text);
   const book = [...bookTexts(source), source.staticText].flatMap((text) => Object.values(filesOf(text)));
   const own = files.filter((file) => {

@@ -81,6 +81,17 @@ test('an Undo that overwrites a later edit says so, and Redo brings that edit ba
   expect([cell.text.value, undoActionOf(cell)]).toEqual([files('repaired!', 'book'), undefined]);
 });
 
+test('a later page of a shared draft only mentions a reset next to the file that it replaced', async () => {
+  vi.setSystemTime(performance.timeOrigin - 60_000);
+  const earlier = await openCard({ unusedFiles: [] });
+  earlier.write(files('mine', 'book'));
+  resetActionOf(earlier)?.press();
+  const later = await openCard({ unusedFiles: [], tab: 'pod.yaml' });
+  expect(viewOf(later)).toEqual([undefined, 'Undo reset', undefined]);
+  later.tabs.pick(undefined);
+  expect(describeReplacement(later)).toBe('The reset replaced your version of a.ts.');
+});
+
 test('an old replacement can only be undone while its files are unedited', async () => {
   const cell = await openCard();
   cell.replace('solution', files('answer', 'book'));
