@@ -149,7 +149,7 @@ test.each<[string | RegExp, ChapterChanges]>([
   ['run for each edit', { ...sidecar, commands: ['k label pod nginx a=b'] }],
   ["api.list('/pods')", inScore('node.pods.length;')],
   [/no `cpu`.*Step 13/, inScore('node.cpu;')],
-  [/a tie.*Step 14/, inScore('points = 0;')],
+  [/^For \w+, node-1 had the same score as node-2 and node-3.*step 14/, inScore('points = 0;')],
   ['defaults to `Always`', inReport('pod.spec.restartPolicy;')],
   ['imagePullPolicy', inMutate('first.imagePullPolicy')],
   ['shuts down', insert('sync.ts', 'if (event', 'pod.metadata.deletionTimestamp;')],

@@ -6,6 +6,7 @@ import type { Program } from '../../runtime/protocol.ts';
 import type { ChapterFile } from '../chapters/chapters.ts';
 import type { ChapterFiles } from '../chapters/files.ts';
 import type { Run } from '../questions/run.ts';
+import type { ExplainingStep } from '../why/steps.ts';
 import { code, formatList, formatNamed } from '../words.ts';
 import type { ClusterAnswer } from './answer.ts';
 import { type CardDifference, findCardDifference, lacksSentImage } from './card-difference.ts';
@@ -45,12 +46,8 @@ export async function answerCarriedCard(
   book: ChapterFiles,
   runProgram: RunProgram,
 ): Promise<{ answer: ClusterAnswer; program?: Program | undefined }> {
-  const { answer, program } = await repeatCard(card, book, { stage: 'running' }, runProgram);
-  const {
-    caption = NO_DIFFERENCE,
-    note,
-    step,
-  }: Partial<FullRun> = answer.kind === 'differs' ? answer.run : answer;
+  const { answer, program, step } = await repeatCard(card, book, { stage: 'running' }, runProgram);
+  const { caption = NO_DIFFERENCE, note }: Partial<FullRun> = answer.kind === 'differs' ? answer.run : answer;
   const sentences = [{ text: [...new Set([caption, note])].filter(Boolean).join(' '), step }];
   return { answer: { verdict: '', sentences }, program };
 }
@@ -71,7 +68,7 @@ async function repeatCard(
   book: ChapterFiles,
   limit: RunLimit,
   runProgram: RunProgram,
-): Promise<{ answer: FullAnswer; program?: Program }> {
+): Promise<{ answer: FullAnswer; program?: Program; step?: ExplainingStep | undefined }> {
   const [{ gaps = [] }, plan] = [log, buildPlan(log, limit.stage)];
   const giveUp = (reason: string, unchecked = gaps): FullAnswer => ({
     kind: 'unknown',
@@ -124,11 +121,10 @@ async function repeatCard(
   const shown = { caption, leftOut, trace, log: buildFullLog(log, moment, trace, difference) };
   const extras = {
     ...(note && { note }),
-    ...(step && { step }),
     ...(pod && { pod }),
     ...(reached && { reached }),
   };
-  return { program, answer: { kind: 'differs', run: { ...shown, ...extras } } };
+  return { program, step, answer: { kind: 'differs', run: { ...shown, ...extras } } };
 }
 
 /** Turns a held part's stop or start into a part of the setup, because the map would draw an outage. */

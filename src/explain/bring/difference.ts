@@ -263,16 +263,16 @@ export function compareDeletion({ compact, full }: ComparedPod): PodDifference |
   const has = (field: string): boolean => fields.some(({ path }) => path.startsWith(field));
   if (compact.isDeleted) {
     if (!isTerminating) return undefined;
-    const fate = 'stays Terminating after its deletion';
     return has('metadata.finalizers')
       ? {
-          fate,
+          // kubectl only prints `Terminating` until the Pod's containers have stopped.
+          fate: 'is still listed after its deletion',
           cause: 'The API server keeps it until someone removes its finalizer.',
           step: 25,
           lacks: /finalizers/,
         }
       : {
-          fate,
+          fate: 'stays Terminating after its deletion',
           cause: 'The API server keeps it until its kubelet has stopped it.',
           step: 25,
           lacks: 'grace periods',

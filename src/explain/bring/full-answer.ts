@@ -1,7 +1,6 @@
 /** What the full cluster says about a chapter's run that has gaps. In all texts, backticks mark code. */
 import type { StoreLog } from '../../compact/driver/store-log.ts';
 import type { Run } from '../questions/run.ts';
-import type { ExplainingStep } from '../why/steps.ts';
 
 export type FullAnswer =
   /** The compact run is the result. `note` is one short sentence for below its caption. */
@@ -17,8 +16,6 @@ export interface FullRun {
   readonly note?: string;
   /** Completes "The compact cluster leaves out …" and "Without …", as "other namespaces" does. */
   readonly leftOut: string;
-  /** The step that explains the cause. */
-  readonly step?: ExplainingStep;
   /** The name of the Pod that differs. */
   readonly pod?: string;
   /** The engine's events, which end where the picture rests. */

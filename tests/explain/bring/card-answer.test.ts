@@ -136,11 +136,7 @@ test.each<[number, string, string | RegExp]>([
     /^nginx stays Pending.*"data" not found.*\[`volumes`]/,
   ],
   [3, "spec.schedulerName = 'batch'", 'It asks for the scheduler `batch`, which isn’t running.'],
-  [
-    4,
-    "metadata.finalizers = ['example.com/a']",
-    /^blog stays Terminating after its deletion.*\[`finalizers`]/,
-  ],
+  [4, "metadata.finalizers = ['example.com/a']", /^blog is still listed after its deletion.*\[`finalizers`]/],
   [
     4,
     "first.env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 'db', key: 'a' } } }]",
@@ -347,7 +343,7 @@ describe('the caption, the map and the log tell one story', () => {
   test('in chapter 3, which ends with the binding', async () => {
     const commands = ['k delete pod nginx', 'k get pods -o wide', 'k events', 'crash redis'];
     const run = await readRun(3, mutating(SSD, { commands }));
-    expect(run).toMatchObject({ pod: 'redis', leftOut: '`nodeSelector`', step: 13 });
+    expect(run).toMatchObject({ pod: 'redis', leftOut: '`nodeSelector`' });
     expect(describeMap(run)).toEqual(['default/redis node-2 starting']);
     expect(printedBy(run, 'k get pods -o wide')).toMatch(/^NAME.*\nredis +0\/1 +Pending.*node-2/);
     expect(printedBy(run, 'k events')).toContain('assigned default/redis to node-2');
@@ -418,7 +414,10 @@ test('on Part 2’s first page, a carried card’s Pods go all the way', async (
     readFiles(3),
     runProgram,
   );
-  expect(answer.sentences[0]?.text).toMatch(/^redis goes to node-2/);
+  expect(answer.sentences[0]).toMatchObject({
+    text: expect.stringMatching(/^redis goes to node-2/),
+    step: 13,
+  });
   const { stops } = buildFilm(await runProgram(program as Program));
   expect(stops.at(-1)?.census.pods.map(({ state }) => state)).toEqual(['ready', 'ready']);
 });

@@ -111,8 +111,9 @@ function noteOnTie({ entries }: Typed, cluster: CompactCluster): string | undefi
     const best = scores.filter((score) => score.points === Math.max(...points));
     // Ties are common, so the chapters after the scheduler's only mention a score that decides nothing.
     const matters = !cluster.files['sync.ts'] || best.length === points.length;
-    if (matters && best.length > 1 && entry.after.spec.nodeName === best[0]?.node)
-      return 'The best score is a tie, which the first node wins here. Step 14 shows how Kubernetes breaks ties.';
+    const [winner, ...rivals] = best.map(({ node }) => node);
+    if (matters && rivals.length > 0 && entry.after.spec.nodeName === winner)
+      return `For ${pod}, ${winner} had the same score as ${rivals.join(' and ')}. We take the first of them, and step 14 shows how Kubernetes chooses.`;
   }
   return undefined;
 }

@@ -67,7 +67,7 @@ function noteOnNode(before?: KubeObject, after?: KubeObject): string | undefined
   if (!after)
     return "That only deletes the Node's record. In Kubernetes, a controller would then delete its Pods.";
   if (after.spec?.unschedulable && !before.spec?.unschedulable)
-    return "That only marks the Node. New Pods stay away if the scheduler's `filter` checks `node.unschedulable`, as a real one does.";
+    return "That only marks the Node. Kubernetes' scheduler avoids it then, but here, it's up to `filter` to check `node.unschedulable`.";
   return after.spec?.taints?.length && !isSame(after.spec.taints, before.spec?.taints)
     ? "That only marks the Node. Here, it's up to the scheduler's `filter` or `score` to check `node.taints`."
     : undefined;

@@ -27,7 +27,9 @@ export function describeCause({ cause, outcome, pod: { now, book } }: Difference
 
   const clause = clauseOf(entry, now);
   let { action } = clause;
-  if (cause.type === 'early') action += ` before ${describeLateEntry(clauseOf(cause.late, now), clause)}`;
+  // An aside needs its second comma, as in "pulls blog’s image, `nginx`, before …".
+  if (cause.type === 'early')
+    action += `${action.includes(', ') ? ',' : ''} before ${describeLateEntry(clauseOf(cause.late, now), clause)}`;
   if (cause.type === 'extra' && cause.repeats > 0) {
     const times = now.entries.filter(({ kind, row }) => kind === entry.kind && row.words === entry.row.words);
     action += times.length > 2 ? ` ${times.length} times` : ' a second time';
