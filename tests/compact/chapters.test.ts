@@ -47,7 +47,8 @@ describe('the plot', () => {
       'nginx=web redis=data helper=web',
       'nginx=web redis=data',
     ]);
-    expect(logs.flatMap(curlsIn)).toEqual(['no-address', 'no-address', 'no-address']);
+    expect(logs.flatMap(curlsIn), 'a failing curl would distract from the task').toEqual([]);
+    expect(curlsIn(await runChapter(2, { commands: ['curl nginx'] }))).toEqual(['no-address']);
   });
 
   test('scheduler.ts places the Pods, and its warm-up sends redis to the SSD', async () => {

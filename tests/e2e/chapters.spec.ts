@@ -36,10 +36,12 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
   await page.goto('');
   await page.locator('.to-book a').first().click();
   await page.waitForURL('1-client/');
-  await expect(caption).toHaveText('The database has no Pods.');
+  await expect(caption).toHaveText('The three nodes are idle.');
   await press(page, 'Add run.ts');
   await expect(page.locator('.quote:not([data-pale])')).toContainText('const pod');
   await expect(log).not.toContainText('pod/nginx created');
+  await expect(recordOf(page)).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Add run.ts' })).toHaveCSS('pointer-events', 'none');
   await page.getByRole('button', { name: 'Show “The request” in the picture' }).press('Enter');
   await expect(log).toContainText('pod/nginx created');
   await expect(recordOf(page)).toContainText(/nginx written by run\.ts.*Pending written by API server/);
@@ -91,9 +93,10 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
       await expect(part).toBeInViewport();
   });
 
-  await test.step('a building opens its file, whose edit changes what the scheduler does', async () => {
-    await page.locator('#picture').getByRole('button', { name: 'admission.ts' }).press('Enter');
-    await expect(card.getByRole('tab', { name: 'admission.ts' })).toBeFocused();
+  await test.step('a building opens its file, and an earlier file changes what the scheduler does', async () => {
+    await page.locator('#picture').getByRole('button', { name: 'scheduler.ts' }).press('Enter');
+    await expect(card.getByRole('tab', { name: 'scheduler.ts' })).toBeFocused();
+    await card.getByRole('tab', { name: 'admission.ts' }).click();
     await typeAfter(page, 'function mutate', " pod.metadata.labels.team ??= 'data';");
     await expect(card).toContainText('nginx gets the SSD, too!');
     await log.getByRole('button', { name: /events of kubectl run nginx/ }).press('Enter');
@@ -138,7 +141,7 @@ test('the text leads the picture, which shows the reader’s own code or says th
       .evaluate((paragraph) => paragraph.scrollIntoView({ block: 'center', behavior: 'instant' }));
   await page.goto('2-gate/');
   await readAt('At the second gate');
-  await expect(log.locator('[aria-current]')).toContainText('rejects miner');
+  await expect(caption).toContainText('rejects miner');
   await expect(log).not.toContainText('helper');
   const drawing = page.locator('#picture .chapter-stage');
   const firstBox = await drawing.boundingBox();
@@ -149,13 +152,14 @@ test('the text leads the picture, which shows the reader’s own code or says th
     await expect(log.locator('.command').last()).toContainText(/NAME.*nginx/s);
     await expect(log.locator('.command').last()).toBeInViewport({ ratio: 1 });
     await expect(log).not.toContainText('helper');
-    await expect(log.locator('[aria-current]')).toContainText('rejects miner');
+    await expect(caption).toContainText('rejects miner');
   });
 
   await test.step('the last passage keeps the picture while it’s high on the screen', async () => {
     await readAt('But helper got in');
     await expect(recordOf(page).getByRole('combobox')).toHaveValue('helper');
-    await expect(log.locator('.row'), 'only a refusal isn’t folded').toHaveText([/rejects miner/]);
+    await expect(log).toContainText('no team "nobody"');
+    await expect(log.locator('.row'), 'the events are folded').toHaveCount(0);
     await page.locator('#try-it').evaluate(async (heading) => {
       scrollBy({ top: heading.getBoundingClientRect().top - 250, behavior: 'instant' });
       await new Promise(requestAnimationFrame);
@@ -194,7 +198,7 @@ test('the text leads the picture, which shows the reader’s own code or says th
     await expect(page.locator('.told')).toBeHidden();
     await press(page, 'Show the book’s run');
     await expect(page.locator('.told')).toBeVisible();
-    await expect(log).toContainText('rejects nginx');
+    await expect(log.locator('.command').last()).toContainText(/label pod nginx.*Forbidden/s);
     expect(await codeOf(card)).toBe(code);
   });
 
@@ -206,7 +210,7 @@ test('the text leads the picture, which shows the reader’s own code or says th
       /stores redis/,
     ]);
     await expect(log.locator('[aria-current]')).toContainText('stores redis');
-    await expect(log, 'later commands stay').toContainText('curl nginx');
+    await expect(log, 'later commands stay').toContainText('run helper');
   });
 
   await test.step('the drawing has kept its size, above eight lines of log', async () => {

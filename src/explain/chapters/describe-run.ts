@@ -20,6 +20,8 @@ const CUT_OFF = 'We cut this run off at one of our limits, so the picture doesnâ
 export function describeEnding(log: ChapterLog): string {
   const cluster = clusterAt(log);
   if (log.isCutOff) return CUT_OFF;
+  // Chapter 1's opening hasn't said what a Pod is.
+  if (log.fileCount === 0) return 'The three nodes are idle.';
   return joinSentences([describeParts(cluster.stopped), describeProgress(cluster)]);
 }
 

@@ -86,7 +86,7 @@ test.each([0, 1, 2, 3, 4, 5])('with %i files, the picture only has the parts tha
 test('file names are amber once edited, and are buttons if the page can open files', async () => {
   const log = await runChapter(2);
   for (const size of [...SIZES.filter((size) => size !== PHONE), [720, 270] as const])
-    expect(textsOf(await runChapter(3), size)['admission.ts']).toEqual([]);
+    expect(textsOf(log, size)['admission.ts']).toEqual([]);
   expect(render(log)).not.toMatch(/<button|data-tone="reader"/);
   const html = render(log, { edited: ['run.ts'], onOpenFile: () => {} });
   expect(html.match(/Open [^"]+/g)).toEqual(['Open run.ts (edited)', 'Open admission.ts']);
@@ -101,8 +101,8 @@ test('a Pod travels on from the gate that mutated it, and is only listed once it
   expect(positionAt(stored + 0.0001)).toBeCloseTo(positionAt(stored), 0);
   expect(positionAt(stored + 0.5)).toBeGreaterThan(positionAt(stored));
   expect(textsOf(log, LAPTOP, stored + 0.5).database).toEqual(['no Pods']);
-  expect(textsOf(log, LAPTOP, stored + 1).database).toEqual(['nginx nginx team=web']);
-  expect(textsOf(log).rejected).toEqual(['miner miner no team "nobody"']);
+  expect(textsOf(log, LAPTOP, stored + 1).database).toEqual(['nginx image: nginx team=web']);
+  expect(textsOf(log).rejected).toEqual(['miner image: miner no team "nobody"']);
 });
 
 test('kubectl run plays for about nine seconds in chapter 5', async () => {
@@ -286,7 +286,7 @@ test('six rejected Pods are all listed, with their whole images', async () => {
   );
   const { rejected } = textsOf(await runChapter(2, { commands }), [770, 314]);
   expect(rejected?.slice(1)).toEqual(
-    [...'abcde'].map((name) => `${name} docker.io/library/miner no team "x"`),
+    [...'abcde'].map((name) => `${name} image: docker.io/library/miner no team "x"`),
   );
 });
 
@@ -343,7 +343,7 @@ describe('a close-up labels the event that it rests on', () => {
     ['starts nginx', 5, CRASH, NODE, /nginx’s container running, 1 restart/],
     ['node-1 answers', 5, {}, NODE, /Welcome to nginx! from node-1/],
     ["rejects redis's binding", 3, BINDS_TWICE, 'scheduler', /points for redis.*rejects redis's binding/],
-    ['stores nginx-x', 2, RENAMES, 'admission', /stores nginx-x after mutate sets/],
+    ['stores nginx-x', 2, RENAMES, 'admission', /database nginx-x .*team=web/],
   ])('%s', async (words, chapter, changes, shot, label) => {
     const log = await runChapter(chapter, changes);
     const moment = rowsOf(log).findLastIndex((row) => row.words === words) + 1;
@@ -396,17 +396,25 @@ test('a rejected edit isn’t listed as a rejected Pod, and chapter 1 mentions n
   expect(JSON.stringify(texts)).toMatch(/^(?!.*team).*blog/);
 });
 
-test('the database has no table if the record next to the picture has its only Pod', async () => {
+test('the database has no table if the record has its only Pod, or the Pod that’s being scheduled', async () => {
   const log = await runChapter(3);
-  const countRows = (time: number, recordedPod: string): number | undefined => {
+  const countRows = (time: number, recordedPod: string, shot: Shot = 'whole'): number | undefined => {
     const [stage, frame] = [buildStage(log), frameOf(log, time)];
-    const callouts = layOutCallouts(stage, frame, layOut(log, LAPTOP, time).view, [], recordedPod);
+    const callouts = layOutCallouts(stage, frame, layOut(log, LAPTOP, time, shot).view, [], recordedPod);
     return callouts.find(({ title }) => title === 'database')?.rows?.length;
   };
   const stored = momentOf(log, 'stores nginx');
   expect([countRows(stored, 'nginx'), countRows(stored, 'redis'), countRows(Infinity, 'nginx')]).toEqual([
     0, 1, 2,
   ]);
+  expect(countRows(Infinity, 'redis', 'scheduler')).toBe(0);
+});
+
+test('a callout breaks no word, and marks what it cuts', async () => {
+  const edit = 'pod.spec.containers[0].image = "registry.corp.example/library/nginx"; //';
+  const log = await runChapter(2, { edits: { 'admission.ts': [['// This is a default', edit]] } });
+  const mutated = rowsOf(log).findIndex(({ event }) => event?.type === 'mutated') + 1;
+  expect(textsOf(log, LAPTOP, mutated).nginx).toContain('image=registry.corp.example/l…');
 });
 
 test('a resting picture has the cluster at the end of the run, and the scoreboard of its event', async () => {

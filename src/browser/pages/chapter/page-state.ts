@@ -199,19 +199,20 @@ export const isLed = ({ shown, picked }: PageState): boolean => shown.range !== 
 
 /**
  * Returns the Pod for the record next to the log, which is the one that the picture is about. There's no record in
- * an experiment, a test or the full cluster's run, on the projector, or next to a table that the reader has asked for.
+ * an opening, a guess, an experiment, a test or the full cluster's run, on the projector, or next to a table that the
+ * reader has asked for.
  * @param moment the moment of the entry in the picture, or undefined at the end of the run
  */
 export function recordedPodOf(state: PageState, moment: number | undefined): string | undefined {
   const { shown, picked, followsCommand, isProjected } = state;
   const { kind, log, range, shot, pod } = shown;
   const isTable = kind === 'card' && followsCommand && log.commands.at(-1)?.printed.includes('\n');
-  if (kind === 'experiment' || kind === 'test' || shown.full || isProjected || (isTable && !picked.hasClock))
-    return undefined;
+  const hasRecord = !['opening', 'guess', 'experiment', 'test'].includes(kind);
+  if (!hasRecord || shown.full || isProjected || (isTable && !picked.hasClock)) return undefined;
   const onNode = shot?.match(/^node of (.*)/)?.[1];
-  const named = kind === 'opening' || kind === 'trip' ? 'nginx' : (pod ?? onNode);
+  const named = kind === 'trip' ? 'nginx' : (pod ?? onNode);
   // A passage's record stays with the Pod of its last event, while the earlier events play.
-  const until = !isLed(state) || kind === 'guess' ? moment : kind === 'card' ? range?.from : range?.to;
+  const until = !isLed(state) ? moment : kind === 'card' ? range?.from : range?.to;
   const latest = rowsOf(log).slice(0, until).map(podOfRow).findLast(Boolean);
   return picked.pod ?? (picked.hasClock ? latest : (named ?? latest)) ?? 'nginx';
 }

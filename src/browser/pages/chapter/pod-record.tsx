@@ -17,9 +17,12 @@ interface Props {
   readonly onChoose?: ((pod: string) => void) | undefined;
 }
 
-export function PodRecord({ run: { log, bookLog, isOld, isStarting }, pod, moment, onChoose }: Props): VNode {
+export function PodRecord({ run: { log, bookLog, isOld }, pod, moment, onChoose }: Props): VNode {
   const records = readRecords(log, moment);
-  const { state, entries } = records.get(pod) ?? { state: 'not stored', entries: [] };
+  const stored = [...records].flatMap(([name, { state }]) => (state === 'stored' ? name : []));
+  // An empty record keeps its room, so that the log doesn't move when the Pod arrives.
+  if (!stored.includes(pod)) return <div class="pod-record" />;
+  const entries = records.get(pod)?.entries ?? [];
   // The two runs only line up at their ends.
   const isAtEnd = (moment ?? Infinity) >= rowsOf(log).length;
   const old = bookLog && isAtEnd ? findOldValues(records.get(pod), readRecords(bookLog).get(pod)) : [];
@@ -34,11 +37,10 @@ export function PodRecord({ run: { log, bookLog, isOld, isStarting }, pod, momen
           disabled={!onChoose}
           onChange={({ currentTarget }) => onChoose?.(currentTarget.value)}
         >
-          {[...new Set([...records.keys(), pod])].map((name) => (
+          {stored.map((name) => (
             <option key={name}>{name}</option>
           ))}
         </select>
-        {state !== 'stored' && !isStarting && <em data-state={state}>{state}</em>}
       </p>
       <dl translate={false}>
         {[...new Set([...RECORD_FIELDS, ...[...entries, ...old].map(({ field }) => field)])].map((field) => {

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../compact/objects.ts';
 import { code } from '../../words.ts';
 import { type ClusterState, eventsOfType } from '../cluster-at.ts';
 import { describeAbsence, imageOf, readPodFacts, teamOf } from '../pod-facts.ts';
-import { BLOG, CACHE, CURL, DB, NGINX, REDIS, runPod } from './commands.ts';
+import { BLOG, CACHE, DB, NGINX, REDIS, runPod } from './commands.ts';
 import { type ChapterDefinition, contributionOf, type TaskDefinition, type TaskTest } from './definition.ts';
 import { checkEach, happens, isWaiting, sent, writes } from './matchers.ts';
 
@@ -110,7 +110,7 @@ export const gate: ChapterDefinition<'admission.ts'> = {
   part: 'server',
   shot: 'admission',
   module: { label: 'Read its caller', file: 'cluster/pod-registry.ts' },
-  commands: [NGINX, REDIS, 'kubectl run miner --image miner --labels team=nobody', HELPER, CURL],
+  commands: [NGINX, REDIS, 'kubectl run miner --image miner --labels team=nobody', HELPER],
   opening: {
     commandCount: 4,
     isTrueOf: ({ pods }) =>
@@ -137,7 +137,7 @@ export const gate: ChapterDefinition<'admission.ts'> = {
   guess: {
     edits: [],
     commands: ['kubectl label pod nginx team=nobody --overwrite'],
-    plays: [5],
+    plays: [4],
     askedAt: writes('kubectl', 'nginx'),
     shot: 'admission',
     judge(cluster) {

@@ -136,7 +136,7 @@ export const handoff: ChapterDefinition<'scheduler.ts'> = {
   stops: {
     'The watch': { at: reaches('scheduler', 'nginx'), shot: 'scheduler' },
     'The scores': { at: happens('scored', { pod: 'nginx' }), shot: 'scheduler' },
-    'The binding': { at: writes('scheduler', 'nginx', isOnNode1), shot: 'scheduler' },
+    'The binding': { at: writes('scheduler', 'nginx', isOnNode1), shot: 'whole' },
     'The idle SSD': {
       from: reaches('scheduler', 'redis'),
       at: writes('scheduler', 'redis', isOnNode1),

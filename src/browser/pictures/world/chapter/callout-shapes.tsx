@@ -37,11 +37,6 @@ export const CalloutBox = memo<PlacedCallout & { fontSize: number }>((callout) =
       <text {...alignment} y={baselineOf(0)} data-file={file}>
         <tspan class="world-callout-name">{title}</tspan>
       </text>
-      {callout.headers?.map((header, index) => (
-        <text key={header} class="world-callout-name" x={columns[index + 1]} y={baselineOf(0)}>
-          {header}
-        </text>
-      ))}
       {notes.map((note, index) => (
         <text key={index} {...alignment} y={baselineOf(index + 1)}>
           {note}

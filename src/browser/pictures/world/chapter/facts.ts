@@ -48,7 +48,7 @@ export interface ChapterFacts {
   readonly nodes: readonly NodeFacts[];
   /** The latest rejection of each Pod that kubectl sent or changed, unless kubectl has since stored that Pod. */
   readonly rejected: readonly EventOf<'rejected'>[];
-  /** The image that kubectl sent, by the rejected Pod's name. The log has none for a change to a stored Pod. */
+  /** A label with the image that kubectl sent, by the rejected Pod's name. It's empty for a change to a stored Pod. */
   readonly rejectedImages: ReadonlyMap<string, string>;
   readonly hasDroppedStatus: boolean;
   readonly stopped: readonly Sender[];
@@ -69,7 +69,8 @@ export function readFacts(log: ChapterLog, moment: number, scoredBy = moment): C
     if (!('by' in event) || event.by.part !== 'kubectl') continue;
     if (event.type === 'rejected') rejected.set(event.pod, event);
     if (event.type === 'stored') rejected.delete(event.object.metadata.name);
-    if (event.type === 'rejected') rejectedImages.set(event.pod, cluster.pods.has(event.pod) ? '' : image);
+    if (event.type === 'rejected')
+      rejectedImages.set(event.pod, cluster.pods.has(event.pod) ? '' : `image: ${image}`);
   }
   return {
     pods: [...cluster.pods.values()],

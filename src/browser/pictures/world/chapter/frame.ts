@@ -1,5 +1,5 @@
 /** Computes one frame of a chapter's picture. At time 3.4, three rows have happened, and the next is 40% played. */
-import type { ChapterEvent, ChapterRow } from '../../../../compact/chapters/chapter-log.ts';
+import type { ChapterRow } from '../../../../compact/chapters/chapter-log.ts';
 import type { ChapterFile } from '../../../../explain/chapters/chapters.ts';
 import { clusterAt, type EventOf, rowsOf } from '../../../../explain/chapters/cluster-at.ts';
 import { subjectOf } from '../../../../explain/chapters/pod-facts.ts';
@@ -13,7 +13,7 @@ import { sendCopy } from '../traffic.ts';
 import { arcBetween, wayThrough } from '../way.ts';
 import { type ChapterFacts, readFacts, type ScoreFacts } from './facts.ts';
 import { buildNodeState, sandboxAt } from './runtimes.ts';
-import { type ChapterStage, rejectedAt, stationOf } from './stage.ts';
+import { type ChapterStage, stationOf } from './stage.ts';
 import { EFFECT_SHARE } from './timing.ts';
 import { barsOf, drawWrite, REJECTED_BARS } from './writes.ts';
 
@@ -35,7 +35,6 @@ export interface ChapterFrame {
 
 export const KEYBOARD: Point = shifted(LAPTOP, 80, 60, 8);
 const MAX_DOCUMENTS = 5;
-const MAX_REJECTED = 3;
 const POINTS_PER_BRICK = 10;
 const MAX_BRICKS = 7;
 const BRICK_HEIGHT = 15;
@@ -80,7 +79,7 @@ export function buildChapterFrame(
   for (const { id } of facts.stopped.flatMap((part) => stationOf(stage, part) ?? [])) state.stopped.add(id);
   for (const [index, node] of (event?.type === 'runtime' ? after : facts).nodes.entries())
     state.nodes[node.name] = buildNodeState(before.nodes[index] ?? node, node, share);
-  drawDocuments(state, facts, event);
+  drawDocuments(state, facts);
 
   const travel = between(share, 0, effectAt);
   if (outgoing) drawWrite(state, stage, { event: outgoing, earlier: [], isNew: true, share: travel });
@@ -132,8 +131,8 @@ function buildStacks(scores: readonly Pick<ScoreFacts, 'points'>[], tone: Tone, 
   });
 }
 
-/** Draws the stored Pods on the database, and the rejected Pods beside the API server. */
-function drawDocuments(state: WorldState, facts: ChapterFacts, playing: ChapterEvent | undefined): void {
+/** Draws the stored Pods on the database. */
+function drawDocuments(state: WorldState, facts: ChapterFacts): void {
   const pods = facts.pods.slice(-MAX_DOCUMENTS);
   for (const [index, pod] of pods.entries()) {
     const at = sideways(DISK, (index - (pods.length - 1) / 2) * Math.min(44, 110 / pods.length));
@@ -144,15 +143,6 @@ function drawDocuments(state: WorldState, facts: ChapterFacts, playing: ChapterE
       size: 0.85,
     });
   }
-  // The Pod that's being rejected is still at its gate.
-  const count = facts.rejected.filter((event) => event !== playing).length;
-  for (let index = 0; index < Math.min(MAX_REJECTED, count); index++)
-    state.movers.push({
-      key: `rejected ${index}`,
-      at: rejectedAt(index),
-      cargo: { shape: 'document', bars: REJECTED_BARS },
-      size: 0.8,
-    });
 }
 
 function drawRuntimeCall(

@@ -21,8 +21,6 @@ export interface Callout {
   readonly title: string;
   /** Centered lines below the title. */
   readonly notes?: readonly string[];
-  /** The names of the columns after the first. They share the title's line. */
-  readonly headers?: readonly string[];
   readonly rows?: readonly CalloutRow[];
   /** How many lines the table keeps when space runs out. */
   readonly minRows?: number;
@@ -155,11 +153,11 @@ function limitRows(rows: readonly CalloutRow[], limit: number): readonly Callout
 const widthOf = (text = ''): number => estimateEmWidth(text.replace(/[\u2500-\uffff@%]/g, 'nn')) * 1.03;
 
 function measure(
-  { title, notes = [], headers = [], rows = [], file }: Callout,
+  { title, notes = [], rows = [], file }: Callout,
   fontSize: number,
 ): { size: ScreenPoint; columns: number[] } {
   // A row with one cell spans all columns.
-  const table = [{ cells: [title, ...headers] }, ...rows].filter(({ cells }) => cells.length > 1);
+  const table = rows.filter(({ cells }) => cells.length > 1);
   const starts = [0];
   for (let column = 0; table.some(({ cells }) => column < cells.length); column++)
     starts.push(

@@ -33,9 +33,6 @@ export const STACK_SCALE = 1.4;
 export const STACK_GAP = 130;
 export const stackAt = (index: number): Point => sideways([4, -424, FLOOR], index * STACK_GAP);
 
-/** Returns where a rejected Pod comes to rest, beside the API server. */
-export const rejectedAt = (index: number): Point => [270 - index * 44, 112, 0];
-
 export function buildStage(log: ChapterLog): ChapterStage {
   const chapters = clusterChapters.slice(0, log.fileCount);
   const parts = new Set(chapters.map(({ part }) => part));
