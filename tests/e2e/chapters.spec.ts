@@ -264,6 +264,10 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
   await test.step('an agenda’s link to the card leaves the experiment', async () => {
     await page.goto('3-handoff/#try-it');
     await expect(caption).toContainText('So redis goes to node-2.');
+    await press(page, 'get pods');
+    await expect(log.locator('.command').last()).toContainText(/get pods.*redis .*node-2/s);
+    await expect(log.locator('.command').last()).toBeInViewport({ ratio: 1 });
+    await expect(caption, 'a command that only reads').toContainText('So redis goes to node-2.');
     await page.getByLabel('kubectl command').fill('kubectl run shop --image nginx');
     await page.keyboard.press('Enter');
     await expect(recordOf(page)).toContainText('node-1 written by scheduler.ts');

@@ -20,7 +20,7 @@ import { type Frame, viewProblem } from './view-problem.ts';
 /** The frame that the caption is about. After an edit, the picture draws its event on the cluster at the run's end. */
 export interface CardView extends Frame {
   /** The frame from which an edit plays. */
-  readonly cause?: (Frame & { readonly moment: number }) | undefined;
+  readonly cause?: Frame & { readonly moment: number };
   /** The frame of the book's run that corresponds to this one. */
   readonly original?: Frame & { readonly run: ComparedRun };
 }

@@ -60,11 +60,9 @@ export function chooseRun(state: PageInputs, atCard: PicturedRun): PicturedRun {
 
 /** Returns the frame for the reader's last command or edit, or before those, for the warm-up's problem. */
 export function chooseCardView(state: PageInputs): CardView {
-  const { book, runs, followsCommand } = state;
+  const { book, runs } = state;
   const { own, changedFile, commandView, editView } = runs.card;
   if (commandView && (hasNewEvents(state) || !changedFile)) return commandView;
-  // After a command that only reads, the edit keeps its caption, but the log has to end on the answer.
-  if (editView && followsCommand) return { ...editView, moment: undefined, cause: undefined };
   return editView ?? viewProblem(book.chapter.warmUp, own.log);
 }
 
@@ -129,7 +127,7 @@ function chooseCompactRun(state: PageInputs, previous?: PicturedRun): PicturedRu
   if (isComparing && previous) return previous;
   // An edit's caption and the verdict say how the run ends, so the picture and the record rest there, too.
   const rest = view === editView ? rowsOf(own.log).length : undefined;
-  const shown = { ...own, ...showFrame(view, rest), cause: view.cause };
+  const shown = { ...own, ...showFrame(view, rest), cause: view.cause, hasNewAnswer: state.followsCommand };
   if (!edit) return shown;
   // The card shows the note that an edit has caused, next to the code.
   const commands = own.log.commands.map((each) =>

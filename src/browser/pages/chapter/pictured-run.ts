@@ -50,6 +50,8 @@ export interface PicturedRun extends ShownLog<ChapterLog> {
   readonly full?: MappedRun | undefined;
   /** Whether the reader has switched from the full cluster's run to this compact one. */
   readonly isCompactSide?: boolean;
+  /** Whether the reader has just typed a command. The log then shows its answer, wherever the picture rests. */
+  readonly hasNewAnswer?: boolean;
   /** The frame with an edit's cause. */
   readonly cause?: CardView['cause'] | undefined;
 }

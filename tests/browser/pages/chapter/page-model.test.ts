@@ -141,7 +141,8 @@ test('an edit’s caption stays after a command that only reads, and gives way t
     after(state, { type: 'typed' }, finish(runsOfEdit(await runEdit(3, edits, { commands }))));
   const [GET, SHOP] = ['kubectl get pods', 'kubectl run shop --image nginx'];
   const listed = await typeLast(edited, GET);
-  expect(listed.shown).toMatchObject({ summary: edited.shown.summary, range: undefined });
+  const { summary, range } = edited.shown;
+  expect(listed.shown).toMatchObject({ summary, range, hasNewAnswer: true });
   const created = await typeLast(listed, GET, SHOP);
   expect(created.shown.summary).toMatch(/^shop /);
   expect((await typeLast(created, GET, SHOP, GET)).shown.summary).toBe(created.shown.summary);
