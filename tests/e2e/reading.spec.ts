@@ -175,6 +175,7 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
     await page.evaluate(() => scrollBy(0, 30));
     await expect(closeUp).toContainText('What if you request 3 CPUs?');
     await expect(clock).toHaveAttribute('aria-valuetext', 'Sent');
+    await expect(closeUp.locator('[data-state="missed"] > span')).toHaveCSS('text-decoration-line', 'none');
     await scrollToMiddle(page.locator('.told').nth(1));
     await expect(clock).toHaveAttribute('aria-valuetext', 'Check');
   });

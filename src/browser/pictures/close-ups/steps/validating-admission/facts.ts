@@ -44,7 +44,10 @@ export interface Gate {
     | 'not reached';
   /** The fields that the check read, most recent first. Unknown for a webhook. */
   readonly reads?: readonly PodField[];
-  /** The message of each of a policy's rules, or its expression if it has no message. */
+  /**
+   * Each rule's message, or else its expression. Only set for `BOOK_POLICY`, because other policies' messages,
+   * such as "This Pod breaks rule 1", may be false for a Pod that passes.
+   */
   readonly rules?: readonly string[];
   /** The names of the fields to highlight if the check rejects the Pod. */
   readonly blames: readonly string[];
@@ -72,6 +75,9 @@ export const isClosed = ({ outcome }: Gate): boolean => outcome === 'rejected' |
 /** Whether a gate is switched off. No Pod stops at it, and it's only drawn if it's the only gate. */
 export const isOff = (gate: Gate): boolean =>
   gate.level === 'off' && !isClosed(gate) && gate.outcome !== 'warned';
+
+/** The policy in step 9's program. Its name would mislead once it has a rule about something else. */
+export const BOOK_POLICY = 'no-privileged';
 
 const LEVEL_LABEL = 'pod-security.kubernetes.io/enforce';
 const MAX_PARTS = 2;
@@ -168,7 +174,7 @@ function readPod(run: Run, pod: string): Facts | undefined {
         Boolean(warnedLevel) ||
         ofKind(request, 'hook.remarked').some(({ data }) => data.isWarning && data.hook === name);
       const rules = policies
-        .find(({ metadata }) => kind === 'policy' && metadata.name === name)
+        .find(({ metadata }) => name === BOOK_POLICY && metadata.name === name)
         ?.spec?.validations?.map(({ message, expression }) => message || expression.replace(/\s+/g, ' '));
       return {
         name,

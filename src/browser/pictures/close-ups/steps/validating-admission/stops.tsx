@@ -4,7 +4,7 @@ import { formatList } from '../../../../../explain/words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, type Gate, isClosed, isOff, type PodField } from './facts.ts';
+import { BOOK_POLICY, type Facts, type Gate, isClosed, isOff, type PodField } from './facts.ts';
 
 const stopNames: Readonly<Record<string, string>> = {
   PodSecurity: 'Security',
@@ -17,9 +17,6 @@ const stopNames: Readonly<Record<string, string>> = {
 
 /** The stop at which the Pod that was sent before the main one goes through the checks. */
 export const EARLIER_STOP = 'First Pod';
-
-/** The policy in step 9's program. Its name would mislead once it has a rule about something else. */
-const BOOK_POLICY = 'no-privileged';
 
 export const labelOf = (name: string): string => (name === BOOK_POLICY ? 'Your policy' : name);
 
