@@ -263,7 +263,8 @@ test.each([
 });
 
 test('a single gate lists its policy’s rules, and the error says that the request was denied', async () => {
-  const { at, text } = await play(closeUp, { forbidsRoot: true });
+  const { at, text, html } = await play(closeUp, { forbidsRoot: true });
+  expect(html, 'on a phone, too').not.toContain('…');
   expect(at('Start').text).toContain('Your policy No privileged containers. No root.');
   expect(text).toContain('denied request: No root.');
 });

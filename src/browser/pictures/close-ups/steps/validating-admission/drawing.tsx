@@ -15,7 +15,7 @@ import { CallPill, ErrorBox, PassOrFail, Tag } from '../../kit/basic-shapes.tsx'
 import { Disks, POD_BARS } from '../../kit/components.tsx';
 import { Part } from '../../kit/part.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
-import { LINE_HEIGHT, Text } from '../../kit/text.tsx';
+import { LINE_HEIGHT, Text, wrapText } from '../../kit/text.tsx';
 import { type Facts, type Gate, isClosed, isOff } from './facts.ts';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
 import { PART_HEIGHT, PodParts, SHEET, topOf } from './pod-parts.tsx';
@@ -198,15 +198,18 @@ function Rules({ rules, rejection, width }: RulesProps): ComponentChildren {
     rules.length > MAX_RULES
       ? [...rules.slice(0, MAX_RULES - 1), `and ${rules.length - MAX_RULES + 1} more rules`]
       : rules;
-  return rows.map((rule, row) => (
+  // There's room for four lines above the Pod.
+  const lines = rows.flatMap((rule) =>
+    wrapText(rule, width, rows.length > 2 ? 1 : 2).map((line) => ({ rule, line })),
+  );
+  return lines.map(({ rule, line }, row) => (
     <Text
       key={row}
       y={row * LINE_HEIGHT}
       anchor="end"
       tone={rejection?.endsWith(`: ${rule}`) ? 'bad' : undefined}
-      width={width}
     >
-      {rule}
+      {line}
     </Text>
   ));
 }
