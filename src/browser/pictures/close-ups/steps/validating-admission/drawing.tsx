@@ -174,7 +174,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
       <At spot={sheet} opacity={between(progress(active[0] ? stopOf(active[0]) : 'End'), 0, ARRIVED)}>
         <PodParts facts={facts} gate={reach === 1 ? readingGate : undefined} />
       </At>
-      <At spot={[84, isWide ? 22 : 42]}>
+      <At spot={[84, isWide || gates.length === 1 ? 22 : 42]}>
         <CallPill call={call} width={160} />
       </At>
       {facts.rejection !== undefined && (
