@@ -35,10 +35,15 @@ export class UpcomingControls {
 
   readonly showAll = (): void => this.#show(() => true);
 
-  /** Shows the controls that the text uses above a line, in px from the top of the screen. */
+  /**
+   * Shows the controls that the text uses above a line, in px from the top of the screen. An invitation outside
+   * of a what-if counts as soon as it's on the screen, because the reader can already read it.
+   */
   showAbove(line: number): void {
     const used = queryVisible('.lesson [data-control]')
-      .filter((text) => topOf(text.closest('p') ?? text) <= line)
+      .filter((text) =>
+        text.closest('.what-if') ? topOf(text.closest('p') ?? text) <= line : topOf(text) < innerHeight,
+      )
       .flatMap(({ dataset }) => dataset['control']?.split(' '));
     this.#show((name) => used.includes(name));
   }
