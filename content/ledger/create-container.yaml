@@ -45,7 +45,6 @@ waived:
     - For nginx, that's a script
     - The kubelet's next request
     - So if an image stops
-    - command sounds like CMD
   direction:
     - Suppose that you write
     - On the node itself

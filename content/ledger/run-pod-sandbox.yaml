@@ -69,7 +69,7 @@ waived:
     - Sandboxes have their own list
     - The NSFS column shows the file
     - That's why crictl ps doesn't
-    - The kubelet makes its first request
+    - The kubelet asks containerd for a sandbox
     - It's called pause
     - When nginx starts
   direction:

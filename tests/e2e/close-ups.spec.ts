@@ -53,8 +53,8 @@ test('a control updates the program, its output and its picture, without shiftin
 }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
-  const slider = closeUp.getByRole('slider', { name: 'Favorite' });
-  const place = await slider.boundingBox();
+  const choice = closeUp.getByRole('group', { name: 'Favorite' }).getByRole('button', { name: 'node-1' });
+  const place = await choice.boundingBox();
   const scrolled = await page.evaluate(() => scrollY);
   await setControl(closeUp, 'favorite', 'node-1', 'keyboard');
   await expect(closeUp.locator('[data-node="node-1"]')).toContainText('697');
@@ -63,8 +63,8 @@ test('a control updates the program, its output and its picture, without shiftin
     terminalOf(page).getByRole('button', { name: 'kubectl terminal', expanded: false }),
   ).toBeVisible();
   expect(await page.evaluate(() => scrollY)).toBe(scrolled);
-  await expect(slider).toBeFocused();
-  expect(await slider.boundingBox()).toEqual(place);
+  await expect(choice).toBeFocused();
+  expect(await choice.boundingBox()).toEqual(place);
   const line = cell(page, 'steps/score.ts').locator('.line.own');
   await expect(line).toContainText("favorite = 'node-1'");
   expect(await findAxeViolations(page, { part: 'one-pod-close-up' })).toEqual([]);

@@ -14,7 +14,7 @@ test('the page marks outdated results, and never mixes the results of different 
 
   await test.step('after a control is moved, the old caption is dimmed until the new run ends', async () => {
     const caption = closeUp.locator('.close-up-caption');
-    await closeUp.getByRole('slider', { name: 'Favorite' }).press('ArrowRight');
+    await closeUp.getByRole('button', { name: 'node-1', exact: true }).press('Space');
     await expect(closeUp.getByText('Running…')).toBeVisible();
     await expect(caption).toHaveCSS('opacity', '0.5');
     release();

@@ -61,7 +61,7 @@ test('the reader’s webhook on the title page survives edits to linked code, an
   await expect(scene.getByRole('switch')).toBeChecked();
 });
 
-test('a slider edits code from a link without running it', async ({ page }) => {
+test('a control edits code from a link without running it', async ({ page }) => {
   const key = 'steps/score.ts';
   const code = `console.log('theirs' + 1);\n${readCard(key).original}`;
   const moved = code.replace("favorite = 'none'", "favorite = 'node-1'");

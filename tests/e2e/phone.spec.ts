@@ -110,13 +110,13 @@ test('a step is usable while it loads, and with Safari’s on-screen keyboard op
 
   await test.step('the card has its controls before the picture’s code arrives, so the program doesn’t move', async () => {
     const controls = page.locator('.card-controls');
-    const favorite = controls.getByRole('slider', { name: 'Favorite' });
-    await favorite.press('End');
+    const favorite = controls.getByRole('button', { name: 'node-3' });
+    await favorite.press('Space');
     await page.evaluate(() => document.fonts.ready);
     const before = await controls.boundingBox();
     release();
     await expect(sideOf(await liveCloseUp(page), 'Edited')).toHaveAttribute('aria-pressed', 'true');
-    await expect(favorite).toHaveAttribute('aria-valuetext', 'node-3');
+    await expect(favorite).toHaveAttribute('aria-pressed', 'true');
     expect((await controls.boundingBox())?.height).toBe(before?.height);
   });
 

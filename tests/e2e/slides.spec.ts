@@ -45,7 +45,7 @@ test('using a slide’s controls and editor doesn’t change the instructor’s 
   const caption = page.locator('.slide-caption');
 
   await test.step('moving the pointer reveals the controls, and the next slide has the original run again', async () => {
-    const control = page.getByRole('slider', { name: 'Favorite' });
+    const control = page.getByRole('group', { name: 'Favorite' });
     await expect(control).toBeAttached();
     await expect(control).not.toBeInViewport();
     await page.mouse.move(600, 300);

@@ -81,14 +81,12 @@ async function openScore(page: Page, open = closeUpOf): Promise<Locator> {
   return closeUp;
 }
 
-/** Moves the slider for the plugin's favorite node, and returns its label in the next frame. */
-const slideTo = (closeUp: Locator, node: string): Promise<string | null> =>
-  closeUp.locator('[data-setting="favorite"] input').evaluate(async (slider: HTMLInputElement, value) => {
-    slider.valueAsNumber = JSON.parse(slider.dataset['values'] ?? '').indexOf(value);
-    slider.dispatchEvent(new Event('input', { bubbles: true }));
-    await new Promise(requestAnimationFrame);
-    return slider.ariaValueText;
-  }, node);
+/** Chooses the plugin's favorite node without scrolling or focusing, and returns its button. */
+async function favor(closeUp: Locator, node: string): Promise<Locator> {
+  const button = closeUp.locator('[data-setting="favorite"] button', { hasText: node });
+  await button.dispatchEvent('click');
+  return button;
+}
 
 const holdRun = (page: Page): Promise<void> => page.evaluate(() => void (window.sandboxPort.held = []));
 
@@ -99,10 +97,13 @@ const releaseRun = (page: Page): Promise<void> =>
     for (const deliver of held) deliver();
   });
 
-test('a slider stays responsive during a slow run, and only its latest value runs next', async ({ page }) => {
+test('a control stays responsive during a slow run, and only its latest value runs next', async ({
+  page,
+}) => {
   const closeUp = await openScore(page);
   await holdRun(page);
-  for (const node of ['node-1', 'none', 'node-3', 'node-2']) expect(await slideTo(closeUp, node)).toBe(node);
+  for (const node of ['node-1', 'none', 'node-3', 'node-2'])
+    await expect(await favor(closeUp, node)).toHaveAttribute('aria-pressed', 'true');
   await releaseRun(page);
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   const { programs } = await page.evaluate(() => window.sandboxPort);
@@ -119,7 +120,7 @@ test('a slider stays responsive during a slow run, and only its latest value run
   });
 });
 
-test('moving a control while reading causes one layout for the control, and one for the result', async ({
+test('moving a control while reading causes no layout for the control, and one for the result', async ({
   page,
 }) => {
   const closeUp = await openScore(page, liveCloseUp);
@@ -134,18 +135,13 @@ test('moving a control while reading causes one layout for the control, and one 
   };
   // Pause the timers, or “Running…” would appear on a busy machine and cause another layout.
   await page.clock.pauseAt(Date.now() + 60_000);
-  const favor = (node: number): Promise<void> =>
-    closeUp.locator('[data-setting="favorite"] input').evaluate((slider: HTMLInputElement, position) => {
-      slider.valueAsNumber = position;
-      slider.dispatchEvent(new Event('input', { bubbles: true }));
-    }, node);
-  await favor(1);
+  await favor(closeUp, 'node-1');
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   await holdRun(page);
   const atRest = await layouts();
-  await favor(2);
+  await favor(closeUp, 'node-2');
   const afterControl = await layouts();
   await releaseRun(page);
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-2');
-  expect([afterControl - atRest, (await layouts()) - afterControl]).toEqual([1, 1]);
+  expect([afterControl - atRest, (await layouts()) - afterControl]).toEqual([0, 1]);
 });

@@ -36,7 +36,7 @@ export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 
   const paragraphs = paragraphsByStop(text, openingStop ?? stops[0]?.name);
   return {
     stops: stops.map(({ name, caption }) => ({
-      id: RELEASED_STOP_IDS[name] ?? slugOf(name),
+      id: RELEASED_STOP_IDS[`${stepName}/${name}`] ?? slugOf(name),
       name,
       notes: paragraphs.get(name)?.join('\n\n') ?? captionText(caption),
     })),

@@ -25,7 +25,7 @@ test('redis doesn’t fit once the scheduler has reserved the node for nginx, al
       { pod: 'redis', cpuMillis: 1200, started: 2, decided: 4, refusal: 'Insufficient cpu' },
     ],
   });
-  expect(stops).toEqual(['Pods', 'Assume', 'Refuse', 'Store']);
+  expect(stops).toEqual(['Choose', 'Assume', 'Refuse', 'Store']);
   expect(stops.map((stop) => blocksIn(at(stop)))).toEqual([
     [],
     ['scheduler nginx'],
@@ -38,7 +38,7 @@ test('redis doesn’t fit once the scheduler has reserved the node for nginx, al
 
 test('redis is still refused if it arrives after nginx is bound', async () => {
   const { stops, caption, hint } = await play(closeUp, { ...race, redisAfter: '10ms' });
-  expect(stops).toEqual(['Pods', 'Assume', 'Store', 'Refuse']);
+  expect(stops).toEqual(['Choose', 'Assume', 'Store', 'Refuse']);
   expect(caption).toBe('redis doesn’t fit, because the list has too little CPU left.');
   expect(hint).toBe('Waiting isn’t enough: nginx keeps its reservation.');
 });
@@ -63,9 +63,7 @@ test('the step’s default program binds nginx just like `kubectl run nginx` on 
   expect(at('Assume').text).not.toContain('nodeName: node-1');
   expect(text).toMatch(/containers: … nodeName: node-1/);
   expect(facts).toEqual(draw(closeUp, await runWith('')).facts);
-  expect(at('Store').caption).toBe(
-    'The binding puts nodeName: node-1 into the Pod in etcd, 4\u00a0ms later.',
-  );
+  expect(at('Store').caption).toBe('The binding puts nodeName: node-1 into the Pod in etcd.');
 });
 
 test.each<[string, [string, string], string, string]>([
@@ -73,13 +71,13 @@ test.each<[string, [string, string], string, string]>([
     'the chosen node',
     ['name: node }', 'name: node, }'],
     'Node',
-    'node-1 gets nginx from the API server, through its watch.',
+    'node-1’s kubelet gets nginx from the API server, through its watch.',
   ],
   [
     'another node',
     ['name: node }', "name: 'node-3' }"],
     'Node',
-    'node-3 gets nginx from the API server, although the scheduler chose node-1.',
+    'node-3’s kubelet gets nginx from the API server, although the scheduler chose node-1.',
   ],
   ['a missing node', ['name: node }', "name: 'node-9' }"], 'Store', 'there’s no such node'],
   [
@@ -110,9 +108,16 @@ test('a Pod that waits in Permit keeps its reservation', async () => {
   expect(caption).toBe('nginx isn’t bound yet, but stays on the list.');
 });
 
-test('the times in the drawing match those in the caption', async () => {
-  expect((await play(closeUp)).at('Store').text.match(/\d+ ms/g)).toEqual(['4 ms', '4 ms']);
-  expect((await play(closeUp, { redisAfter: '0ms' })).text).toMatch(/ 6 ms .* etcd has it at 6 ms/);
+test('the list marks the nodes that redis can’t use, from the stop that refuses it', async () => {
+  const { at } = await play(closeUp, race);
+  expect(at('Assume').text).not.toContain('not for');
+  expect(at('Refuse').text).toMatch(/node-2 1\sCPU free not for redis node-3 2\sCPUs free not for redis/);
+});
+
+test('the missing connection to the node is only drawn at the first stop', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Choose').text).toMatch(/chosen: node-1 .* no connection/);
+  expect(at('Assume').text).not.toContain('no connection');
 });
 
 test('the width of a Pod’s block is proportional to its CPU request', async () => {

@@ -24,7 +24,7 @@ const sleeper = (name: string): string => `\n    - { name: ${name}, image: busyb
 const hanging = 'nginx; sleep 5; nginx -s stop; sleep 1h';
 
 test.each([
-  [16, '3 containers 2 shown', syncPod],
+  [16, '3 containers StartContainer', syncPod],
   [17, 'not shown proxy', sandbox],
   [18, 'not shown proxy', cniAdd],
   [19, 'not shown 2 containers', imagePull],

@@ -14,7 +14,7 @@ test('by default, node-1 wins by 3 points because it has more free resources', a
     ['node-2', 394, '1', false],
     ['node-3', 96, '2', true],
   ]);
-  expect(at('Taint').text).toMatch(/node-2 1 CPU (No taint \+100 ){3}300 node-3 soft taint 0 /);
+  expect(at('Taint').text).toMatch(/node-2 1 CPU (No taint \+100 ){3}300 node-3 2 CPUs, soft taint 0 /);
   expect(at('Fit').text).toMatch(/2 CPUs 95% CPU left 99% memory left .* 1 CPU 90% CPU left 98% memory left/);
   expect(caption).toBe('node-1 wins by 3 points, because more of its CPU and memory stay free.');
 });

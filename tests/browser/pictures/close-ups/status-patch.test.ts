@@ -14,9 +14,9 @@ test('a plain nginx Pod goes through five versions, from Pending to Running', as
     ],
   );
   expect(facts.versions[3]?.changed).toEqual(['PodReadyToStartContainers']);
-  expect(stops).toEqual(['Start', 'Ready', 'kubectl', 'Requests', 'You', 'Scheduler', 'Kubelet']);
-  expect(at('Start').text).toMatch(/0\/1 ContainerCreating .* Ready: False/);
-  expect(at('Ready').text).toMatch(/get pods … .* Ready: True/);
+  expect(stops).toEqual(['Start', 'Ready', 'kubectl', 'Requests', 'Recap 1', 'Recap 2', 'Recap 3']);
+  expect(at('Start').text).toMatch(/0\/1 ContainerCreating status in etcd Ready: False/);
+  expect(at('Ready').text).toMatch(/get pods not run again yet .* Ready: True/);
   expect(at('kubectl').text).toMatch(/1\/1 Running .* podIP: 10.244.1.2/);
   expect(at('Requests').caption).toBe(
     'The kubelet wrote the status, and kubectl read it. nginx is Ready, and it answers.',
@@ -25,8 +25,8 @@ test('a plain nginx Pod goes through five versions, from Pending to Running', as
 
 test('the default run’s picture ends with the Pod’s five versions and their authors', async () => {
   const { stops, text, at } = await play(closeUp);
-  expect(stops.slice(-4)).toEqual(['Requests', 'You', 'Scheduler', 'Kubelet']);
-  expect(at('Scheduler').text).not.toContain('Creating');
+  expect(stops.slice(-4)).toEqual(['Requests', 'Recap 1', 'Recap 2', 'Recap 3']);
+  expect(at('Recap 2').text).not.toContain('Creating');
   expect(text).toMatch(
     /you create .* 1 image nginx watch scheduler bind .* 2 on node-1 watch kubelet patch ×3 .* 3 Container Creating .* 4 sandbox ready .* 5 1\/1 Running API server/,
   );

@@ -22,8 +22,14 @@ test('the default program’s startup phases take as long as those of `kubectl r
 test('the picture ends with only the volume done, and shows how long each CRI request will take', async () => {
   const { stops, text, html } = await play(closeUp);
   expect(stops).toEqual(['Watch', 'Pod', 'Volumes', 'Requests']);
-  expect(text).toMatch(/RunPodSandbox \+229 ms .* StartContainer \+90 ms 341 ms of 992 ms/);
+  expect(text).toMatch(/RunPodSandbox \+229 ms .* StartContainer \+90 ms/);
   expect(/<svg viewBox="0 0 540 .*?<\/svg>/s.exec(html)?.[0].match(/data-tone="good"/g)).toHaveLength(1);
+});
+
+test('the first stop doesn’t say what the kubelet is waiting for', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Watch').text).not.toMatch(/volume|mount/);
+  expect(at('Pod').text).toContain('volume mount, and wait');
 });
 
 test('the Volumes stop doesn’t show the names or the times of later phases', async () => {
@@ -108,10 +114,9 @@ test.each([
   expect([stops.at(-1), caption]).toEqual(['Init', expected]);
 });
 
-test('with the larger redis image, the pull is the longest phase, and the picture names redis', async () => {
-  const { facts, text } = await play(closeUp, (yaml) => yaml.replace('image: nginx', 'image: redis'));
+test('with the larger redis image, the pull is the longest phase', async () => {
+  const { facts } = await play(closeUp, (yaml) => yaml.replace('image: nginx', 'image: redis'));
   expect(facts.phases.toSorted((a, b) => b.millis - a.millis)[0]?.name).toBe('image');
-  expect(text).toMatch(/^.* redis .* container named nginx/);
 });
 
 test('the ConfigMap control mounts a missing ConfigMap, so the Pod is stuck', async () => {

@@ -4,7 +4,7 @@
  */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './bind/drawing.tsx';
 import { type Attempt, type Facts, read, rivalOf } from './bind/facts.ts';
 import { settings } from './bind/settings.ts';
@@ -18,9 +18,9 @@ const requests: readonly ControlOption[] = [
   ['1200m', '1.2'],
 ];
 const delays: readonly ControlOption[] = [
-  ['', 'never'],
+  ['', 'no'],
   ['0ms', 'at once'],
-  ...[4, 8, 12].map((millis): ControlOption => [`${millis}ms`, `+${millis} ms`]),
+  ['8ms', 'a bit later'],
 ];
 
 export const closeUp: CloseUp<Facts> = {
@@ -33,7 +33,7 @@ export const closeUp: CloseUp<Facts> = {
   skipped: describeSkippedScheduling,
   ground: 'scheduler',
   description:
-    'The scheduler adds the Pod to a node in its own list. Then a binding travels to the API server, which fills in the stored Pod’s nodeName. A watch carries the Pod on to the node. No road leads from the scheduler to the node.',
+    'The scheduler adds the Pod to a node in its own list. Then a binding travels to the API server, which fills in the stored Pod’s nodeName. A watch carries the Pod on to the node. The scheduler has no connection to the node.',
   table: ({ listed, attempts }) => [
     ['Node', 'Free before', 'Picked for'],
     ...listed.map(({ name, cpuMillis, takenMillis }) => [
@@ -46,7 +46,7 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice setting="cpu" label="nginx’s CPU" options={requests} />
       <Switch setting="fails" label="binding fails" />
-      <Slider setting="redisAfter" label="redis comes" options={delays} />
+      <Choice setting="redisAfter" label="create redis" options={delays} />
     </>
   ),
   Drawing,

@@ -10,7 +10,6 @@ import { stops } from './create-container/stops.tsx';
 const argsOptions: readonly ControlOption[] = [
   [[], 'unset'],
   [['nginx', '-v'], 'nginx -v'],
-  [['hello'], 'hello'],
 ];
 
 /** Whether this is the container's whole command line. The program may have a path, as in `/bin/echo`. */
@@ -52,6 +51,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make the container’s whole command line “echo hello”.',
+      needsCode: true,
       isMet: saysHello,
       finding: 'The first word is the program.',
       hint({ command, entrypoint, result }) {

@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../../../explain/wording/format-count.ts';
 import type { CloseUp } from '../close-up.ts';
-import { optionsOf, Slider } from '../kit/controls.tsx';
+import { Choice, optionsOf } from '../kit/controls.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 import { describeSkippedScheduling } from './scheduling/skipped.ts';
 import { sumOf } from './score/bricks.ts';
@@ -49,7 +49,7 @@ const onePod: CloseUp<Facts> = {
       ...points,
     ]),
   ],
-  Controls: () => <Slider setting="favorite" label="Favorite" options={favorites} />,
+  Controls: () => <Choice setting="favorite" label="Favorite" options={favorites} />,
   Drawing,
   isWarmUpDone: ({ winner, effect }) => winner === 'node-2' && effect?.kind === 'decided',
   goals: [

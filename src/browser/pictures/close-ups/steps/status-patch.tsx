@@ -1,15 +1,13 @@
 /** Step 23: the kubelet's patch turns the Pod Ready, and kubectl says so, whether nginx can answer or not. */
 import type { CloseUp } from '../close-up.ts';
-import { type ControlOption, inSeconds, Slider } from '../kit/controls.tsx';
+import { Choice, type ControlOption, inSeconds } from '../kit/controls.tsx';
 import { Drawing } from './status-patch/drawing.tsx';
 import { type Facts, failedWhileReady, read } from './status-patch/facts.ts';
 import { settings } from './status-patch/settings.ts';
 import { findStopEvents } from './status-patch/stop-events.ts';
 import { stops } from './status-patch/stops.tsx';
 
-const probes = [0, 10, 5, 2, 1].map(
-  (seconds): ControlOption => [seconds, seconds ? `every ${seconds} s` : 'none'],
-);
+const probes = [0, 10, 1].map((seconds): ControlOption => [seconds, seconds ? `every ${seconds} s` : 'none']);
 
 const SOON_MS = 6000;
 const PATIENCE_MS = 10_000;
@@ -46,8 +44,8 @@ export const closeUp: CloseUp<Facts> = {
   ],
   Controls: () => (
     <>
-      <Slider setting="startSeconds" label="nginx loads" options={inSeconds(0, 2, 3, 4, 5, 6, 7, 8)} />
-      <Slider setting="probeSeconds" label="readiness probe" options={probes} />
+      <Choice setting="startSeconds" label="nginx loads for" options={inSeconds(0, 3)} />
+      <Choice setting="probeSeconds" label="probe" options={probes} />
     </>
   ),
   Drawing,

@@ -32,7 +32,7 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'land',
   canBeTall: true,
   description:
-    'The kubelet works through a list of what the Pod needs. It mounts the volume itself. The rest are still outlines on the node, each with a request to containerd, and a bar for how long that will take.',
+    'The kubelet works through a list of what the Pod needs. It mounts the volume itself. Each of the rest has a request to containerd, and a bar for how long that will take.',
   table: ({ phases }) => [
     ['Part', 'Time'],
     ...phases.map(({ name, millis }) => [stopNames[name], formatMillis(millis)]),

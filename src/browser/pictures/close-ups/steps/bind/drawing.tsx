@@ -5,15 +5,14 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, track } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
-import { Box, PassOrFail, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { Box, PassOrFail, Tag, Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, SERVER_ROOF } from '../../kit/components.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf, wrapText } from '../../kit/text.tsx';
 import { type Attempt, type Facts, milestonesOf } from './facts.ts';
-import { BOTTOM, type Layout, milestoneProgress, shortenPodName, TOP } from './layout.ts';
+import { BOTTOM, type Layout, milestoneProgress, shortenPodName } from './layout.ts';
 import { List } from './list.tsx';
 import { ChosenNode } from './node.tsx';
-import { formatMillis, sinceFirstDecision } from './stops.tsx';
 import { StoredPods } from './stored.tsx';
 
 const GROUND = 292;
@@ -39,14 +38,16 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
     [server, 'server', eased(furthest('Store'), 0.5, 0.7)],
   ] as const;
   const listed = between(time, 0, 0.1);
-  const elapsed = track(time, [0, ...moments.map(({ at }) => sinceFirstDecision(at, facts))], 0, 0.7);
+  const choice = `chosen: ${facts.node}`;
   return (
     <>
       <At spot={[0.75 * width, BOTTOM / 2 + 4]}>
         <Box tone="server" width={width / 2} height={BOTTOM + 8} radius={12} />
       </At>
-      <At spot={[width / 4, (TOP + BOTTOM) / 2]} opacity={1 - listed}>
-        <UpcomingBox tone="scheduler" width={part} height={BOTTOM - TOP} radius={4} />
+      <At spot={[margin + Math.min(part, widthOf(choice) + 16) / 2, scheduler[1] - 36]} opacity={1 - listed}>
+        <Tag tone="scheduler" width={part}>
+          {choice}
+        </Tag>
       </At>
       <At opacity={listed}>
         <Text x={width / 4} y={15} tone="scheduler" size={15} isBold>
@@ -66,6 +67,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         server={[middle, SERVER_GROUND - 16]}
         spot={[width - side - 8, GROUND]}
         arrived={progress('Node')}
+        width={width}
       />
       <At spot={[side, GROUND]} scale={SCALE}>
         <Tower tone="scheduler" awake={1} />
@@ -82,9 +84,6 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
       {writes.map(([roof, tone, drawn]) => (
         <Wire key={tone} way={[roof, [roof[0], BOTTOM + 5]]} tone={tone} width={3} drawn={drawn} hasArrow />
       ))}
-      {elapsed >= 0.5 && (
-        <Text x={(side + middle) / 2 - 4} y={BOTTOM + 22}>{`after ${formatMillis(elapsed)}`}</Text>
-      )}
       {facts.attempts.map((attempt, index) => (
         <Binding key={index} layout={shared} attempt={attempt} road={[side + 28, middle - 36]} />
       ))}

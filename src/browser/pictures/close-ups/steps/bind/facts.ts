@@ -20,6 +20,8 @@ export interface Attempt {
   readonly node?: string | undefined;
   /** Why the scheduler ruled out `Facts.node` for this Pod. */
   readonly refusal?: string | undefined;
+  /** The nodes that the scheduler ruled out for another reason than their room, if it found none. */
+  readonly barred?: readonly string[];
   /** The node on which the scheduler makes room for the Pod, by preempting others. */
   readonly nominated?: string | undefined;
   /** When the Binding was sent. */
@@ -143,7 +145,12 @@ function readAttempt(run: Run, cycle: SchedulingCycle, node: string, zero: numbe
     refusal: refused?.reasons.join(', '),
     nominated: ofKind(cycle.events, 'pod.nominated')[0]?.data.node,
   };
-  if (!assumed) return decision;
+  if (!assumed) {
+    const barred = filtered?.data.refused.filter(
+      ({ reasons }) => insufficientResources(reasons).length === 0,
+    );
+    return { ...decision, barred: barred?.map((each) => each.node) ?? [] };
+  }
   return {
     ...decision,
     node: assumed.data.node,

@@ -88,6 +88,9 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
   // If a block is too thin for its name, the name goes after the last block.
   const present = blocks.filter(({ landed, gone }) => landed === 1 && gone < 0.5);
   const thin = present.filter(({ width, attempt }) => !holdsName(width, attempt));
+  const barred = facts.attempts.findLast(
+    (attempt) => attempt.barred?.includes(node.name) && milestoneProgress(layout, attempt, 'Refuse') > 0.7,
+  );
   const namesAt = Math.max(0, ...present.map(({ start, width }) => start + width)) + 6;
 
   return (
@@ -143,6 +146,11 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
           </At>
         );
       })}
+      {barred && blocks.length === 0 && (
+        <Text x={left + 5} y={y} anchor="start" tone="bad" isBold>
+          {`not for ${shortenPodName(barred.pod)}`}
+        </Text>
+      )}
       {thin.length > 0 && (
         <Text
           x={left + namesAt}

@@ -6,7 +6,7 @@ import { Document } from '../../../shapes/document.tsx';
 import { PassOrFail, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { POD_BARS } from '../../kit/components.tsx';
 import { At, pointAlong, type Spot, Wire } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
+import { Text, truncateToWidth, widthOf } from '../../kit/text.tsx';
 import { WatchPipe } from '../../kit/watch-pipe.tsx';
 import { type Layout, milestoneProgress, shortenPodName } from './layout.ts';
 import { endsOnNode } from './stops.tsx';
@@ -19,9 +19,11 @@ interface Props {
   readonly spot: Spot;
   /** The progress of the Pod's animation from the API server to the node, from 0 to 1. */
   readonly arrived: number;
+  /** The drawing's width. */
+  readonly width: number;
 }
 
-export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props): ComponentChildren {
+export function ChosenNode({ layout, scheduler, server, spot, arrived, width }: Props): ComponentChildren {
   const { facts } = layout;
   const [x, y] = spot;
   // The reader's Bind plugin may bind the Pod to a different node than the scheduler chose.
@@ -38,9 +40,12 @@ export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props):
         : eased(milestoneProgress(layout, attempt, 'Store'), 0.7, 1),
     }));
   const landed = copies.filter(({ share }) => share === 1).map(({ pod }) => shortenPodName(pod));
+  const label = bound?.isNodeMissing ? truncateToWidth(name, 90) : `${truncateToWidth(name, 90)}’s kubelet`;
   return (
     <>
-      <NoRoad from={scheduler[0] + 44} to={x - 56} y={y + 12} />
+      <At opacity={1 - between(layout.time, 0, 0.1)}>
+        <NoConnection from={scheduler[0] + 44} to={x - 56} y={y + 12} />
+      </At>
       {bound?.isNodeMissing ? (
         <At spot={[x, y - 14]}>
           <UpcomingBox tone="bad" width={76} height={60} />
@@ -66,8 +71,14 @@ export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props):
           </At>
         </>
       )}
-      <Text x={x} y={y + 40} tone={bound?.isNodeMissing ? 'bad' : 'kubelet'} width={90} isBold>
-        {name}
+      <Text
+        x={Math.min(x + widthOf(label) / 2, width - 4)}
+        y={y + 40}
+        anchor="end"
+        tone={bound?.isNodeMissing ? 'bad' : 'kubelet'}
+        isBold
+      >
+        {label}
       </Text>
       {copies.map(({ pod, share }, index) => (
         <At
@@ -86,7 +97,7 @@ export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props):
 }
 
 /** Draws a crossed-out arrow, to show that the scheduler never contacts the node. */
-function NoRoad({ from, to, y }: { from: number; to: number; y: number }): ComponentChildren {
+function NoConnection({ from, to, y }: { from: number; to: number; y: number }): ComponentChildren {
   const middle = (from + to) / 2;
   return (
     <>
@@ -103,7 +114,7 @@ function NoRoad({ from, to, y }: { from: number; to: number; y: number }): Compo
         <PassOrFail isGood={false} />
       </At>
       <Text x={middle} y={y + 20}>
-        no road to the node
+        no connection
       </Text>
     </>
   );

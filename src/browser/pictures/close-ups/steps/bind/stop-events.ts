@@ -17,7 +17,7 @@ export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents 
     attempts[facts.attempts.indexOf(attempt)]?.[kind],
   ]);
   return {
-    Pods: first.selected ?? first.started,
+    Choose: first.selected ?? first.started,
     ...Object.fromEntries(milestones),
     Node: ofKind(first.events, 'kubelet.pod')[0],
   };

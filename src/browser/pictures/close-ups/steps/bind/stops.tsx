@@ -16,10 +16,7 @@ import {
   rivalOf,
 } from './facts.ts';
 
-export const formatMillis = (millis: number): string => formatCaptionTime(Math.round(millis) * 1000);
-
-/** Converts a time to the one shown in the picture, which counts from the scheduler's first decision. */
-export const sinceFirstDecision = (at: number, { attempts }: Facts): number => at - attempts[0].decided;
+const formatMillis = (millis: number): string => formatCaptionTime(Math.round(millis) * 1000);
 
 export function stops(facts: Facts): Stop[] {
   const [first] = facts.attempts;
@@ -27,7 +24,7 @@ export function stops(facts: Facts): Stop[] {
   const moments = milestonesOf(facts);
   return [
     {
-      name: 'Pods',
+      name: 'Choose',
       caption:
         rival && rival.created <= first.created + 1
           ? `${first.pod} and ${rival.pod} both need a node.`
@@ -56,7 +53,8 @@ export const endsOnNode = ({ attempts }: Facts): boolean =>
 
 const describeArrival = ({ pod, node, storedNode }: Attempt): ComponentChildren => (
   <>
-    <Name tone="kubelet">{storedNode}</Name> gets {pod} from the <Name tone="server">API server</Name>
+    <Name tone="kubelet">{storedNode}’s kubelet</Name> gets {pod} from the{' '}
+    <Name tone="server">API server</Name>
     {storedNode === node ? ', through its watch.' : `, although the scheduler chose ${node}.`}
   </>
 );
@@ -88,15 +86,7 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
   if (kind === 'Store' && attempts.length === 1)
     return (
       <>
-        The binding puts <code>nodeName: {storedNode}</code> into the Pod in {etcd},{' '}
-        {formatMillis(at - decided)} later.
-      </>
-    );
-  if (kind === 'Store' && attempt !== attempts[0])
-    return (
-      <>
-        The scheduler’s {list} counted {pod} at {formatMillis(sinceFirstDecision(decided, facts))}, and {etcd}{' '}
-        has it at {formatMillis(sinceFirstDecision(at, facts))}.
+        The binding puts <code>nodeName: {storedNode}</code> into the Pod in {etcd}.
       </>
     );
   if (kind === 'Store')

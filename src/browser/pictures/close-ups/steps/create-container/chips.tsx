@@ -1,6 +1,5 @@
 /** Draws each word of a command line as a chip: a small, rounded label. */
 import type { ComponentChildren } from 'preact';
-import { Line } from '../../../shapes/block.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import { Box } from '../../kit/basic-shapes.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
@@ -51,11 +50,9 @@ interface ChipProps {
   readonly tone: Tone;
   /** Draws the pale imprint that's left after the chip has moved away. */
   readonly isTrace?: boolean;
-  /** How much of the chip is struck through, from 0 to 1. */
-  readonly struck?: number;
 }
 
-export function Chip({ chip: { word, width }, tone, isTrace, struck = 0 }: ChipProps): ComponentChildren {
+export function Chip({ chip: { word, width }, tone, isTrace }: ChipProps): ComponentChildren {
   const isAmber = tone === 'reader';
   return (
     <g data-tone={tone}>
@@ -73,15 +70,6 @@ export function Chip({ chip: { word, width }, tone, isTrace, struck = 0 }: ChipP
       <Text color={isTrace ? 'var(--accent)' : isAmber ? 'var(--deep)' : '#fff'} isCode>
         {word}
       </Text>
-      {struck > 0 && (
-        <g data-tone="bad">
-          <Line
-            d={`M${Math.round(-width / 2)} 0h${Math.round(width * struck)}`}
-            color="var(--solid)"
-            width={2}
-          />
-        </g>
-      )}
     </g>
   );
 }

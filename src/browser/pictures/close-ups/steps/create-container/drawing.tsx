@@ -192,7 +192,7 @@ function ImageChips({
       <g key={index}>
         {fallen > 0 && (
           <At spot={[x + dx, top + dy]}>
-            <Chip chip={chip} tone="runtime" isTrace struck={knocked} />
+            <Chip chip={chip} tone={knocked > 0.2 ? 'bad' : 'runtime'} isTrace />
           </At>
         )}
         <At

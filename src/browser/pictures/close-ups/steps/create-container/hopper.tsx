@@ -56,7 +56,7 @@ export function Hopper({ slots, width, facts, printed }: HopperProps): Component
             tone={variables.length > 0 ? 'reader' : undefined}
             width={variables.length > 0 ? sheetWidth - 104 : undefined}
           >
-            {variables.length > 0 ? `+ env: ${variables.join(', ')}` : '+ mounts, namespaces, …'}
+            {variables.length > 0 ? `+ env: ${variables.join(', ')}` : '+ other settings'}
           </Text>
         </Part>
       </At>

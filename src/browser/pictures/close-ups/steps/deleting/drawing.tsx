@@ -9,7 +9,7 @@ import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Containerd } from '../node/scenery.tsx';
 import { type Facts, formatWholeSeconds } from './facts.ts';
-import { Fuse, UpcomingFuse } from './fuse.tsx';
+import { Fuse } from './fuse.tsx';
 import { FLOOR, Processes, StopSignal, Weight } from './signals.tsx';
 
 const POD = ['kubectl', 'kubectl', 'server', 'server', 'kubelet', 'kubelet'] as const;
@@ -34,19 +34,6 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <StoredPod {...parts} x={kubelet} />
       <Processes {...parts} />
       <Weight {...parts} />
-      <At opacity={1 - eased(progress('Delete'), 0.4, 1)}>
-        <UpcomingFuse facts={facts} end={x} />
-        <g class="upcoming">
-          <Wire
-            way={[
-              [containerd[0] + 32, 150],
-              [x, 150],
-              [x, 204],
-            ]}
-            hasArrow
-          />
-        </g>
-      </At>
       <Fuse facts={facts} progress={progress} end={x} />
       <StopSignal {...parts} start={[containerd[0] + 20, containerd[1] - 16]} />
     </>
@@ -60,7 +47,7 @@ interface RuntimeProps extends Pick<DrawingProps<Facts>, 'progress'> {
 
 /** Draws containerd and the kubelet's call to it. containerd's gear icon turns when it sends a signal. */
 function Runtime({ progress, spot, kubelet }: RuntimeProps): ComponentChildren {
-  const called = eased(progress('Hook'), 0.6, 1);
+  const called = eased(progress('Kubelet'), 0.6, 1);
   const way: Spot[] = [
     [kubelet + 28, 256],
     [spot[0], 256],
@@ -68,11 +55,6 @@ function Runtime({ progress, spot, kubelet }: RuntimeProps): ComponentChildren {
   ];
   return (
     <>
-      {called < 1 && (
-        <g class="upcoming">
-          <Wire way={way} tone="kubelet" hasArrow />
-        </g>
-      )}
       <Wire way={way} tone="kubelet" drawn={called} hasArrow />
       <At spot={spot}>
         <At spot={[0, 2]} scale={0.7}>
@@ -92,18 +74,24 @@ function StoredPod({
   x,
 }: Pick<DrawingProps<Facts>, 'facts' | 'progress'> & { x: number }): ComponentChildren {
   const { goneAt, isConfirmed, finalizers } = facts;
-  const [marked, seen, removal] = [progress('Delete'), progress('Hook'), progress('Remove')];
-  const pod: Spot = [x, 170];
+  const [marked, seen, removal] = [progress('Delete'), progress('Kubelet'), progress('Remove')];
+  const pod: Spot = [x, 174];
   const roof: Spot = [x, FLOOR - 72];
   const gone = goneAt === undefined ? 0 : eased(removal, 0.55, 0.9);
   return (
     <>
+      <At spot={[x, 118]}>
+        <Box tone="server" width={98} height={124} radius={10} />
+      </At>
+      <Text x={x} y={68} tone="server">
+        Pod in the
+      </Text>
       <Wire way={[pod, roof]} tone="kubelet" width={7} isPale />
       <At spot={[x, FLOOR - 22]} scale={0.62}>
         <Tower tone="kubelet" awake={eased(seen, 0.2, 0.4) - eased(removal, 0.3, 0.6)} />
       </At>
-      <Text x={x} y={80} tone="server" isBold>
-        Pod
+      <Text x={x} y={85} tone="server" isBold>
+        API server
       </Text>
       <Text x={x} y={FLOOR + 5} tone="kubelet" isBold>
         kubelet

@@ -8,7 +8,6 @@ import { Line, repeatPath } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
-import { UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { At, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { type Facts, formatWholeSeconds } from './facts.ts';
@@ -36,7 +35,7 @@ export function Fuse({
   const xOf = (at: number): number => xOnFuse(facts, end, at);
   const laid = eased(progress('Delete'), 0.4, 1);
   const signaled = stop?.at ?? 0;
-  const hooked = signaled * eased(progress('Hook'), 0.4, 1);
+  const hooked = signaled * eased(progress('Kubelet'), 0.4, 1);
   const now = mix(hooked, killedAt ?? exit?.at ?? goneAt ?? endAt, progress('Wait'));
   const isOut = eased(Math.max(progress('Kill'), progress('Exit'), progress('Remove')), 0, 0.3);
   const isUsed = stop?.effect === 'handled' && (facts.trap ?? 'running') === 'running';
@@ -72,16 +71,6 @@ export function Fuse({
           <circle r="4" fill="#fff" />
         </g>
       </At>
-    </At>
-  );
-}
-
-/** Outlines the fuse before the Pod is deleted. */
-export function UpcomingFuse({ facts, end }: { facts: Facts; end: number }): ComponentChildren {
-  const start = xOnFuse(facts, end, 0);
-  return (
-    <At spot={[(start + end) / 2, FUSE_Y]}>
-      <UpcomingBox tone="server" width={end - start + 8} height={8} radius={4} />
     </At>
   );
 }

@@ -36,6 +36,10 @@ export function Processes({ facts: { pod, stop, exit }, progress, x }: Props): C
   const hasExited = exit !== undefined && ended === 1;
   const tone = ended < 0.5 ? 'good' : 'quiet';
   const shield = stop?.effect === 'dropped' ? eased(signaled, HIT - 0.12, HIT) : 0;
+  // The process ID only matters once a signal meets a process without a handler.
+  const hasPid = signaled > 0 && stop?.effect !== 'handled';
+  const command = first?.command.slice(0, 10) ?? '';
+  const name = hasPid ? `PID ${first?.pid}` : command;
   const struck = pulse(between(signaled, HIT, HIT + 0.15));
   return (
     <>
@@ -59,10 +63,14 @@ export function Processes({ facts: { pod, stop, exit }, progress, x }: Props): C
           {crushed > 0 || !first ? (
             <Ball tone={stop ? tone : 'quiet'} radius={RADIUS} name="" />
           ) : (
-            <Ball tone={tone} radius={RADIUS} name={`PID ${first.pid}`} note={first.command.slice(0, 10)} />
+            <Ball tone={tone} radius={RADIUS} name={name} note={hasPid ? command : undefined} />
           )}
         </g>
-        {first && crushed === 1 && <Text y={-RADIUS * FLAT} color="#fff" isBold>{`PID ${first.pid}`}</Text>}
+        {first && crushed === 1 && (
+          <Text y={-RADIUS * FLAT} color="#fff" isBold>
+            {name}
+          </Text>
+        )}
       </At>
     </>
   );

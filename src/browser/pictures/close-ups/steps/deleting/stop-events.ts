@@ -18,7 +18,7 @@ export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents 
   return {
     Pod: justBefore(request ?? mark),
     Delete: mark,
-    Hook: justBefore(signal),
+    Kubelet: justBefore(signal),
     Signal: signal,
     Wait: stop && after(exit ? (killedAt ?? exit.at) - 1 : endAt),
     Exit: exited,

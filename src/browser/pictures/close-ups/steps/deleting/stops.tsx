@@ -27,7 +27,7 @@ export function stops(facts: Facts): Stop[] {
   const all: Stop[] = [
     ...start,
     {
-      name: 'Hook',
+      name: 'Kubelet',
       caption: describeHook(facts, stop),
       shows: formatWholeSeconds(stop.at),
       seconds: preStop ? 1.8 : 1.4,

@@ -50,12 +50,13 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   const isFailed = error !== undefined && ended > 0;
   const hasImage = error ? backdrop.isCached : downloads.length === 0 || ended > 0;
   const hasLayers = downloads.length < layers.length || downloading > 0.4;
-  const triesLeft = toScreen(camera, GEAR)[0] + 44;
+  const triesLeft = toScreen(camera, GEAR)[0] + 58;
   const reasonWidth = registry[0] - 10 - (width === WIDE ? toScreen(camera, GEAR, 26)[0] : 102);
   const serverWidth = width === WIDE ? 220 : 116;
   const hasRoom = widthOf(server) < serverWidth - 26;
   const serverKind = server === 'docker.io' ? 'Docker Hub' : 'a registry';
   const isLoggedIn = facts.secret !== undefined && digest !== undefined && progress('Ask') > 0.5;
+  const secret = progress('Ask') > 0 ? facts.secret : undefined;
   const spotOf = (layer: ImageLayer, index: number): Spot | undefined => {
     if (isLayerCached(layer)) return store;
     const turn = downloads.indexOf(layer) / downloads.length;
@@ -85,13 +86,15 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
           />
         </OutlinedPart>
       </At>
-      <DigestRequest
-        facts={facts}
-        from={toScreen(camera, GEAR, 6, -26)}
-        to={[registry[0], layers.length > 0 ? ANSWER_Y + 18 : registry[1] - 40]}
-        asking={progress('Ask')}
-        isFailed={isFailed}
-      />
+      <Fade to={1 - between(downloading, 0, 0.2)}>
+        <DigestRequest
+          facts={facts}
+          from={toScreen(camera, GEAR, 6, -26)}
+          to={[registry[0], layers.length > 0 ? ANSWER_Y + 18 : registry[1] - 40]}
+          asking={progress('Ask')}
+          isFailed={isFailed}
+        />
+      </Fade>
       <Wire
         way={[
           [gapRight - 8, store[1] + 6],
@@ -124,11 +127,12 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         at={[EDGE, store[1] - 42]}
         anchor="start"
         to={toScreen(camera, KUBELET_ROOF)}
-        title={policy}
-        note="pull policy"
+        title={secret ?? policy}
+        note={secret ? 'Secret' : 'pull policy'}
+        maxWidth={104}
         tone="kubelet"
         // Hide the policy when a request has failed, so that it doesn't look like the cause.
-        opacity={eased(progress('Policy'), 0, 0.8) - (error && asks ? ended : 0)}
+        opacity={eased(progress('Policy'), 0, 0.8) - (error && asks && !secret ? ended : 0)}
       />
       <Label at={[EDGE, height - 16]} anchor="start" title="kubelet" tone="kubelet" />
       <Label

@@ -133,7 +133,7 @@ const SHEET_HEIGHT = 44;
 export const shortenLogLine = (line: string): string =>
   line.replace(/^.*?\d\d:\d\d:\d\d[^\]]{0,12}\] (?:\d+#\d+: )?/, '…');
 
-/** Draws the log file with its last line. Without `log`, gray bars stand for its contents. */
+/** Draws the log file with its last line. Without `log`, gray bars stand for its contents, if it `hasPath`. */
 export function LogFile({
   layout,
   situation,
@@ -152,18 +152,17 @@ export function LogFile({
         </Text>
       </At>
     );
+  if (!hasPath && !log) return null;
   return (
     <At spot={[14, SHEET_TOP]}>
       <Sheet width={width} height={SHEET_HEIGHT} />
-      {(hasPath || log) && (
-        <Text
-          x={9}
-          y={12}
-          anchor="start"
-          tone="runtime"
-          isBold
-        >{`/var/log/pods/…/${truncateToWidth(container, width - 240)}/${fileName}`}</Text>
-      )}
+      <Text
+        x={9}
+        y={12}
+        anchor="start"
+        tone="runtime"
+        isBold
+      >{`/var/log/pods/…/${truncateToWidth(container, width - 240)}/${fileName}`}</Text>
       {log ? (
         <>
           <Text x={width - 18} y={12} anchor="end">

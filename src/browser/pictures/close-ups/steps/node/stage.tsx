@@ -3,7 +3,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { between, ease } from '../../../clock/motion.ts';
-import { Block, Fade, Line, Shadow } from '../../../shapes/block.tsx';
+import { Block, Fade, Shadow } from '../../../shapes/block.tsx';
 import { Layers } from '../../../shapes/layer.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { Cord, RuntimeBox, VolumeDrum } from '../../../shapes/node-parts.tsx';
@@ -66,10 +66,17 @@ export const Pale = ({ children }: { children: ComponentChildren }): ComponentCh
   <g class="built-earlier">{children}</g>
 );
 
-/** The outline of a missing part. It's red if the part has failed. */
+/** The outline of a missing part. It's red and dashed if the part has failed. */
 export const Outline = ({ d, isFailed }: { d: string; isFailed?: boolean | undefined }): ComponentChildren =>
   isFailed ? (
-    <path data-tone="bad" d={d} fill="var(--tint)" stroke="var(--solid)" stroke-width="1.8" />
+    <path
+      data-tone="bad"
+      d={d}
+      fill="var(--card)"
+      stroke="var(--solid)"
+      stroke-width="1.8"
+      stroke-dasharray="5 3"
+    />
   ) : (
     <g data-tone="runtime">
       <path d={d} fill="var(--card)" fill-opacity=".7" />
@@ -104,11 +111,6 @@ export const OutlinedPart = ({
 export const Kubelet = memo<{ awake?: number; isStopped?: boolean | undefined }>(
   ({ awake = 0, isStopped }) => (
     <g data-tone="kubelet">
-      <Line
-        d={pathThrough([shifted(KUBELET, 58, 40, 14), shifted(CONTAINERD, 0, 36, 14)])}
-        color="var(--solid)"
-        width={5}
-      />
       <Watcher at={KUBELET} tone="kubelet" awake={awake} isStopped={isStopped} />
     </g>
   ),

@@ -10,7 +10,7 @@ import { Fade } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { PassOrFail, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
@@ -142,9 +142,6 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         </At>
       )}
       <Columns width={width} ready={report?.ready} status={report?.status} restarts={report?.restarts} />
-      <At spot={[width / 2, height - (HISTORY_HEIGHT + EDGE) / 2]} opacity={1 - charted}>
-        <UpcomingBox width={width - 2 * EDGE} height={HISTORY_HEIGHT - EDGE} radius={8} />
-      </At>
       <At spot={[0, extraHeight]} opacity={charted}>
         <History facts={facts} now={now} width={width} />
       </At>

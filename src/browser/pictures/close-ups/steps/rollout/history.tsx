@@ -28,7 +28,7 @@ export function History({
   facts: Facts;
   now: number;
   width: number;
-  /** The opacity of everything but the chart's grid. */
+  /** The chart's opacity. */
   shown: number;
 }): ComponentChildren {
   const { axis, backends, requests } = facts;
@@ -74,55 +74,53 @@ export function History({
     x: rounded(mix(LEFT, right, (1000 * every * tick) / length)),
   }));
   return (
-    <>
+    <At opacity={shown}>
       <rect x={-width} y={TOP - 4} width={3 * width} height={200} fill="var(--card)" />
       <Line d={ticks.map(({ x }) => `M${x} ${TOP - 3}V${BOTTOM}`).join('')} color="var(--rule)" width={1} />
-      <At opacity={shown}>
-        {ticks.map(({ second, x }, index) => (
-          <Text key={second} x={x} y={BOTTOM + 7}>
-            {index === ticks.length - 1 ? `${second}\u00a0s` : `${second}`}
-          </Text>
-        ))}
-        {backends.map((backend, index) => {
-          const top = TOP + index * pitch;
-          const thick = 0.45 * pitch;
-          const lost = requests.filter(
-            ([at, target, isAnswered]) => target === index && !isAnswered && at <= now,
-          );
-          return (
-            <g key={backend.label}>
-              <Text x={LEFT - 8} y={top + thick + 1} anchor="end" color="var(--ink)">
-                {backend.label}
-              </Text>
-              {bars(backend.routed, 'runtime', top, thick)}
-              {bars(backend.listening, 'good', top + thick + 1, thick)}
-              {label(backend.routed, top + thick / 2, 'rule')}
-              {label(backend.listening, top + 1.5 * thick + 1, 'listens')}
-              <g data-tone="bad">
-                {bars(gapsOf(backend), 'bad', top + thick + 1, thick, 'var(--tint)')}
-                <Line
-                  d={lost
-                    .map(([at]) => `M${xOf(at) - 3} ${rounded(top + 1.5 * thick - 2)}l6 6m0-6-6 6`)
-                    .join('')}
-                  color="var(--solid)"
-                  width={2}
-                />
-              </g>
+      {ticks.map(({ second, x }, index) => (
+        <Text key={second} x={x} y={BOTTOM + 7}>
+          {index === ticks.length - 1 ? `${second}\u00a0s` : `${second}`}
+        </Text>
+      ))}
+      {backends.map((backend, index) => {
+        const top = TOP + index * pitch;
+        const thick = 0.45 * pitch;
+        const lost = requests.filter(
+          ([at, target, isAnswered]) => target === index && !isAnswered && at <= now,
+        );
+        return (
+          <g key={backend.label}>
+            <Text x={LEFT - 8} y={top + thick + 1} anchor="end" color="var(--ink)">
+              {backend.label}
+            </Text>
+            {bars(backend.routed, 'runtime', top, thick)}
+            {bars(backend.listening, 'good', top + thick + 1, thick)}
+            {label(backend.routed, top + thick / 2, 'rule')}
+            {label(backend.listening, top + 1.5 * thick + 1, 'listens')}
+            <g data-tone="bad">
+              {bars(gapsOf(backend), 'bad', top + thick + 1, thick, 'var(--tint)')}
+              <Line
+                d={lost
+                  .map(([at]) => `M${xOf(at) - 3} ${rounded(top + 1.5 * thick - 2)}l6 6m0-6-6 6`)
+                  .join('')}
+                color="var(--solid)"
+                width={2}
+              />
             </g>
-          );
-        })}
-        <Line d={`M${xOf(now)} ${TOP - 4}V${BOTTOM}`} color="var(--ink)" width={1.5} />
-        {hasLegend && (
-          <>
-            <Text x={right + 10} y={TOP + 8} anchor="start" tone="runtime" isBold>
-              rule
-            </Text>
-            <Text x={right + 10} y={TOP + 24} anchor="start" tone="good" isBold>
-              listens
-            </Text>
-          </>
-        )}
-      </At>
-    </>
+          </g>
+        );
+      })}
+      <Line d={`M${xOf(now)} ${TOP - 4}V${BOTTOM}`} color="var(--ink)" width={1.5} />
+      {hasLegend && (
+        <>
+          <Text x={right + 10} y={TOP + 8} anchor="start" tone="runtime" isBold>
+            rule
+          </Text>
+          <Text x={right + 10} y={TOP + 24} anchor="start" tone="good" isBold>
+            listens
+          </Text>
+        </>
+      )}
+    </At>
   );
 }

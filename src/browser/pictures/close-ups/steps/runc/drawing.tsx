@@ -29,7 +29,7 @@ import {
 } from '../node/floor-plan.ts';
 import { EDGE, Label, OmittedContainers, Plate } from '../node/labels.tsx';
 import { PauseBall } from '../node/seat.tsx';
-import { BuiltSandbox, blockOutline, NodeStage, Outline } from '../node/stage.tsx';
+import { BuiltSandbox, NodeStage } from '../node/stage.tsx';
 import { Changes } from './changes.tsx';
 import { ALL_CAPABILITIES, formatLimits } from './differences.ts';
 import type { Facts, RuncStage } from './facts.ts';
@@ -90,7 +90,6 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         bounds={[0, 0, width, height]}
         scenery={<BuiltSandbox backdrop={backdrop} />}
       >
-        {unshared < 1 && <Outline d={blockOutline(tray, TRAY_HEIGHT)} />}
         <Fade to={unshared}>
           <path data-tone="runtime" d={silhouetteOf(tray, rim)} fill="var(--deep)" stroke="var(--solid)" />
         </Fade>

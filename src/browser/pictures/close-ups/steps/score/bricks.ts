@@ -62,18 +62,6 @@ export function buildBricks(
 }
 
 /**
- * Builds a placeholder stack with maximum scores. It's the same for every node, to keep the winner hidden.
- */
-export function buildPlaceholderBricks(node: ScoredNode, facts: Facts, height: number): Brick[] {
-  const { plugins, nodes } = facts;
-  const points = plugins.map(({ weight }, plugin) =>
-    weight > 0 && nodes.some((each) => each.points[plugin]) ? 100 : 0,
-  );
-  const total = sumOf(plugins.map(({ weight }, plugin) => weight * (points[plugin] ?? 0)));
-  return buildBricks({ ...node, points }, facts, height / total, 0);
-}
-
-/**
  * Grows thin bricks to the minimum height at the expense of thick ones, so equal totals stay equally tall.
  */
 function enforceMinHeight(heights: readonly number[]): number[] {

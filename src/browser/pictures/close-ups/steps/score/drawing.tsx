@@ -10,7 +10,7 @@ import { At, pointOnArc, type Spot, slot } from '../../kit/place.tsx';
 import { LINE_HEIGHT, TEXT_SIZE, Text, widthOf } from '../../kit/text.tsx';
 import { hasBookName } from '../scheduling/plugin-names.ts';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
-import { buildBricks, buildPlaceholderBricks, sumOf } from './bricks.ts';
+import { buildBricks, sumOf } from './bricks.ts';
 import type { Facts, ScoredNode, ScorePluginFacts } from './facts.ts';
 import { stopNameOf, toneOf } from './stops.tsx';
 
@@ -44,9 +44,12 @@ function formatBrickLabel(points: string, reason: string, width: number, height:
   return widthOf(height > 2 * LINE_HEIGHT ? reason : both) < width - 4 ? both : points;
 }
 
-/** Returns a node's note: "soft taint" (PreferNoSchedule), or else its CPUs. */
-const formatNodeNote = ({ isTainted, cpu }: ScoredNode): string =>
-  isTainted ? 'soft taint' : `${cpu} ${cpu === '1' ? 'CPU' : 'CPUs'}`;
+/** Returns a node's CPUs, and "soft taint" (PreferNoSchedule) if it has one. If only one fits, that's the taint. */
+function formatNodeNote({ isTainted, cpu }: ScoredNode, width: number): string {
+  const cpus = `${cpu} ${cpu === '1' ? 'CPU' : 'CPUs'}`;
+  if (!isTainted) return cpus;
+  return [`${cpus}, soft taint`, `${cpus}, taint`].find((note) => widthOf(note) <= width) ?? 'soft taint';
+}
 
 /** Returns two lines with the shares of a node's CPU and memory that the Pod would leave free. */
 const formatFreeShares = ({ free, freeMemory }: ScoredNode, width: number): string[] =>
@@ -111,7 +114,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                   width={brickWidth + 8}
                   tone={index === best && won > 0.9 ? 'good' : 'quiet'}
                 >
-                  {formatNodeNote(node)}
+                  {formatNodeNote(node, brickWidth + 4)}
                 </Machine>
               </Part>
             </At>
@@ -122,8 +125,11 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 </Text>
               ))}
             </At>
-            <At spot={[nodeX(index), FLOOR]} opacity={1 - eased(time, 0.2, 0.6)}>
-              <UpcomingStack node={node} facts={facts} width={brickWidth} />
+            <At spot={[nodeX(index), FLOOR - OUTLINE_HEIGHT / 2]} opacity={1 - eased(time, 0.2, 0.6)}>
+              <UpcomingBox width={brickWidth} height={OUTLINE_HEIGHT - 4} radius={4} />
+              <Text color="var(--ink)" size={20} isBold>
+                ?
+              </Text>
             </At>
             {bricks.map(({ plugin, label, points, bottom, height, flown }) => (
               <At
@@ -197,31 +203,6 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       >
         <PodCopy />
       </At>
-    </>
-  );
-}
-
-/** Outlines the stack that a node could get. The origin is the middle of its bottom edge. */
-function UpcomingStack({
-  node,
-  facts,
-  width,
-}: {
-  node: ScoredNode;
-  facts: Facts;
-  width: number;
-}): ComponentChildren {
-  const bricks = buildPlaceholderBricks(node, facts, OUTLINE_HEIGHT);
-  return (
-    <>
-      {bricks.map(({ bottom, height }) => (
-        <At key={bottom} spot={[0, -bottom - height / 2]}>
-          <UpcomingBox width={width} height={height - 4} radius={4} />
-        </At>
-      ))}
-      <Text y={-sumOf(bricks.map(({ height }) => height)) - 14} color="var(--ink)" size={20} isBold>
-        ?
-      </Text>
     </>
   );
 }

@@ -3,12 +3,14 @@ import { type Facts, failedWhileReady, type PodStatusVersion } from './facts.ts'
 
 /** Consecutive versions by one author. `first` is the index of the first among all the Pod's versions. */
 export interface AuthorTurn {
-  readonly stop: (typeof STOPS)[number];
+  readonly author: (typeof AUTHORS)[number];
+  /** The name of the turn's stop. */
+  readonly stop: string;
   readonly first: number;
   readonly versions: readonly PodStatusVersion[];
 }
 
-const STOPS = ['You', 'Scheduler', 'Kubelet'] as const;
+const AUTHORS = ['you', 'scheduler', 'kubelet'] as const;
 const TONES = ['kubectl', 'scheduler', 'kubelet'];
 const MAX_VERSIONS = 5;
 
@@ -20,10 +22,11 @@ export function groupVersionsByAuthor(facts: Facts): AuthorTurn[] {
   const { versions, hasProbe, isDeleted } = facts;
   const isPlain =
     versions.at(-1)?.conditions['Ready'] && !hasProbe && !isDeleted && failedWhileReady(facts).length === 0;
-  const turns = STOPS.map((stop, index) => ({
-    stop,
+  const turns = AUTHORS.map((author, index) => ({
+    author,
+    stop: `Recap ${index + 1}`,
     first: index,
-    versions: versions.slice(index, stop === 'Kubelet' ? undefined : index + 1),
+    versions: versions.slice(index, author === 'kubelet' ? undefined : index + 1),
   }));
   const isInOrder = turns.every(
     ({ versions }, index) => versions.length > 0 && versions.every(({ tone }) => tone === TONES[index]),

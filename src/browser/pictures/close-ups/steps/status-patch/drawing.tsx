@@ -37,7 +37,7 @@ const layouts = {
 };
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
-  const move = props.progress('You');
+  const move = props.progress('Recap 1');
   return (
     <>
       <At opacity={1 - eased(move, 0, 0.18)}>
@@ -203,6 +203,11 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
           opacity={probe && visit.share === 1 ? 0 : 1}
         >
           <Envelope tone={visit.share < 0.7 ? 'kubectl' : visit.works ? 'good' : 'bad'} />
+          {visit.share >= 0.7 && (
+            <Text y={-34} tone={visit.works ? 'good' : 'bad'} isBold>
+              {visit.works ? 'answer' : 'no answer'}
+            </Text>
+          )}
         </At>
       )}
       {visit && (

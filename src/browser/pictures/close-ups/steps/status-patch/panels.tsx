@@ -23,8 +23,7 @@ export function Terminal({
   width,
   isWaiting,
 }: PanelProps & { readonly isWaiting: boolean }): ComponentChildren {
-  const answer = version ? `${version.ready} ${version.status}` : 'not found';
-  const line = isWaiting ? '…' : answer;
+  const line = version ? `${version.ready} ${version.status}` : 'not found';
   const fitsLarge = widthOf(line, { size: 22, isCode: true }) < width - 16;
   const tone: Tone = version?.conditions['Ready']
     ? 'good'
@@ -39,21 +38,27 @@ export function Terminal({
       <Text x={10} y={17} anchor="start" isCode>
         $ kubectl get pods
       </Text>
-      {(fitsLarge ? [line] : line.split(' ')).map((text, row) => (
-        <Text
-          key={row}
-          x={10}
-          y={fitsLarge ? 55 : 46 + 20 * row}
-          anchor="start"
-          tone={tone}
-          size={fitsLarge ? 22 : 14}
-          width={width - 14}
-          isCode
-          isBold
-        >
-          {text}
+      {isWaiting && (
+        <Text x={10} y={55} anchor="start">
+          not run again yet
         </Text>
-      ))}
+      )}
+      {!isWaiting &&
+        (fitsLarge ? [line] : line.split(' ')).map((text, row) => (
+          <Text
+            key={row}
+            x={10}
+            y={fitsLarge ? 55 : 46 + 20 * row}
+            anchor="start"
+            tone={tone}
+            size={fitsLarge ? 22 : 14}
+            width={width - 14}
+            isCode
+            isBold
+          >
+            {text}
+          </Text>
+        ))}
     </>
   );
 }
@@ -67,7 +72,8 @@ export function StoredStatus({
     `${type.replace(/.*\//, '')}: ${version?.conditions[type] ? 'True' : 'False'}`;
   const rows = version
     ? [
-        `phase: ${version.phase}`,
+        // Next to kubectl's `ContainerCreating`, the phase `Pending` would look like a contradiction.
+        ...(version.phase === 'Pending' && version.status !== 'Pending' ? [] : [`phase: ${version.phase}`]),
         'Ready' in version.conditions ? condition('Ready') : '',
         gate ? condition(gate) : version.podIP ? `podIP: ${version.podIP}` : '',
       ]

@@ -59,14 +59,14 @@ export const stops = (facts: Facts): Stop[] => [
   })),
 ];
 
-function turnCaption({ stop, versions }: AuthorTurn): ComponentChildren {
-  if (stop === 'You')
+function turnCaption({ author, versions }: AuthorTurn): ComponentChildren {
+  if (author === 'you')
     return (
       <>
         <Name tone="kubectl">You</Name> sent the first version. The API server filled it in, and stored it.
       </>
     );
-  if (stop === 'Scheduler')
+  if (author === 'scheduler')
     return (
       <>
         The <Name tone="scheduler">scheduler</Name> saw a Pod without a node, and sent the API server a
@@ -75,7 +75,7 @@ function turnCaption({ stop, versions }: AuthorTurn): ComponentChildren {
     );
   return (
     <>
-      The <Name tone="kubelet">kubelet</Name> sent the rest. kubectl asks the API server, and gets{' '}
+      The <Name tone="kubelet">kubelet</Name> sent the rest. With the last one, the Pod is{' '}
       <code>{versions.at(-1)?.news}</code>.
     </>
   );

@@ -33,9 +33,9 @@ const READ = 0.35;
  * label.
  */
 const authors = {
-  You: { at: 0.1, road: 212, verb: 'create' },
-  Scheduler: { at: 0.29, road: 236, verb: 'bind' },
-  Kubelet: { at: 0.85, road: 236, verb: 'patch' },
+  you: { at: 0.1, road: 212, verb: 'create' },
+  scheduler: { at: 0.29, road: 236, verb: 'bind' },
+  kubelet: { at: 0.85, road: 236, verb: 'patch' },
 };
 
 const heightOf = (index: number): number => 48 + BAR * (POD_BARS.length + 2 * index);
@@ -58,8 +58,8 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
     [server, ETCD_BOTTOM + 2],
   ];
 
-  const drawAuthor = ({ stop, first, versions: authorVersions }: AuthorTurn): ComponentChildren => {
-    const { at, road, verb } = authors[stop];
+  const drawAuthor = ({ author, stop, first, versions: authorVersions }: AuthorTurn): ComponentChildren => {
+    const { at, road, verb } = authors[author];
     const [x, move, tone] = [at * width, progress(stop), authorVersions[0]?.tone ?? 'quiet'];
     const side = x < server ? -1 : 1;
     const read = first === 0 ? 0 : eased(move, 0, READ);
@@ -91,7 +91,7 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
           {first === 0 ? <YourLaptop /> : <Tower tone={tone} awake={read} />}
         </At>
         <Text x={x} y={GROUND + 28} tone={tone} isBold>
-          {stop.toLowerCase()}
+          {author}
         </Text>
         <Wire way={way} tone={tone} width={3.5} drawn={eased(shares[0] ?? 0, 0, 0.4)} hasArrow />
         {sent > 0 && (

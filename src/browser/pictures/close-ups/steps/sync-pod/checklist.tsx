@@ -2,10 +2,12 @@
  * Draws a checklist of what a Pod needs to start, with the kubelet's call and a duration bar for each item.
  */
 import type { ComponentChildren } from 'preact';
+import { between, mix } from '../../../clock/motion.ts';
 import { memo } from '../../../shapes/memo.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import { HEIGHT, NARROW, WIDE } from '../../close-up.ts';
 import { PassOrFail } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, slot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { EDGE, Plate } from '../node/labels.tsx';
@@ -19,6 +21,8 @@ const BAR_MILLIS = 350;
 interface ChecklistProps {
   readonly facts: Facts;
   readonly needs: readonly Need[];
+  /** How far the rows have replaced a question mark, from 0 to 1. */
+  readonly compared: number;
   /** How far the rows below the volumes have replaced their placeholder, "everything else", from 0 to 1. */
   readonly expanded: number;
   /** The drawing's size. The list is at the left of a wide, short drawing, and at the bottom of any other. */
@@ -30,11 +34,20 @@ interface ChecklistProps {
 export const LIST_WIDTH = 186;
 export const LIST_HEIGHT = 126;
 
-export function Checklist({ facts, needs, expanded, width, height }: ChecklistProps): ComponentChildren {
+export function Checklist({
+  facts,
+  needs,
+  compared,
+  expanded,
+  width,
+  height,
+}: ChecklistProps): ComponentChildren {
   const isColumn = width === WIDE && height === HEIGHT;
   const indent = isColumn ? 0 : width - NARROW;
   const fullMillis = Math.max(BAR_MILLIS, ...facts.phases.map(({ millis }) => millis));
-  const current = needs.findLast(({ called }) => called > 0);
+  const isPreview = needs.some(({ millisToCome }) => millisToCome > 0);
+  const current = isPreview ? undefined : needs.findLast(({ called }) => called > 0);
+  const listed = between(compared, 0.2, 0.8);
   const count = needsOf(facts).length;
   const yOf = (row: number): number => {
     if (!isColumn) return slot(row, count, 4, 116);
@@ -44,7 +57,7 @@ export function Checklist({ facts, needs, expanded, width, height }: ChecklistPr
     <At spot={[EDGE, isColumn ? EDGE : height - LIST_HEIGHT]}>
       <Plate
         width={isColumn ? LIST_WIDTH - EDGE : width - 2 * EDGE}
-        height={isColumn ? HEIGHT - 2 * EDGE : LIST_HEIGHT - EDGE}
+        height={isColumn ? mix(132, HEIGHT - 2 * EDGE, expanded) : LIST_HEIGHT - EDGE}
       />
       {width === WIDE && (
         <>
@@ -58,14 +71,19 @@ export function Checklist({ facts, needs, expanded, width, height }: ChecklistPr
           </At>
         </>
       )}
-      <At spot={[indent, yOf(1)]} opacity={needs.length > 1 ? 1 - expanded : 0}>
+      <At spot={[(isColumn ? LIST_WIDTH : width - EDGE) / 2 - 3, 66]} opacity={1 - between(compared, 0, 0.2)}>
+        <Text color="var(--ink)" size={24} isBold>
+          ?
+        </Text>
+      </At>
+      <At spot={[indent, yOf(1)]} opacity={needs.length > 1 ? listed - expanded : 0}>
         <circle cx="16" r="7.5" class="upcoming" />
         <Text x={30} anchor="start" isBold>
           everything else
         </Text>
       </At>
       {needs.map((need, row) => (
-        <At key={need.name} spot={[indent, yOf(row)]} opacity={need.name === 'volumes' ? 1 : expanded}>
+        <At key={need.name} spot={[indent, yOf(row)]} opacity={need.name === 'volumes' ? listed : expanded}>
           {need === current && (
             <rect
               data-tone={need.tone}
@@ -77,7 +95,9 @@ export function Checklist({ facts, needs, expanded, width, height }: ChecklistPr
               fill="var(--wash)"
             />
           )}
-          <Row need={need} isColumn={isColumn} fullMillis={fullMillis} />
+          <Part name={need.name}>
+            <Row need={need} isColumn={isColumn} fullMillis={fullMillis} />
+          </Part>
         </At>
       ))}
     </At>

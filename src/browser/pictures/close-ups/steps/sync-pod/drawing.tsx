@@ -21,11 +21,10 @@ import {
 import { CallArrow, EDGE, Label } from '../node/labels.tsx';
 import type { Bounds } from '../node/soft-edges.tsx';
 import { Checklist, LIST_HEIGHT, LIST_WIDTH } from './checklist.tsx';
-import { type Facts, firstIncompletePhase, hasLargeImage, isToken, needsOf } from './facts.ts';
+import { type Facts, firstIncompletePhase, isToken, needsOf } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
-import { descriptionAt, differingImageNameOf, formatOverflowNote, Parts } from './parts.tsx';
-import { totalMillis } from './phases.ts';
-import { formatMillis, stopNames } from './stops.tsx';
+import { descriptionAt, formatOverflowNote, Parts } from './parts.tsx';
+import { stopNames } from './stops.tsx';
 
 interface Layout {
   readonly camera: NodeCamera;
@@ -35,7 +34,7 @@ interface Layout {
    * rows.
    */
   readonly error?: Spot;
-  readonly labels: Readonly<Record<Need['name'] | 'kubelet' | 'containerd' | 'total', Spot>>;
+  readonly labels: Readonly<Record<Need['name'] | 'kubelet' | 'containerd', Spot>>;
 }
 
 const tall: Layout = {
@@ -51,7 +50,6 @@ const tall: Layout = {
     image: [372, 66],
     container: [470, 222],
     process: [470, 104],
-    total: [532, 40],
   },
 };
 const wide: Layout = {
@@ -60,13 +58,12 @@ const wide: Layout = {
   labels: {
     kubelet: [224, 74],
     containerd: [334, 58],
-    volumes: [242, 266],
+    volumes: [240, 288],
     sandbox: [432, 256],
     init: [372, 290],
     image: [440, 66],
     container: [484, 222],
     process: [486, 96],
-    total: [532, 40],
   },
 };
 const narrow: Layout = {
@@ -81,7 +78,6 @@ const narrow: Layout = {
     image: [252, 43],
     container: [304, 148],
     process: [308, 72],
-    total: [354, 200],
   },
 };
 
@@ -95,12 +91,11 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const isWide = width === WIDE;
   const { camera, bounds, labels, error: errorSpot } = pickForSize({ width, height }, { tall, wide, narrow });
   const previewProgress = progress('Requests');
-  const arrived = facts.isHeard ? progress('Pod') : 0;
+  const compared = progress('Pod');
   const needs = needsOf(facts).map((name) => needAt(facts, name, progress(stopNames[name]), previewProgress));
   const current = needs.findLast(({ called }) => called > 0);
-  const main = previewProgress > 0.5 && hasLargeImage(facts) ? 'image' : current?.name;
+  const main = previewProgress > 0 ? undefined : current?.name;
   const elapsed = needs.reduce((sum, { millis }) => sum + millis, 0);
-  const total = previewProgress > 0 ? `of ${formatMillis(totalMillis(facts.phases))}` : 'on the node';
   const isOver = current?.name === (firstIncompletePhase(facts) ?? 'process') && current.answered > 0;
   const isRejected = facts.rejection !== undefined && progress('Pod') > 0.7;
   const isFailed = isRejected || current?.isFailed === true;
@@ -111,15 +106,12 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const trays = facts.backdrop.trays * (needs[1]?.made ?? 0);
   // containerd's part of the work has no words until the kubelet gets to it.
   const expanded = between(Math.max(previewProgress, needs[1]?.called ?? 0), 0, 0.3);
-  /** While the kubelet works, only the current item has a label. Before it starts, that's the volumes. */
+  /** Only the current item has a label. Before the kubelet starts, that's the volumes. */
   const labelOpacity = (name: Need['name']): number => {
     if (name === current?.name) return 1;
-    return name === 'volumes' && !current ? between(arrived, 0.6, 1) : between(previewProgress, 0.3, 0.6);
+    return name === 'volumes' && !current && facts.isHeard ? between(compared, 0.6, 1) : 0;
   };
-  const notes: Partial<Record<Need['name'], string | false | undefined>> = {
-    volumes: !error && isWide && current && describeVolumes(facts),
-    process: differingImageNameOf(facts) && `named ${facts.containers[0]?.name}`,
-  };
+  const volumesNote = !error && isWide && current ? describeVolumes(facts) : undefined;
   const targets: Record<Need['name'], Spot | undefined> = {
     volumes: facts.volumes.length > 0 ? toScreen(camera, volumeAt(0), -10, 6) : undefined,
     sandbox: toScreen(camera, onTray(0, 170)),
@@ -131,7 +123,14 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   return (
     <>
       <At opacity={facts.nodeExists ? 1 : 0.3}>
-        <Parts facts={facts} camera={camera} bounds={bounds} needs={needs} arrived={arrived} />
+        <Parts
+          facts={facts}
+          camera={camera}
+          bounds={bounds}
+          needs={needs}
+          compared={compared}
+          expanded={expanded}
+        />
       </At>
 
       <Wire
@@ -142,7 +141,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         ]}
         tone="kubelet"
         width={3}
-        drawn={needs[0]?.isIdle ? 0 : between(needs[0]?.called ?? 0, 0, 0.4)}
+        drawn={needs[0]?.isIdle || expanded > 0 ? 0 : between(needs[0]?.called ?? 0, 0, 0.4)}
         hasArrow
       />
       <CallArrow camera={camera} drawn={between(calling, 0, 0.4)} />
@@ -157,18 +156,18 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         to={toScreen(camera, GEAR, -4, -18)}
         title="containerd"
         opacity={expanded}
+        isMain={previewProgress > 0}
       />
       {needs.map(({ name, title, tone }) => (
         <Label
           key={name}
-          part={name}
           opacity={labelOpacity(name)}
           at={labels[name]}
           to={targets[name]}
           title={title}
           tone={tone}
           isMain={name === main && !isFailed}
-          note={formatOverflowNote(facts, name) ?? (notes[name] || undefined)}
+          note={formatOverflowNote(facts, name) ?? (name === 'volumes' ? volumesNote : undefined)}
           maxWidth={name === 'process' || name === 'volumes' ? 108 : 240}
         />
       ))}
@@ -195,20 +194,11 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
       <Checklist
         facts={facts}
         needs={error && !errorSpot ? needs.filter((need) => need.isFailed) : needs}
+        compared={compared}
         expanded={expanded}
         width={width}
         height={height}
       />
-      {current && (expanded > 0 || isFailed) && (
-        <At spot={labels.total}>
-          <Text
-            anchor="end"
-            color="var(--ink)"
-            size={15}
-            isBold
-          >{`${formatMillis(Math.round(elapsed))} ${total}`}</Text>
-        </At>
-      )}
       {error && (
         <At spot={errorSpot ?? [width / 2, 284 + errorBoxHeight(error, 332) / 2]}>
           <ErrorBox width={332}>{error}</ErrorBox>

@@ -1,15 +1,14 @@
 /**
- * Draws the node in step 16. Each thing that the Pod needs starts as an outline, and fills in once it exists.
+ * Draws the node in step 16. A part appears as an outline when the kubelet gets to it, and fills in once it exists.
  */
 
-import { parseReference } from '@one-pod/simulator/api/image-reference.ts';
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Document, SHEET } from '../../../shapes/document.tsx';
 import { facing, type Point, project, shifted } from '../../../shapes/projection.ts';
 import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { POD_BARS } from '../../kit/components.tsx';
-import { At, pointOnArc } from '../../kit/place.tsx';
+import { At } from '../../kit/place.tsx';
 import {
   KUBELET_ROOF,
   MAX_VOLUMES,
@@ -32,15 +31,19 @@ interface PartsProps {
   readonly camera: NodeCamera;
   readonly bounds: Bounds | undefined;
   readonly needs: readonly Need[];
-  /** The progress of the Pod's flight to the kubelet, from 0 to 1. */
-  readonly arrived: number;
+  /** How far the kubelet has compared the Pod with the node, from 0 to 1. */
+  readonly compared: number;
+  /** How far containerd has appeared, from 0 to 1. */
+  readonly expanded: number;
 }
 
 /** Picks up to `count` volumes or containers to draw, starting with the missing or failed ones. */
 const pickVisibleParts = (parts: readonly PodPart[], count: number): PodPart[] =>
   parts.toSorted((a, b) => Number(isLacking(b)) - Number(isLacking(a))).slice(0, count);
 
-export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): ComponentChildren {
+const opacityOf = ({ called }: Need): number => between(called, 0, 0.3);
+
+export function Parts({ facts, camera, bounds, needs, compared, expanded }: PartsProps): ComponentChildren {
   const { trays, isCached } = facts.backdrop;
   const needOf = (name: Need['name']): Need =>
     needs.find((each) => each.name === name) ?? needAt(facts, name, 0);
@@ -48,18 +51,18 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
   const sandbox = needOf('sandbox');
   const image = needOf('image');
   const container = needOf('container');
-  const seat = ({ name, state }: PodPart, index: number, { answered, isFailed }: Need): ComponentChildren => (
-    <At key={name} spot={toScreen(camera, seatAt(index, trays * sandbox.made))}>
+  const seat = ({ name, state }: PodPart, index: number, need: Need): ComponentChildren => (
+    <At key={name} spot={toScreen(camera, seatAt(index, trays * sandbox.made))} opacity={opacityOf(need)}>
       <Seat
         spot={[0, 0]}
         radius={30 * camera.zoom}
-        name={(index < PAUSE_SEAT && differingImageNameOf(facts)) || name}
-        started={state === 'there' ? answered : 0}
-        isFailed={isFailed && isLacking({ name, state })}
+        name={name}
+        started={state === 'there' ? need.answered : 0}
+        isFailed={need.isFailed && isLacking({ name, state })}
       />
       {state === 'done' && (
         <At scale={0.75}>
-          <PassOrFail isGood shown={answered} />
+          <PassOrFail isGood shown={need.answered} />
         </At>
       )}
     </At>
@@ -67,34 +70,42 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
   return (
     <>
       <NodeStage camera={camera} bounds={bounds}>
-        <StoredImage
-          built={isCached && firstIncompletePhase(facts) !== 'image' ? 1 : image.made}
-          isFailed={image.isFailed}
-        />
-        <Runtime turns={needs.slice(1).reduce((sum, { called, isIdle }) => sum + (isIdle ? 0 : called), 0)} />
-        <Kubelet awake={eased(arrived, 0.3, 0.6)} isStopped={!facts.nodeExists} />
-        <At
-          spot={pointOnArc([20, -170], project(KUBELET_ROOF), eased(arrived, 0, 0.7))}
-          scale={0.85}
-          opacity={between(arrived, 0, 0.2)}
-        >
+        <At opacity={opacityOf(image)}>
+          <StoredImage
+            built={isCached && firstIncompletePhase(facts) !== 'image' ? 1 : image.made}
+            isFailed={image.isFailed}
+          />
+        </At>
+        <At opacity={expanded}>
+          <Runtime
+            turns={needs.slice(1).reduce((sum, { called, isIdle }) => sum + (isIdle ? 0 : called), 0)}
+          />
+        </At>
+        <Kubelet awake={facts.isHeard ? eased(compared, 0, 0.3) : 0} isStopped={!facts.nodeExists} />
+        <At spot={project(KUBELET_ROOF)} scale={facts.isHeard ? 0.85 : 0}>
           <Document bars={[...POD_BARS, 'scheduler']} isCopy />
         </At>
-        <Trays grown={Array(trays).fill(sandbox.made)} isFailed={sandbox.isFailed} />
-        <g transform={facing(descriptionAt(trays * sandbox.made), 0.8)}>
-          <OutlinedPart outline={SHEET} built={container.made} isFailed={container.isFailed}>
-            <Document bars={Array(6).fill('runtime')} />
-          </OutlinedPart>
-        </g>
-        {pickVisibleParts(facts.volumes, MAX_VOLUMES).map(({ name, state }, index) => (
-          <Volume
-            key={name}
-            name={name}
-            index={index}
-            built={state === 'there' ? volumes.answered : 0}
-            isFailed={volumes.answered > 0 && (state === 'failed' || name === facts.unusedClaim)}
-          />
-        ))}
+        <At opacity={opacityOf(sandbox)}>
+          <Trays grown={Array(trays).fill(sandbox.made)} isFailed={sandbox.isFailed} />
+        </At>
+        <At opacity={opacityOf(container)}>
+          <g transform={facing(descriptionAt(trays * sandbox.made), 0.8)}>
+            <OutlinedPart outline={SHEET} built={container.made} isFailed={container.isFailed}>
+              <Document bars={Array(6).fill('runtime')} />
+            </OutlinedPart>
+          </g>
+        </At>
+        <At opacity={between(compared, 0.4, 0.8)}>
+          {pickVisibleParts(facts.volumes, MAX_VOLUMES).map(({ name, state }, index) => (
+            <Volume
+              key={name}
+              name={name}
+              index={index}
+              built={state === 'there' ? volumes.answered : 0}
+              isFailed={volumes.answered > 0 && (state === 'failed' || name === facts.unusedClaim)}
+            />
+          ))}
+        </At>
       </NodeStage>
       {pickVisibleParts(facts.containers, PAUSE_SEAT).map((part, index) =>
         seat(part, index, needOf('process')),
@@ -102,17 +113,6 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
       {pickVisibleParts(facts.initContainers, 1).map((part) => seat(part, PAUSE_SEAT, needOf('init')))}
     </>
   );
-}
-
-/**
- * Returns the image's short name, such as `redis` for `redis:8`, if the Pod's only container is still called
- * nginx.
- */
-export function differingImageNameOf({ containers, images: [image = ''] }: Facts): string | undefined {
-  const program = parseReference(image).repository.split('/').at(-1);
-  return containers.length === 1 && containers[0]?.name === 'nginx' && program !== 'nginx'
-    ? program
-    : undefined;
 }
 
 /** Returns a note such as "2 shown" if the drawing has no room for all the volumes or containers. */

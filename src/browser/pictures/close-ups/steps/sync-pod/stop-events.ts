@@ -18,7 +18,7 @@ export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents 
   const mounted = justBefore(firstCall?.called);
   const gap = firstIncompletePhase(facts);
   return {
-    Watch: justBefore(received),
+    Watch: facts.isHeard ? received : justBefore(received),
     Pod: facts.rejection ? end : received,
     ...Object.fromEntries(phaseEnds),
     Volumes: mounted,

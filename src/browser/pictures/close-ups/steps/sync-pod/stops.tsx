@@ -51,7 +51,11 @@ export function stops(facts: Facts): Stop[] {
   return [
     {
       name: 'Watch',
-      caption: <>Each {kubelet} watches for its own node’s Pods.</>,
+      caption: isHeard ? (
+        <>The {kubelet} has its copy of the Pod, and nothing has started yet.</>
+      ) : (
+        <>Each {kubelet} watches for its own node’s Pods.</>
+      ),
     },
     {
       name: 'Pod',
