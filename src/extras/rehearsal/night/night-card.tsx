@@ -19,7 +19,7 @@ import type { Output } from '../../../runtime/protocol.ts';
 import type { EventName } from '../core/report.ts';
 import { Outcomes } from './outcomes.tsx';
 import type { Night } from './play.ts';
-import { Verdict } from './verdict.tsx';
+import { NightVerdict } from './verdict.tsx';
 
 const importEdits = () => import('./manifest.ts');
 
@@ -90,7 +90,7 @@ export function openNight(element: CellElement, place: HTMLElement): void {
         <WrapButton cell={cell} night={night} />
       </CardButtons>
       {firstError(state.resultRun.value) && <CardResult cell={cell} />}
-      <Verdict cell={cell} night={night} event={event} root={root} />
+      <NightVerdict cell={cell} night={night} event={event} root={root} />
     </>
   ));
   const pick = (chosen: EventName): void => void (picked.value = { night: night.peek(), event: chosen });

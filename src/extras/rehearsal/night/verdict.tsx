@@ -16,7 +16,7 @@ const WIN: Failure = {
   step: 28,
 };
 
-export function Verdict({ cell, night, event, root }: NightProps & { readonly root: string }): VNode {
+export function NightVerdict({ cell, night, event, root }: NightProps & { readonly root: string }): VNode {
   const { failures = [], problem, isWon } = night.value ?? {};
   const failure = failures.find((each) => each.event === event.value) ?? failures[0];
   const shown = isWon ? WIN : failure;
