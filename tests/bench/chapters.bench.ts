@@ -10,7 +10,7 @@ import { type Change, formatComparison, takeTurns } from './take-turns.ts';
 import { TimedStep } from './timed-step.ts';
 
 /** Rounds per build. */
-const TURNS = 8;
+const TURNS = 4;
 
 /** Code to add to a file, at the end of the line that has `at`. The cursor ends up between `before` and `after`. */
 interface Insertion {
