@@ -6,4 +6,4 @@ claims:
     - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
     - { claim: coming-back/counts }
 waived:
-  direction: [It's five o'clock, Here's your pod.yaml, Change the file until, That's why you can go home]
+  direction: [It's five o'clock, Here's intranet's pod.yaml, Change the file until]

@@ -13,7 +13,7 @@ export interface Failure {
 
 const BARE: Failure = {
   title: 'Nothing would replace this Pod.',
-  text: 'So nothing can roll out a new version, kubectl refuses to drain the Pod’s node, and if that node dies, the Pod is gone for good.',
+  text: 'There’s no controller to roll out a new version, or to create the Pod again if its node dies. For the same reason, kubectl refuses to drain that node.',
   step: 26,
   hint: 'Give the Pod a controller that creates a new one whenever it’s gone. A Deployment does that, and can also roll out a new version.',
 };
@@ -35,7 +35,7 @@ const PINNED: Failure = {
 /** The rehearsal only has a fix for this once there are two replicas. */
 const LOST_REQUESTS: Failure = {
   title: 'A Pod stops listening before the Service stops using it.',
-  text: 'The signal to stop gets there before every node has removed its rule for the Pod.',
+  text: 'nginx stops at once, but the nodes keep sending it requests for a moment longer.',
   step: 27,
   hint: 'Give the container `lifecycle: { preStop: { sleep: { seconds: 5 } } }`, so that it answers a little longer.',
 };

@@ -79,7 +79,7 @@ export function openNight(element: CellElement, place: HTMLElement): void {
   const event = computed(() =>
     picked.value && picked.value.night === night.value
       ? picked.value.event
-      : (night.value?.failures[0]?.event ?? 'node-loss'),
+      : (night.value?.failures[0]?.event ?? 'rollout'),
   );
   const root = new URL(place.dataset['rootUrl'] ?? '', document.baseURI).href;
 

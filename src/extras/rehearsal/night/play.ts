@@ -20,17 +20,26 @@ const NO_PODS = 'No Pod keeps running, so intranet is down all night.';
 const NO_SERVICE = 'No Service with a cluster IP leads to intranet, so no request reaches it.';
 const ACCEPTED = '`one-pod/accept` only silences a warning. The night goes the same way.';
 const NO_PAGE =
-  'The stand-in got through the night, but with the real nginx, the Service gets no page. Check that it sends requests to the port that nginx listens on.';
+  'The stand-in got through the night, but with the real nginx, the Service gets no page. Check that nginx can still start, and that the Service sends requests to its port.';
 
 const countFailures = ({ results }: WorkloadReport): number =>
   results.filter(({ ending }) => ending !== 'ok').length;
+
+/** If no request reaches the Pods, none can fail, so the later events would look better than they are. */
+function stopIfUnreachable(workload: WorkloadReport): WorkloadReport {
+  const [start, ...later] = workload.results;
+  if (start?.ending !== 'unreachable') return workload;
+  const skipped = { ending: null, sentence: 'Requests have to reach it first.', shots: [] };
+  return { ...workload, results: [start, ...later.map(({ event }) => ({ event, ...skipped }))] };
+}
 
 export async function playNight(text: string): Promise<Night> {
   try {
     return await judge(text);
   } catch (error) {
     if (!(error instanceof BadInput)) throw error;
-    return { failures: [], problem: { message: error.message, quote: error.quote } };
+    const quote = error.quote?.replaceAll('your.yaml', 'pod.yaml');
+    return { failures: [], problem: { message: error.message, quote } };
   }
 }
 
@@ -41,6 +50,7 @@ async function judge(text: string): Promise<Night> {
   // If a Service leads to several workloads, all of them have to survive.
   const [workload] = workloads
     .filter(({ service }) => service)
+    .map(stopIfUnreachable)
     .sort((a, b) => countFailures(b) - countFailures(a));
   const subject = plan.subjects.find(({ key }) => key === workload?.key);
   if (!workload || !subject) throw new BadInput(NO_SERVICE);

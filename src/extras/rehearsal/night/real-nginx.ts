@@ -7,9 +7,9 @@ import { buildPlan } from '../core/plan.ts';
 import { defaultSetup } from '../core/report.ts';
 import { RehearsalStage } from '../core/stage.ts';
 
-/** Frees a manifest from what only the company's cluster provides: its registry, and a user from its webhook. */
+/** Frees a manifest from the company's registry, and from its webhook, which may add the user for `runAsNonRoot`. */
 function withoutCompany(field: string, value: unknown): unknown {
-  if (field === 'securityContext') return undefined;
+  if (field === 'runAsNonRoot') return undefined;
   return field === 'image' ? String(value).replace(IMAGE, 'nginx') : value;
 }
 

@@ -10,16 +10,25 @@ import { FindingLines } from '../page/finding-lines.tsx';
 import type { Failure } from './failures.ts';
 import type { NightProps } from './outcomes.tsx';
 
-const WIN: Failure = {
-  title: 'intranet survives the night!',
-  text: 'There’s one thing that no manifest prevents. When a node dies, some requests fail for almost a minute, until Kubernetes notices.',
+const UNAVOIDABLE: Failure = {
+  title: 'No manifest does better than this.',
+  text: 'When a node dies, some requests fail for almost a minute, until Kubernetes notices.',
   step: 28,
+};
+
+const WIN: Failure = {
+  ...UNAVOIDABLE,
+  title: 'intranet survives the night!',
+  text: `In the morning, Priya finds the new version running, and nobody has called her. There’s only one thing that no manifest prevents. ${UNAVOIDABLE.text}`,
 };
 
 export function NightVerdict({ cell, night, event, root }: NightProps & { readonly root: string }): VNode {
   const { failures = [], problem, isWon } = night.value ?? {};
-  const failure = failures.find((each) => each.event === event.value) ?? failures[0];
-  const shown = isWon ? WIN : failure;
+  const own = failures.find((each) => each.event === event.value);
+  // A dead node gets its check mark although requests fail, so that needs a reason, too.
+  const isUnavoidable = !own && failures.length > 0 && event.value === 'node-loss';
+  const failure = isUnavoidable ? undefined : (own ?? failures[0]);
+  const shown = isWon ? WIN : isUnavoidable ? UNAVOIDABLE : failure;
   const isCurrent = !!cell.state.current.value;
   useAnnouncement(isCurrent && cell.runs.wasUsedByReader && (() => problem?.message ?? shown?.title));
   return (

@@ -50,12 +50,18 @@ test.each([
     'only silences',
   ],
   ['a port that only the stand-in has', solved.replace('port: 80', 'port: 8080'), 'the real nginx'],
+  ['taking nginx’s folder away', solved.replace('mountPath: /run', 'mountPath: /srv'), 'the real nginx'],
   ['another program', solved.replace(/image: .*/, 'image: redis'), 'the real nginx'],
   ['broken YAML', solved.replace('containers:', 'containers: ['), 'YAML'],
 ])('%s doesn’t win, and the night says why', async (_, manifest, message) => {
   const { isWon, problem } = await playNight(manifest);
   expect(isWon).toBeUndefined();
   expect(problem?.message).toContain(message);
+});
+
+test('with a Service that selects no Pod, no later event counts as ok', async () => {
+  const { workload } = await playNight(solved.replace(/intranet(?=\n {2}ports)/, 'intranett'));
+  expect(workload?.results.map(({ ending }) => ending)).toEqual(['unreachable', null, null, null]);
 });
 
 test('a Pod that’s pinned to a node gets a hint of its own', async () => {
