@@ -56,7 +56,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   const hasRoom = widthOf(server) < serverWidth - 26;
   const serverKind = server === 'docker.io' ? 'Docker Hub' : 'a registry';
   const isLoggedIn = facts.secret !== undefined && digest !== undefined && progress('Ask') > 0.5;
-  const secret = progress('Ask') > 0 ? facts.secret : undefined;
+  const hasSecret = facts.secret !== undefined && progress('Ask') > 0;
   const spotOf = (layer: ImageLayer, index: number): Spot | undefined => {
     if (isLayerCached(layer)) return store;
     const turn = downloads.indexOf(layer) / downloads.length;
@@ -127,12 +127,11 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         at={[EDGE, store[1] - 42]}
         anchor="start"
         to={toScreen(camera, KUBELET_ROOF)}
-        title={secret ?? policy}
-        note={secret ? 'Secret' : 'pull policy'}
-        maxWidth={104}
+        title={hasSecret ? 'Secret' : policy}
+        note={hasSecret ? 'for the login' : 'pull policy'}
         tone="kubelet"
         // Hide the policy when a request has failed, so that it doesn't look like the cause.
-        opacity={eased(progress('Policy'), 0, 0.8) - (error && asks && !secret ? ended : 0)}
+        opacity={eased(progress('Policy'), 0, 0.8) - (error && asks && !hasSecret ? ended : 0)}
       />
       <Label at={[EDGE, height - 16]} anchor="start" title="kubelet" tone="kubelet" />
       <Label
