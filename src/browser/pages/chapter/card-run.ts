@@ -5,7 +5,6 @@ import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
 import type { ChapterFile } from '../../../explain/chapters/chapters.ts';
 import type { Baseline } from '../../../explain/chapters/edits/comparison.ts';
 import { type ChapterFiles, editedFiles, filesIn } from '../../../explain/chapters/files.ts';
-import { withSpellingHint } from '../../../explain/chapters/misspelling.ts';
 import { load } from '../../base/loading/load.ts';
 import { scanner } from '../../widgets/cell/load-scanner.ts';
 import { followLog } from '../../widgets/cluster/shown-log.ts';
@@ -30,24 +29,25 @@ export class CardRun {
   constructor(card: ChapterCard, model: PageModel, want: WantRuns) {
     const [{ cell, chapter, bookFiles }, built] = [card, model.book];
     const ownLog = followLog(cell, built.log, (text) => [...chapter.commands, ...card.typedIn(text)]);
-    this.own = computed(() => {
-      const run = ownLog.value;
-      const files = filesIn(run.code ?? cell.text.peek(), chapter.number);
-      const edited = editedFiles(files, bookFiles);
-      const log = scanner.peek()?.withAssignmentNote(run.log, files, edited) ?? run.log;
-      const error = run.error && withSpellingHint(run.error, files, bookFiles);
-      return { ...run, log, error, kind: 'card', files, edited };
-    });
-    this.brokenFile = watchBrokenFile(card, this.own, want);
-    const changedFile = computed(() => card.lastEdited.value ?? this.brokenFile.value);
-
-    const hasTyped = computed(() => this.own.value.log.commands.length > chapter.commands.length);
+    const hasTyped = computed(() => ownLog.value.log.commands.length > chapter.commands.length);
     const explainerSlot = want(
       'picture',
       () => card.edited.value.length > 0 || hasTyped.value,
       async () => load('the captions', loadExplainer),
     );
     const explainer = explainerSlot.lastResult;
+
+    this.own = computed(() => {
+      const run = ownLog.value;
+      const files = filesIn(run.code ?? cell.text.peek(), chapter.number);
+      const edited = editedFiles(files, bookFiles);
+      const log = scanner.peek()?.withAssignmentNote(run.log, files, edited) ?? run.log;
+      const error =
+        run.error && (explainer.value?.withSpellingHint(run.error, files, bookFiles) ?? run.error);
+      return { ...run, log, error, kind: 'card', files, edited };
+    });
+    this.brokenFile = watchBrokenFile(card, this.own, want);
+    const changedFile = computed(() => card.lastEdited.value ?? this.brokenFile.value);
 
     // The baseline is false if its files don't run together.
     const { result: baseline, failure } = want<{ files: ChapterFiles; commands: string[] }, Baseline | false>(

@@ -10,9 +10,9 @@ test('the default run downloads seven layers from docker.io, in 11 requests', as
   expect(at('Download').caption).toBe('containerd downloads 7 layers from docker.io.');
 });
 
-test('the kubelet’s label names the Secret that a private registry accepts', async () => {
+test('the kubelet is labeled with its Secret, which a private registry accepts', async () => {
   const { at } = await play(closeUp, { image: 'private.example.com/library/nginx', hasLogin: true });
-  expect(at('Ask').text).toMatch(/shop-login Secret .* login accepted/);
+  expect(at('Ask').text).toMatch(/Secret for the login .* login accepted/);
 });
 
 test('the last caption says which registry was used, and why', async () => {
