@@ -44,15 +44,14 @@ export async function playNight(text: string): Promise<Night> {
 }
 
 async function judge(text: string): Promise<Night> {
-  const plan = buildPlan(text, defaultSetup);
-  if (plan.subjects.length === 0) throw new BadInput(NO_PODS);
   const { workloads } = await rehearse(text, defaultSetup, { skipsOtherApp: true });
+  if (workloads.length === 0) throw new BadInput(NO_PODS);
   // If a Service leads to several workloads, all of them have to survive.
   const [workload] = workloads
     .filter(({ service }) => service)
     .map(stopIfUnreachable)
     .sort((a, b) => countFailures(b) - countFailures(a));
-  const subject = plan.subjects.find(({ key }) => key === workload?.key);
+  const subject = buildPlan(text, defaultSetup).subjects.find(({ key }) => key === workload?.key);
   if (!workload || !subject) throw new BadInput(NO_SERVICE);
   const failures = workload.results
     .filter(({ ending }) => ending !== 'ok')

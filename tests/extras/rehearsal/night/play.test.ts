@@ -52,6 +52,7 @@ test.each([
   ['a port that only the stand-in has', solved.replace('port: 80', 'port: 8080'), 'the real nginx'],
   ['taking nginx’s folder away', solved.replace('mountPath: /run', 'mountPath: /srv'), 'the real nginx'],
   ['another program', solved.replace(/image: .*/, 'image: redis'), 'the real nginx'],
+  ['a letter for a number', solved.replace('replicas: 2', 'replicas: x'), 'replicas'],
   ['broken YAML', solved.replace('containers:', 'containers: ['), 'YAML'],
 ])('%s doesn’t win, and the night says why', async (_, manifest, message) => {
   const { isWon, problem } = await playNight(manifest);
