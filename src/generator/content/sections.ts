@@ -42,7 +42,7 @@ export const workbenchSections = (): BookSection[] =>
       return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file) };
     });
 
-/** Returns the texts about intranet: the puzzles, and the night. */
+/** Returns the MDX texts of the seven puzzles, and of the book's last page, which is about the same Pod. */
 export const puzzleSections = (): BookSection[] =>
   [...puzzles.map((each) => ({ id: each.id, title: puzzleName(each), path: puzzlePath(each) })), NIGHT].map(
     ({ id, title, path }) => ({ name: id, title, path, text: readText(`content/first-day/${id}.mdx`) }),

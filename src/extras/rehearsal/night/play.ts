@@ -66,7 +66,7 @@ async function judge(text: string): Promise<Night> {
   return isAccepted ? { ...night, problem: { message: ACCEPTED } } : night;
 }
 
-/** Sends the page the night for one of the card's files. */
+/** Plays the night for the manifest in `file`, and sends the result from the sandbox to the page. */
 export async function showNight(file: string): Promise<void> {
   // The page doesn't need the clusters' traces.
   host.clusterCreated = () => {};

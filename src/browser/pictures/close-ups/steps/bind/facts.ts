@@ -20,7 +20,7 @@ export interface Attempt {
   readonly node?: string | undefined;
   /** Why the scheduler ruled out `Facts.node` for this Pod. */
   readonly refusal?: string | undefined;
-  /** The nodes that the scheduler ruled out for another reason than their room, if it found none. */
+  /** If no node fits the Pod: those that were ruled out by something other than a lack of room. */
   readonly barred?: readonly string[];
   /** The node on which the scheduler makes room for the Pod, by preempting others. */
   readonly nominated?: string | undefined;

@@ -21,7 +21,7 @@ const BAR_MILLIS = 350;
 interface ChecklistProps {
   readonly facts: Facts;
   readonly needs: readonly Need[];
-  /** How far the rows have replaced a question mark, from 0 to 1. */
+  /** The checklist opens with only a "?". This goes from 0 to 1 while its rows fade in. */
   readonly compared: number;
   /** How far the rows below the volumes have replaced their placeholder, "everything else", from 0 to 1. */
   readonly expanded: number;
