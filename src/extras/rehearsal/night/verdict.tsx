@@ -22,6 +22,9 @@ const WIN: Failure = {
   text: `In the morning, Priya finds the new version running, and nobody has called her. There’s only one thing that no manifest prevents. ${UNAVOIDABLE.text}`,
 };
 
+/** Leaves out the backticks that mark code, which a screen reader would read aloud. */
+const toSpoken = (text = ''): string => text.replaceAll('`', '');
+
 export function NightVerdict({ cell, night, event, root }: NightProps & { readonly root: string }): VNode {
   const { failures = [], problem, isWon } = night.value ?? {};
   const own = failures.find((each) => each.event === event.value);
@@ -30,7 +33,9 @@ export function NightVerdict({ cell, night, event, root }: NightProps & { readon
   const failure = isUnavoidable ? undefined : (own ?? failures[0]);
   const shown = isWon ? WIN : isUnavoidable ? UNAVOIDABLE : failure;
   const isCurrent = !!cell.state.current.value;
-  useAnnouncement(isCurrent && cell.runs.wasUsedByReader && (() => problem?.message ?? shown?.title));
+  useAnnouncement(
+    isCurrent && cell.runs.wasUsedByReader && (() => toSpoken(problem?.message ?? shown?.title)),
+  );
   return (
     <section
       class="verdict"
@@ -66,7 +71,7 @@ function Hint({ cell, hint = '', fix }: Failure & { readonly cell: Cell }): VNod
   };
   return (
     // Orca's arrow keys don't leave the hint's button, so they can't reach its text.
-    <details onToggle={({ currentTarget }) => currentTarget.open && announce(hint || (fix?.title ?? ''))}>
+    <details onToggle={({ currentTarget }) => currentTarget.open && announce(toSpoken(fix?.title ?? hint))}>
       <summary>Hint</summary>
       {fix ? (
         <div class="offer">
