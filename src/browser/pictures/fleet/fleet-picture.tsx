@@ -230,7 +230,7 @@ function Requests({
       </At>
       <Text x={x} y={bottom - 8} tone={hasRoute ? 'good' : 'bad'} isBold>
         {hasRoute
-          ? 'Service'
+          ? 'Service rules'
           : isLast && service.width > 190
             ? 'The Service reaches no Pod'
             : 'Service: no Pod'}

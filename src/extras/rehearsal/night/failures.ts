@@ -13,7 +13,7 @@ export interface Failure {
 
 const BARE: Failure = {
   title: 'Nothing would replace this Pod.',
-  text: 'There’s no controller to roll out a new version, or to create the Pod again if its node dies. For the same reason, kubectl refuses to drain that node.',
+  text: 'There’s no controller to roll out a new version, or to create the Pod again if its node dies. For the same reason, kubectl refuses to evict it, so the drain can’t finish.',
   step: 26,
   hint: 'Give the Pod a controller that creates a new one whenever it’s gone. A Deployment does that, and can also roll out a new version.',
 };
