@@ -57,13 +57,13 @@ export async function mountClassWidgets(): Promise<void> {
 }
 
 /**
- * Finds the cards in a chapter, a step, a puzzle or the course, and waits until they're ready. Skips
- * other cards, such as the playground's, because the class server doesn't know them.
+ * Finds the cards in a chapter, a step, a puzzle, the night or the course, and waits until they're ready.
+ * Skips other cards, such as the playground's, because the class server doesn't know them.
  */
 async function findClassCards(): Promise<CellElement[]> {
   const cards = [
     ...document.querySelectorAll<CellElement>(
-      '[data-step] one-pod-cell, one-pod-cell:is([id^="small/"], [id^="cluster/"], [data-stage])',
+      '[data-step] one-pod-cell, one-pod-cell:is([id^="small/"], [id^="cluster/"], [id^="night/"], [data-stage])',
     ),
   ];
   if (cards.length > 0) await customElements.whenDefined('one-pod-cell');

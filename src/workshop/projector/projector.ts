@@ -93,7 +93,7 @@ export function openProjector(
         ? [...document.querySelectorAll<HTMLElement>('.what-if .ask button:last-of-type')]
         : [];
     const others = document.querySelectorAll(
-      '.findings, .running-cluster, .cluster-download, one-pod-column, one-pod-terminal',
+      '.findings, .running-cluster, .cluster-download, .night > .outcomes, one-pod-column, one-pod-terminal',
     );
     for (const element of [cell ?? document.querySelector('main'), task, picture, log, bar, ...others])
       if (element) markWithParents(element);
