@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { cell, codeOf, outputOf, pasteProgram, run } from './cell-card.ts';
+import { cell, codeOf, outputOf, pasteProgram, rewrite, run } from './cell-card.ts';
 import { setControl } from './close-up-controls.ts';
 import { expect, firstVisit, missingPartsOf, test, waitForPrefetches, whenReady } from './fixtures.ts';
 import { closeAfterPage } from './runtime-menu.ts';
@@ -41,17 +41,20 @@ test.afterEach(async ({ page, consoleErrors }) => {
 });
 
 const WORK = "console.log('my work', 6 * 7);\n";
-/** How long the offer to reload may take. It leaves room for a busy machine. */
-const OFFER_MS = 10_000;
 
 const card = (page: Page) => cell(page, 'steps/score.ts');
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const offer = (page: Page) => page.getByRole('alert').filter({ hasText: 'The book was updated' });
 
+/** Opens the step and saves an edit, without loading an editor or running the program. */
 async function writeWork(page: Page): Promise<void> {
   await page.goto(host.url + STEP);
-  await pasteProgram(card(page), WORK);
-  await expectWorkToRun(page);
+  await rewrite(card(page), () => WORK);
+  await page.waitForFunction(
+    () =>
+      localStorage.getItem('one-pod.kept')?.includes('steps/score.ts') &&
+      !Object.keys(localStorage).some((name) => name.includes('unsaved')),
+  );
 }
 
 async function expectWorkToRun(page: Page): Promise<void> {
@@ -61,7 +64,7 @@ async function expectWorkToRun(page: Page): Promise<void> {
 }
 
 async function acceptReload(page: Page): Promise<void> {
-  await expect(offer(page)).toBeInViewport({ timeout: OFFER_MS });
+  await expect(offer(page)).toBeInViewport();
   await Promise.all([page.waitForEvent('load'), offer(page).getByRole('button', { name: 'Reload' }).click()]);
   await whenReady(page);
 }
@@ -90,7 +93,9 @@ async function reopenFromCache(page: Page, options?: { keepsOldFiles: boolean })
 test('an open step keeps running programs, and offers a reload once it needs a script that’s gone', async ({
   page,
 }) => {
-  await writeWork(page);
+  await page.goto(host.url + STEP);
+  await pasteProgram(card(page), WORK);
+  await expectWorkToRun(page);
   await waitForPrefetches(page);
   host.deploy();
   await expectWorkToRun(page);
@@ -120,6 +125,8 @@ test('an open embed offers a reload, and then runs', async ({ page }) => {
 test('a step from the HTTP cache offers a reload if its runtime is gone', async ({ page }) => {
   host.cacheable = /\.html$|^_astro\//;
   await writeWork(page);
+  // A run caches the scripts that start it, so that only the runtime will be missing.
+  await expectWorkToRun(page);
   await reopenFromCache(page);
   await card(page).getByRole('button', { name: 'Run', exact: true }).click();
   await expectWorkAfterReload(page);
@@ -131,7 +138,10 @@ test('a step from the HTTP cache offers a reload if all of its scripts and style
   host.cacheable = /\.html$/;
   await writeWork(page);
   await reopenFromCache(page);
-  await expectWorkAfterReload(page);
+  await acceptReload(page);
+  await expect(heading(page)).toContainText(SECOND_EDITION);
+  await expect.poll(() => codeOf(card(page))).toContain(WORK);
+  await expect(offer(page)).toHaveCount(0);
 });
 
 test('if the host keeps old files, a cached step runs, and offers a reload once it loads newer data', async ({
@@ -188,6 +198,8 @@ test.describe('a saved offline copy', () => {
 
   test('runs its own pages, and the new release’s pages that it doesn’t have', async ({ page }) => {
     await writeWork(page);
+    // Saving starts at the first interaction.
+    await heading(page).click();
     await expectSaved(page);
     host.deploy();
 

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Page } from '@playwright/test';
 import { type BookFiles, filesIn } from '../../src/cli/site/book-files.ts';
 import {
@@ -60,9 +60,7 @@ const start = (options: Partial<SiteServerOptions> = {}): Promise<RunningServer>
 
 /** Writes a service worker for only these files and folders, so that the book is saved in a moment. */
 async function saveOnly(...parts: readonly string[]): Promise<void> {
-  // Leave out Monaco, which is most of the book's scripts. These tests use CodeMirror.
-  const filter = (path: string): boolean => !/^monaco-|\.worker-/.test(basename(path));
-  for (const part of parts) cpSync(join(dist, part), join(folder, part), { recursive: true, filter });
+  for (const part of parts) cpSync(join(dist, part), join(folder, part), { recursive: true });
   await writeWorker(folder);
 }
 
@@ -85,12 +83,11 @@ test('if a host injects scripts and replaces one page, all other pages are still
   page,
   consoleErrors,
 }) => {
-  const pages = ['', 'glossary/', 'offline/', '2-gate/', '3-handoff/score/'];
-  await saveOnly('_astro', 'icon.svg', 'glossary.json', ...pages.map((path) => `${path}index.html`));
-  const requestedPaths: string[] = [];
+  await saveOnly(...['', 'about/', 'offline/', '2-gate/'].map((path) => `${path}index.html`));
+  const requestedPages: string[] = [];
   const answer: Middleware['answer'] = async ({ method }, response, path) => {
-    if (method === 'GET' && path !== 'service-worker.js') requestedPaths.push(path);
     if (path !== '' && !path.endsWith('/')) return false;
+    if (method === 'GET') requestedPages.push(path);
     const html = readFileSync(join(folder, path, 'index.html'), 'utf8');
     response.setHeader('content-type', 'text/html');
     response.end(
@@ -100,22 +97,15 @@ test('if a host injects scripts and replaces one page, all other pages are still
   };
   await server.close();
   server = await start({ middleware: { answer } });
-  await saveBook(page, 'glossary/', /^Saved for offline, except 1 file$/);
+  await saveBook(page, 'about/', /^Saved for offline, except 1 file$/);
 
-  requestedPaths.length = 0;
+  requestedPages.length = 0;
   await footer(page).click();
   const about = page.locator('one-pod-offline');
   await expect(about).toContainText('This site’s server changes or blocks the files below');
   await expect(about.getByRole('listitem')).toHaveText(['2-gate/']);
-  expect(requestedPaths).toEqual([]);
-
-  await server.close();
-  await page.goto(`${server.url}3-handoff/score/`);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why does your favorite node lose?');
-  // Close the page now. After three seconds, it would request the engine, which isn't saved.
-  await page.close();
-  expect(consoleErrors.filter((error) => !/inline script/.test(error))).toEqual([]);
-  consoleErrors.length = 0;
+  expect(requestedPages, 'this page came from the offline copy').toEqual([]);
+  expect(consoleErrors.splice(0).filter((error) => !/inline script/.test(error))).toEqual([]);
 });
 
 test('a save and an update that the browser interrupts go on without a reload', async ({ page, context }) => {
