@@ -10,6 +10,8 @@ const folder = process.env['SITE_FOLDER'] ?? 'dist';
 const CODE_OR_DATA = /\.(?:js|css|json)$/;
 /** The run service loads the runtime's files, and the loader has nothing to do with the other two. */
 const NOT_FOR_THE_LOADER = /^runtime\/|^(?:check-release|service-worker)\.js$/;
+/** Monaco works without its compiler, which takes seconds to start. editor.spec.ts tests a compiler that fails to load. */
+const COMPILER = /ts\.worker-/;
 const ROUND_MS = 50;
 
 export const serveBook = (middleware: Middleware): Promise<RunningServer> =>
@@ -38,6 +40,8 @@ export class FlakySite implements Middleware {
   }
 
   async answer({ socket }: IncomingMessage, _response: unknown, path: string): Promise<boolean> {
+    // Leave the request unanswered.
+    if (COMPILER.test(path)) return true;
     const isLinked = path.startsWith('_astro/') && this.#html.includes(path);
     if (!CODE_OR_DATA.test(path) || NOT_FOR_THE_LOADER.test(path) || isLinked) return false;
     if (this.#repaired.has(path)) return false;

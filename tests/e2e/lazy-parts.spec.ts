@@ -5,12 +5,13 @@ import { type Page, test as plainTest } from '@playwright/test';
 import { Reader } from './browsers/reader.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { cell, clickTool, editorOf, openEditor, outputOf } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
 import { openWarmUp } from './close-up-controls.ts';
 import { expect, firstVisit, missingPartsOf, test } from './fixtures.ts';
 import { FlakySite, serveBook } from './flaky-site.ts';
 import { fileOf, kubectl, logOf } from './terminal.ts';
 
-test.use({ ...firstVisit, editor: 'monaco' });
+test.use({ ...firstVisit, editor: 'device' });
 
 const STEP = '3-handoff/score/';
 
@@ -214,6 +215,7 @@ test('a page whose first scripts fail says so, and works once the network is bac
 });
 
 test('a late part doesn’t interrupt a reader who has moved on', async ({ page, context, consoleErrors }) => {
+  await chooseEditor(page, 'codemirror');
   await page.route(/_astro\/(?:offline|read-steps)\./, (route) => route.abort());
   await page.goto(STEP);
   const card = cell(page, 'steps/score.ts');
