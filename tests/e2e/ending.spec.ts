@@ -1,7 +1,8 @@
 /** Tests the endings of steps and chapters, and how the reader's progress is saved. */
 import { readFile } from 'node:fs/promises';
 import { closeUpOf, goalOf, openGoal, solveGoal } from './close-up-controls.ts';
-import { expect, findAxeViolations, overflow, phone, test } from './fixtures.ts';
+import { expect, findAxeViolations, overflow, phone, stepPages, test } from './fixtures.ts';
+import { saveWorkAsFile } from './hands.ts';
 
 const score = '3-handoff/score/';
 const questions = '4-node/questions/';
@@ -32,11 +33,9 @@ test('Next marks a step as read, even if the database never loaded', async ({ pa
   await page.unrouteAll();
   await page.goto('your-work/');
   await expect(page.getByRole('link', { name: 'step 15, Bind' })).toBeVisible();
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save as a file' }).click();
-  expect(JSON.parse(await readFile(await (await download).path(), 'utf8')).read).toMatchObject([
-    { step: 14 },
-  ]);
+  await expect(page.locator('.progress')).toContainText(`Read: 1 of ${stepPages.length} steps`);
+  const work = JSON.parse(await readFile(await saveWorkAsFile(page.locator('main')), 'utf8'));
+  expect(work.read).toEqual([{ step: 14, at: expect.any(Number) }]);
 });
 
 test('reached goals and quiz answers are saved, removed by “Delete all”, and restored from a file', async ({
@@ -67,9 +66,7 @@ test('reached goals and quiz answers are saved, removed by “Delete all”, and
 
   await page.goto('your-work/');
   const progress = page.locator('main .progress');
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save as a file' }).click();
-  const file = await (await download).path();
+  const file = await saveWorkAsFile(page.locator('main'));
   await page.getByRole('button', { name: 'Delete all' }).click();
   await page.getByRole('button', { name: 'Delete all now' }).click();
   await expect(page.getByText('Deleted.')).toBeVisible();

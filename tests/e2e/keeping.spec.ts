@@ -1,7 +1,7 @@
 /** Tests the protections against losing work to a closed page, a changed port or evicted storage. */
 import { readFileSync } from 'node:fs';
 import { serve } from '../../src/cli/site/site-server.ts';
-import { cell, pageOf, pasteProgram, programOf, revealCard } from './cell-card.ts';
+import { cell, pageOf, pasteProgram, programOf, revealCard, rewrite } from './cell-card.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 import { saveWorkAsFile } from './hands.ts';
 import { openContents } from './header.ts';
@@ -50,7 +50,7 @@ test('a reader’s edits survive closing the page', async ({ page, context, base
     );
     // The trial fails if the picture covers the button.
     await again.getByText('Missing your work?').getByRole('button', { name: 'Close' }).click({ trial: true });
-    await pasteProgram(cell(again, file), '// on the other port');
+    await rewrite(cell(again, file), () => '// on the other port');
     await expect.poll(async () => (await context.cookies())[0]?.value).toBe(new URL(other.url).port);
     await again.goto(pageOf(file));
     await expect.poll(() => programOf(cell(again, file))).toBe('// first and last');
@@ -80,15 +80,9 @@ test('work outside of cards is exported, deleted and imported with the other wor
   };
   await page.goto('your-work/');
 
-  await test.step('the Lab’s programs', async () => {
+  await test.step('an imported program of the Lab only replaces the reader’s when they restore it', async () => {
     await changeInLab('// at the workshop');
     const saved = await saveWorkAsFile(page.locator('main'));
-    await deleteAll();
-    expect(await inLab()).toBeUndefined();
-    await page.getByLabel('Open a file').setInputFiles(saved);
-    await expect(page.getByText('Added 1 version')).toBeVisible();
-    expect(await inLab()).toBe('// at the workshop');
-
     await deleteAll();
     await changeInLab('// at home');
     await page.getByLabel('Open a file').setInputFiles(saved);

@@ -15,8 +15,7 @@ import {
   run,
   statusOf,
 } from './cell-card.ts';
-import { expect, firstVisit, holdBack, stepPages, test } from './fixtures.ts';
-import { saveWorkAsFile } from './hands.ts';
+import { expect, firstVisit, holdBack, test } from './fixtures.ts';
 
 test.use(firstVisit);
 
@@ -28,16 +27,17 @@ const savedProgress = (page: Page): Promise<string | null> =>
 
 /** Returns the text of every revision in IndexedDB. */
 const savedTexts = (page: Page): Promise<string[]> =>
-  page.evaluate(
-    () =>
-      new Promise<string[]>((resolve) => {
-        const opening = indexedDB.open('one-pod');
-        opening.onsuccess = () => {
-          const all = opening.result.transaction('texts').objectStore('texts').getAll();
-          all.onsuccess = () => resolve(all.result.map(({ text }: { text: string }) => text));
-        };
-      }),
-  );
+  page.evaluate(async () => {
+    // Opening the database before the page does would create it without its stores.
+    if (!(await indexedDB.databases()).some(({ name }) => name === 'one-pod')) return [];
+    return new Promise<string[]>((resolve) => {
+      const opening = indexedDB.open('one-pod');
+      opening.onsuccess = () => {
+        const all = opening.result.transaction('texts').objectStore('texts').getAll();
+        all.onsuccess = () => resolve(all.result.map(({ text }: { text: string }) => text));
+      };
+    });
+  });
 
 test('an edited program can be recovered after Reset', async ({ page }) => {
   const scripts: string[] = [];
@@ -96,7 +96,8 @@ test('an edited program can be recovered after Reset', async ({ page }) => {
 test('a card stays in sync across two tabs', async ({ page, context }) => {
   await page.goto(stepPath);
   const first = cell(page, file);
-  await pasteProgram(first, "console.log('first tab');\n");
+  await rewrite(first, () => "console.log('first tab');\n");
+  await expect.poll(() => savedTexts(page)).toHaveLength(1);
   const other = await context.newPage();
   await other.goto(stepPath);
   const second = cell(other, file);
@@ -242,9 +243,7 @@ test('all work can be exported to one file, deleted and imported again', async (
   });
 });
 
-test('a step that was read to its end is marked in the contents, its chapter and the exported file', async ({
-  page,
-}) => {
+test('a step that was read to its end is marked in the header and in its chapter', async ({ page }) => {
   await page.clock.install();
   await page.goto('3-handoff/filter/');
   await page.locator('main > .mend').scrollIntoViewIfNeeded();
@@ -259,8 +258,4 @@ test('a step that was read to its end is marked in the contents, its chapter and
   await page.goto('3-handoff/');
   const read = page.getByRole('main').getByRole('link', { name: /✓ read/ });
   await expect(read).toHaveAttribute('href', /\bfilter\/$/);
-  await page.goto('your-work/');
-  await expect(page.locator('.progress')).toContainText(`Read: 1 of ${stepPages.length} steps`);
-  const work = JSON.parse(await readFile(await saveWorkAsFile(page.locator('main')), 'utf8'));
-  expect(work.read).toEqual([{ step: 13, at: expect.any(Number) }]);
 });

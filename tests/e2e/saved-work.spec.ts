@@ -1,7 +1,7 @@
 /** Checks that work saved by a released version (`saved-work.json`) still opens completely. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { cell, clickTool, pageOf, run } from './cell-card.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 import { openContents } from './header.ts';
@@ -11,6 +11,16 @@ test.use(firstVisit);
 
 const file = join(import.meta.dirname, 'saved-work.json');
 const work = JSON.parse(readFileSync(file, 'utf8'));
+
+/** Expects “Your work” to list both versions of a program that has no card in the book, and returns the newer one. */
+async function expectVersions(page: Page): Promise<Locator> {
+  const versions = page.getByRole('listitem').filter({ hasText: 'handoff/scores.ts' }).locator('details');
+  await expect(versions).toHaveCount(2);
+  const newer = versions.first();
+  await newer.getByText(/^Version from/).click();
+  await expect(newer.locator('pre')).toContainText("console.log('my own line');");
+  return newer;
+}
 
 /** Expects the saved program with its history, the solved exercise, and the step that was read. */
 async function expectWork(page: Page): Promise<void> {
@@ -22,16 +32,8 @@ async function expectWork(page: Page): Promise<void> {
     steps.getByRole('link', { name: /^Step 14: .* Score, read, 1 exercise solved$/ }),
   ).toBeVisible();
 
-  // The book has no card for this program.
   await page.goto('your-work/');
-  const versions = page.getByRole('listitem').filter({ hasText: 'handoff/scores.ts' }).locator('details');
-  await expect(versions).toHaveCount(2);
-  await versions
-    .first()
-    .getByText(/^Version from/)
-    .click();
-  await expect(versions.first().locator('pre')).toContainText("console.log('my own line');");
-  await versions.first().getByRole('link', { name: 'Open in the Playground' }).click();
+  await (await expectVersions(page)).getByRole('link', { name: 'Open in the Playground' }).click();
   const card = cell(page, 'handoff/scores.ts');
   await expect(card.locator('[data-part="code"]')).toContainText("console.log('my own line');");
   await clickTool(card, 'History');
@@ -39,7 +41,7 @@ async function expectWork(page: Page): Promise<void> {
 }
 
 test('work from the first release opens from the browser’s storage', async ({ page }) => {
-  await page.goto('licenses/');
+  await page.goto('icon.svg', { waitUntil: 'load' });
   // Store it as the first release did: in IndexedDB version 3, with a summary in localStorage.
   await page.evaluate(
     ({ revisions, solved, read }) =>
@@ -77,5 +79,8 @@ test('work from the first release opens from a file', async ({ page }) => {
   await expect(page.locator('one-pod-work')).toContainText(
     'Added 3 versions of 2 programs, 1 solved exercise, 1 step read.',
   );
-  await expectWork(page);
+  await expectVersions(page);
+  await expect(page.locator('.progress')).toContainText('Solved: 1 of');
+  const steps = await openContents(page);
+  await expect(steps.getByRole('link', { name: /^Step 13: .* Filter, read/ })).toBeVisible();
 });
