@@ -63,8 +63,9 @@ const removeRepeats = (page: Page): Promise<void> =>
 
 /** Pages that other tests already check with axe. */
 const checkedInUse = ['', scorePage, 'lab/', 'playground/', 'rehearsal/'];
-/** Pages of plain text and lists, like /errors/, /guides/cli/ and /reference/controllers/. A soak run adds them. */
+/** Pages that are built like /workbench/score/, /errors/, /guides/cli/ or /reference/controllers/. A soak run adds them. */
 const alike = [
+  'workbench/validate/',
   'source/',
   'about/',
   'extras/',

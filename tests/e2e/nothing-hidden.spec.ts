@@ -106,8 +106,8 @@ test('Part 2’s first page is readable at each width, before and after a run', 
 });
 
 test('the pages without a terminal are readable at each width', async ({ page }) => {
-  const paths = ['', '3-handoff/', 'lab/', 'why/', 'errors/', 'workshop/', 'your-work/', 'reference/'];
-  for (const path of new Set([...paths, ...(isSoak ? referencePages : [])]))
+  const morePaths = isSoak ? ['lab/', 'why/', 'workshop/', 'your-work/', ...referencePages] : [];
+  for (const path of new Set(['', '3-handoff/', 'errors/', ...morePaths]))
     await test.step(`/${path}`, async () => {
       await page.goto(path);
       await atEachWidth(page, () => readLines(page));

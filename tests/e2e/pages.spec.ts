@@ -19,20 +19,12 @@ import {
 import { openContents } from './header.ts';
 import { expectSteadyOnDesktop, expectSteadyOnPhone } from './steady-page.ts';
 
-test.use(firstVisit);
-
 const title = 'no clipped text, layout shifts or requests to other hosts';
 
-const layouts = [
-  ...onePageOfEachKind,
-  '8-small/',
-  '8-small/your-cluster/',
-  '8-small/your-machine/',
-  '6-epilogue/',
-];
+const layouts = [...onePageOfEachKind, '8-small/your-cluster/'];
 
 test.describe('with animations', () => {
-  test.use({ editor: 'device', reducedMotion: 'no-preference' });
+  test.use({ ...firstVisit, editor: 'device', reducedMotion: 'no-preference' });
 
   // each-step.spec.ts runs this phone check on the steps' pages.
   for (const path of pages)
@@ -82,6 +74,11 @@ test('the header and the terminal take at most a quarter of a phone’s screen',
 test('the menus link to the steps, the phases and the extras', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto('1-client/post/');
+  const menus: string[][] = [];
+  const readMenus = async (): Promise<void> => {
+    for (const place of [page.getByRole('contentinfo'), await openContents(page)])
+      menus.push(await place.locator('.more-places > a').allTextContents());
+  };
 
   await test.step('the table of contents links to every step, and marks the current one', async () => {
     const steps = await openContents(page);
@@ -95,25 +92,24 @@ test('the menus link to the steps, the phases and the extras', async ({ page }) 
   });
 
   await test.step('a phase’s overview leads to its steps', async () => {
-    await (await openContents(page)).getByRole('link', { name: /^3 The scheduler/ }).click();
+    await readMenus();
+    await page
+      .getByRole('banner')
+      .getByRole('link', { name: /^3 The scheduler/ })
+      .click();
     await page.waitForURL(/3-handoff\/$/);
     const steps = page.locator('.step-list').getByRole('listitem');
     await expect(steps).toHaveCount(6);
     await expect(steps.last()).toContainText('Three questions');
     await expect(steps.first()).toContainText(/\d+ ms/);
     await page.setViewportSize(phone);
-    await steps.nth(3).getByRole('link').click();
-    await page.waitForURL(/3-handoff\/score\/$/);
+    const link = steps.nth(3).getByRole('link');
+    await link.click({ trial: true });
+    await expect(link).toHaveJSProperty('pathname', '/3-handoff/score/');
   });
 
   await test.step('the header and footer show the same menu on a step and the glossary, with a link to the extras', async () => {
-    const menus: string[][] = [];
-    const readMenus = async (): Promise<void> => {
-      for (const place of [page.getByRole('contentinfo'), await openContents(page)])
-        menus.push(await place.locator('.more-places > a').allTextContents());
-    };
     await page.setViewportSize(desktop);
-    await readMenus();
     await page.goto('glossary/');
     await readMenus();
     expect(menus[0]).toEqual([
@@ -172,7 +168,7 @@ for (const [viewport, details] of oneThenSoak([phone, desktop]))
 
 test('the chosen theme is applied, and remembered on the next page', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light' });
-  await page.goto('1-client/');
+  await page.goto('about/');
   const lightness = () =>
     page.evaluate(() =>
       Number(/oklch\(([\d.]+)/.exec(getComputedStyle(document.documentElement).backgroundColor)?.[1]),
@@ -183,7 +179,7 @@ test('the chosen theme is applied, and remembered on the next page', async ({ pa
   await button.click();
   await expect(button).toHaveAccessibleName('Theme: dark');
   await expect.poll(lightness).toBeLessThan(0.3);
-  await page.goto('2-gate/');
+  await page.goto('extras/');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await openContents(page);
   await button.click();

@@ -4,7 +4,7 @@ import { openEditor } from './cell-card.ts';
 import { expect, firstVisit, holdBack, missingPartsOf, overflow, phone, test } from './fixtures.ts';
 
 test('the / key opens the search dialog, which finds a step by its name and opens it', async ({ page }) => {
-  await page.goto('1-client/');
+  await page.goto('about/');
   await page.keyboard.press('/');
   const field = page.getByRole('searchbox', { name: 'Search the book' });
   await expect(field).toBeFocused();
@@ -48,7 +48,7 @@ test.describe(() => {
   }) => {
     await page.clock.install();
     await page.route(/pagefind-worker\.js/, (route) => route.abort());
-    await page.goto('3-handoff/score/');
+    await page.goto('about/');
     await page.keyboard.press('/');
     const dialog = page.getByRole('dialog', { name: 'Search' });
     await dialog.getByRole('searchbox').fill('Score');
@@ -56,8 +56,13 @@ test.describe(() => {
     expect(consoleErrors.splice(0).filter((error) => !error.includes('ERR_FAILED'))).toEqual([]);
 
     const release = await holdBack(page, /pagefind-worker\.js/);
-    const requested = page.waitForRequest(/pagefind-worker\.js/);
-    await requested;
+    let isRequested = false;
+    await page.route(/pagefind-worker\.js/, (route) => {
+      isRequested = true;
+      return route.fallback();
+    });
+    await page.evaluate(() => dispatchEvent(new Event('online')));
+    await expect.poll(() => isRequested).toBe(true);
     await page.clock.fastForward(60_000);
     await expect(dialog).toContainText('Searching…');
     release();
