@@ -30,8 +30,6 @@ export interface RunRequest {
   kubectl?: string[];
   /** Ends the run this long after its first output. */
   killAfterOutputMs?: number;
-  /** Ends the run before it has begun. */
-  killAtOnce?: boolean;
   /** Leaves the run alive until the next one starts. */
   keep?: boolean;
   /** Renders the run's output in the page, as a cell does. */
@@ -85,7 +83,6 @@ globalThis.runtimePage = {
     isLikeSandbox = false,
     kubectl = [],
     killAfterOutputMs,
-    killAtOnce,
     keep,
     draw,
   }) {
@@ -108,7 +105,6 @@ globalThis.runtimePage = {
         },
       },
     );
-    if (killAtOnce) run.kill();
     const commands = kubectl.map((line) => run.command({ kind: 'kubectl', line }));
     const exit = await run.exit;
     const results = await Promise.all(commands);

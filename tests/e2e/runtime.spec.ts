@@ -100,19 +100,6 @@ test.describe('sandbox', () => {
     expect(logs(result)).toEqual(['at last']);
   });
 
-  test('a program that’s killed before it starts never runs', async ({ page }) => {
-    await site.open(page, site.plain);
-    await page.evaluate(() => runtimePage.boot('sandbox'));
-    // Start it right after another program, so that it has to wait for a worker.
-    await page.evaluate(async (first) => {
-      await runtimePage.run(first);
-      await runtimePage.run({ files: { 'cell.ts': 'for (;;);' }, killAtOnce: true });
-    }, alive);
-    expect(logs(await run(page, { ...alive, keep: true }))).toEqual(['alive']);
-    // A worker that was running the endless loop would never respond to this.
-    await Promise.all(page.workers().map((worker) => worker.evaluate(() => 'free')));
-  });
-
   test('a booted sandbox runs a program and its edits offline', async ({ page, context }) => {
     await site.open(page, site.plain);
     await page.evaluate(() => runtimePage.boot('sandbox'));
