@@ -32,7 +32,7 @@ const expect = quickExpect.configure({ timeout: 150_000 });
 // Each test continues where the previous one ended.
 test.describe.configure({ mode: 'serial' });
 
-const startersBills = ['$41.22', '$23.58', '$8.63', '$9.00'];
+const startersBills = ['$26.63', '$9.00', '$8.63', '$9.00'];
 const endlessLoop = withScoreBody('while (true) {}');
 const needsNode = "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());";
 const ranked = [/^1<b>Ada<\/b>/, /^The default scheduler/, /^Sam.*the book’s solution/];
@@ -81,13 +81,7 @@ async function join(name: string, path: string, viewport = desktop): Promise<Pag
   return page;
 }
 
-async function submit(page: Page, text?: string): Promise<void> {
-  if (text) await rewrite(cardOf(page), () => text);
-  await press(page, 'Enter the contest');
-  await expect(cardOf(page)).toContainText('Entered.');
-}
-
-/** Enters a plugin that the page would refuse, as a participant can by calling the server directly. */
+/** Enters a plugin without the page's practice runs, as a participant can by calling the server directly. */
 async function submitUnchecked(page: Page, text: string): Promise<void> {
   const status = await page.evaluate(
     async (body) => {
@@ -113,7 +107,7 @@ test('a participant’s workbench starts by showing the default scheduler’s no
   await expect(view.getByText('No one has joined yet')).toBeVisible();
   ada = await join('<b>Ada</b>', 'mysteries/', phone);
   sam = await join('Sam', 'workbench/score/');
-  await expect(billsOf(sam)).toHaveText(['$85.23', '$42.40', '$18.53', '$24.30']);
+  await expect(billsOf(sam)).toHaveText(['$55.30', '$12.47', '$18.53', '$24.30']);
   await expect(sam.getByRole('region', { name: 'Your bills' })).toContainText('solution, which pays $45.08');
 });
 
@@ -167,9 +161,9 @@ test('a participant’s code is only uploaded when they enter a plugin that runs
   await press(sam, 'Enter the contest');
   await expect(cardOf(sam)).toContainText('Not entered.');
   expect(codeSenders).toEqual([]);
-  await submit(ada);
+  await press(ada, 'Enter the contest');
+  await expect(cardOf(ada)).toContainText('Entered.');
   expect(codeSenders).toHaveLength(1);
-  await setRunLimit(sam);
 
   await expect(rows()).toHaveText(Array(2).fill(/Not run yet/));
   expect(view.frames()).toHaveLength(1);
@@ -193,7 +187,7 @@ test('the practice round ranks the plugins, and the projector doesn’t name the
   await press(view, 'Run');
   await expect(view.getByText('Ran 2 of 2 in practice')).toBeVisible();
   await setRunLimit(view);
-  await expect(rows()).toHaveText([/^1<b>Ada<\/b>\$41\.22/, /default/, /^SamIt took too long/]);
+  await expect(rows()).toHaveText([/^1<b>Ada<\/b>\$26\.63/, /default/, /^SamIt took too long/]);
   await expect(projector.getByRole('main')).toContainText('Ada');
   await expect(projector.getByRole('main')).not.toContainText('Sam');
 });
@@ -211,15 +205,15 @@ test('participants’ code runs in the sandbox, which has no origin, no storage 
 });
 
 test('the final round ranks the plugins on different workloads than practice, and shows on the projector', async () => {
-  await submit(sam, readsPrices);
+  await submitUnchecked(sam, readsPrices);
   await expect(view.getByText('Ran 1 of 2')).toBeVisible();
   await press(view, 'Run the finale');
   await expect(view.getByText('Ran 2 of 2 in the finale')).toBeVisible();
   await expect(rows()).toHaveText(ranked);
   await expect(projector.locator('tbody tr')).toHaveText(ranked);
   await expect(projector.locator('thead')).toContainText('To beat: $43.98');
-  await expect(projector.getByRole('row', { name: 'Ada' })).toContainText('$22.65$8.07$9.00$39.72');
-  await expect(view.locator('[data-part="results"] tbody tr')).toHaveText([/\$39\.72$/, /\$25\.15 S$/]);
+  await expect(projector.getByRole('row', { name: 'Ada' })).toContainText('$9.00$8.07$9.00$26.07');
+  await expect(view.locator('[data-part="results"] tbody tr')).toHaveText([/\$26\.07$/, /\$16\.00 S$/]);
 });
 
 test('the rankings have no axe violations, and the instructor’s page fits a phone', async () => {
@@ -231,7 +225,7 @@ test('the rankings have no axe violations, and the instructor’s page fits a ph
 
 test('the finale’s ranking survives a newer submission and a server crash', async () => {
   const finale = await exportCsv();
-  expect(finale).toMatch(/,<b>Ada<\/b>,.*,finale,1,39\.72,/);
+  expect(finale).toMatch(/,<b>Ada<\/b>,.*,finale,1,26\.07,/);
   await submitUnchecked(sam, needsNode);
   await expect(view.getByText('The room has sent 1 newer plugin')).toBeVisible();
   await room.crash();

@@ -1,5 +1,7 @@
 /** An instructor presents a chapter's live code and its experiment, without a class server. */
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { openEditor } from './cell-card.ts';
+import { jumpToRow } from './class-view.ts';
 import { expect, test } from './fixtures.ts';
 
 test('the projector shows one function in large type, and follows the instructor’s edits', async ({
@@ -19,7 +21,8 @@ test('the projector shows one function in large type, and follows the instructor
   };
 
   await test.step('each function fits, at 24 px', async () => {
-    for (const name of ['run', 'mutate', 'validate', 'filter', 'score']) {
+    if (!isSoak) await jumpToRow(presenter, 'The scheduler');
+    for (const name of [...(isSoak ? ['run', 'mutate', 'validate'] : []), 'filter', 'score']) {
       await pageDownTo(`The code of ${name}`);
       await expect(lines.filter({ hasText: 'export' })).toHaveText([new RegExp(`function ${name}\\(`)]);
       for (const line of [lines.first(), lines.last()]) await expect(line).toBeInViewport({ ratio: 0.9 });
@@ -83,12 +86,13 @@ test('the projector shows one function in large type, and follows the instructor
   });
 
   await test.step('Next and either window move an experiment’s slider', async () => {
+    await jumpToRow(presenter, 'Rush hour');
     await pageDownTo('Move the slider to 2');
     await expect(projector.locator('.slide')).toContainText('After 2 web Pods');
     await projector.getByRole('slider').press('End');
     await expect(projector.locator('.slide')).toContainText('redis is left waiting');
     await expect(presenter.locator('.moment-column > .experiment-slider input')).toHaveValue('10');
-    await presenter.getByRole('button', { name: /The kubelets’ break/ }).click();
+    await jumpToRow(presenter, 'The kubelets’ break');
     await pageDownTo('Move the slider to 2');
     await expect(projector.locator('.change-tiles [data-fate="lost"]')).toHaveText('delete docs lost');
   });

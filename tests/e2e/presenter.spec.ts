@@ -10,6 +10,7 @@ import { SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
 import type { ShowState } from '../../src/workshop/presenter/show-state.ts';
 import { cell, rewrite, run } from './cell-card.ts';
+import { jumpToRow } from './class-view.ts';
 import { collectErrors, expect, findAxeViolations, phone, whenReady } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
@@ -59,16 +60,30 @@ const press = (name: string | RegExp): Promise<void> => ada.getByRole('button', 
 const savedState = (): Promise<ShowState> =>
   presenter.evaluate((key) => JSON.parse(localStorage[key]), SHOW_ITEM);
 
+/**
+ * Waits until both windows have sent the last move. If the next move overtook one, the browser would log the
+ * server's 409.
+ */
+async function waitUntilMoveIsSent(): Promise<void> {
+  const { movedAt } = await savedState();
+  await expect.poll(() => [sentMoves.get(presenter), sentMoves.get(projector)]).toEqual([movedAt, movedAt]);
+}
+
 /** Presses Page Down until the Next button shows `label`, and then goes there. Ends tasks early. */
 async function pageDownTo(label: string): Promise<void> {
   for (let hasArrived = false; !hasArrived;) {
     hasArrived = (await next().textContent())?.includes(label) ?? false;
     await presenter.keyboard.press('PageDown');
     if ((await savedState()).firstNextAt) await presenter.keyboard.press('PageDown');
-    // Both windows send each move. If the next move overtook one, the browser would log the server's 409.
-    const { movedAt } = await savedState();
-    await expect.poll(() => [sentMoves.get(presenter), sentMoves.get(projector)]).toEqual([movedAt, movedAt]);
+    await waitUntilMoveIsSent();
   }
+}
+
+/** Jumps to a later row of the agenda. A soak run pages through the slides on the way instead. */
+async function skipTo(title: string): Promise<void> {
+  if (isSoak) return pageDownTo(title);
+  await jumpToRow(presenter, title);
+  await waitUntilMoveIsSent();
 }
 
 async function openTask(title: string): Promise<void> {
@@ -80,7 +95,7 @@ async function openTask(title: string): Promise<void> {
   await expect(bar.getByRole('link', { name: 'Open' })).toBeHidden();
 }
 
-test('Page Down on the presenter’s page moves a class through the whole hands-on agenda', async () => {
+test('the presenter’s page moves a class through the hands-on agenda', async () => {
   test.slow();
   await presenter.goto(address.href);
   await presenter.goto(new URL('#present/hands-on', address).href);
@@ -108,7 +123,7 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
   });
 
   await test.step('during a task, the presenter sees errors and requests for help, and can send a hint', async () => {
-    await pageDownTo('Write a webhook');
+    await skipTo('Write a webhook');
     await expect(column()).toContainText('1 hasn’t started');
     expect(new URL(ada.url()).pathname).toBe('/');
     await openTask('Write a webhook');
@@ -149,7 +164,7 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
   });
 
   await test.step('a participant can change their vote, and sees the answer', async () => {
-    await pageDownTo('Why does kubectl still say');
+    await skipTo('Why does kubectl still say');
     await press(/^A kubectl prints/);
     await press(/^B The Pod is stored/);
     await expect(ada.getByRole('dialog')).toContainText('Your vote for B has arrived');
@@ -160,12 +175,12 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
   });
 
   await test.step('a later slide recalls the opening poll’s votes', async () => {
-    await pageDownTo('Back to the poll');
+    await skipTo('Back to the poll');
     await expect(slide().getByRole('listitem')).toContainText(['0 votes', '0 votes', '1 vote', '0 votes']);
   });
 
   await test.step('a participant’s contest entry appears in the practice ranking, and a broken one can’t replace it', async () => {
-    await pageDownTo('Write a Score plugin');
+    await skipTo('Write a Score plugin');
     await openTask('Write a Score plugin');
     await ada.waitForURL(/score/);
     const card = cell(ada, CONTEST_CELL);
@@ -182,7 +197,7 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
     await expect(bills.getByRole('heading')).toHaveText('Your plugin needs all three bills');
     await expect(bills.locator('button b')).toHaveText(['No bill', 'No bill', 'No bill']);
     await pageDownTo('Run a practice ranking');
-    await expect(slide().getByRole('row', { name: /Ada/ })).toContainText(isSoak ? '$59.00' : '$33.70');
+    await expect(slide().getByRole('row', { name: /Ada/ })).toContainText(isSoak ? '$59.00' : '$26.63');
   });
 
   await test.step('the finale survives a reload and reveals the winner, and the participant saves their work', async () => {
@@ -196,7 +211,7 @@ test('Page Down on the presenter’s page moves a class through the whole hands-
     await expect(next()).toContainText('Reveal 1st place');
     await pageDownTo('Reveal 1st place');
     await expect(slide()).toContainText('1st place: Ada');
-    await pageDownTo('Take it home');
+    await skipTo('Take it home');
     await expect(slide()).toContainText('Ada wins the contest');
     await expect(ada.getByRole('dialog')).toContainText('You came 1st of 1.');
     const download = ada.waitForEvent('download');

@@ -29,12 +29,13 @@ export function unpackWorkshop(zip = readPackInfo().file, leftOut?: RegExp): Unp
 }
 
 /**
- * Leaves one Pod of each app in the contest's second and third clusters, which the pages carry as JSON.
- * Scheduling all Pods would take most of a test's time. finale.test.ts checks the full clusters' bills.
+ * Leaves one Pod of each app in the contest's clusters, which the pages carry as text, as JSON or as
+ * highlighted code. Scheduling all Pods would take most of a test's time. finale.test.ts checks the full
+ * clusters' bills.
  */
 export function shrinkContestClusters({ folder }: UnpackedWorkshop): void {
   for (const path of ['workbench/score', 'projector', 'class']) {
     const file = join(folder, 'book', path, 'index.html');
-    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/(?<=replicas: )\d+(?=\\n)/g, '1'));
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/(?<=replicas(?:<\/span>)?: )\d+/g, '1'));
   }
 }
