@@ -11,6 +11,8 @@ import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 
 const exercise = 'handoff/gather.ts';
+/** The name that Kim joins with. Every page must show it as text. */
+const KIM = '<img src=x onerror=alert(1)>';
 const solvers = Array.from({ length: isSoak ? 4 : 0 }, (_, at) => `Reader ${at + 1}`);
 
 let room: Room;
@@ -40,7 +42,11 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
       );
 
       const projector = await room.page({ viewport });
+      await projector.goto(new URL('#key=from-before-a-restart', classView).href);
+      await expect(projector.getByText('This key has expired')).toBeVisible();
       await openResults(projector, classView.href);
+      const table = projector.getByRole('region', { name: 'Solved exercises and mysteries' });
+      const kims = table.getByRole('rowheader', { name: KIM });
       const status = projector.locator('one-pod-class [data-part="status"]');
       const join = async (name: string, path = pageOf(exercise)): Promise<Page> => {
         const person = await room.page({ viewport, baseURL: `http://${ROOM_HOST}:${classView.port}/` });
@@ -53,7 +59,9 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
       };
 
       // Kim loses the network, solves the exercise anyway, and closes the laptop.
-      const kim = await join('Kim');
+      const kim = await join(KIM);
+      await expect(kim.getByText(`In the class as ${KIM}`)).toBeAttached();
+      await expect(kim.getByRole('main')).toBeFocused();
       await openEditor(cell(kim, exercise));
       await expect(kim.locator('.cm-editor')).toBeVisible();
       await run(cell(kim, exercise));
@@ -63,26 +71,57 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
       await expect(kim.getByText('Your results are saved here')).toBeAttached();
       await kim.clock.install();
 
-      // Another Kim only joins. In a soak run, more people join and solve the exercise.
-      await join('Kim', 'mysteries/');
+      // Someone with the same name only joins. In a soak run, more people join and solve the exercise.
+      await join(KIM, 'mysteries/');
       for (const name of solvers) await doExercise(cell(await join(name), exercise), byMouse);
       await expect(status).toHaveText(
         isSoak ? '6 participants, 4 exercises solved' : /^2 participants, nothing solved yet/,
       );
-      await expect(projector.getByRole('rowheader', { name: 'Kim' })).toHaveText(['Kim (1)', 'Kim (2)']);
+      await expect(kims).toHaveText([`${KIM} (1)`, `${KIM} (2)`]);
+      expect(projector.url()).not.toContain('key');
 
       await kim.clock.fastForward('10:00');
       await kim.context().setOffline(false);
       await expect(status).toHaveText(
         isSoak ? '6 participants, 5 exercises solved' : '2 participants, 1 exercise solved',
       );
+      const kimsResult = table.getByTitle(/^<img src=x onerror=alert\(1\)>.*: Keep them together/);
+      await expect(kimsResult).toContainText('✓');
       await expect(projector.getByRole('columnheader', { name: /^Step/ })).toHaveText(['Step 14']);
       if (width === 'desktop') await expect(projector.locator('tbody tr').last()).toBeInViewport();
       const backup = projector.waitForEvent('download');
       await projector.getByRole('button', { name: 'Download a backup' }).click();
-      expect(readFileSync(await (await backup).path(), 'latin1')).toMatch(/^SQLite format 3.*Kim/s);
+      expect(readFileSync(await (await backup).path(), 'latin1')).toMatch(/^SQLite format 3.*onerror/s);
 
-      await kim.goto('your-work/');
+      await test.step('a participant from an earlier release is asked to join again, and keeps their results', async () => {
+        await kim.evaluate(() => {
+          const { followsRoom: _, ...earlier } = JSON.parse(localStorage.getItem('one-pod.class') ?? '');
+          localStorage.setItem('one-pod.class', JSON.stringify(earlier));
+        });
+        await kim.goto('your-work/');
+        const invitation = kim.getByRole('form', { name: 'Join the class' });
+        const bar = kim.getByRole('region', { name: 'Your class' });
+        await expect(invitation).toContainText('have an error');
+        await expect(bar).toHaveCount(0);
+        await invitation.getByRole('button', { name: 'Join' }).click();
+        await expect(bar).toContainText(KIM);
+        await expect(kims).toHaveCount(2);
+        await expect(kimsResult).toContainText('✓');
+      });
+
+      await test.step('leaving asks first, and removes the participant from the results', async () => {
+        const book = kim.getByRole('link', { name: 'download the book' });
+        await expect(book).toBeVisible();
+        await expect(book).toHaveAttribute('download', 'one-pod.zip');
+        await kim.getByRole('button', { name: 'Leave', exact: true }).click();
+        await expect(kim.getByRole('dialog')).toContainText('close the tab instead');
+        await kim.keyboard.press('Enter');
+        await kim.getByRole('button', { name: 'Leave', exact: true }).click();
+        await kim.getByRole('button', { name: 'Leave and delete' }).click();
+        await expect(kims).toHaveCount(1);
+        await expect(kimsResult).toHaveCount(0);
+      });
+
       const file = await saveWorkAsFile(kim.locator('main'));
       expect(JSON.parse(readFileSync(file, 'utf8')).solved).toMatchObject([{ cell: exercise }]);
       // At home, Kim opens the saved file in the published book.

@@ -8,8 +8,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { cell, clickTool, codeOf, pageOf, pasteProgram, run, solve } from './cell-card.ts';
-import { openResults } from './class-view.ts';
+import { cell, clickTool, codeOf, pageOf, pasteProgram, run } from './cell-card.ts';
 import { holdBackCompiler } from './editors.ts';
 import { collectErrors, expect, onePageOfEachKind, stepPages } from './fixtures.ts';
 import { type PageOptions, test } from './own-pages.ts';
@@ -48,13 +47,11 @@ async function open(port: string, options?: PageOptions): Promise<Page> {
   return page;
 }
 
-async function start(
-  argv: readonly string[],
-  until = /guest networks|connected to a network/,
-): Promise<{ port: string; said: string }> {
-  const said = await room.start(argv, until, { cwd: workshop.folder });
+/** Starts one of the pack's servers, and returns its port. */
+async function start(argv: readonly string[]): Promise<string> {
+  const said = await room.start(argv, /guest networks|connected to a network/, { cwd: workshop.folder });
   if (room.address) expect(said).toContain(`http://${room.address}:`);
-  return { port: /localhost:(\d+)/.exec(said)?.[1] ?? '', said };
+  return /localhost:(\d+)/.exec(said)?.[1] ?? '';
 }
 
 const edit =
@@ -70,7 +67,7 @@ for (const [name, argv] of servers) {
     tag: '@soak',
   }, async () => {
     test.skip(!argv, `${name} is not installed here`);
-    const { port } = await start([...(argv ?? []), '--port', '0']);
+    const port = await start([...(argv ?? []), '--port', '0']);
     const page = await open(port);
     for (const path of onePageOfEachKind) {
       expect((await page.goto(path))?.status(), path).toBe(200);
@@ -96,7 +93,7 @@ for (const [name, argv] of servers) {
 }
 
 test('over plain HTTP, WebContainers are disabled, but editing, links and saving a file work', async () => {
-  const { port } = await start([process.execPath, 'serve.mjs', '--port', '0']);
+  const port = await start([process.execPath, 'serve.mjs', '--port', '0']);
   const page = await open(port, { editor: 'device' });
   await holdBackCompiler(page);
   await page.goto(pageOf('steps/score.ts'));
@@ -122,7 +119,7 @@ test('over plain HTTP, WebContainers are disabled, but editing, links and saving
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('edited here');
-  for (const path of ['', 'playground/', 'lab/']) expect((await page.goto(path))?.status(), path).toBe(200);
+  await page.goto('lab/');
   await expect(page.getByText(/only allows this on HTTPS and on localhost/)).toBeVisible();
 
   await test.step('the pack has the version of each page that its offline copy expects', () => {
@@ -143,52 +140,4 @@ test('over plain HTTP, WebContainers are disabled, but editing, links and saving
   });
   expect(errors).toEqual([]);
   await page.context().close();
-});
-
-test('the instructor sees what a participant solves, until that participant leaves the class', async () => {
-  const { port, said } = await start(
-    [process.execPath, 'serve.mjs', '--port', '0', '--class'],
-    /#key=[\w-]+/,
-  );
-  const reader = await open(port);
-  await reader.goto(pageOf('handoff/gather.ts'));
-  const invitation = reader.getByRole('form', { name: 'Join the class' });
-  await invitation.getByLabel('Name').fill('<img src=x onerror=alert(1)>');
-  await invitation.getByRole('button', { name: 'Join' }).click();
-  await expect(reader.getByText('In the class as <img')).toBeAttached();
-  await expect(reader.getByRole('main')).toBeFocused();
-
-  const instructor = await room.page();
-  const classView = /http\S+#key=[\w-]+/.exec(said)?.[0] ?? '';
-  await instructor.goto(classView.replace(/=.*/, '=from-before-a-restart'));
-  await expect(instructor.getByText('This key has expired')).toBeVisible();
-  await openResults(instructor, classView);
-  const table = instructor.getByRole('region', { name: 'Solved exercises and mysteries' });
-  await expect(table.getByRole('rowheader', { name: '<img src=x onerror=alert(1)>' })).toBeVisible();
-  expect(instructor.url()).not.toContain('key');
-
-  await solve(cell(reader, 'handoff/gather.ts'));
-  await expect(table.getByTitle(/^<img src=x onerror=alert\(1\)>: Keep them together/)).toHaveText('✓');
-
-  await test.step('a participant from an earlier release is asked to join again, and keeps their results', async () => {
-    await reader.evaluate(() => {
-      const { followsRoom: _, ...earlier } = JSON.parse(localStorage.getItem('one-pod.class') ?? '');
-      localStorage.setItem('one-pod.class', JSON.stringify(earlier));
-    });
-    await reader.goto('your-work/');
-    const bar = reader.getByRole('region', { name: 'Your class' });
-    await expect(invitation).toContainText('have an error');
-    await expect(bar).toHaveCount(0);
-    await invitation.getByRole('button', { name: 'Join' }).click();
-    await expect(bar).toContainText('<img src=x');
-    await expect(table.getByRole('rowheader', { name: '<img' })).toHaveCount(1);
-  });
-
-  await expect(reader.getByRole('link', { name: 'download the book' })).toBeVisible();
-  await reader.getByRole('button', { name: 'Leave', exact: true }).click();
-  await expect(reader.getByRole('dialog')).toContainText('close the tab instead');
-  await reader.keyboard.press('Enter');
-  await reader.getByRole('button', { name: 'Leave', exact: true }).click();
-  await reader.getByRole('button', { name: 'Leave and delete' }).click();
-  await expect(instructor.getByRole('rowheader', { name: '<img' })).toHaveCount(0);
 });
