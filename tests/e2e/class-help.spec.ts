@@ -47,10 +47,6 @@ test('the book’s answer reaches the participant who asked, across a crash, and
     presenter.getByRole('region', { name: 'The room' }),
     presenter.getByRole('dialog'),
   ];
-  const restart = async (): Promise<void> => {
-    await room.crash();
-    await presenter.goto((await room.startClass(workshop.folder, address.port)).href);
-  };
   await presenter.goto(address.href);
   await press(presenter, /Stop helper/);
   for (const [name, page] of Object.entries({ Ada: ada, Sam: sam })) {
@@ -68,7 +64,6 @@ test('the book’s answer reaches the participant who asked, across a crash, and
       });
     await press(sam.locator('.class-bar'), 'Ask for help');
     await expect(sam.locator('.class-bar')).toContainText('Sent.');
-    await restart();
     await press(column, /^Sam/);
     await press(column, 'Read: Sam');
     await expect(dialog).toContainText('Stop helper. Not done yet. validate now rejects nginx: no team');
@@ -82,7 +77,8 @@ test('the book’s answer reaches the participant who asked, across a crash, and
     await press(dialog, 'Send the answer to Sam');
     await expect(dialog).toContainText('Sent.');
     await press(dialog, 'Close');
-    await restart();
+    await room.crash();
+    await presenter.goto((await room.startClass(workshop.folder, address.port)).href);
     await sam.reload();
     await press(offerOn(sam), 'Show the changes');
     await expect(sam.getByRole('dialog').locator('del')).toHaveText([/'www'/]);

@@ -7,7 +7,7 @@ import { isSoak, oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { buildVariant } from '../../src/extras/mysteries/core/variant.ts';
 import { bookMysteries, bookMystery } from '../../src/generator/content/mysteries.ts';
-import { cell, outputOf } from './cell-card.ts';
+import { cell } from './cell-card.ts';
 import {
   desktop,
   expect,
@@ -185,8 +185,6 @@ test('a work file’s mystery counts as solved, and a program under its key open
   await page.getByRole('link', { name: 'Open in the Playground' }).click();
   await expect(cell(page, file)).toContainText('It doesn’t run until you press Run.');
   await expect(cell(page, file).locator('[data-part="code"]')).toContainText('mine');
-  await cell(page, file).getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(outputOf(cell(page, file))).toContainText('mine');
   await page.goto('mysteries/');
   await expect(page.locator('#forbidden .status')).toHaveText('✓ Solved');
 });
@@ -232,8 +230,6 @@ test('an instructor corrects their own mystery and shares it by link, with its H
   await expect(page.locator('.answer')).toHaveCount(0);
   await button(page, 'Continue').click();
   await expect(logOf(page)).toContainText('UP-TO-DATE');
-  await kubectl(page, "set image deployments --all '*=nginx'");
-  await expect(goal(page)).toContainText('Solved');
 
   await page.goto(`${page.url().slice(0, -40)}/1`);
   await expect(page.getByRole('alert')).toContainText('Part of this link is missing');

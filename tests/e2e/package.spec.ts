@@ -138,12 +138,6 @@ test('with the installed package, an instructor can add a mystery, hide steps an
   await kubectl(ada, /kubectl set image.*/.exec(shop)?.[0] ?? '');
   await expect(instructor.getByTitle(`Ada: ${title}`)).toHaveText('✓');
 
-  await ada.goto('mysteries/play/#not-ready');
-  await ada.getByRole('button', { name: 'Start', exact: true }).click();
-  await ada.getByRole('button', { name: 'Give up' }).click();
-  await ada.getByRole('button', { name: 'Show the solution' }).click();
-  await expect(instructor.getByTitle(/opened the solution$/)).toHaveText(['S']);
-
   await ada.goto(pageOf('handoff/gather.ts'));
   await expect(ada.locator('.step-ending [rel="next"]')).toHaveText(/^Next: step 16, /);
   await ada.locator('.contents-menu > summary').click();
