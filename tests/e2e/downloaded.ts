@@ -1,4 +1,5 @@
 /** Measures what a page downloads to run its cells: scripts, and the JSON files with the sandbox's code. */
+import { basename } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 
@@ -7,11 +8,12 @@ const sizeCache = new Map<string, number>();
 
 /**
  * Returns the Brotli size of each script, by path, that was requested before the time `before` (the page's
- * `performance.now()`). Includes inline scripts, but not trace files.
+ * `performance.now()`). Includes inline scripts, but not trace files, or the file whose name is `leftOut`.
  */
 export async function scriptBytes(
   page: Page,
   before = Number.POSITIVE_INFINITY,
+  leftOut?: string,
 ): Promise<Map<string, number>> {
   const addresses = await page.evaluate(
     (end) =>
@@ -26,7 +28,8 @@ export async function scriptBytes(
     .evaluateAll((all) => all.map((script) => script.textContent ?? ''));
   const bytes = inlineScriptBytes(inline);
   for (const address of new Set(addresses))
-    bytes.set(new URL(address).pathname, brotliBytes(await (await page.request.get(address)).text()));
+    if (basename(address) !== leftOut)
+      bytes.set(new URL(address).pathname, brotliBytes(await (await page.request.get(address)).text()));
   return bytes;
 }
 

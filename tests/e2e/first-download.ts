@@ -39,11 +39,19 @@ export function readFirstDownload(folder: string, { path, name }: BookStep): Dow
   return download;
 }
 
+/** The steps share most of their chunks, so each is only parsed once. */
+const importsByCode = new Map<string, string[]>();
+
 /** Returns the file names of a chunk's static imports. */
-export const listImports = (code: string): string[] =>
-  parse(code, { ecmaVersion: 'latest', sourceType: 'module' })
-    .body.filter((statement) => statement.type === 'ImportDeclaration')
-    .map(({ source }) => posix.basename(String(source.value)));
+export function listImports(code: string): string[] {
+  const imports =
+    importsByCode.get(code) ??
+    parse(code, { ecmaVersion: 'latest', sourceType: 'module' })
+      .body.filter((statement) => statement.type === 'ImportDeclaration')
+      .map(({ source }) => posix.basename(String(source.value)));
+  importsByCode.set(code, imports);
+  return imports;
+}
 
 /** The build doesn't list which parts of the engine these pages load, so they're measured in a browser. */
 export const pagesToVisit: readonly string[] = [
@@ -79,5 +87,5 @@ export async function measureFirstDownload(page: Page, address: string): Promise
     result,
   );
   // Leave out the rest of the engine, which the page fetches for offline use. No run has to wait for it.
-  return new Map([...(await scriptBytes(page, endedAt))].filter(([path]) => !path.endsWith(ON_DEMAND)));
+  return scriptBytes(page, endedAt, ON_DEMAND);
 }
