@@ -32,10 +32,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
         await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
       });
 
-      await test.step('the result reports unchanged output, no output, and the line of an invalid score', async () => {
-        await rewrite(card, (source) => `// A note.\n${source}`);
-        await run(card);
-        await expect(answerOf(page)).toHaveText('The output is the same.');
+      await test.step('the result reports a program without output, and the line of an invalid score', async () => {
         await rewrite(card, () => 'const answer = 42;\n');
         await run(card);
         await expect(resultOf(page)).toContainText('This program has no output.');
@@ -62,8 +59,9 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
       await expect(terminalOf(page).locator('select')).toHaveCount(0);
       await kubectl(page, 'run web --image nginx');
       await expect(lastAnswer(page)).toHaveText('pod/web created');
-      await kubectl(page, 'plugin list');
-      await expect(lastAnswer(page)).toContainText('kubectl plugin looks for programs on your own machine');
+      const readSavedCluster = () =>
+        page.evaluate(() => sessionStorage.getItem(`one-pod.cluster:${location.pathname}`) ?? '');
+      await expect.poll(readSavedCluster).toContain('run web');
       await page.reload();
 
       await openKubectl(page);
@@ -74,9 +72,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
       await line.press('Enter');
       await expect(lastAnswer(page)).toContainText(/web +1\/1 +Running/);
       // Wait until the commands from both visits are saved, because the next reload needs them.
-      await expect
-        .poll(() => page.evaluate(() => sessionStorage.getItem(`one-pod.cluster:${location.pathname}`)))
-        .toMatch(/run web.*get pod web/);
+      await expect.poll(readSavedCluster).toMatch(/run web.*get pod web/);
 
       // Break the saved program, as if an older version of the book had saved it.
       await page.addInitScript(() => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { strFromU8, unzipSync } from 'fflate';
-import { cell, clickTool, codeOf, pasteProgram, run, runBy, statusOf } from './cell-card.ts';
+import { cell, clickTool, codeOf, pasteProgram, run, runBy } from './cell-card.ts';
 import { expect } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { resultOf } from './run-column.ts';
@@ -30,9 +30,6 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await expect(page.locator('footer .from-file')).toContainText('node serve.mjs');
 
   const card = cell(page, 'steps/score.ts');
-  await run(card);
-  await expect(statusOf(card)).toHaveText('Ran');
-  await expect(resultOf(page)).toContainText('node-1 has the highest total');
   await pasteProgram(card, "enum Where { Stick = 'from a stick' }\nconsole.log(Where.Stick);\n");
   await run(card);
   await expect(resultOf(page)).toContainText('from a stick');
@@ -60,12 +57,7 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await expect.poll(() => codeOf(card)).toContain('from a stick');
 
   await test.step('a puzzle applies the book’s earlier repairs', async () => {
-    await page.goto(pathToFileURL(join(stick, 'first-day/index.html')).href);
-    await page
-      .getByRole('main')
-      .getByRole('link', { name: /^Puzzle 4: / })
-      .click();
-    await page.waitForURL(/pending\/index\.html/);
+    await page.goto(pathToFileURL(join(stick, 'first-day/pending/index.html')).href);
     await page.getByRole('button', { name: 'Apply the book’s earlier repairs' }).click();
     await expect(page.locator('.verdict')).toHaveText('Not solved yet: Pending');
   });

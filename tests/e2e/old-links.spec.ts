@@ -26,7 +26,6 @@ test('an old permalink to a chapter restores its code, seed and position on the 
 
   await test.step('so does a link of release b1d8e353 to step 14, with step 7’s webhook ticked', async () => {
     const { path, hash, caption } = JSON.parse(readFixture('b1d8e353/map-link.json'));
-    await page.goto('glossary/');
     await page.goto(path + hash);
     const stepsCard = cell(page, 'steps/score.ts');
     await expect(stepsCard.locator('[data-notice="link"]')).toContainText('the seed 7 and a moment');

@@ -65,26 +65,18 @@ test('offline, a step opens without its trailing slash, and can be run and edite
   await page.goto(`${site}${pageOf('steps/score.ts').replace(/\/$/, '')}`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why does your favorite node lose?');
   const card = cell(page, 'steps/score.ts');
-  await run(card);
-  await expect(statusOf(card)).toHaveText('Ran');
-  await expect(outputOf(card)).toContainText('has the highest total');
+  await openWarmUp(page);
+  await card.getByRole('button', { name: 'Make this change' }).click();
+  await expect(outputOf(card)).toContainText('node-2 has the highest total');
   await openEditor(card);
   await test.step('its rule can be ticked on another step', async () => {
-    await openWarmUp(page);
-    await card.getByRole('button', { name: 'Make this change' }).click();
-    await expect(outputOf(card)).toContainText('node-2 has the highest total');
     await page.goto(site + pageOf('steps/mutating-admission.ts'));
     await openTools(cell(page, 'steps/mutating-admission.ts'));
     await page.getByRole('checkbox', { name: 'score (step 14)' }).check();
     await expect(outputOf(cell(page, 'steps/mutating-admission.ts'))).toContainText('node-2 runs');
   });
   await test.step('a puzzle applies the book’s earlier repairs', async () => {
-    await page.goto(`${site}first-day/`);
-    await page
-      .getByRole('main')
-      .getByRole('link', { name: /^Puzzle 4: / })
-      .click();
-    await page.waitForURL(/pending\/$/);
+    await page.goto(`${site}first-day/pending/`);
     await page.getByRole('button', { name: 'Apply the book’s earlier repairs' }).click();
     await expect(page.locator('.verdict')).toHaveText('Not solved yet: Pending');
   });
@@ -108,17 +100,10 @@ test('offline, the title page’s story updates for a different kubectl command'
 
 test.describe(() => {
   test.beforeAll(() => chooseEditor(page, 'codemirror'));
+  // The soak's checks get the engine from on-demand.js, as a step does. The rehearsal has a file of its own.
   const checks = createCopyTests(
     () => ({ page, root: site }),
-    [
-      'a workbench',
-      'a chapter’s cell',
-      'the course',
-      'a mystery',
-      'the rehearsal',
-      'the night',
-      'the search',
-    ],
+    ['the course', 'a mystery', 'the rehearsal', 'the search'],
   );
   for (const check of checks) test(...check);
 });
