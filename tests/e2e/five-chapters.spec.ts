@@ -6,6 +6,7 @@ import type { Edit } from '../../src/explain/chapters/definitions/definition.ts'
 import { applyEdits, filesIn, withFiles } from '../../src/explain/chapters/files.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { cell, codeOf, openEditor, run } from './cell-card.ts';
+import { jumpToRow } from './class-view.ts';
 import { expect, phone } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
@@ -45,7 +46,7 @@ async function type(page: Page, command: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('Page Down takes a class through the five chapters, until a participant’s nginx answers', async () => {
+test('an instructor takes a class through the five chapters, until a participant’s nginx answers', async () => {
   test.slow();
   const address = await room.startClass(workshop.folder);
   const laptop = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -65,7 +66,7 @@ test('Page Down takes a class through the five chapters, until a participant’s
   const pageDownTo = async (label: string): Promise<void> => {
     const isNext = () => presenter.getByRole('button', { name: `Next: ${label}` }).isVisible();
     while (!(await isNext())) await presenter.keyboard.press('PageDown');
-    while (await isNext()) await presenter.keyboard.press('PageDown');
+    await presenter.keyboard.press('PageDown');
   };
   for (const [name, page] of Object.entries({ Ada: ada, Sam: sam })) {
     await page.goto(`http://${ROOM_HOST}:${address.port}/1-client/`);
@@ -73,7 +74,7 @@ test('Page Down takes a class through the five chapters, until a participant’s
     await press(page, 'Join');
   }
 
-  await test.step('a chapter has its passages, a vote whose answer is a picture, and the live card', async () => {
+  await test.step('a chapter has its passages, a vote whose answer is a picture, and a task', async () => {
     await pageDownTo('The request');
     await expect(slide.locator('pre')).toContainText('api.send');
     await pageDownTo('Take a guess');
@@ -82,17 +83,14 @@ test('Page Down takes a class through the five chapters, until a participant’s
     await pageDownTo('Show the answer');
     await expect(slide.locator('.chapter-world')).toContainText('already exists');
     await expect(ada.getByRole('dialog')).toContainText('Correct');
-    await pageDownTo('The code of run');
-    await expect(projected).toContainText('function run');
-    await projector.keyboard.press('PageUp');
-    await expect(presenter.getByRole('button', { name: 'Next: The code of run' })).toBeVisible();
-    await pageDownTo('Fake a status');
+    await jumpToRow(presenter, 'Fake a status');
+    // This also caches the editor, which Ada needs while the server is down.
     for (const page of [ada, sam]) await edit(page, 'chapter-1');
     await expect(slide).toContainText('2 of 2 are done');
   });
 
   await test.step('a crash of the server loses no request for help or result, and a reloaded projector comes back', async () => {
-    await pageDownTo('Stop helper');
+    await jumpToRow(presenter, 'Stop helper');
     for (const page of [ada, sam]) await followLink(page, '2-gate');
     await edit(sam, 'chapter-2', [['const { team }', 'if (; const { team }']]);
     await expect(column).toContainText(/1 is stuckSamhas an error, .*1 hasn’t startedAda/);
@@ -112,9 +110,22 @@ test('Page Down takes a class through the five chapters, until a participant’s
     await press(presenter, 'Close');
   });
 
+  await test.step('the instructor projects an offered answer', async () => {
+    await press(ada, 'Offer my answer');
+    await press(column, /^Ada/);
+    await column.getByRole('link', { name: 'Project: Ada' }).click();
+    await expect(projected).toContainText('Not run yet');
+    await run(projected);
+    await expect(projected).toContainText('Now helper is rejected, too');
+    await expect(projector.frameLocator('.slide-code').locator('one-pod-close-up')).toHaveJSProperty(
+      'inert',
+      false,
+    );
+  });
+
   await test.step('the next chapter names the broken file, and offers the book’s, with Undo', async () => {
-    await pageDownTo('Send redis to the SSD');
-    for (const page of [ada, sam]) await followLink(page, '3-handoff');
+    await jumpToRow(presenter, 'Send redis to the SSD');
+    await followLink(sam, '3-handoff');
     await expect(column).toContainText('Asked in chapter 2.');
     await press(column, 'Mark as handled: Sam');
     await expect(column).toContainText('1 is stuckSamhas an error');
@@ -159,43 +170,29 @@ test('Page Down takes a class through the five chapters, until a participant’s
     await expect(column).toContainText(`Asked in chapter 3. Not done yet. ${caption}`);
   });
 
-  await test.step('the instructor projects an offered answer', async () => {
-    await edit(ada, 'chapter-3');
-    await expect(column).toContainText('1 of 2 is done');
-    await press(ada, 'Offer my answer');
-    await press(column, /^Ada/);
-    await column.getByRole('link', { name: 'Project: Ada' }).click();
-    await expect(projected).toContainText('Not run yet');
-    await run(projected);
-    await expect(projected).toContainText('redis gets the SSD');
-    await expect(projector.frameLocator('.slide-code').locator('one-pod-close-up')).toHaveJSProperty(
-      'inert',
-      false,
-    );
-  });
-
   await test.step('the break says when to be back, and the presenter still has the request for help', async () => {
-    await pageDownTo('Ten-minute break');
+    await jumpToRow(presenter, 'Ten-minute break');
     await expect(slide).toContainText('We start again at');
     await expect(column).toContainText('1 asked for help');
   });
 
-  await test.step('the last slide’s link leads to a participant’s own nginx', async () => {
-    await pageDownTo('Get blog off its node');
+  await test.step('a request for help stays until its author solves a later chapter', async () => {
+    await jumpToRow(presenter, 'Get blog off its node');
+    await expect(sam.locator('.class-bar a[href*="4-node"]')).toBeVisible();
     await expect(column).toContainText('Asked in chapter 3.');
-    await followLink(sam, '4-node');
-    await edit(sam, 'chapter-4');
+    await jumpToRow(presenter, 'Bring nginx back');
+    await followLink(sam, '5-first-breath');
+    await edit(sam, 'chapter-5');
+    await type(sam, 'crash nginx');
     await expect(column).toContainText('1 of 2 is done');
     await expect(column).not.toContainText('asked for help');
-    await pageDownTo('Bring nginx back');
-    await followLink(ada, '5-first-breath');
-    await edit(ada, 'chapter-5');
-    await type(ada, 'crash nginx');
-    await expect(column).toContainText('1 of 2 is done');
-    await pageDownTo('Ask your own nginx');
+  });
+
+  await test.step('the last slide links to chapter 5, and its commands reach a participant’s own nginx', async () => {
+    await jumpToRow(presenter, 'Ask your own nginx');
     await expect(slide.getByRole('link')).toHaveAttribute('href', /5-first-breath/);
-    await expect(sam.locator('.class-bar')).toContainText('The page on the slide');
-    await followLink(sam, '5-first-breath');
+    await expect(ada.locator('.class-bar')).toContainText('The page on the slide');
+    await expect(ada.locator('.class-bar a[href*="5-first-breath"]')).toBeVisible();
     const commands = (await slide.locator('pre').textContent())?.match(/(?<=\$ )[^$\n]+/g) ?? [];
     expect(commands.at(-1)).toBe('curl nginx');
     for (const command of commands) {
