@@ -5,9 +5,11 @@
 
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Page } from '@playwright/test';
+import { SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
 import { buildPolicy } from '../../src/generator/html/content-security-policy.ts';
 import { FIRST_RUN } from '../../src/runtime/assets.ts';
 import { inlineScript } from '../../src/runtime/sandbox/frame-document.ts';
+import { createInitialState } from '../../src/workshop/presenter/show-state.ts';
 import { serveListener } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, codeOf, outputOf, pageOf, pasteProgram, run } from './cell-card.ts';
 import { setControl } from './close-up-controls.ts';
@@ -40,8 +42,10 @@ test('using a slide’s controls and editor doesn’t change the instructor’s 
   await page.goto(pageOf(SCORE));
   await pasteProgram(cell(page, SCORE), "console.log('my own');\n");
   await run(cell(page, SCORE));
-  await page.goto('projector/#hands-on');
-  await advanceToSlide(page, 'Why does your favorite node lose?');
+  const atStep = JSON.stringify({ ...createInitialState('hands-on'), row: 'step score' });
+  await page.evaluate(([key, state]) => localStorage.setItem(key, state), [SHOW_ITEM, atStep] as const);
+  await page.goto('projector/');
+  await expect(page.getByRole('heading', { name: 'Why does your favorite node lose?' })).toBeVisible();
   const caption = page.locator('.slide-caption');
 
   await test.step('moving the pointer reveals the controls, and the next slide has the original run again', async () => {
