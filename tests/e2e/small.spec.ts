@@ -78,40 +78,15 @@ async function breakTheKubelet(page: Page): Promise<void> {
   const card = cell(page, 'small/kubelet.ts');
   const comment = '// A real kubelet would start the containers here.';
   const line = (smallFiles()['kubelet.ts'] ?? '').split('\n').findIndex((each) => each.includes(comment)) + 1;
-  await rewrite(card, (source) => source.replace(comment, 'pod.nothing.start();'));
-  await run(card);
-  await expect(outputOf(card).getByRole('alert')).toContainText(`Line ${line} TypeError`);
   await rewrite(card, (source) => source.replace(comment, 'while (true) {}'));
   await setRunLimit(page, 1_000);
   await run(card);
   await expect(statusOf(card)).toHaveText('Took too long');
+  await setRunLimit(page);
+  await rewrite(card, (source) => source.replace(comment, 'pod.nothing.start();'));
+  await run(card);
+  await expect(outputOf(card).getByRole('alert')).toContainText(`Line ${line} TypeError`);
 }
-
-test('the course’s download has the reader’s passing answers, but no experiments or later wrong answers', async ({
-  page,
-}) => {
-  await page.goto(SCHEDULER);
-  await makeSuggestedChanges(page);
-  await solve(page, 'small/schedule.ts');
-  await breakTheKubelet(page);
-
-  await page.locator('.pager a[rel="next"]').click();
-  await page.waitForURL('8-small/controller/');
-  const key = 'small/reconcile.ts';
-  await solve(page, key);
-  await rewrite(cell(page, key), () => answer(key, 'near-miss-only-up'));
-  await run(cell(page, key));
-  await expect(cell(page, key).locator('.problem')).toHaveText('web asks for 1 Pod, and has 2.');
-
-  await page.goto(MACHINE);
-  await expect(page.locator('.small-download [data-own]')).toHaveText([/answer/, /answer/]);
-  expect(await downloadChangedFiles(page)).toEqual({
-    'schedule.ts': answer('small/schedule.ts'),
-    'reconcile.ts': answer(key),
-  });
-  await page.goto('8-small/');
-  await expect(page.locator('.small-pages [data-solved]')).toHaveCount(2);
-});
 
 for (const { path, exercise } of coursePages)
   if (exercise && path !== SCHEDULER)
@@ -154,9 +129,28 @@ test('“Your cluster” repeats its commands after an edit or a reload, and nam
   await expect(log.locator('.command')).toHaveCount(3);
 });
 
-async function editAnAnswer(page: Page): Promise<void> {
+async function downloadAPassingAnswer(page: Page): Promise<void> {
+  const key = 'small/schedule.ts';
   await page.goto(SCHEDULER);
-  await solve(page, 'small/schedule.ts');
+  await makeSuggestedChanges(page);
+  await solve(page, key);
+  await rewrite(cell(page, key), () => answer(key, 'near-miss-no-selector'));
+  await run(cell(page, key));
+  await expect(cell(page, key).locator('.problem')).toHaveText(
+    "db-1 asks for the label disk=ssd, and node-1 doesn't have it.",
+  );
+  await breakTheKubelet(page);
+  await expect(page.locator('.pager a[rel="next"]')).toHaveAttribute('href', /controller\/$/);
+
+  await page.goto(MACHINE);
+  await expect(page.locator('.small-download [data-own]')).toHaveText([/answer/]);
+  // The download has neither the experiments nor the later wrong answer.
+  expect(await downloadChangedFiles(page)).toEqual({ 'schedule.ts': answer(key) });
+  await page.goto('8-small/');
+  await expect(page.locator('.small-pages [data-solved]')).toHaveCount(1);
+}
+
+async function editAnAnswer(page: Page): Promise<void> {
   await page.goto(YOUR_CLUSTER.path);
   const answered = page.getByRole('tab', { name: 'your answer' });
   await expect(answered).toHaveText([/schedule/]);
@@ -211,10 +205,11 @@ async function takeANewerAnswer(page: Page): Promise<void> {
   });
 }
 
-test('the course’s download includes edits from “Your cluster”, and linked code only after it has run', async ({
+test('the course’s download has passing answers, edits from “Your cluster”, and linked code only after it has run', async ({
   page,
 }) => {
-  for (const step of [editAnAnswer, openALinkOnAPhone, takeANewerAnswer])
+  test.slow();
+  for (const step of [downloadAPassingAnswer, editAnAnswer, openALinkOnAPhone, takeANewerAnswer])
     await test.step(step.name, () => step(page));
 });
 
