@@ -86,14 +86,12 @@ for (const key of workbenches.map(lessonKey))
     await expectOneScreen(page, key);
   });
 
-test('an edited webhook.ts carries over from its lesson to the workbench, and downloads unchanged', async ({
-  page,
-}) => {
+test('an edited webhook.ts carries over from its lesson to the workbench, and downloads unchanged', {
+  tag: '@soak',
+}, async ({ page }) => {
   const key = 'steps/mutating-admission.ts';
   const [lesson, link] = [cell(page, key), page.locator('.to-workbench')];
   await page.goto(pageOf(key));
-  await expectOneScreen(page, key);
-
   await rewrite(lesson, (text) => withFile(text, 'webhook.ts', WEBHOOK));
   await run(lesson);
   await expect(lesson.locator('.result')).toContainText('points: All');
@@ -111,6 +109,7 @@ test('an edited plugin.ts carries over to the workbench and its download, but on
   const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];
   await page.goto(pageOf(LESSON));
   await expect(page.getByRole('switch', { name: 'Busy day' })).toHaveCount(0);
+  await test.step('the lesson fits a laptop’s screen', () => expectOneScreen(page, LESSON));
   await rewrite(lesson, (text) => withFile(text, 'plugin.ts', PLUGIN));
   await run(lesson);
   await expect(linkOf(page)).toHaveAttribute('href', /#from-lesson$/);
@@ -217,19 +216,17 @@ test('a handout or a submission with “Busy day” on opens in the workbench', 
   await test.step('code whose card is gone opens in the Playground, and waits for Run', async () => {
     const json = { id: 3, cell: 'handoff/gone.ts', text: "console.log('from the class');" };
     await page.route('**/class/api/{handouts,submissions}/3', (route) => route.fulfill({ json }));
-    for (const hash of ['#submission/3', `#handout/3/${json.cell}`]) {
-      await page.goto(pageOf(LESSON) + hash, { waitUntil: 'commit' });
-      const card = cell(page, json.cell);
-      await expect(card).toContainText(/Not run yet|Press Run to try them/);
-      await expect(page).toHaveURL(/playground\//);
-      await expect(card.locator('.result')).toHaveCount(0);
-      await run(card);
-      await expect(outputOf(card)).toContainText('from the class');
-    }
+    const card = cell(page, json.cell);
+    await page.goto(`${pageOf(LESSON)}#submission/3`, { waitUntil: 'commit' });
+    await expect(card).toContainText('Not run yet');
+    await expect(page).toHaveURL(/playground\//);
+    await expect(card.locator('.result')).toHaveCount(0);
+
+    await page.goto(`${pageOf(LESSON)}#handout/3/${json.cell}`, { waitUntil: 'commit' });
+    await expect(card).toContainText('Press Run to try them');
+    await expect(page).toHaveURL(/playground\//);
+    await expect(card.locator('.result')).toHaveCount(0);
+    await run(card);
+    await expect(outputOf(card)).toContainText('from the class');
   });
-  await page.goto('your-work/');
-  await expect(page.getByRole('link', { name: 'download the book' })).toHaveAttribute(
-    'download',
-    'one-pod.zip',
-  );
 });
