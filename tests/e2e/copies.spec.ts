@@ -6,6 +6,8 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
+import { NIGHT } from '../../src/explain/night.ts';
+import { cell } from './cell-card.ts';
 import { type BookCopy, createCopyTests } from './copy-journey.ts';
 import { expect } from './fixtures.ts';
 import { openPage, test } from './own-pages.ts';
@@ -84,4 +86,9 @@ test.describe('from the class server, over plain HTTP', () => {
   const checks = createCopyTests(() => copy, ['the search']);
   for (const check of checks) test(...check);
   test('the CLI’s package can be downloaded', expectCliDownload);
+  test('a participant can ask for help with the night', async () => {
+    await copy.page.goto(copy.root + NIGHT.path);
+    await cell(copy.page, NIGHT.cell).getByRole('button', { name: 'Ask for help' }).click();
+    await expect(cell(copy.page, NIGHT.cell)).toContainText('Sent.');
+  });
 });
