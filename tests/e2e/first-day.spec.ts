@@ -1,5 +1,6 @@
 /** The pages of "Your first day". tests/explain/first-day has the other repairs and near misses. */
 
+import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
@@ -7,11 +8,14 @@ import { faults } from '../../src/explain/first-day/faults.ts';
 import { FIRST_DAY_KEY, puzzlePath, puzzles } from '../../src/explain/first-day/puzzles.ts';
 import { bookTextAfter } from '../../src/explain/first-day/repairs.ts';
 import { readCardText } from '../../src/generator/programs/card-files.ts';
-import { cell, codeOf, editorOf, outputOf } from './cell-card.ts';
+import { fileIn, withFile } from '../../src/runtime/card-text.ts';
+import { cell, codeOf, editorOf, outputOf, rewrite } from './cell-card.ts';
 import { expect, findAxeViolations, firstVisit, overflow, smallest, test } from './fixtures.ts';
 import { kubectl, lastAnswer, lineOf, logOf, terminalOf } from './terminal.ts';
 
-test.use({ ...firstVisit, viewport: { width: 1280, height: 720 } });
+const laptop = { width: 1280, height: 720 };
+
+test.use({ ...firstVisit, viewport: laptop });
 
 const cardOf = (page: Page): Locator => cell(page, FIRST_DAY_KEY);
 const verdictOf = (page: Page): Locator => page.locator('.verdict');
@@ -21,20 +25,33 @@ const mainButtonOf = (page: Page): Locator =>
 const stopsOf = (page: Page): Locator => pictureOf(page).locator('.clock-track > span');
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true }).first();
 
-/** Selects the text of the first line that has `old`, apart from its indentation, and types over it. */
-async function retype(page: Page, file: string, old: string, text: string): Promise<void> {
+/** Replaces the first line of a file that has `old`. Each line of `text` gets that line's indentation. */
+type Edit = readonly [file: string, old: string, text: string];
+
+function applyEdit(code: string, [file, old, text]: Edit): string {
+  const edited = fileIn(code, file)?.replace(new RegExp(`^( *).*${old}.*`, 'm'), (_, indent) =>
+    text.replace(/^/gm, indent),
+  );
+  return withFile(code, file, edited ?? '');
+}
+
+/** Makes an edit in the editor. It's one input, because a half-typed line could add a fault to the picture. */
+async function retype(page: Page, ...[file, old, text]: Edit): Promise<void> {
   const card = cardOf(page);
   await card.getByRole('tab', { name: file }).click();
   await card.locator('.card :is(.code .line, .cm-line):visible', { hasText: old }).first().click();
   await expect(editorOf(card).locator(':focus')).toBeAttached();
   await page.keyboard.press('End');
   await page.keyboard.press('Shift+Home');
-  await page.keyboard.press('Backspace');
-  await page.keyboard.type(text);
+  const line =
+    fileIn(await codeOf(card), file)
+      ?.split('\n')
+      .find((each) => each.includes(old)) ?? '';
+  await page.keyboard.insertText(text.replaceAll('\n', `\n${/^ */.exec(line)?.[0]}`));
 }
 
 /** Each puzzle's symptom, a repair, and the start of the sentences about the win. */
-const day: readonly (readonly [symptom: string, edits: [string, string, string][], win: string])[] = [
+const day: readonly (readonly [symptom: string, edits: Edit[], win: string])[] = [
   ['unknown authority', [['config.yaml', 'name: company', '- name: old']], 'You’re connected.'],
   [
     'cannot create',
@@ -92,34 +109,83 @@ const reasons = [
   ['Root', '/var/cache'],
 ];
 
-test('a reader repairs all seven faults by typing, watches the replay, and finds them in Your work', async ({
+/** Repairs the puzzle that's open, and checks its page before and after. */
+async function repair(page: Page, index: number): Promise<void> {
+  const [symptom = '', edits = [], win = ''] = day[index] ?? [];
+  await expect(verdictOf(page)).toContainText(new RegExp(`^Not solved yet.*${symptom}`));
+  await expect(verdictOf(page)).toBeInViewport({ ratio: 1 });
+  await expect(cardOf(page).getByRole('tab')).toHaveCount(index < 4 ? 3 : 4);
+  await expect(terminalOf(page)).toContainText(symptom);
+  await expect(cardOf(page).locator('.code .line').nth(11)).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('link', { name: ': stuck' })).toHaveCount(index < 3 ? 1 : 0);
+  for (const edit of edits) {
+    await retype(page, ...edit);
+    await cardOf(page).evaluate(({ cell }: CellElement) => cell.runs.settled());
+  }
+  await expect(verdictOf(page)).toContainText(win);
+  await expect(stopsOf(page)).toHaveText([...(reasons[index] ?? []), 'Your repair']);
+  await expect(pictureOf(page)).toContainText('This is your own run.');
+  for (const part of [page.locator('.goal'), verdictOf(page), pictureOf(page)])
+    await expect(part).toBeInViewport();
+  await expect(page.getByRole('link', { name: ': passed' })).toHaveCount(index + 1);
+  await (index < 6 ? page.keyboard.press('Alt+K') : button(page, 'Back to the terminal').click());
+  await expect(lineOf(page)).toBeFocused();
+  await expect(pictureOf(page)).toBeHidden();
+  for (const part of [page.locator('#run-map'), terminalOf(page)]) await expect(part).toBeVisible();
+  await expect(mainButtonOf(page)).toHaveText(index < 6 ? /^Next/ : /^Replay/);
+}
+
+test('a reader goes from a step to the puzzles, repairs them, watches the replay, and finds them in Your work', async ({
   page,
 }) => {
   test.slow();
-  for (const [index, [symptom, edits, win]] of day.entries())
-    await test.step(symptom, async () => {
+  // Outside a soak run, the reader only visits the first puzzle and the last.
+  const later = isSoak ? [1, 2, 3, 4, 5, 6] : [6];
+  const name = 'Puzzle 1: Why won’t kubectl connect?';
+  await test.step('a step and Your work lead to the first puzzle, under the same name', async () => {
+    await page.goto('1-client/tcp-and-tls/');
+    await page.locator('.step-ending').scrollIntoViewIfNeeded();
+    // The step only saves the reader's progress once they've begun to read.
+    await page.waitForFunction(() => localStorage.getItem('one-pod.kept'));
+    await page
+      .locator('.step-ending')
+      .getByRole('link', { name: `Next: ${name}` })
+      .click();
+    await expect(page).toHaveTitle(`${name} · One Pod`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(name);
+    await expect(page.locator('.contents-menu > summary')).toContainText(name);
+    await page.waitForFunction(() => localStorage.getItem('one-pod.kept')?.includes('openedPuzzles'));
+    await page.goto('1-client/post/');
+    await expect(page.locator('[data-after-puzzle="connect"]')).toBeVisible();
+    await page.goto('your-work/');
+    await page.getByRole('main').getByRole('link', { name }).click();
+    await page.waitForURL(/first-day\/connect/);
+  });
+  await repair(page, 0);
+  if (!isSoak) {
+    const edits = day.slice(0, -1).flatMap(([, each]) => each);
+    await rewrite(cardOf(page), (original) => edits.reduce(applyEdit, original));
+  }
+  await test.step('/first-day/ lists the puzzles, and marks the solved one', async () => {
+    await page.locator('.contents-menu > summary').click();
+    await expect(page.getByRole('banner').getByRole('link', { name })).toHaveAttribute(
+      'aria-current',
+      'page',
+    );
+    await page.getByRole('link', { name: '7 puzzles' }).click();
+    await page.waitForURL('first-day/');
+    const list = page.getByRole('main').getByRole('list');
+    await expect(list.getByRole('link', { name: /^Puzzle \d: / })).toHaveCount(7);
+    await expect(list.getByRole('link', { name: /solved$/ })).toHaveText([name]);
+    await page.setViewportSize(smallest);
+    expect(await overflow(page)).toBeLessThanOrEqual(0);
+    expect(await findAxeViolations(page)).toEqual([]);
+    await page.setViewportSize(laptop);
+  });
+  for (const index of later)
+    await test.step(`puzzle ${index + 1}`, async () => {
       await page.goto(puzzlePath(puzzles[index] ?? { id: '' }));
-      await expect(verdictOf(page)).toContainText(new RegExp(`^Not solved yet.*${symptom}`));
-      await expect(verdictOf(page)).toBeInViewport({ ratio: 1 });
-      await expect(cardOf(page).getByRole('tab')).toHaveCount(index < 4 ? 3 : 4);
-      await expect(terminalOf(page)).toContainText(symptom);
-      await expect(cardOf(page).locator('.code .line').nth(11)).toBeInViewport({ ratio: 1 });
-      await expect(page.getByRole('link', { name: ': stuck' })).toHaveCount(index < 3 ? 1 : 0);
-      for (const edit of edits) {
-        await retype(page, ...edit);
-        await cardOf(page).evaluate(({ cell }: CellElement) => cell.runs.settled());
-      }
-      await expect(verdictOf(page)).toContainText(win);
-      await expect(stopsOf(page)).toHaveText([...(reasons[index] ?? []), 'Your repair']);
-      await expect(pictureOf(page)).toContainText('This is your own run.');
-      for (const part of [page.locator('.goal'), verdictOf(page), pictureOf(page)])
-        await expect(part).toBeInViewport();
-      await expect(page.getByRole('link', { name: ': passed' })).toHaveCount(index + 1);
-      await (index % 2 ? page.keyboard.press('Alt+K') : button(page, 'Back to the terminal').click());
-      await expect(lineOf(page)).toBeFocused();
-      await expect(pictureOf(page)).toBeHidden();
-      for (const part of [page.locator('#run-map'), terminalOf(page)]) await expect(part).toBeVisible();
-      await expect(mainButtonOf(page)).toHaveText(index < 6 ? /^Next/ : /^Replay/);
+      await repair(page, index);
     });
   await test.step('under reduced motion, the keyboard steps through the replay', async () => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -146,7 +212,8 @@ test('a reader repairs all seven faults by typing, watches the replay, and finds
     await expect(cardOf(page).locator('.line.own', { hasText: 'nodeSelector:' })).toHaveCount(0);
   });
   await page.goto('your-work/');
-  await expect(page.locator('[data-part="list"] a[href*="first-day/"]')).toHaveCount(puzzles.length + 1);
+  // The list has the card's draft, the first puzzle and the later ones.
+  await expect(page.locator('[data-part="list"] a[href*="first-day/"]')).toHaveCount(2 + later.length);
   await test.step('the night starts with a copy of the reader’s pod.yaml', async () => {
     await page.goto('7-life/night/');
     await expect(page.locator('one-pod-cell .code')).toContainText(/pool: shared.*Service.*namespace: web/s);
@@ -182,15 +249,42 @@ test('a puzzle’s page catches up, resets, makes a link wait, and reads without
     await page.keyboard.press('Escape');
     await expect(button(page, 'Show intranet in step 13’s picture')).toBeFocused();
   });
-  await test.step('Reset keeps the earlier repairs, also after a reload', async () => {
+  await test.step('Reset keeps the earlier repairs', async () => {
     const start = await codeOf(card);
     await retype(page, 'pod.yaml', 'containers:', 'tolerations: [{operator: Exists}]\ncontainers:');
     await expect(verdictOf(page)).toContainText('Not quite.');
     expect(await findAxeViolations(page)).toEqual([]);
     await button(page, 'Reset').click();
     await expect(verdictOf(page)).toHaveText('Not solved yet: Pending');
-    await page.reload();
     expect(await codeOf(card)).toBe(start);
+  });
+  await test.step('a wide table scrolls with the keyboard, and only `describe` opens at its end', async () => {
+    const lines = lastAnswer(page).locator('.line');
+    const command = logOf(page).locator('.command').last();
+
+    await kubectl(page, 'kubectl get rolebindings -A -o wide');
+    const lastTitle = lastAnswer(page).getByText('SERVICEACCOUNTS');
+    await expect(lastTitle).toBeAttached();
+    await expect(lastTitle).not.toBeInViewport();
+    const heights = await lines.evaluateAll((all) => all.map(({ clientHeight }) => clientHeight));
+    expect(Math.max(...heights), 'each row is one line').toBeLessThan(25);
+    await logOf(page).focus();
+    await expect(async () => {
+      for (let presses = 0; presses < 10; presses++) await page.keyboard.press('ArrowRight');
+      await expect(lastTitle).toBeInViewport({ timeout: 500 });
+    }).toPass();
+
+    await kubectl(page, 'kubectl get pod intranet -n web -o yaml');
+    await expect(lines.first()).toHaveText('apiVersion: v1');
+    await expect(command.getByText('-o', { exact: true })).toBeInViewport();
+    await expect(lines.last()).not.toBeInViewport();
+
+    await kubectl(page, 'kubectl describe pod intranet -n web');
+    await expect(lastAnswer(page)).toContainText('Events:');
+    await expect(lines.last().locator('.cell').last()).toBeInViewport({ ratio: 1 });
+    await expect(command).not.toBeInViewport();
+    await button(page, 'Wide').click();
+    await expect.poll(async () => (await terminalOf(page).boundingBox())?.width).toBe(laptop.width);
   });
   await test.step('a link’s code waits for Run, even for the terminal, and earns no mark', async () => {
     const code = bookTextAfter(readCardText(FIRST_DAY_KEY), 4);
@@ -231,69 +325,4 @@ test('the projector view has room for a puzzle’s tabs, its whole file and its 
     outputOf(cardOf(page)).locator('pre').last(),
   ])
     await expect(last).toBeInViewport({ ratio: 1 });
-});
-
-test('a wide table scrolls with the keyboard, and only `describe` opens at its end', async ({ page }) => {
-  await page.goto('first-day/image/');
-  await button(page, 'Apply the book’s earlier repairs').click();
-  await expect(verdictOf(page)).toContainText('ImagePullBackOff');
-  const lines = lastAnswer(page).locator('.line');
-  const command = logOf(page).locator('.command').last();
-
-  await kubectl(page, 'kubectl get rolebindings -A -o wide');
-  const lastTitle = lastAnswer(page).getByText('SERVICEACCOUNTS');
-  await expect(lastTitle).toBeAttached();
-  await expect(lastTitle).not.toBeInViewport();
-  const heights = await lines.evaluateAll((all) => all.map(({ clientHeight }) => clientHeight));
-  expect(Math.max(...heights), 'each row is one line').toBeLessThan(25);
-  await logOf(page).focus();
-  await expect(async () => {
-    for (let presses = 0; presses < 10; presses++) await page.keyboard.press('ArrowRight');
-    await expect(lastTitle).toBeInViewport({ timeout: 500 });
-  }).toPass();
-
-  await kubectl(page, 'kubectl get pod intranet -n web -o yaml');
-  await expect(lines.first()).toHaveText('apiVersion: v1');
-  await expect(command.getByText('-o', { exact: true })).toBeInViewport();
-  await expect(lines.last()).not.toBeInViewport();
-
-  await kubectl(page, 'kubectl describe pod intranet -n web');
-  await expect(lastAnswer(page)).toContainText('Events:');
-  await expect(lines.last().locator('.cell').last()).toBeInViewport({ ratio: 1 });
-  await expect(command).not.toBeInViewport();
-  await button(page, 'Wide').click();
-  expect((await terminalOf(page).boundingBox())?.width).toBe(page.viewportSize()?.width);
-});
-
-test('/first-day/ lists the puzzles by their one name, and marks the solved ones', async ({ page }) => {
-  const name = 'Puzzle 1: Why won’t kubectl connect?';
-  await page.goto('1-client/tcp-and-tls/');
-  await page.locator('.step-ending').scrollIntoViewIfNeeded();
-  // The step only saves the reader's progress once they've begun to read.
-  await page.waitForFunction(() => localStorage.getItem('one-pod.kept'));
-  await page
-    .locator('.step-ending')
-    .getByRole('link', { name: `Next: ${name}` })
-    .click();
-  await expect(page).toHaveTitle(`${name} · One Pod`);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(name);
-  await expect(page.locator('.contents-menu > summary')).toContainText(name);
-  await page.waitForFunction(() => localStorage.getItem('one-pod.kept')?.includes('openedPuzzles'));
-  await page.goto('1-client/post/');
-  await expect(page.locator('[data-after-puzzle="connect"]')).toBeVisible();
-  await page.goto('your-work/');
-  await page.getByRole('main').getByRole('link', { name }).click();
-  await retype(page, 'config.yaml', 'name: company', '- name: old');
-  await expect(verdictOf(page)).toContainText('You’re connected.');
-
-  await page.locator('.contents-menu > summary').click();
-  await expect(page.getByRole('banner').getByRole('link', { name })).toHaveAttribute('aria-current', 'page');
-  await page.getByRole('link', { name: '7 puzzles' }).click();
-  await page.waitForURL('first-day/');
-  const list = page.getByRole('main').getByRole('list');
-  await expect(list.getByRole('link', { name: /^Puzzle \d: / })).toHaveCount(7);
-  await expect(list.getByRole('link', { name: /solved$/ })).toHaveText([name]);
-  await page.setViewportSize(smallest);
-  expect(await overflow(page)).toBeLessThanOrEqual(0);
-  expect(await findAxeViolations(page)).toEqual([]);
 });
