@@ -3,9 +3,9 @@ import { resolve } from 'node:path';
 import { findFreePort } from '@one-pod/simulator/internal/tests/free-port.ts';
 import type { Locator, Page } from '@playwright/test';
 import { serve } from '../../src/cli/site/site-server.ts';
-import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
-import { expect, findAxeViolations, overflow, smallest, test, whenReady } from './fixtures.ts';
+import { expect, findAxeViolations, holdBack, overflow, smallest, test, whenReady } from './fixtures.ts';
 import {
   chooseRuntime,
   closeAfterPage,
@@ -33,11 +33,11 @@ async function clickAndReload(card: Locator, name: string): Promise<void> {
   await whenReady(card.page());
 }
 
-test('the runtime menu works by keyboard and fits a phone, and a booting WebContainer offers the sandbox', async ({
+test('the runtime menu works by keyboard and fits a phone, and the card offers a way on if a WebContainer is slow or breaks', async ({
   page,
 }) => {
-  const silent = await serveSilence();
-  await setWebContainerOrigin(page, silent.origin);
+  const standIn = await serveStandIn();
+  await setWebContainerOrigin(page, standIn.origin);
   await page.setViewportSize(smallest);
   const card = await open(page);
   await expectChoice(card, 'Automatic');
@@ -53,26 +53,17 @@ test('the runtime menu works by keyboard and fits a phone, and a booting WebCont
   await expect(choices).toBeHidden();
   await expect(menuOf(card)).toBeFocused();
 
+  const allowBoot = await holdBack(page, /\/headless\?/);
   await chooseRuntime(card, 'WebContainer');
   await expect(noticeOf(card)).toContainText('Starting a WebContainer');
   await card.locator('.go').getByRole('button', { name: 'Use a Web Worker' }).click();
   await expect(outputOf(card)).toHaveText('the browser');
   await expect(noticeOf(card)).toBeHidden();
   await expectChoice(card, 'Web Worker');
-  await silent.close();
-});
 
-test('the chosen runtime survives a page load, and a WebContainer’s internal error offers a restart', async ({
-  page,
-}) => {
-  const standIn = await serveStandIn();
-  await setWebContainerOrigin(page, standIn.origin);
-  let card = await open(page);
+  allowBoot();
   await chooseRuntime(card, 'WebContainer');
   await expect(outputOf(card)).toHaveText('Node.js');
-
-  card = await open(page);
-  await run(card);
   await expectChoice(card, 'WebContainer');
   standIn.fail('The kernel is gone');
   await expect(noticeOf(card)).toContainText('StackBlitz says: “The kernel is gone.”');

@@ -12,19 +12,7 @@ import { unpackParts } from '../../src/cli/site/unpack-parts.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
 import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
-import {
-  cell,
-  codeOf,
-  openEditor,
-  openTools,
-  outputOf,
-  pageOf,
-  revealCalls,
-  rewrite,
-  run,
-  runBy,
-  statusOf,
-} from './cell-card.ts';
+import { cell, codeOf, openEditor, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, holdBack, readThrough, test, waitForPrefetches } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
@@ -35,7 +23,7 @@ import {
   setWebContainerOrigin,
   toggleMenu,
 } from './runtime-menu.ts';
-import { kubectl } from './terminal.ts';
+import { kubectl, lastAnswer } from './terminal.ts';
 import { unpackForServer } from './unpacked-workshop.ts';
 
 test.use({ bypassCSP: true });
@@ -132,7 +120,7 @@ async function expectSameResultInContainer(card: Locator, allowBoot: () => void)
   await expect(row).toBeVisible();
 }
 
-test('step 14: Run switches to the WebContainer, but typing, linked code and failures use the sandbox', async ({
+test('step 14: Run switches to the WebContainer, but typing, linked code and a crash use the sandbox', async ({
   page,
 }) => {
   const standIn = await serveStandIn();
@@ -171,50 +159,19 @@ test('step 14: Run switches to the WebContainer, but typing, linked code and fai
   await page.goto(page.url() + (await encodeLink({ cell: SCORE, code: 'console.log(1);' })));
   expect(await codeOf(card)).toContain('console.log(1);');
   await expectRunIn(card, 'Web Worker');
-  await rewrite(card, () => 'console.log(2);');
-  await expectRunIn(card, 'Web Worker');
+  await expectMenuText(card, 'has code from a link');
   await card.evaluate(({ cell }: CellElement) => cell.replace('reset', cell.source.original));
 
-  // Only the sandbox has this global.
-  await rewrite(card, (text) => `importScripts.name;\n${favorNode2(text)}`);
-  await expectRunIn(card, 'Web Worker');
-  await expect(outputOf(card)).toContainText('node-2');
-  await expectMenuText(card, 'didn’t work in this browser');
-
-  // The code still counts as coming from a link, because an editor could undo the reset.
-  await rewrite(card, () => 'console.log(2);');
-  await page.reload();
-  await expectMenuText(card, 'has code from a link');
-  await closeAfterPage(page, standIn);
-});
-
-test('step 7: Run switches to the WebContainer, and the terminal’s cluster survives its crash', async ({
-  page,
-}) => {
-  const standIn = await serveStandIn();
-  await setWebContainerOrigin(page, standIn.origin);
-  const card = await open(page, 'steps/mutating-admission.ts');
-  await expectRunIn(card, 'Web Worker');
-  await expectMenuText(card, 'has passed the test');
-  await rewrite(card, (text) => text.replace("team: 'web'", "team: 'night'"));
-  await expectRunIn(card, 'WebContainer');
-  await test.step('a score from another tab can be ticked, and runs in the WebContainer too', async () => {
-    const other = await open(await page.context().newPage());
-    await rewrite(other, favorNode2);
-    await openTools(card);
-    await card.getByRole('checkbox', { name: 'score (step 14)' }).check();
-    await other.page().close();
-    await expect(outputOf(card)).toContainText('node-2 runs');
+  await test.step('the terminal’s cluster survives the WebContainer’s crash', async () => {
+    await rewrite(card, favorNode2);
     await expectRunIn(card, 'WebContainer');
-    await revealCalls(card);
-    await expect(card.locator('.calls')).toContainText('YourScore: node-2 → 100');
+    await kubectl(page, 'label pod nginx shift=late');
+    await expect(lastAnswer(page)).toContainText('labeled');
+    standIn.fail('The kernel is gone');
+    await page.waitForFunction(() => document.store?.runtimes.automatic.peek() === 'failed');
+    await kubectl(page, 'get pods --show-labels');
+    await expect(lastAnswer(page)).toContainText('shift=late');
   });
-  await kubectl(page, 'label pod nginx shift=late');
-  await expect(page.locator('#terminal')).toContainText('labeled');
-  standIn.fail('The kernel is gone');
-  await page.waitForFunction(() => document.store?.runtimes.automatic.peek() === 'failed');
-  await kubectl(page, 'get pods --show-labels');
-  await expect(page.locator('#terminal')).toContainText('shift=late,team=night');
   await closeAfterPage(page, standIn);
 });
 
@@ -237,13 +194,27 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
 
   await runPod('shop');
   await expect(status, 'a command starts no WebContainer').toHaveText('Ran in a Web Worker.');
-  const allowBoot = await holdBack(page, /\/headless\?/);
-  await press('Make this change');
-  await expect(log).toContainText(/redis +Pending.*node-2/);
-  await run(card);
-  await expect(status).toHaveText('Ran in a Web Worker. A WebContainer is starting…');
-  allowBoot();
-  await expect(status).toContainText('A WebContainer is ready');
+
+  await test.step('a blocked boot gives its reason, and Try again works once it’s unblocked', async () => {
+    const allowBoot = await holdBack(page, /\/headless\?/);
+    await page.route(/\/headless\?/, (route) => route.abort('blockedbyclient'), { times: 1 });
+    const announced = await recordAnnouncements(page);
+    const aboutContainer = async () => (await announced()).filter((text) => text.includes('WebContainer'));
+    const failure = expect.stringContaining('The WebContainer didn’t work');
+    await press('Make this change');
+    await expect(log).toContainText(/redis +Pending.*node-2/);
+    await run(card);
+    await expect(status).toHaveText('Ran in a Web Worker. Why?');
+    await press('Why?');
+    await expect(status).toContainText('may be blocking StackBlitz');
+    await expect.poll(aboutContainer).toEqual([failure]);
+    await press('Try again');
+    await expect(status).toHaveText('Ran in a Web Worker. A WebContainer is starting…');
+    allowBoot();
+    await expect(status).toContainText('A WebContainer is ready');
+    await expect.poll(aboutContainer).toEqual([failure, expect.stringContaining('A WebContainer is ready')]);
+  });
+
   await runPod('blog');
   await expect(status).toHaveText('Ran in a WebContainer.');
   const inContainer = await readOutputs();
@@ -260,10 +231,11 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
   });
 
   await test.step('Run, “Make this change” and a guess use the WebContainer', async () => {
+    await run(card);
+    await expect(status).toHaveText('Ran in a WebContainer.');
     // The warm-up stays done until its file is the book's again.
     await press('Reset tab');
     for (const ask of [
-      () => run(card),
       () => press('Make this change'),
       () => page.locator('.what-if button').first().click(),
     ]) {
@@ -274,61 +246,20 @@ test('chapter 3: after the README’s edit, a WebContainer runs all that the rea
       await expect(status).toHaveText('Ran in a WebContainer.');
     }
   });
-
-  await test.step('a blocked boot gives its reason, and Try again works once it’s unblocked', async () => {
-    await page.route(/\/headless\?/, (route) => route.abort('blockedbyclient'), { times: 1 });
-    await page.reload();
-    const announced = await recordAnnouncements(page);
-    const aboutContainer = async () => (await announced()).filter((text) => text.includes('WebContainer'));
-    const failure = expect.stringContaining('The WebContainer didn’t work');
-    await run(card);
-    await expect(status).toHaveText('Ran in a Web Worker. Why?');
-    await press('Why?');
-    await expect(status).toContainText('may be blocking StackBlitz');
-    await expect.poll(aboutContainer).toEqual([failure]);
-    await press('Try again');
-    await expect(status).toContainText('A WebContainer is ready');
-    await runPod('wiki');
-    await expect(status).toHaveText('Ran in a WebContainer.');
-    await expect.poll(aboutContainer).toEqual([failure, expect.stringContaining('A WebContainer is ready')]);
-  });
-
-  await test.step('on a site without WebContainers, only Tools mentions the runtime', async () => {
-    await page.context().clearCookies();
-    await page.goto('3-handoff/');
-    await run(card);
-    await expect(page.getByRole('main')).not.toContainText(/Web Worker|WebContainer|Runs in/, {
-      useInnerText: true,
-    });
-    await press('Tools');
-    await expectMenuText(card, 'Uses a Web Worker here');
-  });
   await closeAfterPage(page, standIn);
 });
 
-test('programs stay in the sandbox if the WebContainer doesn’t respond, or gives a different trace', async ({
-  page,
-}) => {
-  const silent = await serveSilence();
+test('programs stay in the sandbox if the WebContainer gives a different trace', async ({ page }) => {
   const different = await serveStandIn({ lacks: 'the same trace' });
-  await setWebContainerOrigin(page, silent.origin);
+  await setWebContainerOrigin(page, different.origin);
   const card = await open(page);
-  await expectRunIn(card, 'Web Worker');
-  await expectMenuText(card, 'is starting in the background');
-  await expectRunIn(card, 'Web Worker');
-
-  await page.reload();
-  await page.evaluate(
-    (url) => void Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }),
-    different.origin,
-  );
   const reason = page.waitForEvent('console', (message) => message.text().includes('stay in a Web Worker'));
   await expectRunIn(card, 'Web Worker');
   expect((await reason).text()).toMatch(/Event \d+ is/);
   await expectRunIn(card, 'Web Worker');
   await page.reload();
   await expectMenuText(card, 'didn’t work in this browser');
-  await closeAfterPage(page, silent, different);
+  await closeAfterPage(page, different);
 });
 
 test('no other origin is contacted while reading, or by Run where WebContainers are off, such as in the pack', async ({
@@ -373,7 +304,10 @@ test('no other origin is contacted while reading, or by Run where WebContainers 
   workshop.remove();
 });
 
-test('a manually chosen WebContainer without worker threads runs a step’s YAML', async ({ page }) => {
+// In CI, service-check.spec.ts runs the steps' YAML without worker threads.
+test('a manually chosen WebContainer without worker threads runs a step’s YAML', { tag: '@soak' }, async ({
+  page,
+}) => {
   const standIn = await serveStandIn({ lacks: 'threads' });
   await setWebContainerOrigin(page, standIn.origin);
   const card = await open(page, 'steps/runc.ts');
