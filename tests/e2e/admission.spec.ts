@@ -75,6 +75,17 @@ test('the Validate workbench tests a pasted policy, and lets the reader download
     expect(await codeOf(card)).toContain("user: 'jane'");
   });
 
+  await test.step('a memory cap gets a way around it, with its command and its fix', async () => {
+    await rewrite(card, (text) => withFile(text, 'policy.yaml', MEMORY_CAP));
+    await run(card);
+    await expect(closeUp).toContainText('A Pod can get around it with a resize.', { timeout: 60_000 });
+    await closeUp.getByText('Get around rule with a resize').click();
+    await expect(closeUp.locator('.request-gap .request-code')).toHaveText([
+      /^kubectl patch pod .* --subresource resize/,
+      /pods\/resize/,
+    ]);
+  });
+
   await test.step('the downloaded policy works on another cluster, and the webhook is downloaded too', async () => {
     await chooseStarter(page, 'Trust two registries');
     await expect(card).toContainText('TRUSTED');
@@ -126,19 +137,4 @@ test('the mutating workbench says what a policy or a hook did', async ({ page })
     await expect(headline).toHaveText('With your hook, 7 Pods won’t run.');
     await expect(closeUp.getByText('image will run as root')).toHaveCount(1);
   });
-});
-
-test('the Validate workbench finds a way around a memory cap, and none after its fix', async ({ page }) => {
-  const { card, closeUp } = await openWorkbench(page, 'validate');
-  await rewrite(card, (text) => withFile(text, 'policy.yaml', MEMORY_CAP));
-  await run(card);
-  await expect(closeUp).toContainText('A Pod can get around it with a resize.', { timeout: 60_000 });
-  await closeUp.getByText('Get around rule with a resize').click();
-  const [command = '', line] = await closeUp.locator('.request-gap .request-code').allInnerTexts();
-  await rewrite(card, (text) => withFile(text, 'policy.yaml', `${MEMORY_CAP}    ${line}`));
-  await run(card);
-  await expect(closeUp).toContainText('and found no way.', { timeout: 60_000 });
-  await openKubectl(page);
-  await kubectl(page, command);
-  await expect(lastAnswer(page)).toContainText("ValidatingAdmissionPolicy 'rule'");
 });

@@ -1,15 +1,14 @@
 /**
  * Tests the scheduling workbench, which compares two schedulers over 30 simulated "busy days": picking a day,
- * pasting the reader's cluster, and running a program from an older version.
+ * and pasting the reader's cluster.
  */
 
 import { readFileSync } from 'node:fs';
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { asSingleFile } from '../content/single-file.ts';
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
-import { clickTool, codeOf, rewrite, run } from './cell-card.ts';
+import { clickTool, codeOf, rewrite } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openMoreFile, openOptions, openWorkbench } from './workbench.ts';
 
@@ -41,6 +40,8 @@ test('the Score workbench keeps the selected day after an edit, and opens Pod de
 
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(closeUp).toContainText('Day 4 shows the biggest gain');
+  const hint = closeUp.locator('.close-up-goal small');
+  await expect(hint).toContainText('meet the goal');
   const figure = closeUp.getByRole('button', { name: 'All metrics' });
   await figure.press('Enter');
   await closeUp.getByText('Pods that don’t fit').click();
@@ -53,6 +54,13 @@ test('the Score workbench keeps the selected day after an edit, and opens Pod de
   await expect(closeUp).toContainText('Day 7:');
   await chooseStarter(page, 'Prefer cheap nodes');
   await expect(closeUp).toContainText('Day 7: it costs');
+  await expect(card.locator('.starter-menu [aria-current="true"]')).toContainText('Prefer cheap nodes');
+  await test.step('the hint only says how far the goal is if the plugin heads for it', async () => {
+    await expect(closeUp).not.toHaveAttribute('aria-busy');
+    await expect(hint).toHaveCount(0);
+    await closeUp.getByRole('button', { name: 'Next goal' }).click();
+    await expect(hint).toContainText('the goal');
+  });
   await openOptions(page);
   await closeUp.getByRole('button', { name: 'Draw memory' }).click();
   await expect(closeUp).toContainText('a node’s memory');
@@ -142,38 +150,4 @@ test('a pasted Deployment isn’t trimmed, and “Copy link” asks first and ca
   await page.goto(await copied());
   await expect(card).toContainText('It leaves out the sender’s cluster.yaml');
   expect(await card.evaluate(({ cell }: CellElement) => cell.text.value)).not.toContain('CANARY');
-});
-
-test('replacing a single-file program with a starter needs consent and can be undone', async ({ page }) => {
-  const { card, closeUp } = await openWorkbench(page, 'score');
-  await rewrite(card, (text) =>
-    asSingleFile(text).replace('  figures,', '$& days: 1,').replace(': 0;', ': node.pods.length ? 77 : 0;'),
-  );
-  await run(card);
-  await expect(closeUp).toContainText('of 1 day');
-  const editedCode = await codeOf(card);
-  await chooseStarter(page, 'Pack tightly');
-  const offer = card.getByRole('button', { name: 'Use the starter' });
-  await expect(offer).toBeVisible();
-  expect(await codeOf(card)).toBe(editedCode);
-  await offer.click();
-  await expect(card.getByRole('tab', { selected: true })).toHaveText('plugin.ts');
-  const starter = card.locator('.starter-menu button').last();
-  await chooseStarter(page, `${await starter.textContent()}`);
-  await expect(starter).toHaveAttribute('aria-current', 'true');
-  await card.getByRole('button', { name: 'Undo starter' }).click();
-  await expect.poll(() => codeOf(card)).toBe(editedCode);
-});
-
-test('the Score workbench only says how far the goal is if the plugin heads for it', async ({ page }) => {
-  const { closeUp, headline } = await openWorkbench(page, 'score');
-  const hint = closeUp.locator('.close-up-goal small');
-  await chooseStarter(page, 'Pack tightly');
-  await expect(hint).toContainText('meet the goal');
-  await chooseStarter(page, 'Prefer cheap nodes');
-  await expect(headline).toContainText('cost');
-  await expect(closeUp).not.toHaveAttribute('aria-busy');
-  await expect(hint).toHaveCount(0);
-  await closeUp.getByRole('button', { name: 'Next goal' }).click();
-  await expect(hint).toContainText('the goal');
 });

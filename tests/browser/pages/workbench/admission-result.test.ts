@@ -1,9 +1,10 @@
 // @module-tag slow
-/** Tests the Mutate workbench's summary of a hook, after it has checked whether the sample Pods start. */
+/** Tests an admission workbench's summary, after it has checked the sample Pods or looked for ways around a rule. */
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import { AdmissionFinding } from '../../../../src/browser/pages/workbench/admission-result.tsx';
+import { GapsContext } from '../../../../src/browser/pictures/close-ups/steps/admission/gaps.tsx';
 import type { TrialTable } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
 import { StartupsContext } from '../../../../src/browser/pictures/close-ups/steps/admission/startups.ts';
 import { TablePanel } from '../../../../src/browser/pictures/close-ups/steps/admission/table.tsx';
@@ -88,4 +89,12 @@ test('the diff omits the default tolerations, which the API server restores afte
   );
   expect(summary).toContain('key: spot');
   expect(summary).not.toContain('unreachable');
+});
+
+test('the summary says so if the search finds no way around a rule', async () => {
+  const table = (await play(mutate, (card) => card)).facts.table as TrialTable;
+  const value = { gaps: [], allowed: 1, rejected: 1 };
+  expect(render(h(GapsContext.Provider, { value }, h(AdmissionFinding, { table, paste: '' })))).toContain(
+    'and found no way.',
+  );
 });

@@ -21,6 +21,7 @@ import { describeReplacement, resetActionOf } from '../../../../src/browser/widg
 import type { CellSource } from '../../../../src/browser/widgets/cell/source.ts';
 import { readCard } from '../../../../src/generator/programs/card-files.ts';
 import { joinFiles, withFile } from '../../../../src/runtime/card-text.ts';
+import { asSingleFile } from '../../../content/single-file.ts';
 import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 const textBy = (who: string): string => joinFiles({ first: `${who}();`, others: { 'more.ts': `// ${who}` } });
@@ -135,4 +136,18 @@ test('choosing a starter example reports which edited tab it reset, and Undo res
   expect(describeReplacement(cell)).toBe('The starter replaced your version of policy.yaml.');
   cell.undo();
   expect([cell.text.value, cell.origin.value.waitsForRun]).toEqual([linked, true]);
+});
+
+test('a starter only replaces a single-file program once the reader agrees, and Undo restores that program', async () => {
+  const starter = { title: 'Other', tab: 'plugin.ts', files: { 'plugin.ts': '// Other.' } };
+  await openPage({ ...readCard('workbench/score.ts'), starters: [starter] });
+  const own = asSingleFile(cell.source.original);
+  cell.write(own);
+  await chooseStarter(cell, starter);
+  const [offer] = cell.notices.byName.value['starter']?.actions ?? [];
+  expect([offer?.label, cell.text.value]).toEqual(['Use the starter', own]);
+  offer?.press();
+  expect(cell.tabs.openText.value).toContain('// Other.');
+  cell.undo();
+  expect(cell.text.value).toBe(own);
 });
