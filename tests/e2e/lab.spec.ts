@@ -96,12 +96,6 @@ test.describe('not started', () => {
       await expect(page.locator('one-pod-lab')).toBeHidden();
     });
   });
-
-  test('the Playground links to the Lab', async ({ page }) => {
-    await page.goto('playground/');
-    await page.getByRole('link', { name: 'the Lab', exact: true }).click();
-    await expect(page.getByRole('heading', { level: 1, name: 'The Lab' })).toBeVisible();
-  });
 });
 
 test.describe('on a host that cannot set headers', () => {

@@ -36,7 +36,9 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
     },
   );
 
-test('the Playground opens its TypeScript tab for a saved program or a permalink', async ({ page }) => {
+test('the Playground opens its TypeScript tab for a saved program or a permalink, and links to the Lab', async ({
+  page,
+}) => {
   await page.goto('playground/');
   await expect(cell(page, programFile)).toBeHidden();
   await page.getByRole('tab', { name: 'YAML' }).press('ArrowRight');
@@ -52,6 +54,10 @@ test('the Playground opens its TypeScript tab for a saved program or a permalink
   await expect(editorOf(page)).toBeVisible();
   await page.goto(`playground/${await encodeLink({ cell: programFile, code: "console.log('theirs');\n" })}`);
   await expect(cell(page, programFile).locator('[data-notice="link"]')).toBeInViewport();
+  await expect(page.getByRole('link', { name: 'the Lab', exact: true })).toHaveJSProperty(
+    'pathname',
+    '/lab/',
+  );
 });
 
 // tests/browser/widgets/player/playback.test.ts tests loading on demand with one Pod.

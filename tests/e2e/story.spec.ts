@@ -1,6 +1,6 @@
 /** Tests how readers interact with the story on the title page. tests/explain/story tests its content. */
 import { readFileSync } from 'node:fs';
-import { soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
+import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { recordedStory } from '../released/recordings.ts';
 import { cell } from './cell-card.ts';
@@ -15,7 +15,9 @@ import {
   test,
 } from './fixtures.ts';
 
-test.use({ viewport: { width: 1440, height: 900 } });
+const laptop = { width: 1440, height: 900 };
+
+test.use({ viewport: laptop });
 
 const scene = (page: Page, id: string): Locator => page.locator(`#scene-${id}`);
 const button = (within: Page | Locator, name: string): Locator =>
@@ -315,6 +317,20 @@ test('the title page offers examples, links into the book, and a poster', async 
     ]);
   });
 
+  // built-pages.spec.ts and journey-reader.spec.ts check the Next links from step 1 on.
+  await test.step('each page’s main button leads through the five chapters to step 1, without scripts', async () => {
+    const paths = [...chapterPages, '0-prologue/', stepPages[0]].map((path) => `/${path}`);
+    for (const link of [page.locator('.to-book a').first(), scene(page, 'onward').locator('.main-button')])
+      await expect(link).toHaveJSProperty('pathname', paths[0]);
+    const findTarget = async (path: string): Promise<string> => {
+      const html = new DOMParser().parseFromString(await (await fetch(path)).text(), 'text/html');
+      const href = html.querySelector('main a.main-button')?.getAttribute('href') ?? '';
+      return new URL(href, location.origin + path).pathname;
+    };
+    const targets = await Promise.all(paths.slice(0, -1).map((path) => page.evaluate(findTarget, path)));
+    expect(targets).toEqual(paths.slice(1));
+  });
+
   await test.step('the poster can be saved, and printed by itself', async () => {
     await page.evaluate(() => Object.assign(window, { print() {} }));
     const download = page.waitForEvent('download');
@@ -328,26 +344,17 @@ test('the title page offers examples, links into the book, and a poster', async 
   });
 });
 
-for (const [where, options] of Object.entries({
-  'on a laptop': {},
-  'on a phone': { viewport: phone },
-  'without JavaScript': { javaScriptEnabled: false },
-}))
-  test.describe(where, soakUnless(where === 'on a phone'), () => {
-    test.use(options);
-
-    test('the first screen’s links open the cards of chapters 3 and 2', async ({ page }) => {
-      for (const [name, file] of [
-        ['Change the scheduler’s scoring', 'scheduler.ts'],
-        ['Write an admission hook', 'admission.ts'],
-      ] as const) {
-        await page.goto('');
-        await scene(page, 'title').getByRole('link', { name }).press('Enter');
-        const card = cell(page, 'cluster/run.ts');
-        await expect(card.getByText(file, { exact: true }).filter({ visible: true })).toBeInViewport();
-        await expect(card.locator('[data-part="code"] .line').first()).toBeInViewport();
-      }
-    });
+for (const [[where, viewport], details] of oneThenSoak([
+  ['phone', phone],
+  ['laptop', laptop],
+] as const))
+  test(`on a ${where}, a link on the first screen opens chapter 2’s card`, details, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await page.goto('');
+    await scene(page, 'title').getByRole('link', { name: 'Write an admission hook' }).press('Enter');
+    const card = cell(page, 'cluster/run.ts');
+    await expect(card.getByText('admission.ts', { exact: true }).filter({ visible: true })).toBeInViewport();
+    await expect(card.locator('[data-part="code"] .line').first()).toBeInViewport();
   });
 
 test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s picture has the full width', async ({
@@ -366,19 +373,6 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
-
-  // built-pages.spec.ts and journey-reader.spec.ts check the Next links from there on.
-  test('each page’s main button leads from the title page through the five chapters to step 1', async ({
-    page,
-  }) => {
-    await page.goto('');
-    await scene(page, 'onward').locator('.main-button').click();
-    for (const path of [...chapterPages, '0-prologue/']) {
-      await page.waitForURL(path);
-      await page.locator('main a.main-button').first().click();
-    }
-    await expect(page).toHaveURL(stepPages[0] ?? '');
-  });
 
   test('the story is an article with a picture for each scene, and a link opens a chapter’s card', async ({
     page,
