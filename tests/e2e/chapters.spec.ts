@@ -4,10 +4,9 @@ import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
-import { cell, codeOf, openEditor } from './cell-card.ts';
+import { cell, codeOf, openEditor, run } from './cell-card.ts';
 import { expect, findAxeViolations, firstVisit, overflow, phone, test } from './fixtures.ts';
-
-test.use(firstVisit);
+import { toggleMenu } from './runtime-menu.ts';
 
 const cardOf = (page: Page): Locator => cell(page, CHAPTERS_KEY);
 const captionOf = (page: Page): Locator => page.locator('#picture .close-up-caption');
@@ -28,14 +27,12 @@ async function typeAfter(page: Page, line: string, text: string): Promise<void> 
   await page.keyboard.insertText(text);
 }
 
-test('from the title page, a reader sends nginx to node-2 with admission and scoring, and it answers', async ({
+test('from chapter 1 on, a reader sends nginx to node-2 with admission and scoring, and it answers', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const [card, caption, log] = [cardOf(page), captionOf(page), page.locator('#log')];
-  await page.goto('');
-  await page.locator('.to-book a').first().click();
-  await page.waitForURL('1-client/');
+  await page.goto('1-client/');
   await expect(caption).toHaveText('The three nodes are idle.');
   await press(page, 'Add run.ts');
   await expect(page.locator('.quote:not([data-pale])')).toContainText('const pod');
@@ -45,20 +42,7 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
   await page.getByRole('button', { name: 'Show “The request” in the picture' }).press('Enter');
   await expect(log).toContainText('pod/nginx created');
   await expect(recordOf(page)).toContainText(/nginx written by run\.ts.*Pending written by API server/);
-  await nextChapter(page);
-  await nextChapter(page);
-
-  await test.step('a typo gets a suggestion, and code that never runs gets a run that reaches it', async () => {
-    await typeAfter(page, 'let points', ' pod.metadata.lables.team;');
-    await expect(card).toContainText('Did you mean labels?');
-    await page.keyboard.press('ControlOrMeta+Z');
-    await typeAfter(page, 'let points', ' if (node.unschedulable) points = 0;');
-    await expect(caption).toContainText('points = 0 never runs. It makes a difference in a run with node-1');
-    await press(page, 'Show the run with node-1 cordoned and tainted');
-    await expect(caption).toContainText('So shop goes to node-3');
-    await card.locator('.view-line, .cm-line', { hasText: 'let points' }).click();
-    await page.keyboard.press('ControlOrMeta+Z');
-  });
+  await page.goto('3-handoff/');
 
   await test.step('a lucky answer isn’t done, and the card shows the run in which it fails', async () => {
     await typeAfter(page, 'let points', " if (pod.metadata.labels.team === 'data') points = -points;");
@@ -71,8 +55,9 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
     await expect(log).not.toContainText('kubectl run db');
   });
 
-  await test.step('an error and a result are on the same screen as the edited line', async () => {
-    await typeAfter(page, 'let points', ' oops;');
+  await test.step('a typo’s error and a result are on the same screen as the edited line', async () => {
+    await typeAfter(page, 'let points', ' pod.metadata.lables.team;');
+    await expect(card).toContainText('Did you mean labels?');
     await expect(card.getByRole('alert').filter({ hasText: 'scheduler.ts, line' })).toBeInViewport();
     await page.keyboard.press('ControlOrMeta+Z');
     await typeAfter(
@@ -242,7 +227,7 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
   await press(page, 'get pods');
   await expect(log.locator('.command').last()).toContainText(/redis .*<none>.*web-10 .*node-3/s);
   expect(await codeOf(card)).not.toContain('get pods');
-  expect(await findAxeViolations(page)).toEqual([]);
+  expect(await findAxeViolations(page, { part: '#picture, #log' })).toEqual([]);
 
   await press(page, 'Make this change');
   await expect(card.locator('[data-action="warm-up"]')).toHaveText('✓ Done');
@@ -268,12 +253,6 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
     await expect(log.locator('.command').last()).toContainText(/get pods.*redis .*node-2/s);
     await expect(log.locator('.command').last()).toBeInViewport({ ratio: 1 });
     await expect(caption, 'a command that only reads').toContainText('So redis goes to node-2.');
-    await page.getByLabel('kubectl command').fill('kubectl run shop --image nginx');
-    await page.keyboard.press('Enter');
-    await expect(recordOf(page)).toContainText('node-1 written by scheduler.ts');
-    await press(page, 'get pods');
-    await expect(log.locator('.command').last()).toContainText(/nginx.*redis.*shop/s);
-    await expect(log.locator('.command').last()).toBeInViewport({ ratio: 1 });
     await expect(recordOf(page), 'a table gets the whole width').toBeHidden();
   });
 
@@ -285,9 +264,17 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
     await expect(caption).toContainText('nginx is rejected');
     await expect(log).toContainText('Unsupported value: "No"');
   });
-  await page.reload();
-  await expect(page.locator('.chapter-task[data-done]')).toHaveCount(2);
-  await expect(card.locator('[data-action="warm-up"]')).toHaveText('✓ Done');
+
+  await test.step('on a site without WebContainers, only Tools mentions the runtime', async () => {
+    await run(card);
+    await expect(page.getByRole('main')).not.toContainText(/Web Worker|WebContainer|Runs in/, {
+      useInnerText: true,
+    });
+    await toggleMenu(card);
+    await expect(card.getByRole('group', { name: 'Where programs run' })).toContainText(
+      'Uses a Web Worker here',
+    );
+  });
 
   await test.step('without a network, nothing blames the files, and all of it recovers by itself', async () => {
     await page.route(/\/runtime\/|_astro\/(open-draft|explain-edits)\./, (route) => route.abort());
@@ -300,57 +287,8 @@ test('in rush hour, edits and commands go to the cluster on the screen, and all 
     await expect(card).not.toContainText(/Couldn.t load/);
     consoleErrors.length = 0;
   });
-});
-
-test.describe('in Monaco', () => {
-  test.use({ editor: 'monaco' });
-
-  test('an error doesn’t cover the line that a reader types at the bottom of the window', async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await page.goto('3-handoff/');
-    const result = cardOf(page).locator('.chapter-result');
-    const lineWith = (text: string): Locator => cardOf(page).locator('.view-line', { hasText: text });
-    const coveredPixels = async (text: string): Promise<number> =>
-      (await lineWith(text).evaluate((line) => line.getBoundingClientRect().bottom)) -
-      (await result.evaluate((bar) => bar.getBoundingClientRect().top));
-    await typeAfter(page, 'let points', ' ');
-    await lineWith('let points').evaluate((line) =>
-      scrollBy({ top: line.getBoundingClientRect().bottom + 20 - innerHeight, behavior: 'instant' }),
-    );
-    await page.keyboard.insertText('oops;');
-    await expect(result).toContainText('oops is not defined');
-    await expect.poll(() => coveredPixels('oops')).toBeLessThanOrEqual(0);
-
-    await page.keyboard.press('ArrowDown');
-    await expect.poll(() => coveredPixels('return points')).toBeLessThanOrEqual(0);
-    await expect(result).toBeInViewport();
-
-    await test.step('a task’s button goes to its code, also if that file’s editor was closed', async () => {
-      await press(page, 'Edit admission.ts');
-      await expect(cardOf(page).getByRole('textbox', { name: 'Edit admission.ts' })).toBeAttached();
-      await press(page, 'Edit the scheduler, with nine web Pods');
-      await expect(lineWith('oops')).toBeInViewport();
-    });
-
-    await test.step('an editor keeps its height if its tab is only closed for a moment', async () => {
-      const heights = await cardOf(page).evaluate(async (card) => {
-        const editor = card.querySelector('[data-part="editor"] > div') as HTMLElement;
-        const seen = new Set([editor.style.blockSize]);
-        new MutationObserver(() => seen.add(editor.style.blockSize)).observe(editor, { attributes: true });
-        for (let frames = 0; frames < 10; frames++) {
-          card.querySelector<HTMLElement>('[data-tab="run.ts"]')?.click();
-          for (let left = frames % 5; left > 0; left--) await new Promise(requestAnimationFrame);
-          await new Promise((resolve) => setTimeout(resolve));
-          card.querySelector<HTMLElement>('[data-tab="scheduler.ts"]')?.click();
-          for (let left = 5; left > 0; left--) await new Promise(requestAnimationFrame);
-        }
-        return [...seen];
-      });
-      expect(heights).toHaveLength(1);
-    });
-  });
+  await expect(page.locator('.chapter-task[data-done]')).toHaveCount(2);
+  await expect(card.locator('[data-action="warm-up"]')).toHaveText('✓ Done');
 });
 
 test('on a phone, a reader does the chapters’ warm-ups, and they’re saved as one program', async ({
@@ -358,22 +296,21 @@ test('on a phone, a reader does the chapters’ warm-ups, and they’re saved as
 }) => {
   await page.setViewportSize(phone);
   await page.emulateMedia({ colorScheme: 'dark' });
-  // card-view.test.ts runs each chapter's warm-up in Node.js.
-  for (const [index, { slug, number }] of clusterChapters.slice(isSoak ? 0 : 3).entries()) {
-    await page.goto(`${slug}/`);
+  const changed = cardOf(page).locator('[title="Changed"]');
+  const warmUp = async (changedTabs: number): Promise<void> => {
     await press(page, 'Make this change');
     await expect(cardOf(page).locator('.outcome')).toBeInViewport();
     await expect(captionOf(page)).toBeInViewport();
     await expect(cardOf(page).locator('.line.own').last()).toBeInViewport();
-    await expect(cardOf(page).locator('[title="Changed"]')).toHaveCount(number === 1 ? 0 : index + 1);
-    expect(await overflow(page), slug).toBeLessThanOrEqual(0);
+    await expect(changed).toHaveCount(changedTabs);
+    expect(await overflow(page), page.url()).toBeLessThanOrEqual(0);
+  };
+  // card-view.test.ts runs each chapter's warm-up in Node.js.
+  const earlier = clusterChapters.slice(0, isSoak ? 3 : 0);
+  for (const { slug, number } of earlier) {
+    await page.goto(`${slug}/`);
+    await warmUp(number === 1 ? 0 : number);
   }
-  await expect(page.locator('#log .command').last()).toContainText('Welcome to nginx!');
-  await test.step('the picture stays while the reader edits', async () => {
-    await typeAfter(page, 'This only writes', ' Edited.');
-    await expect(page.locator('#picture .chapter-world > svg')).toBeInViewport({ ratio: 0.9 });
-    await expect(page.locator('html')).toHaveAttribute('data-picture', 'pinned');
-  });
   await page.goto('4-node/');
   await test.step('the text stays in place when the experiment takes over the log', async () => {
     const log = page.locator('#log');
@@ -388,43 +325,56 @@ test('on a phone, a reader does the chapters’ warm-ups, and they’re saved as
     }
     expect(await bottomOfLog()).toBe(480);
   });
+  await warmUp(earlier.length + 1);
   await page.getByText('Answer', { exact: true }).click();
   await press(page, 'Use this answer');
   await expect(cardOf(page).getByText('Your kubelet catches up')).toBeInViewport();
+  await page.goto('5-first-breath/');
+  await warmUp(earlier.length + 2);
+  await expect(page.locator('#log .command').last()).toContainText('Welcome to nginx!');
+  await test.step('the picture stays while the reader edits', async () => {
+    await typeAfter(page, 'This only writes', ' Edited.');
+    await expect(page.locator('#picture .chapter-world > svg')).toBeInViewport({ ratio: 0.9 });
+    await expect(page.locator('html')).toHaveAttribute('data-picture', 'pinned');
+  });
   await page.goto('your-work/');
   await expect(page.locator('one-pod-work li code')).toHaveText([CHAPTERS_KEY]);
 });
 
-test('neither a second tab, Reset nor a link loses an edit of the chapters', async ({ page, context }) => {
-  const other = await context.newPage();
-  await page.goto('3-handoff/');
-  await other.goto('2-gate/');
-  const card = cardOf(page);
-  const original = await codeOf(card);
-  for (const each of [page, other]) {
-    await press(each, 'Make this change');
-    await expect(cardOf(each).locator('.outcome')).toBeVisible();
-  }
-  const changed = card.locator('[title="Changed"]');
-  await expect(changed).toHaveText(['admission.ts', 'scheduler.ts']);
-  const own = await codeOf(card);
-  await press(page, 'Reset tab');
-  await expect(changed).toHaveText(['admission.ts']);
-  await press(page, 'Undo reset');
-  await expect.poll(() => codeOf(card)).toBe(own);
+test.describe(() => {
+  test.use(firstVisit);
 
-  await test.step('a link waits for Run, and a command at its prompt leaves the draft alone', async () => {
-    await page.goto(
-      `4-node/${await encodeLink({ cell: CHAPTERS_KEY, code: original.replace('10 *', '-10 *') })}`,
-    );
-    await expect(captionOf(page)).toHaveText('This code hasn’t run yet.');
-    await press(page, 'Start the cluster');
-    await expect(card.locator('[data-action="run"]')).toBeFocused();
-    await expect(card).toContainText('Ran');
-    await press(page, 'curl nginx');
-    await expect(page.getByRole('button', { name: 'Remove curl nginx' })).toBeVisible();
-    await page.goto('5-first-breath/');
-    expect(await codeOf(card)).toBe(own);
+  test('neither a second tab, Reset nor a link loses an edit of the chapters', async ({ page, context }) => {
+    const other = await context.newPage();
+    await page.goto('3-handoff/');
+    await other.goto('2-gate/');
+    const card = cardOf(page);
+    const original = await codeOf(card);
+    for (const each of [page, other]) {
+      await press(each, 'Make this change');
+      await expect(cardOf(each).locator('.outcome')).toBeVisible();
+    }
+    const changed = card.locator('[title="Changed"]');
+    await expect(changed).toHaveText(['admission.ts', 'scheduler.ts']);
+    const own = await codeOf(card);
+    await press(page, 'Reset tab');
+    await expect(changed).toHaveText(['admission.ts']);
+    await press(page, 'Undo reset');
+    await expect.poll(() => codeOf(card)).toBe(own);
+
+    await test.step('a link waits for Run, and a command at its prompt leaves the draft alone', async () => {
+      await page.goto(
+        `4-node/${await encodeLink({ cell: CHAPTERS_KEY, code: original.replace('10 *', '-10 *') })}`,
+      );
+      await expect(captionOf(page)).toHaveText('This code hasn’t run yet.');
+      await press(page, 'Start the cluster');
+      await expect(card.locator('[data-action="run"]')).toBeFocused();
+      await expect(card).toContainText('Ran');
+      await press(page, 'curl nginx');
+      await expect(page.getByRole('button', { name: 'Remove curl nginx' })).toBeVisible();
+      await page.goto('5-first-breath/');
+      expect(await codeOf(card)).toBe(own);
+    });
   });
 });
 

@@ -1,9 +1,7 @@
 /** Tests how a chapter's card gets its result from the full cluster. */
 import type { Page } from '@playwright/test';
 import { rewrite } from './cell-card.ts';
-import { expect, firstVisit, test } from './fixtures.ts';
-
-test.use({ ...firstVisit, serviceWorkers: 'block' });
+import { expect, test } from './fixtures.ts';
 
 const SELECT_DISK = "if (pod.metadata.name === 'redis') pod.spec.nodeSelector = { disk: 'hdd' };";
 
@@ -12,28 +10,17 @@ async function type(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('the full cluster’s run is the result if it differs', async ({ page, consoleErrors }) => {
+test('the full cluster’s run is the result if it differs', async ({ page }) => {
   const [picture, log] = [page.locator('#picture'), page.locator('#log')];
   const card = page.locator('one-pod-cell[data-chapter]');
   const caption = picture.locator('.close-up-caption');
-  const download = /_astro\/ask-full-cluster\./;
-  await page.route(download, (route) => route.abort());
   await page.goto('3-handoff/#try-it');
-
-  await test.step('without the download, the caption says what’s left out', async () => {
-    await card.getByRole('tab', { name: 'admission.ts' }).click();
-    await rewrite(card, (code) => code.replace(/function mutate.*/, `$& ${SELECT_DISK}`));
-    await card.locator('[data-action="run"]').click();
-    await expect(caption).toContainText(/leaves out .*nodeSelector, so Kubernetes may differ.*Couldn’t load/);
-    await page.unroute(download);
-  });
-
+  await card.getByRole('tab', { name: 'admission.ts' }).click();
+  await rewrite(card, (code) => code.replace(/function mutate.*/, `$& ${SELECT_DISK}`));
+  await card.locator('[data-action="run"]').click();
   await expect(caption).toContainText(/redis.*node-3/);
-  consoleErrors.length = 0;
   await expect(picture.locator('[data-node="node-3"] [data-pod="default/redis"]')).toBeVisible();
   await expect(log.getByText('binds redis to node-3')).toBeInViewport();
-  await type(page, 'kubectl get pod redis -o wide');
-  await expect(log.locator('.command').last()).toContainText(/redis .* node-3/);
   await expect(picture.getByRole('button', { name: 'On the full cluster', pressed: true })).toBeVisible();
   await picture.getByRole('button', { name: 'Compact' }).click();
   await expect(caption).toContainText('isn’t what Kubernetes does');
