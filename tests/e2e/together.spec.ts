@@ -1,12 +1,9 @@
 /** Tests the checkboxes that run the reader's rules from other steps on a card, and the chapters' files on the full cluster. */
-import { devices } from '@playwright/test';
 import { taskWithId } from '../../src/explain/chapters/chapters.ts';
 import { CHAPTERS_KEY } from '../../src/explain/chapters/key.ts';
-import { readFixture, recordedProgram } from '../released/recordings.ts';
-import { cell, clickTool, codeOf, openTools, outputOf, pageOf, retype, rewrite, run } from './cell-card.ts';
-import { closeUpOf, liveCloseUp, openWarmUp } from './close-up-controls.ts';
+import { cell, codeOf, openTools, outputOf, pageOf, retype, rewrite } from './cell-card.ts';
+import { liveCloseUp, openWarmUp } from './close-up-controls.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
-import { openPage } from './own-pages.ts';
 import { kubectl } from './terminal.ts';
 
 const [WEBHOOK, SCORE] = ['steps/mutating-admission.ts', 'steps/score.ts'];
@@ -14,14 +11,16 @@ const BOX = { name: 'webhook (step 7)' };
 
 test.use({ ...firstVisit, viewport: { width: 1280, height: 720 } });
 
-test('a webhook and a score run together, with the keyboard and from a link on a phone', async ({
+test('a webhook from another browser tab and a score run together, with the keyboard', async ({
   page,
-  browser,
+  context,
 }) => {
-  await page.goto(pageOf(WEBHOOK));
-  await rewrite(cell(page, WEBHOOK), (text) => text.replace("team: 'web'", "disk: 'ssd'"));
-  await run(cell(page, WEBHOOK));
+  const step7 = await context.newPage();
+  const setDiskLabel = (disk: string): Promise<void> =>
+    rewrite(cell(step7, WEBHOOK), (text) => text.replace("team: 'web'", `disk: '${disk}'`));
   await page.goto(`${pageOf(SCORE)}#${SCORE}`);
+  await step7.goto(pageOf(WEBHOOK));
+  await setDiskLabel('ssd');
   const card = cell(page, SCORE);
   const box = card.getByRole('checkbox', BOX);
 
@@ -54,7 +53,7 @@ test('a webhook and a score run together, with the keyboard and from a link on a
 
   await test.step('a plugin that reads the webhook’s label gets that webhook with one press', async () => {
     await box.press('Space');
-    await page.reload();
+    await expect(box, 'an unticked box is only listed in Tools').toBeHidden();
     await expect(card.locator('.calls')).toBeHidden();
     await retype(card, (text) =>
       text.replace('node.name === favorite', "node.labels.disk === (pod.metadata.labels?.disk ?? '')"),
@@ -68,29 +67,8 @@ test('a webhook and a score run together, with the keyboard and from a link on a
     await expect(outputOf(card)).not.toContainText('reads the label');
   });
 
-  await test.step('a link waits for Run in a new browser, and scores on the webhook’s label', async () => {
-    await clickTool(card, 'Copy link');
-    const phone = await openPage(browser, devices['Pixel 7']);
-    await phone.goto(await card.getByRole('textbox', { name: /^Link to/ }).inputValue());
-    const linked = cell(phone, SCORE);
-    await expect(linked.getByRole('checkbox', BOX)).toBeChecked();
-    expect(await codeOf(linked)).toBe(await codeOf(card));
-    await expect(outputOf(linked)).not.toContainText('node-2');
-    await liveCloseUp(phone);
-    await run(linked);
-    await expect(outputOf(linked)).toContainText('node-2 has the highest total');
-    await linked.getByRole('checkbox', BOX).tap();
-    await expect(linked.getByRole('tab')).toHaveText(['plugin.ts', 'score.ts']);
-    await expect(outputOf(linked)).not.toContainText('node-2');
-    await phone.context().close();
-  });
-
   await test.step('after the label changes in step 7, the result says that it’s old, and offers the update', async () => {
-    await page.goto(pageOf(WEBHOOK));
-    await rewrite(cell(page, WEBHOOK), (text) => text.replace("team: 'web'", "disk: 'hdd'"));
-    await run(cell(page, WEBHOOK));
-    await page.goto(`${pageOf(SCORE)}#${SCORE}`);
-    await closeUpOf(page);
+    await setDiskLabel('hdd');
     await expect(card.locator('.result')).toContainText('This result is from an older copy of your webhook.');
     await card.getByRole('button', { name: 'Update from step 7' }).press('Enter');
     await expect(outputOf(card)).not.toContainText('node-2');
@@ -124,21 +102,5 @@ test('the chapters’ admission.ts and scheduler.ts run on the full cluster', as
       'redis: ready',
     );
     expect(await readSavedKeys()).toEqual([CHAPTERS_KEY]);
-  });
-
-  await test.step('step 14 runs an earlier release’s program that has both files', async () => {
-    await page.goto(pageOf(SCORE));
-    await liveCloseUp(page);
-    const card = cell(page, SCORE);
-    await rewrite(card, () => recordedProgram(SCORE, { workFile: readFixture('00191c5a/work.json') }));
-    await expect(card.getByRole('checkbox', BOX)).toBeChecked();
-    await run(card);
-    await expect(outputOf(card)).toContainText('node-2 has the highest total');
-  });
-
-  await test.step('the plugin goes on to the workbench', async () => {
-    await page.getByRole('link', { name: 'Try your plugin on 30 busy days' }).click();
-    await page.waitForURL(/workbench\/score/);
-    await expect.poll(() => codeOf(cell(page, 'workbench/score.ts'))).toContain('isData');
   });
 });

@@ -23,6 +23,7 @@ import { type Workbench, workbenchAfter, workbenchKey } from '../../../../src/ex
 import { readCard, readCardText } from '../../../../src/generator/programs/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { runText } from '../../../content/run-cell.ts';
+import { readFixture, recordedProgram } from '../../../released/recordings.ts';
 import { stubEmptyWork } from '../../state/saved-work/fake-browser.ts';
 
 const [webhook, policy, filter, score] = stepRules as [StepRule, StepRule, StepRule, StepRule];
@@ -116,6 +117,17 @@ test('a rule’s imported tabs come along, and don’t replace the card’s tabs
   expect(await callsOf(text)).toEqual(expect.arrayContaining(['YourFilter node-3 no', 'Yours node-2 100']));
   expect(isSameRule(readRuleFiles(text, filter.copy), readRuleFiles(source, filter.file))).toBe(true);
   expect(untickRule(score.key, text, filter)).toBe(card);
+});
+
+test('an earlier release’s program with the chapters’ files runs on step 14, and its plugin reaches the workbench', async () => {
+  const lesson = recordedProgram(score.key, { workFile: readFixture('00191c5a/work.json') });
+  expect(tickedRulesOf(score.key, lesson)).toEqual([webhook]);
+  expect((await runText(lesson)).shown.join()).toContain('node-2 has the highest total');
+  const workbench = workbenchAfter(score.key) as Workbench;
+  const original = readCardText(workbenchKey(workbench));
+  expect(mergeLessonWork(workbench, { original }, { lesson, current: original })).toMatchObject({
+    text: expect.stringContaining('isData'),
+  });
 });
 
 test('a ticked webhook joins the program’s own admission options', () => {
@@ -214,10 +226,10 @@ describe('the webhook’s checkbox on step 14', () => {
     expect([box.isOutdated, cell.text.value]).toEqual([false, tick(score, book(score), webhook)]);
   });
 
-  test('the book’s webhook doesn’t outdate a link’s', async () => {
+  test('is listed and ticked for a link’s webhook, which the book’s doesn’t outdate', async () => {
     const { cell, box } = await open({ text: book(webhook), reason: 'reset' });
     cell.draft.show(tick(score, book(score), webhook, ofTeam('theirs')), FROM_LINK);
-    expect([box.isTicked.value, box.isOutdated]).toEqual([true, false]);
+    expect([box.isListed, box.isTicked.value, box.isOutdated]).toEqual([true, true, false]);
   });
 
   test('knows the labels that the webhook’s code names', async () => {
