@@ -98,6 +98,7 @@ test('from chapter 1 on, a reader sends nginx to node-2 with admission and scori
   const welcome = page.locator('.welcome-page');
   await expect(welcome).toContainText(/node-2.*Welcome to nginx!/);
   await expect(caption).toContainText('nginx answers from node-2.');
+  await expect(page.getByRole('button', { name: 'Original', exact: true })).toBeHidden();
   await page.getByLabel('kubectl command').fill('curl nginx');
   await page.keyboard.press('Enter');
   await expect(log.locator('pre', { hasText: 'Welcome to nginx!' })).toHaveCount(3);

@@ -65,7 +65,8 @@ export function drawChapter(
       return (
         <SideSwitch label="On the full cluster" otherLabel="Compact" showsEdited={!!full} choose={choose} />
       );
-    const file = kind === 'card' ? card.differingFile : undefined;
+    // A passage that shows the reader's own run has no other side.
+    const file = kind === 'card' && !model.section.value.stop ? card.differingFile : undefined;
     const isGuessOff =
       kind === 'guess' && (!showsEdited.value || readGuessResult(model.book, guess)?.agrees === false);
     return (
