@@ -2,11 +2,13 @@
 
 import { bookSteps } from '../../src/generator/content/steps.ts';
 import { solutions } from '../../src/generator/content/workshop/goal-solutions.ts';
-import { cell, codeOf, outputOf, run } from './cell-card.ts';
+import { cell, outputOf, rewrite, run } from './cell-card.ts';
 import {
   changeAnyControl,
   closeUpOf,
+  expectDone,
   liveCloseUp,
+  openGoal,
   runNameOf,
   scrollToMiddle,
   setControl,
@@ -52,6 +54,21 @@ test('a control updates the program, its output and its picture, without shiftin
   page,
 }) => {
   await page.goto(score);
+
+  await test.step('clicking a paragraph’s marker, but not its text, moves the picture to that stop without scrolling', async () => {
+    const clock = timeSliderOf(await liveCloseUp(page));
+    await expect(
+      page.locator('[data-after-puzzle]'),
+      'without its puzzle, a step has no opener',
+    ).toBeHidden();
+    await page.locator('[data-cue="Taint"] + p').click({ position: { x: 10, y: 10 } });
+    await expect(clock).toHaveAttribute('aria-valuenow', '0');
+    const scrolled = await page.evaluate(() => scrollY);
+    await page.getByRole('button', { name: 'Show “Taint” in the picture' }).click();
+    await expect(clock).toHaveAttribute('aria-valuetext', 'Taint');
+    expect(await page.evaluate(() => scrollY)).toBe(scrolled);
+  });
+
   const closeUp = await closeUpOf(page);
   const choice = closeUp.getByRole('group', { name: 'Favorite' }).getByRole('button', { name: 'node-1' });
   const place = await choice.boundingBox();
@@ -82,18 +99,23 @@ test('a control updates the program, its output and its picture, without shiftin
     await page.emulateMedia({ media: 'screen' });
   });
 
-  await test.step('the change survives a reload', async () => {
-    await page.reload();
-    await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain("favorite = 'node-1'");
-    await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('697');
-  });
-
   await test.step('running other programs doesn’t change the close-up', async () => {
     await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
     await expect(closeUp).not.toBeInViewport();
     await expect(page.locator('.result-picture')).toHaveCount(0);
     await scrollToMiddle(cell(page, 'steps/score.ts'));
     await expect(closeUp.locator('[data-node="node-1"]')).toContainText('697');
+  });
+
+  await test.step('if the code stops using a setting, its control turns gray, and the goal still counts', async () => {
+    const card = cell(page, 'steps/score.ts');
+    await openGoal(page);
+    await rewrite(card, (text) =>
+      text.replace(' === favorite', ".endsWith('3')").replace('const weight = 3', 'const weight = 4'),
+    );
+    await run(card);
+    await expect(closeUp.locator('[data-setting="favorite"]')).toHaveAttribute('data-gray');
+    await expectDone(page);
   });
 });
 

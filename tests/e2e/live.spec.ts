@@ -2,9 +2,9 @@
 
 import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
-import { cell, editorOf, outputOf, revealCalls, rewrite, run } from './cell-card.ts';
+import { cell, editorOf, outputOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { closeUpOf, expectDone, openGoal, scrollToMiddle, timeSliderOf } from './close-up-controls.ts';
+import { closeUpOf, scrollToMiddle } from './close-up-controls.ts';
 import { holdBackCompiler } from './editors.ts';
 import { expect, holdBack, overflow, test } from './fixtures.ts';
 import { scorePage } from './run-column.ts';
@@ -82,27 +82,6 @@ test.describe('with warm workers', () => {
         });
       },
     );
-});
-
-test('the picture and its controls follow the reader’s plugin', async ({ page }) => {
-  const { card, closeUp } = await open(page);
-
-  await test.step('if the code stops using a setting, its control turns gray, and the goal still counts', async () => {
-    await openGoal(page);
-    await rewrite(card, (text) =>
-      text.replace(' === favorite', ".endsWith('3')").replace('const weight = 3', 'const weight = 4'),
-    );
-    await run(card);
-    await expect(closeUp.locator('[data-setting="favorite"]')).toHaveAttribute('data-gray');
-    await expectDone(page);
-  });
-
-  await test.step('the current call is highlighted in the card and in the picture', async () => {
-    await revealCalls(card);
-    await timeSliderOf(closeUp).press('ArrowLeft');
-    await expect(card.locator('.calls [aria-current]')).toHaveText('node-3 → 100');
-    await expect(closeUp.locator('[data-call]')).toHaveText('node-3 → 100');
-  });
 });
 
 test.describe('on a phone', () => {

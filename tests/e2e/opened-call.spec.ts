@@ -1,6 +1,7 @@
 /** Tests the panel that shows one call of a plugin or a hook, on a step and on a workbench. */
 import { isSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import { cell, outputOf, revealCalls, rewrite, run } from './cell-card.ts';
+import { closeUpOf, timeSliderOf } from './close-up-controls.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
 import { scorePage } from './run-column.ts';
@@ -30,6 +31,14 @@ test('a step’s call panel shows the arguments, updates after an edit, and show
   await expect(call.getByRole('heading')).toHaveText('Your plugin gave node-2 a score of 7 for nginx.');
   await call.press('Escape');
   await expect(call).toBeHidden();
+
+  await test.step('the current call is highlighted in the card and in the picture', async () => {
+    const closeUp = await closeUpOf(page);
+    await timeSliderOf(closeUp).press('End');
+    await timeSliderOf(closeUp).press('ArrowLeft');
+    await expect(card.locator('.calls [aria-current]')).toHaveText('node-3 → 7');
+    await expect(closeUp.locator('[data-call]')).toHaveText('node-3 → 7');
+  });
 
   await rewrite(card, (text) => text.replace(RETURN, 'console.log(pod); return 1.5;'));
   await run(card);

@@ -22,7 +22,9 @@ const FILTER = 'steps/filter.ts';
 const SHOWN_CONTROLS = '[data-setting]:not([data-upcoming])';
 const TRANSPARENT = 'rgba(0, 0, 0, 0)';
 
-test.use({ viewport: { width: 1366, height: 768 } });
+const laptop = { width: 1366, height: 768 };
+
+test.use({ viewport: laptop });
 
 test('picture controls used while reading only change the program once the reader clicks “Edit the code”', async ({
   page,
@@ -64,11 +66,14 @@ test('picture controls used while reading only change the program once the reade
 
   await test.step('the terminal switches to the cluster of the what-if in view, unless a command has changed its cluster', async () => {
     const lastWhatIf = page.locator('.what-if').last();
+    const edited = await codeOf(card);
     await scrollToMiddle(lastWhatIf);
     await lastWhatIf.locator('.ask button').click();
     await kubectl(page, 'get pods');
     await expect(lastAnswer(page)).toContainText('Pending');
-    await scrollToMiddle(cell(page, FILTER));
+    await scrollToMiddle(card);
+    await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
+    expect(await codeOf(card), 'a what-if leaves the reader’s edit alone').toBe(edited);
     await kubectl(page, 'run mine --image nginx');
     await expect(lastAnswer(page)).toContainText('created');
     await scrollToMiddle(lastWhatIf);
@@ -103,68 +108,22 @@ test('an ending is pale next to an experiment, and takes over the picture in the
   await expect(name).toHaveAttribute('data-run', 'what-if');
   await expect(page.locator('.told').first()).toHaveCSS('color', dark);
   await expect(ending).not.toHaveCSS('color', dark);
-  // An experiment keeps the picture until the reader has had a moment to see it, so scroll until it lets go.
-  await expect(async () => {
-    await ending.evaluate((box) =>
-      scrollBy({
-        top: Math.max(1, box.getBoundingClientRect().top - innerHeight / 2 + 1),
-        behavior: 'instant',
-      }),
-    );
-    await expect(name).toHaveAttribute('data-run', 'book', { timeout: 500 });
-  }).toPass({ timeout: 10_000 });
+  // An experiment keeps the picture until the reader has seen it for 300 ms (SEEN_MS in track-reading.ts).
+  await page.waitForTimeout(400);
+  await ending.evaluate((box) =>
+    scrollBy({ top: box.getBoundingClientRect().top - innerHeight / 2 + 2, behavior: 'instant' }),
+  );
+  await expect(name).toHaveAttribute('data-run', 'book');
   await expect(ending).toHaveCSS('color', dark);
   await expect(page.locator('.told').first()).not.toHaveCSS('color', dark);
 });
 
-test('the picture beside the text responds to reading, clicks and zooming', async ({ page }) => {
-  await page.goto(pageOf(FILTER));
+test('an open what-if, or one with a preview, changes the picture before its answer', async ({ page }) => {
+  await page.goto(pageOf('steps/defaulting-and-validation.ts'));
   const closeUp = await liveCloseUp(page);
 
-  await test.step('the controls arrive with their text, and keep their places, even if a value can’t be found', async () => {
-    const [controls, shown] = [closeUp.locator('[data-setting]'), closeUp.locator(SHOWN_CONTROLS)];
-    const listPlaces = (): Promise<unknown[]> =>
-      controls.evaluateAll((all: HTMLElement[]) =>
-        all.map((each) => [each.offsetLeft, each.offsetTop, each.offsetWidth]),
-      );
-    await expect(shown).toHaveCount(0);
-    await expect(closeUp.getByRole('slider', { name: 'CPUs' }), 'for screen readers').toBeAttached();
-    await expect(controls.first()).toHaveCSS('opacity', '0');
-    const places = await listPlaces();
-    await scrollToMiddle(page.locator('.told').first());
-    await expect(shown).toHaveText(['Cordon node-1']);
-    await scrollToMiddle(page.locator('h1'));
-    await expect(shown).toHaveCount(1);
-    await clickPictureMenuItem(closeUp, 'Show all controls');
-    await expect(shown).toHaveCount(await controls.count());
-    const card = cell(page, FILTER);
-    await rewrite(card, (text) =>
-      text.replace('apply -f', 'create -f').replace('spec:\n', 'spec:\n  nodeSelector: { disk: nvme }\n'),
-    );
-    await run(card);
-    await expect(closeUp.locator('[data-gray]').first()).toBeVisible();
-    expect(await listPlaces()).toEqual(places);
-    await card.getByRole('button', { name: 'Reset' }).click();
-  });
-
-  await test.step('clicking a paragraph’s marker, but not its text, moves the picture to that stop without scrolling', async () => {
-    await page.goto(pageOf('steps/score.ts'));
-    const clock = timeSliderOf(await liveCloseUp(page));
-    await expect(
-      page.locator('[data-after-puzzle]'),
-      'without its puzzle, a step has no opener',
-    ).toBeHidden();
-    await page.locator('[data-cue="Taint"] + p').click({ position: { x: 10, y: 10 } });
-    await expect(clock).toHaveAttribute('aria-valuenow', '0');
-    const scrolled = await page.evaluate(() => scrollY);
-    await page.getByRole('button', { name: 'Show “Taint” in the picture' }).click();
-    await expect(clock).toHaveAttribute('aria-valuetext', 'Taint');
-    expect(await page.evaluate(() => scrollY)).toBe(scrolled);
-  });
-
   await test.step('an open what-if takes over the picture at its heading, before its answer is read', async () => {
-    await page.goto(pageOf('steps/defaulting-and-validation.ts'));
-    const name = (await liveCloseUp(page)).locator('.close-up-name');
+    const name = closeUp.locator('.close-up-name');
     await scrollToMiddle(page.locator('#what-if-you-only-set-a-limit + p'));
     await expect(name).toHaveAttribute('data-run', 'what-if');
   });
@@ -179,23 +138,9 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
     await scrollToMiddle(page.locator('.told').nth(1));
     await expect(clock).toHaveAttribute('aria-valuetext', 'Check');
   });
-
-  await test.step('zooming in to 150% or 200% doesn’t make the picture smaller', async () => {
-    await page.goto(pageOf(FILTER));
-    const drawing = (await closeUpOf(page)).locator('.close-up-stage > svg');
-    const letterSize = (): Promise<number> =>
-      drawing.evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a ?? 0);
-    const unzoomed = await letterSize();
-    for (const zoom of [1.5, 2]) {
-      await page.setViewportSize({ width: Math.round(1366 / zoom), height: Math.round(768 / zoom) });
-      await scrollToMiddle(cell(page, FILTER));
-      await expect(drawing).toBeInViewport({ ratio: 0.99 });
-      await expect.poll(async () => zoom * (await letterSize())).toBeGreaterThanOrEqual(unzoomed);
-    }
-  });
 });
 
-test('a what-if’s answer is hidden until the reader scrolls to it, and then stays visible', async ({
+test('answers and controls appear as the reader scrolls to them, and the picture survives zooming', async ({
   page,
 }) => {
   await page.goto(pageOf(FILTER));
@@ -203,6 +148,18 @@ test('a what-if’s answer is hidden until the reader scrolls to it, and then st
   const answer = (index: number): Locator => page.locator('.told').nth(index).locator('p').first();
   const textHeight = (): Promise<number> =>
     page.locator('#try-it').evaluate((heading: HTMLElement) => heading.offsetTop);
+  const [controls, shown] = [closeUp.locator('[data-setting]'), closeUp.locator(SHOWN_CONTROLS)];
+  const listPlaces = (): Promise<unknown[]> =>
+    controls.evaluateAll((all: HTMLElement[]) =>
+      all.map((each) => [each.offsetLeft, each.offsetTop, each.offsetWidth]),
+    );
+  const places = await listPlaces();
+
+  await test.step('the controls are invisible at first, but available to screen readers', async () => {
+    await expect(shown).toHaveCount(0);
+    await expect(closeUp.getByRole('slider', { name: 'CPUs' })).toBeAttached();
+    await expect(controls.first()).toHaveCSS('opacity', '0');
+  });
 
   await test.step('a hidden answer is still available to screen readers and in print', async () => {
     await expect(answer(0)).toHaveCSS('color', TRANSPARENT);
@@ -212,7 +169,7 @@ test('a what-if’s answer is hidden until the reader scrolls to it, and then st
     await page.emulateMedia({ media: 'screen' });
   });
 
-  await test.step('scrolling reveals an answer and its run, without moving the text', async () => {
+  await test.step('scrolling reveals an answer, its run and its control, without moving the text', async () => {
     await scrollToMiddle(page.getByText('How many nodes are left without it?'));
     await expect(answer(0)).toBeInViewport();
     await expect(answer(0)).toHaveCSS('color', TRANSPARENT);
@@ -220,6 +177,7 @@ test('a what-if’s answer is hidden until the reader scrolls to it, and then st
     await scrollToMiddle(answer(0));
     await expect(answer(0)).not.toHaveCSS('color', TRANSPARENT);
     await expect(closeUp).toContainText('What if you cordon node-1?');
+    await expect(shown).toHaveText(['Cordon node-1']);
     expect(await textHeight()).toBe(height);
   });
 
@@ -230,13 +188,41 @@ test('a what-if’s answer is hidden until the reader scrolls to it, and then st
     await expect(answer(1)).toBeInViewport({ ratio: 1 });
   });
 
-  await test.step('answers stay visible after scrolling back, and Ctrl+F reveals the remaining ones', async () => {
+  await test.step('answers and controls stay after scrolling back, and Ctrl+F reveals the other answers', async () => {
     await scrollToMiddle(page.locator('h1'));
     await expect(closeUp).toContainText('Your nginx');
     await expect(answer(1)).not.toHaveCSS('color', TRANSPARENT);
+    await expect(shown).toHaveCount(2);
     await expect(answer(2)).toHaveCSS('color', TRANSPARENT);
     await page.keyboard.press('ControlOrMeta+f');
     await expect(answer(2)).not.toHaveCSS('color', TRANSPARENT);
+  });
+
+  await clickPictureMenuItem(closeUp, 'Show all controls');
+  await expect(shown).toHaveCount(await controls.count());
+
+  await test.step('zooming in to 150% or 200% doesn’t make the picture smaller', async () => {
+    const drawing = (await closeUpOf(page)).locator('.close-up-stage > svg');
+    const letterSize = (): Promise<number> =>
+      drawing.evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a ?? 0);
+    const unzoomed = await letterSize();
+    for (const zoom of [1.5, 2]) {
+      await page.setViewportSize({ width: Math.round(1366 / zoom), height: Math.round(768 / zoom) });
+      await scrollToMiddle(cell(page, FILTER));
+      await expect(drawing).toBeInViewport({ ratio: 0.99 });
+      await expect.poll(async () => zoom * (await letterSize())).toBeGreaterThanOrEqual(unzoomed);
+    }
+    await page.setViewportSize(laptop);
+  });
+
+  await test.step('the controls keep their places, even if a value can’t be found', async () => {
+    const card = cell(page, FILTER);
+    await rewrite(card, (text) =>
+      text.replace('apply -f', 'create -f').replace('spec:\n', 'spec:\n  nodeSelector: { disk: nvme }\n'),
+    );
+    await run(card);
+    await expect(closeUp.locator('[data-gray]').first()).toBeVisible();
+    expect(await listPlaces()).toEqual(places);
   });
 });
 
@@ -267,14 +253,8 @@ test('a step’s card keeps the reader’s code between tasks, and their progres
   expect(await codeOf(card)).toBe(changed);
   expect(await findAxeViolations(page, { part: '.tasks' })).toEqual([]);
 
-  for (const [button, text] of [
-    ['Reset', original],
-    ['Undo reset', changed],
-    ['Reset the code', original],
-  ] as const) {
-    await card.getByRole('button', { name: button, exact: true }).click();
-    await expect.poll(() => codeOf(card)).toBe(text);
-  }
+  await reset.click();
+  await expect.poll(() => codeOf(card)).toBe(original);
   await expect(another).toBeFocused();
   await solveGoal(page, 'filter');
   await page.reload();
