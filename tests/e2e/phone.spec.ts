@@ -3,11 +3,11 @@
  * links must be copied during the tap.
  */
 
-import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
+import { isSoak, oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
 import type { Locator, Page } from '@playwright/test';
 import { cell, clickTool, codeOf, editorOf, openEditor, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf, liveCloseUp, openWarmUp, sideOf } from './close-up-controls.ts';
-import { expect, holdBack, test } from './fixtures.ts';
+import { expect, findAxeViolations, holdBack, test } from './fixtures.ts';
 import { scorePage } from './run-column.ts';
 import { terminalOf } from './terminal.ts';
 import { openWorkbench } from './workbench.ts';
@@ -78,10 +78,10 @@ const expectCopiedLink = (page: Page): Promise<void> =>
 test('text fields outside the steps don’t zoom or autocorrect, and “Copy link” works within Safari’s limits', async ({
   page,
 }) => {
-  for (const path of ['playground/', 'why/', '', 'rehearsal/'])
+  for (const path of isSoak ? ['playground/', 'why/', '', 'rehearsal/'] : ['why/', ''])
     await test.step(`/${path}`, async () => {
-      // Don't wait for the first run, because the fields appear long before it ends.
-      await page.goto(path, { waitUntil: 'networkidle' });
+      await page.goto(path);
+      if (path === 'playground/') await expect(page.locator('.cm-content').first()).toBeAttached();
       await expectFieldsForPhones(page);
       if (path !== '' && path !== 'rehearsal/') return;
       await page.getByRole('button', { name: 'Copy link' }).first().click();
@@ -158,31 +158,33 @@ test('a step is usable while it loads, and with Safari’s on-screen keyboard op
   await test.step('the step’s fields don’t zoom or autocorrect', () => expectFieldsForPhones(page));
 });
 
-for (const how of ['covers', 'shrinks'])
-  test(`a workbench still shows six lines of code, an error and Run when the keyboard ${how} the window`, async ({
-    page,
-  }) => {
-    const { card, headline, problems } = await openWorkbench(page, 'score');
-    await openEditor(card, 'tap');
-    if (how === 'covers') await openKeyboard(page);
-    else await page.setViewportSize({ width: 390, height: ABOVE_KEYBOARD });
-    const runButton = card.getByRole('button', { name: 'Run', exact: true });
-    const linesInView = async (): Promise<number> => {
-      const [editor, below] = [await editorOf(card).boundingBox(), await card.locator('.go').boundingBox()];
-      if (!editor || !below) return 0;
-      const line = await editorOf(card).evaluate((element) => getComputedStyle(element).lineHeight);
-      const bottom = Math.min(editor.y + editor.height, below.y, ABOVE_KEYBOARD);
-      return (bottom - Math.max(0, editor.y)) / Number.parseFloat(line);
-    };
-    await expect.poll(linesInView).toBeGreaterThanOrEqual(6);
-    await expect.poll(() => isUncovered(runButton, ABOVE_KEYBOARD)).toBe(true);
-    await expect(headline).toBeInViewport();
-    await page.keyboard.insertText('nope();');
-    await expect.poll(() => isUncovered(problems.getByText('ReferenceError'), ABOVE_KEYBOARD)).toBe(true);
-    await expect.poll(linesInView).toBeGreaterThanOrEqual(6);
-    await runButton.tap();
-    await expect(page.getByRole('button', { name: 'Result', exact: true })).toBeVisible();
-  });
+for (const [how, details] of oneThenSoak(['covers', 'shrinks']))
+  test(
+    `a workbench still shows six lines of code, an error and Run when the keyboard ${how} the window`,
+    details,
+    async ({ page }) => {
+      const { card, headline, problems } = await openWorkbench(page, 'score');
+      await openEditor(card, 'tap');
+      if (how === 'covers') await openKeyboard(page);
+      else await page.setViewportSize({ width: 390, height: ABOVE_KEYBOARD });
+      const runButton = card.getByRole('button', { name: 'Run', exact: true });
+      const linesInView = async (): Promise<number> => {
+        const [editor, below] = [await editorOf(card).boundingBox(), await card.locator('.go').boundingBox()];
+        if (!editor || !below) return 0;
+        const line = await editorOf(card).evaluate((element) => getComputedStyle(element).lineHeight);
+        const bottom = Math.min(editor.y + editor.height, below.y, ABOVE_KEYBOARD);
+        return (bottom - Math.max(0, editor.y)) / Number.parseFloat(line);
+      };
+      await expect.poll(linesInView).toBeGreaterThanOrEqual(6);
+      await expect.poll(() => isUncovered(runButton, ABOVE_KEYBOARD)).toBe(true);
+      await expect(headline).toBeInViewport();
+      await page.keyboard.insertText('nope();');
+      await expect.poll(() => isUncovered(problems.getByText('ReferenceError'), ABOVE_KEYBOARD)).toBe(true);
+      await expect.poll(linesInView).toBeGreaterThanOrEqual(6);
+      await runButton.tap();
+      await expect(page.getByRole('button', { name: 'Result', exact: true })).toBeVisible();
+    },
+  );
 
 for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', scorePage]))
   test(
@@ -198,6 +200,20 @@ for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', scorePa
       await expect.poll(() => isUncovered(card.locator('.line.own:visible').first())).toBe(true);
       await expect(closeUp).toBeInViewport({ ratio: 0.99 });
       await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
+
+      if (path !== scorePage)
+        await test.step('the card lists the affected steps, and the pinned picture shows the selected one', async () => {
+          await page.emulateMedia({ colorScheme: 'dark' });
+          const row = card.getByRole('group', { name: 'Steps that your change affects' });
+          await closeUp.getByRole('button', { name: '3 other steps change' }).tap();
+          await expect(row.getByRole('button', { name: 'Step 21' })).toBeInViewport();
+          await row.getByRole('button', { name: 'Step 21' }).tap();
+          await expect(closeUp.locator('[data-outlines="cgroup"]')).toBeInViewport();
+          expect(await findAxeViolations(page, { part: '.step-row' })).toEqual([]);
+          await sideOf(closeUp, 'Original').tap();
+          await expect(closeUp).toContainText('own cgroup, no limit');
+          await sideOf(closeUp, 'Edited').tap();
+        });
 
       await test.step('the buttons and the status fit in one row', async () => {
         await run(card);

@@ -1,6 +1,6 @@
 /** Checks that long lines of code wrap between words on a phone, and keep their indentation. */
 
-import { isSoak, oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
+import { isSoak, soakUnless } from '@one-pod/simulator/internal/tests/soak.ts';
 import { readCard } from '../../src/generator/programs/card-files.ts';
 import { cell, editorOf, openEditor, rewrite } from './cell-card.ts';
 import { expect, phone, test } from './fixtures.ts';
@@ -32,21 +32,22 @@ test('the Playground’s code wraps between its words', async ({ page }) => {
 for (const hasTouch of [false, true])
   test.describe(hasTouch ? 'with touch' : 'without touch', () => {
     test.use({ hasTouch });
-    for (const [reducedMotion, details] of oneThenSoak(
-      ['reduce', 'no-preference'] as const,
-      Number(hasTouch),
-    ))
-      test(`the title page shows the whole command (motion: ${reducedMotion})`, details, async ({ page }) => {
-        await page.emulateMedia({ reducedMotion });
-        await page.goto('');
-        const line = page.getByRole('textbox', { name: 'A kubectl run or create command' });
-        await expect(page.getByRole('button', { name: 'Follow it' })).toBeEnabled();
-        for (const width of isSoak ? [320, 360, 390, 480, 768, 1024, 1440] : [320, 1024]) {
-          await page.setViewportSize({ width, height: 844 });
-          const hidden = await line.evaluate((field) =>
-            Math.max(field.scrollWidth - field.clientWidth, field.scrollHeight - field.clientHeight - 1),
-          );
-          expect.soft(hidden, `at ${width}`).toBeLessThanOrEqual(0);
-        }
-      });
+    for (const reducedMotion of ['reduce', 'no-preference'] as const)
+      test(
+        `the title page shows the whole command (motion: ${reducedMotion})`,
+        soakUnless(hasTouch && reducedMotion === 'no-preference'),
+        async ({ page }) => {
+          await page.emulateMedia({ reducedMotion });
+          await page.goto('');
+          const line = page.getByRole('textbox', { name: 'A kubectl run or create command' });
+          await expect(page.getByRole('button', { name: 'Follow it' })).toBeEnabled();
+          for (const width of isSoak ? [320, 360, 390, 480, 768, 1024, 1440] : [320, 1024]) {
+            await page.setViewportSize({ width, height: 844 });
+            const hidden = await line.evaluate((field) =>
+              Math.max(field.scrollWidth - field.clientWidth, field.scrollHeight - field.clientHeight - 1),
+            );
+            expect.soft(hidden, `at ${width}`).toBeLessThanOrEqual(0);
+          }
+        },
+      );
   });
