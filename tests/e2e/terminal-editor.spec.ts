@@ -14,8 +14,54 @@ async function typeKeys(page: Page, text: string): Promise<void> {
   for (const key of text) await (key === '⎋' ? page.keyboard.press('Escape') : page.keyboard.type(key));
 }
 
-test('the terminal’s vi edits and saves files', async ({ page }) => {
-  await page.goto('3-handoff/score/');
+test('the terminal’s editor changes the cluster’s objects, and edits and saves files', async ({ page }) => {
+  await page.goto('playground/');
+
+  await test.step('a manifest is saved while typing, and can be applied and diffed', async () => {
+    const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata: {color: red}';
+    await openKubectl(page);
+    await button(page, 'YAML').click();
+    await expect(fileOf(page)).toContainText('kind: Pod');
+    await replaceText(fileOf(page), manifest);
+    await expect.poll(() => saved(page, 'pod.yaml')).toBe(manifest);
+    await button(page, 'Save').click();
+    await kubectl(page, 'vi pod.yaml');
+    await expect(fileOf(page)).toContainText('color: red');
+    await fileOf(page).press('Control+Enter');
+    await expect(lastAnswer(page)).toHaveText('configmap/shop created');
+    await expect(lineOf(page)).toBeFocused();
+    await kubectl(page, manifest.replace('red', 'blue'));
+    await button(page, 'Diff').click();
+    await expect(lastAnswer(page)).toContainText('+ color: blue');
+    await kubectl(page, 'ls');
+    await expect(lastAnswer(page)).toHaveText('manifest.yaml playground.yaml pod.yaml');
+  });
+
+  await test.step('kubectl edit works with the mouse and the Save button, without vi commands', async () => {
+    await kubectl(page, 'edit configmap shop');
+    await fileOf(page).locator('.cm-line', { hasText: 'color: red' }).click();
+    await typeKeys(page, 'dish');
+    await button(page, 'Save').click();
+    await kubectl(page, 'get configmap shop -o jsonpath={.data.color}');
+    await expect(lastAnswer(page)).toHaveText('reddish');
+  });
+
+  await test.step('kubectl edit opens again when the change is rejected, and asks before it discards one', async () => {
+    await kubectl(page, 'create deployment web --image nginx');
+    await kubectl(page, 'edit deployment web');
+    await typeKeys(page, '/^  replicas\n$i-⎋:wq\n');
+    await expect(fileOf(page)).toContainText('# * spec.replicas: Invalid value: -1');
+    await typeKeys(page, '/^  replicas\n$Xr2:x\n');
+    await expect(lastAnswer(page)).toContainText('deployment.apps/web edited');
+    await expect(lineOf(page)).toBeFocused();
+
+    await kubectl(page, 'edit deployment web');
+    await typeKeys(page, 'Gdd⎋');
+    await button(page, 'Cancel').press('Enter');
+    await expect(button(page, 'Keep editing')).toBeFocused();
+    await button(page, 'Discard').click();
+    await expect(lastAnswer(page)).toHaveText('Edit cancelled, no changes made.');
+  });
 
   await test.step('vi’s commands work: only :q! discards a change, and Escape never does', async () => {
     await kubectl(page, 'cat > f.yaml <<EOF\nname: a\nDB_HOST: b\nEOF');
@@ -74,55 +120,5 @@ test('the terminal’s vi edits and saves files', async ({ page }) => {
     await kubectl(page, 'cat /root/notes.txt');
     await expect(lastAnswer(page)).toHaveText('hello');
     await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:~#');
-  });
-});
-
-test('the editor changes the cluster’s objects', async ({ page }) => {
-  await page.goto('playground/');
-
-  await test.step('a manifest is saved while typing, and can be applied and diffed', async () => {
-    const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata: {color: red}';
-    await openKubectl(page);
-    await button(page, 'YAML').click();
-    await expect(fileOf(page)).toContainText('kind: Pod');
-    await replaceText(fileOf(page), manifest);
-    await expect.poll(() => saved(page, 'pod.yaml')).toBe(manifest);
-    await button(page, 'Save').click();
-    await kubectl(page, 'vi pod.yaml');
-    await expect(fileOf(page)).toContainText('color: red');
-    await fileOf(page).press('Control+Enter');
-    await expect(lastAnswer(page)).toHaveText('configmap/shop created');
-    await expect(lineOf(page)).toBeFocused();
-    await kubectl(page, manifest.replace('red', 'blue'));
-    await button(page, 'Diff').click();
-    await expect(lastAnswer(page)).toContainText('+ color: blue');
-    await kubectl(page, 'ls');
-    await expect(lastAnswer(page)).toHaveText('manifest.yaml playground.yaml pod.yaml');
-  });
-
-  await test.step('kubectl edit works with the mouse and the Save button, without vi commands', async () => {
-    await kubectl(page, 'edit configmap shop');
-    await fileOf(page).locator('.cm-line', { hasText: 'color: red' }).click();
-    await typeKeys(page, 'dish');
-    await button(page, 'Save').click();
-    await kubectl(page, 'get configmap shop -o jsonpath={.data.color}');
-    await expect(lastAnswer(page)).toHaveText('reddish');
-  });
-
-  await test.step('kubectl edit opens again when the change is rejected, and asks before it discards one', async () => {
-    await kubectl(page, 'create deployment web --image nginx');
-    await kubectl(page, 'edit deployment web');
-    await typeKeys(page, '/^  replicas\n$i-⎋:wq\n');
-    await expect(fileOf(page)).toContainText('# * spec.replicas: Invalid value: -1');
-    await typeKeys(page, '/^  replicas\n$Xr2:x\n');
-    await expect(lastAnswer(page)).toContainText('deployment.apps/web edited');
-    await expect(lineOf(page)).toBeFocused();
-
-    await kubectl(page, 'edit deployment web');
-    await typeKeys(page, 'Gdd⎋');
-    await button(page, 'Cancel').press('Enter');
-    await expect(button(page, 'Keep editing')).toBeFocused();
-    await button(page, 'Discard').click();
-    await expect(lastAnswer(page)).toHaveText('Edit cancelled, no changes made.');
   });
 });

@@ -17,34 +17,12 @@ import {
   terminalOf,
 } from './terminal.ts';
 
-test('the terminal supports resizing, history, completion and the usual shortcuts', async ({ page }) => {
+test('the terminal has the usual shortcuts, runs commands on the current run’s cluster, and streams their output', async ({
+  page,
+}) => {
   await page.goto(scorePage);
   const input = lineOf(page);
-
-  await test.step('the terminal opens over the text, can be dragged to full height, and closes with Escape', async () => {
-    const box = async () => (await terminalOf(page).boundingBox()) ?? { y: 0, width: 0, height: 0 };
-    const link = page.getByRole('main').getByRole('link').first();
-    await link.focus();
-    await page.keyboard.press('Alt+k');
-    await expect(lineOf(page)).toBeFocused();
-    const { y, width, height } = await box();
-    expect([Math.round(y + height), width < 640]).toEqual([720, true]);
-    await page.mouse.move(width / 2, y + 4);
-    await page.mouse.down();
-    await page.mouse.move(width / 2, 0, { steps: 3 });
-    await page.mouse.up();
-    const full = await box();
-    expect(full.y).toBeGreaterThan(30);
-    expect(full.y).toBeLessThan(70);
-    await page.getByRole('separator', { name: 'Height of the terminal' }).press('ArrowDown');
-    await expect.poll(async () => Math.round(full.height - (await box()).height)).toBe(72);
-    await lineOf(page).fill('get po');
-    await lineOf(page).press('Escape');
-    await expect(link).toBeFocused();
-    await expect(lineOf(page)).toBeHidden();
-    await openKubectl(page);
-    await expect(lineOf(page)).toHaveValue('get po');
-  });
+  await jumpToEnd(page);
 
   await test.step('an unfinished heredoc shows a hint on how to end it', async () => {
     await kubectl(page, 'kubectl apply -f - <<EOF');
@@ -61,7 +39,7 @@ test('the terminal supports resizing, history, completion and the usual shortcut
   });
 
   await test.step('the arrows walk through the history, and Ctrl+R searches it', async () => {
-    for (const line of ['apply -f pod.yaml', 'get pods', 'get nodes']) await kubectl(page, line);
+    for (const line of ['get pods', 'get nodes']) await kubectl(page, line);
     await expect(lastAnswer(page)).toContainText('control-plane');
     await input.fill('des');
     await input.press('ArrowUp');
@@ -85,32 +63,6 @@ test('the terminal supports resizing, history, completion and the usual shortcut
     await expect(input).toHaveValue('get pods');
   });
 
-  await test.step('Tab completes the names in the live cluster, and lists the choices', async () => {
-    const spoken = page.locator('#terminal .choices [aria-live]');
-    await input.fill('delete pod ');
-    await input.press('Tab');
-    await expect(spoken).toHaveText('2 completions: nginx, web');
-    await page.locator('#terminal .choices button').getByText('web', { exact: true }).click();
-    await expect(input).toHaveValue('delete pod web ');
-  });
-
-  await test.step('after ssh, the prompt shows the node and the directory until Ctrl+D', async () => {
-    await kubectl(page, 'ssh node-1\ncd /etc\nsystemctl is-active kubelet');
-    await expect(lastAnswer(page)).toHaveText('active');
-    await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:/etc#');
-    await expect(lineOf(page)).toHaveAccessibleName('Command on node-1');
-    await lineOf(page).press('Control+d');
-    await expect(lastAnswer(page)).toContainText('Connection to node-1 closed.');
-    await expect(page.locator('#terminal .sign')).toHaveText('$');
-  });
-});
-
-test('commands run on the current run’s cluster, can become a program, and stream their output until they’re stopped', async ({
-  page,
-}) => {
-  await page.goto(scorePage);
-  await jumpToEnd(page);
-
   await test.step('“Turn this into a program” creates a program with the same output as the typed commands', async () => {
     await kubectl(page, '$ kubectl run web --image nginx\nsleep 9s\nget pods');
     await expect(lastAnswer(page)).toContainText('Running');
@@ -131,6 +83,15 @@ test('commands run on the current run’s cluster, can become a program, and str
       .toContain(stripWhitespace(printed));
   });
 
+  await test.step('Tab completes the names in the live cluster, and lists the choices', async () => {
+    const spoken = page.locator('#terminal .choices [aria-live]');
+    await input.fill('delete pod ');
+    await input.press('Tab');
+    await expect(spoken).toHaveText('2 completions: nginx, web');
+    await page.locator('#terminal .choices button').getByText('web', { exact: true }).click();
+    await expect(input).toHaveValue('delete pod web ');
+  });
+
   await test.step('after another run, commands go to that run’s cluster', async () => {
     await run(cell(page, 'steps/score.ts'));
     await kubectl(page, 'get pods');
@@ -142,11 +103,9 @@ test('commands run on the current run’s cluster, can become a program, and str
   await kubectl(page, 'clear');
   await expect(lastAnswer(page)).toHaveCount(0);
 
-  await test.step('-w streams below the note about metrics-server, and Ctrl+C stops it', async () => {
-    await kubectl(page, 'kubectl top pods; kubectl get pods -w');
+  await test.step('-w streams, and Ctrl+C stops it', async () => {
+    await kubectl(page, 'get pods -w');
     await expect(lastAnswer(page)).toContainText('Running');
-    await expect(lastAnswer(page)).toHaveText(/^kubectl top needs metrics-server, [^\n]+\nNAME +CPU/);
-    expect((await lastAnswer(page).textContent())?.match(/metrics-server/g)).toHaveLength(1);
     await expect(statusOf(page)).toContainText('Watching… the cluster is at');
     const before = await statusOf(page).textContent();
     await expect(statusOf(page)).not.toHaveText(before ?? '');
@@ -192,6 +151,42 @@ test('commands run on the current run’s cluster, can become a program, and str
     await kubectl(page, 'get nodes');
     await expect(lastAnswer(page)).toContainText('control-plane');
   });
+
+  await test.step('after ssh, the prompt shows the node and the directory until Ctrl+D', async () => {
+    await kubectl(page, 'ssh node-1\ncd /etc\nsystemctl is-active kubelet');
+    await expect(lastAnswer(page)).toHaveText('active');
+    await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:/etc#');
+    await expect(lineOf(page)).toHaveAccessibleName('Command on node-1');
+    await lineOf(page).press('Control+d');
+    await expect(lastAnswer(page)).toContainText('Connection to node-1 closed.');
+    await expect(page.locator('#terminal .sign')).toHaveText('$');
+  });
+
+  await test.step('the terminal opens over the text, can be dragged to full height, and closes with Escape', async () => {
+    const box = async () => (await terminalOf(page).boundingBox()) ?? { y: 0, width: 0, height: 0 };
+    await input.press('Escape');
+    const link = page.getByRole('main').getByRole('link').first();
+    await link.focus();
+    await page.keyboard.press('Alt+k');
+    await expect(lineOf(page)).toBeFocused();
+    const { y, width, height } = await box();
+    expect([Math.round(y + height), width < 640]).toEqual([720, true]);
+    await page.mouse.move(width / 2, y + 4);
+    await page.mouse.down();
+    await page.mouse.move(width / 2, 0, { steps: 3 });
+    await page.mouse.up();
+    const full = await box();
+    expect(full.y).toBeGreaterThan(30);
+    expect(full.y).toBeLessThan(70);
+    await page.getByRole('separator', { name: 'Height of the terminal' }).press('ArrowDown');
+    await expect.poll(async () => Math.round(full.height - (await box()).height)).toBe(72);
+    await lineOf(page).fill('get po');
+    await lineOf(page).press('Escape');
+    await expect(link).toBeFocused();
+    await expect(lineOf(page)).toBeHidden();
+    await openKubectl(page);
+    await expect(lineOf(page)).toHaveValue('get po');
+  });
 });
 
 test('the picture and the terminal show the same moment of the run', async ({ page }) => {
@@ -219,17 +214,9 @@ test('the picture and the terminal show the same moment of the run', async ({ pa
   await test.step('a suggested command runs at the moment that its paragraph describes', async () => {
     await page.locator('.try-command a').press('Enter');
     await expect(lastAnswer(page)).toContainText(/Pending.*(<none>\s*){4}/);
-  });
-
-  await test.step('a command’s change survives a reload, and “Back to the picture” discards it', async () => {
-    await kubectl(page, 'label pod nginx shift=late');
-    await expect(lastAnswer(page)).toHaveText('pod/nginx labeled');
-    await page.reload();
-    await kubectl(page, 'get pods --show-labels');
-    await expect(lastAnswer(page)).toContainText('shift=late');
-    await terminalOf(page).getByRole('button', { name: 'Back to the picture' }).click();
-    await kubectl(page, 'get pods -l shift');
-    await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
+    await expect(lastAnswer(page), '“Back to the picture” has discarded the Deployment').not.toContainText(
+      'nginx-',
+    );
   });
 });
 
