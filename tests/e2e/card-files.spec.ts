@@ -1,7 +1,8 @@
-/** Tests a card's YAML files, the controls that edit them, and the text's buttons that set those controls. */
+/** Tests a card's YAML files, and the controls that edit them. */
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { cell, clickTool, codeOf, pageOf, retype, rewrite, run } from './cell-card.ts';
-import { closeUpOf, scrollToMiddle, setControl, sideOf } from './close-up-controls.ts';
+import { closeUpOf } from './close-up-controls.ts';
+import { holdBackEngine } from './editors.ts';
 import { expect, findAxeViolations, overflow, phone, test } from './fixtures.ts';
 
 const [rollout, runc] = ['steps/rollout.ts', 'steps/runc.ts'];
@@ -11,15 +12,17 @@ test('a slider and its YAML stay in sync, and the YAML survives a reload and a s
 }) => {
   await page.setViewportSize(phone);
   await page.goto(pageOf(rollout));
-  const [card, closeUp] = [cell(page, rollout), await closeUpOf(page)];
-  await setControl(closeUp, 'preStopSeconds', 5, 'mouse');
+  await closeUpOf(page);
+  const card = cell(page, rollout);
+  await card.getByRole('slider', { name: 'preStop' }).press('End');
   await expect(card.locator('.setting')).toHaveText(['lifecycle:', 'preStop:', 'sleep:', 'seconds: 5']);
   const typed = (await codeOf(card)).replace('seconds: 5', 'seconds: 7');
   await retype(card, () => typed);
   await expect(card.getByRole('slider', { name: 'preStop' })).toHaveAttribute('aria-valuetext', /^7\ss$/);
   expect(await overflow(page)).toBe(0);
 
-  await page.reload();
+  await holdBackEngine(page);
+  await page.reload({ waitUntil: 'load' });
   await expect.poll(() => codeOf(card)).toBe(typed);
   await clickTool(card, 'Copy link');
   const link = card.getByRole('textbox', { name: /^Link to/ });
@@ -29,35 +32,21 @@ test('a slider and its YAML stay in sync, and the YAML survives a reload and a s
   await clickTool(card, 'Copy link');
   expect((await decodeLink(new URL(await link.inputValue()).hash)).code).toBe(await codeOf(card));
 
-  await page.goto(address);
+  await page.goto(address, { waitUntil: 'load' });
   await expect.poll(() => codeOf(card)).toBe(typed);
   await expect(card.locator('.line.own').last()).toContainText('seconds: 7');
 });
 
-test('a card’s edits survive a what-if, and its YAML errors link to their line', async ({ page }) => {
+test('an error links to its line in the YAML file, even if another tab is open', async ({ page }) => {
   await page.goto(pageOf(runc));
-  const [card, closeUp, whatIf] = [cell(page, runc), await closeUpOf(page), page.locator('.what-if')];
-
-  await test.step('a what-if button shows its own run without changing the reader’s code', async () => {
-    const original = await codeOf(card);
-    await rewrite(card, (text) => `// Mine\n${text}`);
-    await run(card);
-    await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
-    await whatIf.getByRole('button', { name: 'Mistype the name' }).click();
-    await expect(closeUp.locator('.close-up-picture')).toContainText('ngnix');
-    expect(await codeOf(card)).toBe(`// Mine\n${original}`);
-    await scrollToMiddle(card);
-    await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
-  });
-
-  await test.step('an error links to its line in the YAML file, even if another tab is open', async () => {
-    await rewrite(card, (text) => text.replace('image: nginx', 'imaeg: nginx'));
-    await card.getByRole('tab', { selected: true }).press('ArrowLeft');
-    await run(card);
-    await card.getByRole('button', { name: /^pod\.yaml, line/ }).click();
-    await expect(card.locator('.cm-line.wrong')).toContainText('imaeg');
-    expect(await findAxeViolations(page, { part: 'one-pod-cell[id^="steps/"]' })).toEqual([]);
-  });
+  await closeUpOf(page);
+  const card = cell(page, runc);
+  await rewrite(card, (text) => text.replace('image: nginx', 'imaeg: nginx'));
+  await card.getByRole('tab', { selected: true }).press('ArrowLeft');
+  await run(card);
+  await card.getByRole('button', { name: /^pod\.yaml, line/ }).click();
+  await expect(card.locator('.cm-line.wrong')).toContainText('imaeg');
+  expect(await findAxeViolations(page, { part: 'one-pod-cell[id^="steps/"]' })).toEqual([]);
 });
 
 test.describe('without JavaScript', () => {

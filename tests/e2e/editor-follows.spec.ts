@@ -3,8 +3,8 @@ import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cell, codeOf, editorOf, openEditor, pageOf, rewrite } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { closeUpOf, setControl } from './close-up-controls.ts';
-import { holdBackCompiler } from './editors.ts';
+import { closeUpOf } from './close-up-controls.ts';
+import { holdBackCompiler, holdBackEngine } from './editors.ts';
 import { expect, firstVisit, test } from './fixtures.ts';
 
 test.use({ ...firstVisit, editor: 'device' });
@@ -60,27 +60,28 @@ const cases = [
     kind: 'monaco',
     key: 'steps/coming-back.ts',
     tab: 'coming-back.ts',
-    setting: 'firstPod',
-    values: ['keep', 'delete'],
+    controls: ['keep', 'delete'].map((value) => `[data-setting="firstPod"] [data-value='"${value}"']`),
   },
   {
     kind: 'codemirror',
     key: 'steps/first-request.ts',
     tab: 'pods.yaml',
-    setting: 'hasProbe',
-    values: [false, true],
+    // Without a run, the switch doesn't know its state after typing, so Reset brings the probes back.
+    controls: ['[data-setting="hasProbe"]', '[data-action="reset"]'],
   },
 ] as const;
 
-for (const { kind, key, tab, setting, values } of cases)
+for (const { kind, key, tab, controls } of cases)
   test(`${kind} shows the lines of ${tab} after Reset, a control and another tab’s edit, and the cursor reaches their end`, async ({
     page,
     context,
   }) => {
     await chooseEditor(page, kind);
     await holdBackCompiler(page);
+    await holdBackEngine(page);
     await page.goto(pageOf(key));
-    const [card, closeUp] = [cell(page, key), await closeUpOf(page)];
+    await closeUpOf(page);
+    const card = cell(page, key);
     const original = await codeOf(card);
     const addLines = async (): Promise<void> => {
       await openEditor(card);
@@ -97,9 +98,9 @@ for (const { kind, key, tab, setting, values } of cases)
     });
 
     await test.step('a control', async () => {
-      for (const value of values) {
+      for (const control of controls) {
         const before = await codeOf(card);
-        await setControl(closeUp, setting, value, 'keyboard');
+        await page.locator(`${control}:visible`).press('Space');
         await expect.poll(() => codeOf(card)).not.toBe(before);
         await expectFileInEditor(card);
       }
@@ -108,7 +109,8 @@ for (const { kind, key, tab, setting, values } of cases)
     await test.step('another tab', async () => {
       await addLines();
       const other = await context.newPage();
-      await other.goto(pageOf(key));
+      await holdBackEngine(other);
+      await other.goto(pageOf(key), { waitUntil: 'load' });
       await expect.poll(() => codeOf(cell(other, key))).toBe(await codeOf(card));
       await rewrite(cell(other, key), (text) => text.replace(/web-1|wanted/, '$&1'));
       await expect.poll(() => codeOf(card)).toBe(await codeOf(cell(other, key)));

@@ -12,7 +12,7 @@ import { Reader } from './browsers/reader.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { codeOf, editorOf, openEditor } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { holdBackCompiler } from './editors.ts';
+import { holdBackCompiler, holdBackEngine } from './editors.ts';
 import { expect, firstVisit, missingPartsOf, test } from './fixtures.ts';
 
 test.use(firstVisit);
@@ -83,6 +83,7 @@ const lineOf = (card: Locator): Locator =>
   card.locator('.code:has(textarea) .line', { hasText: 'const favorite' });
 
 async function open(page: Page): Promise<Locator> {
+  await holdBackEngine(page);
   await page.goto(STEP);
   return page.locator(CARD);
 }

@@ -1,7 +1,9 @@
 /** Runs the same tests on both editors, Monaco and CodeMirror, and tests Monaco's type checking. */
 
 import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
+import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
+import { fileIn } from '../../src/runtime/card-text.ts';
 import {
   cell,
   clickTool,
@@ -11,6 +13,7 @@ import {
   outputOf,
   pageOf,
   pasteProgram,
+  revealCard,
   rewrite,
   run,
   runBy,
@@ -19,10 +22,10 @@ import {
 } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { scrollToMiddle } from './close-up-controls.ts';
-import { findWordPosition, holdBackCompiler } from './editors.ts';
-import { desktop, expect, firstVisit, phone, test, waitForPrefetches } from './fixtures.ts';
+import { findWordPosition, holdBackCompiler, holdBackEngine } from './editors.ts';
+import { expect, firstVisit, phone, test, waitForPrefetches } from './fixtures.ts';
 import { byKeyboard } from './hands.ts';
-import { quietNodes, resultOf, scorePage } from './run-column.ts';
+import { quietNodes, scorePage } from './run-column.ts';
 
 test.use(firstVisit);
 
@@ -33,6 +36,88 @@ const selectors = { monaco: '.monaco-editor', codemirror: '.cm-editor' } as cons
 const marks = '.squiggly-error, .cm-line.wrong';
 const kinds = ['monaco', 'codemirror'] as const;
 
+/** Checks Monaco's completions, errors and definitions across step 14's tabs, and its text for screen readers. */
+async function expectMonacoAcrossTabs(page: Page): Promise<void> {
+  const card = cell(page, 'steps/score.ts');
+  await expect(card.getByRole('tab')).toHaveText(['plugin.ts', 'score.ts']);
+  await run(card);
+  await card.locator('.line', { hasText: '100 : 0;' }).click();
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+
+  await test.step('Monaco’s text is in the accessibility tree', async () => {
+    const devtools = await page.context().newCDPSession(page);
+    const textInTree = async (): Promise<unknown> => {
+      const { nodes } = await devtools.send('Accessibility.getFullAXTree');
+      return nodes.find(({ name }) => `${name?.value}`.startsWith('Editor for plugin.ts'))?.value?.value;
+    };
+    await expect.poll(textInTree).toBe(fileIn(await codeOf(card), 'plugin.ts'));
+  });
+
+  await test.step('an error is hidden while the list of completions is open', async () => {
+    await page.keyboard.press('End');
+    await page.keyboard.insertText(' node.');
+    const error = outputOf(card).getByText('A name is missing');
+    await expect(error).toBeAttached();
+    // Retry every 5 seconds while the compiler starts.
+    await expect(async () => {
+      await page.keyboard.press('Control+Space');
+      await expect(card.locator('.suggest-widget')).toContainText('allocatable', { timeout: 5_000 });
+    }).toPass();
+    await expect(error).toBeHidden();
+    await page.keyboard.press('Escape');
+    await expect(error).toBeVisible();
+    await expect(card.locator('.calls')).toContainText('Earlier calls');
+    expect((await statusOf(card).boundingBox())?.height, 'the status has one line').toBeLessThan(25);
+  });
+
+  await test.step('Escape closes the definition that F12 opens', async () => {
+    await card.locator('.view-line', { hasText: 'const favorite' }).click({ position: { x: 80, y: 8 } });
+    await page.keyboard.press('F12');
+    await expect(card.locator('.peekview-widget')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(card.locator('.peekview-widget')).toBeHidden();
+  });
+
+  await test.step('closing a definition while it’s still loading logs no error', async () => {
+    const watched = await card.evaluateHandle((element) => ({
+      closed: new Promise<void>((resolve) => {
+        new MutationObserver((_, observer) => {
+          if (!element.querySelector('.peekview-widget .monaco-list-row')) return;
+          element.querySelector<HTMLElement>('.peekview-widget .codicon-close')?.click();
+          observer.disconnect();
+          resolve();
+        }).observe(element, { subtree: true, childList: true });
+      }),
+    }));
+    await card.locator('.view-line', { hasText: 'const favorite' }).click({ position: { x: 80, y: 8 } });
+    await page.keyboard.press('F12');
+    await watched.evaluate(({ closed }) => closed);
+    await expect(card.locator('.peekview-widget')).toBeHidden();
+  });
+
+  await test.step('a type error links to its tab, and leaving out `weight` isn’t an error', async () => {
+    await rewrite(card, (text) =>
+      text.replace('export const weight = 3;', '').replace('const taint', 'display(plugin.nam);\n$&'),
+    );
+    await run(card);
+    await expect(card.locator('.type-problem')).toContainText("Check score.ts, line 9: Property 'nam'");
+    await card.locator('.type-problem button').click();
+    await expect(card.getByRole('tab', { selected: true })).toHaveText('score.ts');
+    await expect(card.locator('.squiggly-error')).toHaveCount(1);
+  });
+
+  await test.step('an invalid score links to the plugin’s line, and the card says what Kubernetes does', async () => {
+    await rewrite(card, (text) => text.replace(': 0;', ': 2000;'));
+    await run(card);
+    await expect(statusOf(card)).toContainText('error');
+    await expect(card.locator('.result')).toContainText('nginx stays Pending');
+    await outputOf(card).getByRole('button', { name: 'plugin.ts, line 10' }).click();
+    await expect(card.getByRole('textbox', { name: 'Editor for plugin.ts' })).toBeFocused();
+    await clickTool(card, 'Changes');
+    await expect(card.locator('.panel')).toContainText(/plugin\.ts.*2000/s);
+  });
+}
+
 for (const [kind, details] of oneThenSoak(kinds))
   test.describe(kind, details, () => {
     test('the editor supports typing, undo, running, error marks, formatting and search', async ({
@@ -40,10 +125,11 @@ for (const [kind, details] of oneThenSoak(kinds))
     }) => {
       await chooseEditor(page, kind);
       // Use the screen size of the devices that get this editor by default.
-      await page.setViewportSize(kind === 'codemirror' ? phone : desktop);
+      await page.setViewportSize(kind === 'codemirror' ? phone : { width: 1366, height: 768 });
       await page.goto(scorePage);
+      if (kind === 'monaco') await expectMonacoAcrossTabs(page);
       const card = cell(page, quietNodes);
-      await unfold(card);
+      await revealCard(card);
       const before = "console.log('short');";
       const setText = (text: string) =>
         card.evaluate((element, shown) => (element as CellElement).cell.replace('restore', shown), text);
@@ -57,6 +143,24 @@ for (const [kind, details] of oneThenSoak(kinds))
           ((await editorOf(card).boundingBox())?.height ?? 0) - (printed?.height ?? 0);
         if (kind === 'monaco') await expect.poll(async () => Math.abs(await growth())).toBeLessThan(3);
       });
+
+      if (kind === 'monaco')
+        await test.step('Select All leaves the folded lines alone, but a pasted program replaces them too', async () => {
+          await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+          const program = (await codeOf(card))
+            .replace('run nginx', 'run NGINX')
+            .replace(/await cluster\.kubectl\((.*)\);[\s\S]*/, 'display(await cluster.kubectl($1));');
+          await page.keyboard.press('ControlOrMeta+a');
+          await page.keyboard.insertText('// Gone.');
+          await expect.poll(() => codeOf(card)).toMatch(/^\/\/ Gone\.\n.*new Cluster/s);
+          await page.evaluate((text) => navigator.clipboard.writeText(`${text}\n`), program);
+          await page.keyboard.press('ControlOrMeta+a');
+          await page.keyboard.press('ControlOrMeta+v');
+          await expect(card.locator('.result')).toContainText('is invalid');
+          expect(await codeOf(card)).toBe(program);
+        });
+      await unfold(card);
+      await openEditor(card);
 
       await test.step('typing updates the card’s program', async () => {
         await setText(before);
@@ -95,14 +199,14 @@ for (const [kind, details] of oneThenSoak(kinds))
         await pasteProgram(card, "const a = 1;\nthrow new Error('on purpose');\n// the end");
         await run(card);
         await expect(card.locator(marks)).toHaveCount(1);
-        await resultOf(page).getByRole('button', { name: 'Line 2' }).click();
+        await card.locator('.result').getByRole('button', { name: 'Line 2' }).click();
         if (kind === 'monaco') {
           await expect(editorOf(card).locator(':focus')).toHaveAccessibleName(/F8/);
           await page.keyboard.press('F8');
           await expect(card.locator('.marker-widget')).toContainText('on purpose');
           for (const key of ['Escape', 'Tab']) await page.keyboard.press(key);
           await expect(card.locator('.card button:focus')).toBeAttached();
-          await resultOf(page).getByRole('button', { name: 'Line 2' }).click();
+          await card.locator('.result').getByRole('button', { name: 'Line 2' }).click();
         }
         await page.keyboard.press('Home');
         await page.keyboard.type('//');
@@ -134,26 +238,26 @@ for (const [kind, details] of oneThenSoak(kinds))
     });
   });
 
-for (const [kind, details] of oneThenSoak(kinds, 1))
-  test.describe(kind, details, () => {
-    test('the diff panel compares the reader’s code with the original and with the solution', async ({
-      page,
-    }) => {
-      await chooseEditor(page, kind);
-      await page.goto(scorePage);
-      const card = cell(page, 'handoff/gather.ts');
-      await clickTool(card, 'Changes');
-      await expect(card.locator('.panel')).toHaveText('You haven’t changed anything.');
-      await rewrite(card, (source) => `${source}\n// mine`);
-      await clickTool(card, 'Changes');
-      await clickTool(card, 'Changes');
-      await expect(card.locator('.panel .diff')).toContainText('mine');
-      await clickTool(card, 'Compare with solution');
-      await expect(card.locator('.panel .diff')).toContainText('Math.min');
-      await clickTool(card, 'Compare with solution');
-      await expect(card.locator('.panel')).toHaveCount(0);
-    });
-  });
+async function expectDiffPanel(page: Page): Promise<void> {
+  const card = cell(page, 'handoff/gather.ts');
+  await clickTool(card, 'Changes');
+  await expect(card.locator('.panel')).toHaveText('You haven’t changed anything.');
+  await rewrite(card, (source) => `${source}\n// mine`);
+  await clickTool(card, 'Changes');
+  await clickTool(card, 'Changes');
+  await expect(card.locator('.panel .diff')).toContainText('mine');
+  await clickTool(card, 'Compare with solution');
+  await expect(card.locator('.panel .diff')).toContainText('Math.min');
+  await clickTool(card, 'Compare with solution');
+  await expect(card.locator('.panel')).toHaveCount(0);
+}
+
+test('Monaco’s diff panel compares the reader’s code with the original and with the solution', {
+  tag: '@soak',
+}, async ({ page }) => {
+  await page.goto(scorePage);
+  await expectDiffPanel(page);
+});
 
 test('Monaco checks types and offers completions', async ({ page, context, consoleErrors }) => {
   const release = await holdBackCompiler(page);
@@ -242,7 +346,11 @@ test.describe('on a touch screen', () => {
     const scripts: string[] = [];
     page.on('response', (response) => scripts.push(response.url()));
     await holdBackCompiler(page);
+    await holdBackEngine(page);
     await page.goto(scorePage);
+    await test.step('the diff panel compares the reader’s code with the original and with the solution', () =>
+      expectDiffPanel(page));
+
     const card = cell(page, quietNodes);
     await openEditor(card, 'tap');
     await expect(card.locator('.cm-editor')).toBeVisible();

@@ -8,6 +8,9 @@ import { holdBack } from './fixtures.ts';
  */
 export const holdBackCompiler = (page: Page): Promise<() => void> => holdBack(page, /ts\.worker-/);
 
+/** Blocks the engine's download, so that edits start no runs. For tests that only look at the code. */
+export const holdBackEngine = (page: Page): Promise<unknown> => holdBack(page, /first-run\.json/);
+
 /** Returns the screen coordinates of both ends of the last visible occurrence of `word` in the code. */
 export const findWordPosition = (
   card: Locator,

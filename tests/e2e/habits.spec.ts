@@ -4,7 +4,7 @@ import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts
 import { cell, codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
-import { findWordPosition, holdBackCompiler } from './editors.ts';
+import { findWordPosition, holdBackCompiler, holdBackEngine } from './editors.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 
 test.use({ editor: 'device' });
@@ -18,6 +18,7 @@ async function open(page: Page, file: string): Promise<Locator> {
 
 test('text selected before the editor has loaded stays selected', async ({ page }) => {
   await holdBackCompiler(page);
+  await holdBackEngine(page);
   const release = await holdBack(page, /editor-pane/);
   const card = await open(page, 'steps/image-pull.ts');
   const original = await codeOf(card);
@@ -75,6 +76,7 @@ test('text selected before the editor has loaded stays selected', async ({ page 
 
 test('typing before the editor has loaded doesn’t scroll the page', async ({ page }) => {
   await holdBack(page, /editor-pane|monaco/);
+  await holdBackEngine(page);
   const card = await open(page, 'steps/score.ts');
   await liveCloseUp(page);
   const line = card.locator('.code .line:visible').first();
