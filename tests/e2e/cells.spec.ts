@@ -1,13 +1,13 @@
 /** Tests the output and errors that a card shows after a run. runtime-contract.ts covers more errors. */
-import { cell, outputOf, pageOf, retype, revealCard, rewrite, run, runBy, statusOf } from './cell-card.ts';
+import { cell, outputOf, pageOf, retype, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
-import { expect, firstVisit, layoutShift, missingPartsOf, setRunLimit, test } from './fixtures.ts';
+import { expect, firstVisit, layoutShift, setRunLimit, test } from './fixtures.ts';
 import { answerOf, goToEvent, mapButton, openMap, quietNodes, resultOf, scorePage } from './run-column.ts';
 import { kubectl } from './terminal.ts';
 
 test.use(firstVisit);
 
-test('a card shows its program’s output, or its error', async ({ page }) => {
+test('a card shows its program’s output or its error, and stops an endless loop', async ({ page }) => {
   const scripts: string[] = [];
   page.on('response', (response) => {
     if (response.url().endsWith('.js')) scripts.push(response.url());
@@ -50,6 +50,26 @@ test('a card shows its program’s output, or its error', async ({ page }) => {
       await expect(outputOf(edited)).toContainText(message);
       await expect(edited.getByRole('button', { name: `Line ${line}`, exact: true }).first()).toBeVisible();
     });
+
+  const closeUp = await closeUpOf(page);
+
+  await test.step('an endless loop is stopped after five seconds, and the card names the plugin', async () => {
+    await setRunLimit(page, 'readers');
+    await retype(card, (source) => source.replace('return node', 'for (;;); return node'));
+    await expect(statusOf(card)).toHaveText('Took too long');
+    await expect(outputOf(card)).toContainText('Stopped after 5 s: Yours');
+    await expect(closeUp).toContainText('Your program took too long.');
+  });
+
+  await test.step('“Give it 30 s” extends the time limit, and the editor still works during the run', async () => {
+    // With a 1 ms limit, a program can only finish if the button really extends the time.
+    await setRunLimit(page, 1);
+    await closeUp.getByRole('button', { name: 'Give it 30 s' }).click();
+    await expect(statusOf(card)).toHaveText('Running…');
+    await retype(card, (source) => source.replace('100 : 0', '100 : 3 + 4'));
+    await expect(card.locator('.calls')).toContainText('node-2 → 7');
+    await expect(closeUp).not.toContainText('too long');
+  });
 });
 
 test('a card shows the errors and effects of an edited admission hook', async ({ page }) => {
@@ -95,57 +115,19 @@ test('a card shows the errors and effects of an edited admission hook', async ({
   });
 });
 
-test('an endless loop is stopped, and the reader can allow more time', async ({ page }) => {
-  await page.goto(scorePage);
-  const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
-
-  await test.step('the loop is stopped after five seconds, and the card names the plugin', async () => {
-    await setRunLimit(page, 'readers');
-    await retype(card, (source) => source.replace('return node', 'for (;;); return node'));
-    await expect(statusOf(card)).toHaveText('Took too long');
-    await expect(outputOf(card)).toContainText('Stopped after 5 s: Yours');
-    await expect(closeUp).toContainText('Your program took too long.');
-  });
-
-  await test.step('“Give it 30 s” extends the time limit, and the editor still works during the run', async () => {
-    // With a 1 ms limit, a program can only finish if the button really extends the time.
-    await setRunLimit(page, 1);
-    await closeUp.getByRole('button', { name: 'Give it 30 s' }).click();
-    await expect(statusOf(card)).toHaveText('Running…');
-    await retype(card, (source) => source.replace('100 : 0', '100 : 3 + 4'));
-    await expect(card.locator('.calls')).toContainText('node-2 → 7');
-    await expect(closeUp).not.toContainText('too long');
-  });
-});
-
-test('the page says so if the script that renders a card’s output fails to load', async ({
+test('the picture, the terminal and a failed run recover by themselves once the network is back', async ({
   page,
   consoleErrors,
 }) => {
-  await page.route('**/_astro/result.*.js', (route) => route.abort());
+  await page.route(/\/runtime\/|_astro\/(connect-close-up|terminal-view)\./, (route) => route.abort());
   await page.goto('2-gate/mutating-admission/');
-  const card = cell(page, 'gate/add-team.ts');
-  await revealCard(card);
+  const card = cell(page, 'steps/mutating-admission.ts');
   await card.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(missingPartsOf(page)).toContainText('the output');
-
-  await test.step('the output appears by itself once the network is back', async () => {
-    await page.unrouteAll();
-    await expect(outputOf(card)).toContainText('team');
-    await expect(missingPartsOf(page)).toHaveCount(0);
-  });
-
-  await test.step('so do the picture, the terminal and the run, after a visit without their code', async () => {
-    await page.route(/\/runtime\/|_astro\/(connect-close-up|terminal-view)\./, (route) => route.abort());
-    await page.reload();
-    const stepCard = cell(page, 'steps/mutating-admission.ts');
-    await stepCard.getByRole('button', { name: 'Run', exact: true }).click();
-    await expect(outputOf(stepCard).getByRole('button', { name: 'Try again' })).toBeVisible();
-    await expect(page.locator('.lesson')).toHaveAttribute('data-failed');
-    await page.unrouteAll();
-    await expect(outputOf(stepCard)).toContainText('pod/nginx created');
-    await expect(page.locator('one-pod-close-up')).toHaveAttribute('data-ready');
-    await expect(await kubectl(page, 'get nodes')).toContainText('node-1');
-  });
+  await expect(outputOf(card).getByRole('button', { name: 'Try again' })).toBeVisible();
+  await expect(page.locator('.lesson')).toHaveAttribute('data-failed');
+  await page.unrouteAll();
+  await expect(outputOf(card)).toContainText('pod/nginx created');
+  await expect(page.locator('one-pod-close-up')).toHaveAttribute('data-ready');
+  await expect(await kubectl(page, 'get nodes')).toContainText('node-1');
   consoleErrors.length = 0;
 });

@@ -5,7 +5,7 @@ import { cell, run } from './cell-card.ts';
 import { closeUpOf, liveCloseUp, openWarmUp, sideOf } from './close-up-controls.ts';
 import { expect, overflow, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
-import { answerOf, openMap, playerOf, resultOf, runWithNode3, scorePage, scrubberOf } from './run-column.ts';
+import { answerOf, resultOf, scorePage } from './run-column.ts';
 import { inspectScreen } from './screen.ts';
 import { kubectl, lastAnswer, terminalOf } from './terminal.ts';
 
@@ -61,28 +61,6 @@ test('on a laptop, a step’s picture controls, header, output and terminal all 
     );
     await terminalOf(page).getByRole('button', { name: 'Wide', exact: true }).click();
     expect((await terminalOf(page).boundingBox())?.width).toBe(laptop.width);
-  });
-});
-
-test('on a phone, the picture scrolls away after the step’s ending, and a run brings its output into view', async ({
-  page,
-}) => {
-  await page.setViewportSize(phone);
-  await page.goto(scorePage);
-  const closeUp = await closeUpOf(page);
-  const card = await runWithNode3(page);
-  await expect(closeUp).not.toBeInViewport();
-  await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
-  await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 1 });
-
-  await test.step('the cluster map doesn’t overlap the terminal, and Escape closes it', async () => {
-    await openMap(page);
-    await expect(scrubberOf(page)).toBeInViewport({ ratio: 1 });
-    const [map, bar] = [await playerOf(page).boundingBox(), await page.locator('#terminal').boundingBox()];
-    expect(map && map.y + map.height).toBeLessThanOrEqual(bar?.y ?? 0);
-    await page.keyboard.press('Escape');
-    await expect(playerOf(page)).toBeHidden();
-    await expect(page.getByRole('button', { name: 'Enlarge the picture' })).toBeFocused();
   });
 });
 

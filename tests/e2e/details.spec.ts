@@ -1,5 +1,6 @@
 /** Tests the Details panel of the cluster map, which shows each event's cause, object, bytes and source. */
 import { oneThenSoak } from '@one-pod/simulator/internal/tests/soak.ts';
+import { closeUpOf } from './close-up-controls.ts';
 import { desktop, expect, findClippedTexts, phone, test } from './fixtures.ts';
 import {
   eventOf,
@@ -10,12 +11,29 @@ import {
   openMap,
   playerOf,
   scorePage,
+  scrubberOf,
 } from './run-column.ts';
 
 for (const [size, details] of oneThenSoak([phone, desktop]))
   test(`${size.width} px: the map’s Details panel browses a run’s events`, details, async ({ page }) => {
     await page.setViewportSize(size);
     await page.goto(scorePage);
+
+    if (size === phone)
+      await test.step('the cluster map doesn’t overlap the terminal, and Escape closes it', async () => {
+        await closeUpOf(page);
+        await openMap(page);
+        await expect(scrubberOf(page)).toBeInViewport({ ratio: 1 });
+        const [map, bar] = [
+          await playerOf(page).boundingBox(),
+          await page.locator('#terminal').boundingBox(),
+        ];
+        expect(map && map.y + map.height).toBeLessThanOrEqual(bar?.y ?? 0);
+        await page.keyboard.press('Escape');
+        await expect(playerOf(page)).toBeHidden();
+        await expect(page.getByRole('button', { name: 'Enlarge the picture' })).toBeFocused();
+      });
+
     await openMap(page);
     await mapButton(page, 'Details').click();
     await expect(eventOf(page)).toContainText('in step 14');

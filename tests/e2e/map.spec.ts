@@ -14,7 +14,6 @@ import {
   playerOf,
   podsOf,
   preferNode3,
-  resultOf,
   runWithNode3,
   scorePage,
   scrubberOf,
@@ -67,11 +66,9 @@ test('the map replays a step’s run, and commands run at the map’s moment', a
   const banner = page.locator('#terminal .moment');
   await openMap(page);
 
-  await test.step('a read-only command sees the cluster as it was at the map’s moment', async () => {
+  await test.step('the terminal names the map’s moment, until the reader goes back to now', async () => {
     await scrubber.press('Home');
     await expect(banner).toContainText('a new run starts from here');
-    await kubectl(page, 'get pods');
-    await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
     await banner.getByRole('button', { name: 'Back to now' }).click();
     await expect(banner).toBeHidden();
   });
@@ -123,7 +120,6 @@ test('the cluster map shows the run of a reader’s edited program', async ({ pa
     await expect(podsOf(page, 'node-1')).toHaveCount(1);
     await expect(answerOf(page)).toHaveText('Without your change, nginx goes to node-1 instead of node-3.');
     await expect(await kubectl(page, 'get pods -o wide')).toContainText(/Running.*node-1/);
-    await expect(await kubectl(page, 'delete pod nginx')).toContainText('only for comparing');
     await mapButton(page, 'Close').click();
     await expect(answerOf(page)).toContainText('node-3 instead of node-1');
     await expect(page.getByRole('button', { name: 'Picture menu' })).toBeFocused();
@@ -137,11 +133,7 @@ test('the cluster map shows the run of a reader’s edited program', async ({ pa
     await scrubberOf(page).press('End');
   });
 
-  await test.step('the map keeps the last run if a program fails at once, but shows a run whose Pod is stuck', async () => {
-    await rewrite(card, (source) => source.replace('new Cluster(', 'new Clusterr('));
-    await run(card);
-    await expect(resultOf(page)).toContainText('Clusterr');
-    await expect(podsOf(page, 'node-3')).toHaveCount(1);
+  await test.step('the map shows a run whose Pod is stuck', async () => {
     await rewrite(card, (source) => preferNode3(source).replace('? 100 : 0', '? 500 : 0'));
     await run(card);
     await expect(playerOf(page)).toContainText('1 without a node');

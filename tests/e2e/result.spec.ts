@@ -21,19 +21,22 @@ const sizes = [
   ['phone', phone],
 ] as const;
 
-for (const [[name, size], details] of oneThenSoak(sizes))
+for (const [[name, size], details] of oneThenSoak(sizes, 2))
   test(
     `${name}: a changed plugin’s result is shown, saved, and marked when stale`,
     details,
     async ({ page }) => {
       await page.setViewportSize(size);
       await page.goto(scorePage);
+      const closeUp = await liveCloseUp(page);
       const card = await runWithNode3(page);
 
-      await test.step('the summary of the change and the score table are in view', async () => {
+      await test.step('the summary of the change, the score table and Run are in view', async () => {
         await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
         await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
         await expect(resultOf(page).getByRole('row').nth(1)).toBeInViewport();
+        await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 1 });
+        await expect(closeUp).not.toBeInViewport();
         const hidden = await resultOf(page).evaluate(
           (element) =>
             [...element.querySelectorAll<HTMLElement>('.sentence, th, td')].filter(
@@ -73,7 +76,7 @@ for (const [[name, size], details] of oneThenSoak(sizes))
         await originalButton.click();
         const heading = page.getByRole('heading', { level: 1 });
         await heading.scrollIntoViewIfNeeded();
-        const closeUp = await liveCloseUp(page);
+        await liveCloseUp(page);
         await setControl(closeUp, 'favorite', 'node-1', 'mouse');
         await expect(originalButton).toBeHidden();
         await expect(heading).toBeInViewport();

@@ -3,7 +3,6 @@ import { pageOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { desktop, expect, findAxeViolations, test } from './fixtures.ts';
 import { mapCaptionOf, openMap, playerOf, podsOf, scrubberOf } from './run-column.ts';
-import { kubectl } from './terminal.ts';
 
 const program = 'steps/rollout.ts';
 
@@ -19,14 +18,6 @@ test('a rollout can be played in the close-up, and stepped through on the map', 
   await expect(drawing).toContainText(/old\s*listens/);
   await expect(drawing).not.toContainText(/new\s*(starting|listens)/);
   expect(await findAxeViolations(page, { part: 'one-pod-close-up' })).toEqual([]);
-
-  await test.step('a read-only command doesn’t change the close-up’s picture or controls', async () => {
-    await kubectl(page, 'get pods');
-    await expect(page.locator('.answer[data-exit-code]')).toContainText('Running');
-    await expect(closeUp.locator('.close-up-name')).toHaveText('A rollout');
-    await expect(closeUp.locator('.close-up-controls :is(button, input)').first()).toBeEnabled();
-    await page.keyboard.press('Escape');
-  });
 
   await openMap(page);
   await scrubberOf(page).press('End');

@@ -104,16 +104,31 @@ test('a control stays responsive during a slow run, and only its latest value ru
   await holdRun(page);
   for (const node of ['node-1', 'none', 'node-3', 'node-2'])
     await expect(await favor(closeUp, node)).toHaveAttribute('aria-pressed', 'true');
+  const caption = closeUp.locator('.close-up-caption');
+  await expect(closeUp.getByText('Running…')).toBeVisible();
+  await expect(caption, 'the old caption is dimmed').toHaveCSS('opacity', '0.5');
   await releaseRun(page);
   await expect(closeUp).not.toHaveAttribute('aria-busy');
+  await expect(closeUp.getByText('Running…')).toBeHidden();
+  await expect(caption).toHaveCSS('opacity', '1');
   const { programs } = await page.evaluate(() => window.sandboxPort);
   expect(programs.map((text) => /const favorite = '(.*?)'/.exec(text)?.[1])).toEqual(['node-1', 'node-2']);
-  await expect(closeUp.locator('.close-up-caption')).toContainText('node-2');
+  await expect(caption).toContainText('node-2');
 
-  await test.step('the terminal and the map use the new run after a control moves', async () => {
+  await test.step('the terminal uses the new run, and only a command that writes changes the picture', async () => {
+    const drawing = closeUp.locator('.close-up-stage');
+    const before = await drawing.textContent();
     await kubectl(page, 'get pods -o wide');
     await expect(lastAnswer(page)).toContainText('node-2');
+    expect(await drawing.textContent()).toBe(before);
+    for (const line of ['delete pod nginx --now', 'cordon node-2', 'run nginx --image nginx'])
+      await kubectl(page, line);
+    await expect(closeUp).toContainText('Showing the cluster after your commands.');
+    await expect(closeUp.locator('.close-up-controls')).toHaveAttribute('data-elsewhere');
+    await expect(lastAnswer(page)).toHaveText('pod/nginx created');
+  });
 
+  await test.step('the map uses the new run after a control moves', async () => {
     await setControl(closeUp, 'favorite', 'node-1', 'keyboard');
     await openMap(page);
     await expect(playerOf(page)).toContainText('as ready');
