@@ -36,7 +36,6 @@ export const smallBookPages: readonly string[] = [
   '3-handoff/score/',
   'embed/bind/v3/',
   'glossary/',
-  'lab/',
   'playground/',
   'search/',
   'source/scheduler/',

@@ -78,9 +78,9 @@ test('npm run soak runs each half of its files shuffled in one worker, and shuff
 
 test('-t without a file searches both Vitest and Playwright tests', { tags: ['slow'] }, () => {
   const select = (...args: string[]) => withNamedBrowserTests(parseSelection(args, files));
-  expect(select('-t', 'the Lab starts, and its terminal')).toMatchObject({
+  expect(select('-t', 'the search leads to a word in the glossary')).toMatchObject({
     node: ['.test.ts'],
-    browser: ['tests/e2e/journeys/lab.spec.ts'],
+    browser: ['tests/e2e/journeys/look-up.spec.ts'],
   });
   expect(select('map', '-t', 'nosuchname')).toMatchObject({ node: ['map'], browser: [] });
 });

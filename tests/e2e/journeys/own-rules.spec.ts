@@ -30,13 +30,7 @@ async function scrollCallsPastDock(card: Element): Promise<string[]> {
   return [...states];
 }
 
-test('a typed scoring rule picks the Pod’s node, and a typed hook changes the Pod', async ({ page }) => {
-  await page.goto('3-handoff/score/#steps/score.ts');
-  const plugin = cell(page, 'steps/score.ts');
-  await typeOverLine(plugin, 'return', "return node.labels.disk === 'ssd' ? 100 : 0;");
-  await run(plugin);
-  await expect(await kubectl(page, 'get pod nginx -o wide')).toContainText(/Running.*node-2/);
-
+test('a typed hook changes the Pod', async ({ page }) => {
   await page.goto('2-gate/mutating-admission/#steps/mutating-admission.ts');
   const webhook = cell(page, 'steps/mutating-admission.ts');
   await typeOverLine(webhook, '...metadata.labels', "metadata.labels = { owner: 'me' };");

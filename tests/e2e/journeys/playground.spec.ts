@@ -1,14 +1,10 @@
 import { cell, pasteProgram, run } from '../cell-card.ts';
-import { chooseEditor } from '../choose-editor.ts';
-import { asReader, expect, test } from '../fixtures.ts';
+import { expect, test } from '../fixtures.ts';
 import { kubectl, podsOf, scrubberOf } from '../run-column.ts';
-
-test.use(asReader);
 
 test('the Playground applies its YAML, and runs a reader’s program in the TypeScript tab', async ({
   page,
 }) => {
-  await chooseEditor(page, 'codemirror');
   await page.goto('playground/');
   await expect(podsOf(page)).toHaveCount(3);
   await page.getByRole('button', { name: 'New cluster' }).click();

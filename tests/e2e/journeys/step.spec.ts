@@ -1,20 +1,12 @@
 import { exercisesOf } from '../../../src/generator/content/exercises.ts';
 import { bookSteps } from '../../../src/generator/content/steps.ts';
 import { cell } from '../cell-card.ts';
-import { chooseEditor } from '../choose-editor.ts';
-import { closeUpOf, setControl, solveGoal } from '../close-up-controls.ts';
-import { asReader, expect, test } from '../fixtures.ts';
+import { setControl } from '../close-up-controls.ts';
+import { expect, test } from '../fixtures.ts';
 import { byMouse, doExercise } from '../hands.ts';
 
-test.use(asReader);
-
-test('a reader can reach a step’s goal and solve its exercise, which “Your work” then lists', async ({
-  page,
-}) => {
-  await chooseEditor(page, 'codemirror');
+test('a reader can solve a step’s exercise, which “Your work” then lists', async ({ page }) => {
   await page.goto('3-handoff/bind/');
-  await closeUpOf(page);
-  await solveGoal(page, 'bind');
   const [exercise] = exercisesOf({ steps: bookSteps().filter(({ name }) => name === 'bind') });
   await doExercise(cell(page, exercise?.cell ?? ''), byMouse);
   await page.goto('your-work/');
