@@ -47,6 +47,8 @@ export async function readStep(bookRun = 'Your nginx'): Promise<string[]> {
     const element = part.dataset['cue'] ? (part.nextElementSibling as Element) : part;
     const what = `“${element.textContent.trim().slice(0, 40)}”`;
     part.closest('details')?.setAttribute('open', '');
+    // An experiment keeps the picture until the reader has had a moment to see it.
+    if (part.matches('.step-ending')) await new Promise((resolve) => setTimeout(resolve, 400));
     await scrollToRead(element);
     // Near the top of the page, a paragraph only triggers its stop above the middle, so scroll further.
     while (part.matches('[data-cue]:not([data-reached])') && element.getBoundingClientRect().top > 0) {
