@@ -127,6 +127,8 @@ function inspectInPage(part: Element): ReadabilityReport {
       .every((ink) => isDrawnAt(element, ink.left, ink.top) && isDrawnAt(element, ink.right, ink.bottom));
 
   function overlap(one: InkedWord, other: InkedWord): boolean {
+    // The words of a drawing's label are in one row, but their boxes overlap if the label is tilted.
+    if (one.element === other.element && one.element instanceof SVGElement) return false;
     return one.inks.some((a) =>
       other.inks.some((b) => {
         const [left, right] = [Math.max(a.left, b.left), Math.min(a.right, b.right)];
