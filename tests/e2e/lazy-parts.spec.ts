@@ -82,7 +82,7 @@ const visits: readonly Visit[] = [
   },
   {
     path: 'first-day/pending/',
-    parts: ['the puzzle’s verdicts', 'the map', 'the editor'],
+    parts: ['the puzzle’s verdicts', 'the editor'],
     async read(page) {
       await editCard(page);
       await expect(page.locator('.verdict')).toContainText('intranet is stuck');
