@@ -248,7 +248,7 @@ export const layoutShift = (page: Page) =>
       }),
   );
 
-/** Scrolls through the whole page and back to the top, to trigger lazy loading and layout shifts. */
+/** Scrolls through the whole page, to trigger lazy loading and layout shifts. */
 export async function readThrough(page: Page) {
   await page.evaluate(async () => {
     const frame = () => new Promise(requestAnimationFrame);
@@ -256,7 +256,6 @@ export async function readThrough(page: Page) {
       scrollTo({ top: y, behavior: 'instant' });
       await frame();
     }
-    scrollTo({ top: 0, behavior: 'instant' });
     await frame();
   });
 }

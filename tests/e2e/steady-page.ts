@@ -32,9 +32,12 @@ async function expectSteady(page: Page, path: string, viewport: ViewportSize): P
   await page.setViewportSize(viewport);
   await page.goto(path);
   await readThrough(page);
+  expect(await layoutShift(page)).toBeLessThan(0.01);
+  // This jump doesn't count as a shift, because a chapter's opening has another run, with a wider log.
+  await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+  await page.evaluate(() => new Promise(requestAnimationFrame));
   expect(await overflow(page)).toBeLessThanOrEqual(0);
   expect(await findClippedTexts(page.getByRole('main'))).toEqual([]);
-  expect(await layoutShift(page)).toBeLessThan(0.01);
   expect(foreign).toEqual([]);
 }
 
