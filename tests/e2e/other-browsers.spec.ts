@@ -44,6 +44,8 @@ for (const { name, origin } of browsers) {
         await prepareAttackTargets(page);
       });
       test.afterAll(async () => {
+        // The attacks may have left workers running, which would slow down the next tests.
+        await page?.goto('about:blank');
         await site?.close();
         await listener?.close();
       });
