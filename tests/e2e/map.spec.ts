@@ -66,9 +66,11 @@ test('the map replays a step’s run, and commands run at the map’s moment', a
   const banner = page.locator('#terminal .moment');
   await openMap(page);
 
-  await test.step('the terminal names the map’s moment, until the reader goes back to now', async () => {
+  await test.step('a read-only command sees the cluster as it was at the map’s moment', async () => {
     await scrubber.press('Home');
     await expect(banner).toContainText('a new run starts from here');
+    await kubectl(page, 'get pods');
+    await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
     await banner.getByRole('button', { name: 'Back to now' }).click();
     await expect(banner).toBeHidden();
   });
