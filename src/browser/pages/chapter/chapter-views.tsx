@@ -65,7 +65,7 @@ export function drawChapter(
       return (
         <SideSwitch label="On the full cluster" otherLabel="Compact" showsEdited={!!full} choose={choose} />
       );
-    // A passage that shows the reader's own run has no other side.
+    // Chapter 5's last passage shows the card's run, too, but can't switch to the book's.
     const file = kind === 'card' && !model.section.value.stop ? card.differingFile : undefined;
     const isGuessOff =
       kind === 'guess' && (!showsEdited.value || readGuessResult(model.book, guess)?.agrees === false);
